@@ -2,7 +2,7 @@ import { chownSync } from 'node:fs';
 
 const NOBODY = 65_534;
 
-/** Root passes every check of file permissions. Until this is disposed, it acts as a user who owns `paths` and nothing else. */
+/** Root passes every check of file permissions. Until the result is disposed, the process acts as a user who owns only `paths`. */
 export function unprivileged(...paths: readonly string[]): Disposable {
   if (process.geteuid?.() !== 0) {
     return { [Symbol.dispose]() {} };

@@ -15,7 +15,7 @@ import { startProxy } from '../kit/monitoring/receivers.ts';
 
 const EXEC_VERSION = 'client.authentication.k8s.io/v1';
 const RBAC = 'rbac.authorization.k8s.io';
-/** Of the namespace's one pod: the orderer and its gRPC-web proxy. */
+/** The number of containers in the namespace's only pod: the orderer and its gRPC-web proxy. */
 const CONTAINERS = 2;
 
 const cluster = new Cluster();
@@ -40,7 +40,7 @@ function kubeconfig(user: object, server: object = {}): string {
   );
 }
 
-/** Each call lists the pods, and gives the number of their containers. */
+/** Returns a function that lists the pods and counts their containers. */
 async function lister(...files: readonly string[]) {
   const platform = await openKubernetes({ location: { files } });
   onTestFinished(() => platform.close());

@@ -135,7 +135,7 @@ it('names a missing kubeconfig, an invalid token and a missing role, and recover
   expect(stdout + stderr).toContain('There is no kubeconfig');
 });
 
-it('reads several namespaces, keeps their pods of one name apart, and goes on without one that does not exist', async () => {
+it('reads several namespaces, separates pods of the same name, and continues if a namespace does not exist', async () => {
   const names: string[] = [];
   for (const mspId of ['Org1MSP', 'Org2MSP']) {
     const namespace = await cluster.namespace();

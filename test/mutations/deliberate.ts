@@ -1,6 +1,6 @@
 import type { Mutant } from './mutants.ts';
 
-/** A mistake that a certain test is there to notice. `from` must occur once in the file. */
+/** A planted bug that a specific test must detect. `from` must occur exactly once in the file. */
 interface Mistake {
   readonly id: string;
   readonly file: string;
@@ -10,7 +10,7 @@ interface Mistake {
 
 const BFT = 'node/orderer/consensus/bft/core';
 
-/** By the test that must notice them. */
+/** The planted bugs, keyed by the test that must detect them. */
 const MISTAKES: Readonly<Record<string, readonly Mistake[]>> = {
   [`${BFT}/simulation.test.ts`]: [
     {

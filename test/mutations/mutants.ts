@@ -3,7 +3,7 @@ import { parseSync } from 'vite';
 
 /** A small mistake in one place of the code. */
 export interface Mutant {
-  /** The same as long as its line reads the same. */
+  /** An ID that stays the same while the line's text is unchanged. */
   readonly id: string;
   readonly file: string;
   readonly line: number;
@@ -59,7 +59,7 @@ const isNode = (value: unknown): value is Node =>
 /** Types are erased; what they are asserted of is not. */
 const isErased = (node: Node): boolean => node.type.startsWith('TS') && !isNode(node['expression']);
 
-/** Every mistake that can be made in a file. */
+/** Returns every mutant that can be generated from a file. */
 export function mutantsOf(file: string, source: string): Mutant[] {
   const found: Mutant[] = [];
   const add = (start: number, end: number, replacement: string): void => {

@@ -18,7 +18,7 @@ import { EQUIVALENT } from './equivalent.ts';
 import { chosen, type Mutant, mutantsOf } from './mutants.ts';
 import { ROOMS, TestsOf } from './testsOf.ts';
 
-/** So many test files are run first: most mistakes are noticed next door. */
+/** How many of the nearest test files run first, because they detect most mutants. */
 const NEAREST = 4;
 const LIMIT_MS = 10 * 60_000;
 
@@ -73,7 +73,7 @@ const failedIn = ({ testResults }: Report): string | undefined =>
     ({ message, assertionResults }) => message !== '' || assertionResults.some(({ status }) => status === 'failed'),
   )?.name;
 
-/** A copy of the checkout in which one mistake at a time is made. */
+/** A copy of the checkout in which one mutant at a time is applied. */
 class Place {
   readonly root = mkdtempSync(join(tmpdir(), 'ftl-mutations-'));
   #tests: ChildProcess | null = null;
@@ -168,7 +168,7 @@ class Place {
     });
   }
 
-  /** With its workers: a mistake may have them run in a circle. */
+  /** Kills the test run with all its workers, because a mutant may send them into an endless loop. */
   #end(): void {
     if (this.#tests?.pid !== undefined) {
       process.kill(-this.#tests.pid, 'SIGKILL');

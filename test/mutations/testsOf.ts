@@ -31,7 +31,7 @@ const OTHER_SUITES = /^test\/(?:browser|e2e|elasticsearch|interop)\//;
 
 /** Which tests reach a file by imports: those of its room, the nearest first, and those elsewhere that import the file itself. */
 export class TestsOf {
-  /** Who imports a file. */
+  /** The files that import each file. */
   readonly #importers = new Map<string, string[]>();
 
   constructor(root: string, files: readonly string[]) {
@@ -46,7 +46,7 @@ export class TestsOf {
 
   of(file: string): string[] {
     const reached = new Set([file]);
-    // A set tells what is added while it is gone through.
+    // Iterating over a Set also visits the items that are added meanwhile.
     for (const one of reached) {
       for (const importer of this.#importers.get(one) ?? []) {
         reached.add(importer);

@@ -161,7 +161,7 @@ async function trial(context: StartContext, url: string): Promise<void> {
 }
 
 const temporary = temporaryFolder();
-// Where the nodes run as root, their chaincode runs as somebody else, who has to pass through here.
+// If the nodes run as root, their chaincode runs as another user, who must be able to enter this folder.
 chmodSync(temporary.path, 0o755);
 const folder = new NetworkFolder(join(temporary.path, 'network'));
 const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };

@@ -70,7 +70,7 @@ try {
   const at = (path: string) => `${server.url.replace(/\/$/, '')}${path}`;
   const traceAt = (number: number) =>
     `/trace/${LARGE_CHANNEL}/${largeTxId(1 + (Math.floor(number / TXS_PER_BLOCK) % BLOCKS), number % TXS_PER_BLOCK)}`;
-  // Each measurement begins on a list that is complete and at rest, with the scripts of the other pages not yet run.
+  // Each measurement starts on a fully loaded, idle list, before the scripts of the other pages have run.
   const openList = async () => {
     await page.goto(at('/transactions'));
     await untilShown(page, 'main a.mono[title]');

@@ -136,7 +136,7 @@ async function runPhase(phase: string, file: string): Promise<void> {
 
 type Measured = Omit<Figures, 'phase' | 'rssStart' | 'rssPeak'>;
 
-/** What nobody can do without: read and JSON.parse. */
+/** The baseline that any collector needs: reading the file and `JSON.parse`. */
 async function baseline(file: string, measured: () => void): Promise<Measured> {
   const handle = await open(file, 'r');
   const buffer = Buffer.allocUnsafe(256 * 1024);
@@ -275,8 +275,8 @@ function txIdsIn(line: string): string[] {
 }
 
 /**
- * The line as it would read `round` hours later. Transaction IDs change digit by digit, so that short ones stay beginnings of
- * full ones; nodes stay who they are.
+ * Returns the line as it would read `round` hours later. Transaction IDs change digit by digit, so that short IDs remain prefixes of the
+ * full IDs. Node identities stay the same.
  */
 function shifted(line: string, round: number, mask: string, txIds: ReadonlySet<string>): string {
   return line

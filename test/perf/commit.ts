@@ -51,7 +51,7 @@ export interface Figures {
   readonly transactions: number;
   readonly seconds: number;
   readonly cpuSeconds: number;
-  /** Of the second half of the chain, when nothing is compiled any more; null where it was not told apart. */
+  /** The times for the second half of the chain, after the JIT has warmed up; null if they were not measured separately. */
   readonly warm: { readonly seconds: number; readonly cpuSeconds: number } | null;
   /** Resident set in MB: when half of the chain was in, and at the end. */
   readonly rssHalf: number;

@@ -34,7 +34,7 @@ try {
   await network.underLoad(Number(values.clients), 0, async () => {
     for (let kill = 0; kill < Number(values.kills); kill++) {
       await network.commits(6);
-      // Not always at the same step of a commit.
+      // Wait a random time, so that kills hit different steps of a commit.
       await delay(randomInt(150));
       const host = targets[kill % targets.length] ?? null;
       await (host === null ? server.restart() : network.disturb(host, 'kill', async () => {}));

@@ -113,7 +113,7 @@ try {
   console.log('| per transaction | ms | compilers | documents | writes | merged | all refreshes | all searches |');
   for (let round = 1; round <= Number(values.rounds); round++) {
     for (const [name, work] of workloads) {
-      // This checkout comes first, so that the other one has the warmer node.
+      // Measure this checkout first, so that the other checkout gets the warmer node.
       const own = await measure(`${name} ${round}, this checkout`, CHECKOUT, work);
       if (values.before !== undefined) {
         const before = await measure(`${name} ${round}, before`, resolve(values.before), work);

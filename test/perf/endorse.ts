@@ -47,7 +47,7 @@ async function measure(what: string, count: number, run: () => unknown): Promise
   };
 }
 
-/** Each of `items` once, so many at a time. */
+/** Runs `run` for each item, with at most `limit` calls in flight. */
 async function inFlight<T>(items: readonly T[], limit: number, run: (item: T) => Promise<unknown>): Promise<void> {
   const iterator = items.values();
   const worker = async (): Promise<void> => {

@@ -56,7 +56,7 @@ interface Started {
 const asBuffer = (bytes: Uint8Array): Buffer => bytes as Buffer;
 const asIs = (bytes: Buffer): Buffer => bytes;
 
-/** The server's process: starts three servers, and tells its CPU time, microseconds, whenever it is asked. */
+/** The server process. It starts three servers, and reports its CPU time in microseconds on request. */
 async function serve(): Promise<void> {
   const [{ certificate, key }] = (await once(process, 'message')) as [typeof PEM];
   const plain = await GrpcServer.listen({ address: '127.0.0.1:0', tls: null }, [echo]);

@@ -149,7 +149,7 @@ async function measureQuestions(ledger: Ledger): Promise<Figure[]> {
   return [...figures, memory('questions', Math.max(...peaks))];
 }
 
-/** In a copy if possible, because a store takes each block only once. */
+/** Measures in a copy of the store if possible, because a store accepts each block only once. */
 async function measureLaterBlocks(ledger: Ledger): Promise<Figure[]> {
   await ensureStore(ledger);
   const store = stores.copy(ledger);

@@ -2,14 +2,14 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** For NODE_OPTIONS of the processes that are asked: each takes a free port. */
+/** NODE_OPTIONS for the processes to inspect. Each process takes a free port. */
 export const INSPECTABLE = '--inspect-port=127.0.0.1:0';
 
 const TRIES = 200;
 
 /**
- * What lives in the JavaScript heap of a process of ours. Its memory says little of that: V8 lets garbage lie for as long as there is room.
- * Linux alone, by /proc.
+ * Measures the live JavaScript heap of an FTL process. Resident memory says little about it, because V8 keeps garbage while there is room.
+ * Works only on Linux, through /proc.
  */
 export class LiveHeap {
   readonly #inspector: string;

@@ -1,6 +1,6 @@
 /**
- * The process that sends `test/perf/network.ts` its load: each message from the parent is one run, each answer what came of it. As lean
- * as the node's own client allows, for it has the same cores as the network that it measures.
+ * The load generator of `test/perf/network.ts`. Each message from the parent starts one run, and the reply has its results. It uses as
+ * little CPU as possible, because it shares the cores with the network that it measures.
  */
 import { randomBytes } from 'node:crypto';
 import type { CommitStatus } from '#fabric/client/commitWatcher.ts';
@@ -24,7 +24,7 @@ export interface LoadResult {
   /** Milliseconds. */
   readonly endorse: Percentiles;
   readonly submit: Percentiles;
-  /** From the proposal to the later of the two peers' commits. */
+  /** The time from the proposal until both peers have committed. */
   readonly commit: Percentiles;
 }
 
@@ -34,7 +34,7 @@ export interface Percentiles {
   readonly p99: number;
 }
 
-/** With `ordered`, how many may wait for their commit: a network that falls behind is not to be drowned. */
+/** With `ordered`, the most transactions that may wait for their commit, so that a slow network is not overloaded. */
 const MAX_UNCOMMITTED = 1000;
 const TIMEOUT_MS = 60_000;
 

@@ -47,20 +47,20 @@ const WARM_UPS = 3;
 
 export interface OrdererRow {
   readonly mode: keyof typeof MODES;
-  /** Of the payload. */
+  /** The size of the payload. */
   readonly size: number;
   readonly envelopeBytes: number;
   readonly perSecond: number;
-  /** For one transaction, of all three orderers. */
+  /** The CPU time per transaction, summed over all three orderers. */
   readonly cpuMs: number;
-  /** For one transaction. */
+  /** The bytes that pass through consensus per transaction. */
   readonly consensusBytes: number;
   readonly percentById: number;
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
-/** What an orderer's metrics say that consensus has ordered. */
+/** Reads from an orderer's metrics how much consensus has ordered. */
 async function orderedBy(port: number): Promise<{ bytes: number; byId: number; count: number }> {
   const lines = (await (await fetch(`http://${HOST}:${port}/metrics`)).text()).split('\n');
   const total = (name: string, label = ''): number =>

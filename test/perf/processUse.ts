@@ -23,7 +23,7 @@ export function processUse(pid: number): ProcessUse {
   return use;
 }
 
-/** Of all its threads. */
+/** Returns the CPU time of all threads of a process. */
 export function totalOf(use: ProcessUse): number {
   return THREADS.reduce((sum, kind) => sum + use[kind], 0);
 }
@@ -46,7 +46,7 @@ export function treeResidentMb(pid: number): number {
   return childrenOf(pid).reduce((sum, child) => sum + treeResidentMb(child), residentMb(pid));
 }
 
-/** Those that the main thread has started. */
+/** Returns the child processes that the main thread has started. */
 function childrenOf(pid: number): number[] {
   const path = `/proc/${pid}/task/${pid}/children`;
   return existsSync(path) ? (readFileSync(path, 'utf8').match(/\d+/g) ?? []).map(Number) : [];

@@ -72,7 +72,7 @@ async function commit(blocks: readonly (readonly Uint8Array[])[]): Promise<void>
 const blocksOf = (count: string) =>
   Array.from({ length: Number(count) }, () => Array.from({ length: BLOCK }, transaction));
 
-/** With the share of the last value, which is the full peer's. */
+/** Formats a value with its percentage of the last value, which is the full peer's. */
 const cell = (list: readonly number[], index: number): string =>
   `${list[index]?.toFixed(1)} (${Math.round((100 * list[index]!) / list.at(-1)!)} %)`;
 

@@ -25,7 +25,7 @@ if (isMainThread) {
   await scrape(workerData as { readonly url: string; readonly gzip: boolean });
 }
 
-/** Asks again and again; tells the octets of the last answer. */
+/** Scrapes repeatedly, and reports the size of the last response. */
 async function scrape({ url, gzip }: { readonly url: string; readonly gzip: boolean }): Promise<void> {
   const headers = { 'accept-encoding': gzip ? 'gzip' : 'identity' };
   const once = async (): Promise<number> => (await (await fetch(url, { headers })).text()).length;
@@ -108,7 +108,7 @@ function message(worker: Worker): Promise<unknown> {
   });
 }
 
-/** What a peer has open: files to count, handles to name. */
+/** Opens sockets as a real peer has them, so that the metrics have files to count and handles to name. */
 async function openSockets(): Promise<{ close(): Promise<void> }> {
   const ends: Socket[] = [];
   const server = createServer((socket) => ends.push(socket));

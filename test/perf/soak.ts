@@ -108,7 +108,7 @@ try {
   const url = await ftl.url;
   const began = performance.now();
   let shown = 0;
-  // Not before the network is up.
+  // The first heap measurement waits until the network is up.
   let heapAt = 1;
   while (!stop.signal.aborted) {
     const at = (performance.now() - began) / 60_000;

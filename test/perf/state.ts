@@ -26,7 +26,7 @@ const count = Number(options.keys ?? 200_000);
 const value = new Uint8Array(Number(options.value ?? 256)).map((_, index) => (index * 31) % 251);
 const PER_BLOCK = 200;
 const names = Array.from({ length: count }, (_, index) => `account${String(index).padStart(8, '0')}`);
-/** The same jumble each time. */
+/** Shuffle the names in the same way on every run. */
 const jumbled = names.map((_, index) => names[(index * 7_919 + 13) % count] as string);
 const folder = mkdtempSync(join(tmpdir(), 'ftl-perf-state-'));
 

@@ -48,10 +48,9 @@ function dice(seed: number): () => number {
 }
 
 /**
- * What the instrumented nodes of two organisations (two peers each) and an orderer write about block after block of 100
- * transactions, every field that they write: six records per transaction, nine per block. In time order, as one JSON line each
- * would give them: no object is shared between records. `withBlocks`: also what a block source tells of each block, its keys included.
- * `isWanted`: only these, and `count` of them.
+ * Generates the records of FTL's own nodes (two organisations with two peers each, and an orderer) for blocks of 100 transactions, with
+ * every field: six records per transaction and nine per block. They are in time order, and share no objects, as if each were parsed from
+ * JSON. `withBlocks` adds each block's own records with its keys. `isWanted` filters the records before `count` applies.
  */
 export function* storeRecords(
   count: number,
@@ -164,7 +163,7 @@ function blockOf(number: number, random: () => number, sequences: Map<string, nu
   return records;
 }
 
-/** As BlockSource decodes it: most transactions change one of 20,000 assets. */
+/** Returns a block's records as BlockSource decodes them. Most transactions change one of 20,000 assets. */
 function contentsOf(number: number, records: readonly TraceRecord[], random: () => number): TraceRecord[] {
   const last = records.at(-1) as TraceRecord;
   const { block, txs = [] } = last.ftl;

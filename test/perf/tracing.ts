@@ -54,7 +54,7 @@ async function measure(options: TracingOptions): Promise<{ readonly call: number
         record(tracing.tracer, stepOf(round * TRANSACTIONS + index));
       }
       inCalls += performance.now() - start;
-      // As requests come: what is written goes on meanwhile.
+      // Yield between requests, as a real node does, so that writing continues meanwhile.
       await new Promise((resolve) => setImmediate(resolve));
     }
     await tracing.flush();

@@ -103,7 +103,7 @@ for (const [name, make] of [
   }
 }
 
-/** What a transaction costs with two endorsements: identities from the cache, signatures on the pool, then the policy. */
+/** Measures a transaction with two endorsements: identities from the cache, signatures on the pool, then the policy. */
 async function policies(bound: Measured): Promise<void> {
   const roots = ['A', 'B'].map((mspId) => ({ mspId, root: authority(mspId) }));
   const msps = new MspManager(roots.map(({ mspId, root }) => new X509Msp(definition([root], { mspId }), '3.0')));

@@ -1,11 +1,9 @@
 import { createServer, type Server, type Socket, connect } from 'node:net';
 
-/** What Filebeat asks first, which the minimal distribution has no answer to. */
+/** Filebeat's first request, which the minimal distribution cannot answer. */
 const ROOT = /^(GET|HEAD) \/ HTTP\/1\.1\r\n/;
 
-/**
- * Stands before an Elasticsearch and answers `GET /` with `version`, as the full distribution would; all else goes through as it is.
- */
+/** A proxy for Elasticsearch that answers `GET /` with `version`, as the full distribution would, and passes on everything else. */
 export async function versionProxy(port: number, version: string): Promise<{ readonly port: number; close(): void }> {
   const open = new Set<Socket>();
   const body = JSON.stringify({

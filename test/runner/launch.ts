@@ -14,8 +14,8 @@ export const inForeground: Launch = async (args, environment = {}) => {
 };
 
 /**
- * At a low priority, so that it takes little more than the CPU time that the tests in the foreground leave while they wait. At the lowest,
- * it could stand still for longer than Vitest waits for a worker.
+ * Runs at a low priority, so that it mostly uses the CPU time that the foreground tests leave. At the lowest priority, it could starve for
+ * longer than Vitest waits for a worker.
  */
 export function inBackground(onOutput: (text: string) => void): Launch {
   return async (args, environment = {}) => {

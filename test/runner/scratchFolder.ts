@@ -23,7 +23,7 @@ function isMemoryUsable(): boolean {
 export function scratchFolder(): { readonly path: string } & Disposable {
   const parent = process.env['TMPDIR'] === undefined && isMemoryUsable() ? IN_MEMORY : tmpdir();
   const path = mkdtempSync(join(parent, 'ftl-'));
-  // As /tmp: under root, chaincode and Elasticsearch run as other users.
+  // Use the permissions of /tmp, because under root, chaincode and Elasticsearch run as other users.
   chmodSync(path, 0o1777);
   return { path, [Symbol.dispose]: () => rmSync(path, { recursive: true, force: true }) };
 }

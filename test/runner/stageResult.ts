@@ -5,7 +5,7 @@ export interface Timed {
   readonly ms: number;
 }
 
-/** What one stage of a run found: a check, or a suite. */
+/** The result of one stage of a run, which is a check or a suite. */
 export interface StageResult {
   readonly passed: number;
   readonly failures: readonly string[];
@@ -24,10 +24,10 @@ export interface TestOutcome {
 
 export interface FileOutcome {
   readonly path: string;
-  /** With its imports and hooks. */
+  /** The file's duration, including its imports and hooks. */
   readonly ms: number;
   readonly hasFailed: boolean;
-  /** Of loading, and of hooks. */
+  /** Errors from loading the file and from its hooks. */
   readonly errors?: readonly string[];
   readonly tests: readonly TestOutcome[];
 }

@@ -5,9 +5,9 @@ export interface Suite {
   readonly name: string;
   readonly include: readonly string[];
   readonly exclude?: readonly string[];
-  /** Of a test or a hook. Only a hang may reach it, also on a machine that is three times as slow. */
+  /** The timeout of a test or a hook. Only a hang should reach it, even on a machine that is three times as slow. */
   readonly timeoutMs: number;
-  /** Without it, the whole suite is skipped. */
+  /** If this need is not met, the whole suite is skipped. */
   readonly need?: Need;
   /** The page is built first. */
   readonly servesPage?: true;
@@ -75,13 +75,13 @@ const UNIT: Suite = {
   sharesProcesses: true,
 };
 
-/** What `npm test` runs after types, lint and format. */
+/** The suites that `npm test` runs after types, lint and format. */
 export const QUICK_SUITES: readonly Suite[] = [
   UNIT,
   { name: 'smoke', include: SMOKE, timeoutMs: 360_000, servesPage: true },
 ];
 
-/** What `npm run test:all` runs. */
+/** The suites that `npm run test:all` runs. */
 export const OTHER_SUITES: readonly Suite[] = [
   { name: 'node', include: NODE, exclude: [...HEAVY, ...SLOW], timeoutMs: 120_000, sharesProcesses: true },
   { name: 'heavy', include: HEAVY, timeoutMs: 3_600_000, sharesProcesses: true, isBackground: true },

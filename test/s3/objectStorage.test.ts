@@ -108,7 +108,7 @@ const files = (of: PeerLayout) => readdirSync(join(paths(of).data, 'ledgersData/
 const ledger = (of: PeerLayout, ...args: string[]) =>
   runFtl(['ledger', ...args, '--ledger', paths(of).data], { environment: { FABRIC_CFG_PATH: paths(of).folder } });
 
-/** One peer without the rest of the network. */
+/** Starts one peer without the rest of the network. */
 function startPeer(of: PeerLayout) {
   const child = spawnFtl(['peer', 'node', 'start'], { environment: { FABRIC_CFG_PATH: paths(of).folder } });
   const ended = finished(child);

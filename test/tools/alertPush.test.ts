@@ -6,7 +6,7 @@ import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
 import { RunningAlertmanager } from '#test/kit/monitoring/prometheus.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 
-test('Alertmanager notifies of a pushed incident, of its end and of a test alert, as FTL tells a webhook', async () => {
+test("Alertmanager notifies of a pushed incident, its end and a test alert in the same way as FTL's own webhook", async () => {
   await using notified = await AlertWebhook.start();
   await using direct = await AlertWebhook.start();
   await using alertmanager = await RunningAlertmanager.start(notified.url);

@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What is offered for the last of the words; null where names of files are. */
+/** The completions expected for each line's last word. Null means file names. */
 const CASES: readonly (readonly [line: string, offered: readonly string[] | null])[] = [
   ['ftl ne', ['network']],
   ['ftl ledger s', ['show', 'snapshot']],
@@ -46,7 +46,7 @@ const CASES: readonly (readonly [line: string, offered: readonly string[] | null
 ];
 
 test.each(CASES)('bash completes %j', (line, offered) => {
-  // As bash cuts a line for a completion function.
+  // Split the line into words as bash does for a completion function.
   const words = line
     .split(/\s+|([=:])/)
     .filter((word, at, all) => word !== undefined && (word !== '' || at === all.length - 1));
@@ -81,7 +81,7 @@ test.each(CASES)('fish completes %j', (line, offered) => {
   );
   expect(stderr).toBe('');
   const words = stdout.match(/^[^\t\n]+/gm)?.map((text) => text.replace(/^.*[=:](?=.)/, '')) ?? [];
-  // It takes one value for an option, however many there may be.
+  // This shell completes only one value for an option, even if the option takes several.
   const expected = offered === null ? ['peer.log'] : line.endsWith(' 1 ') ? [] : offered;
   expect(words.filter((word) => offered !== null || word === 'peer.log').toSorted()).toEqual(expected.toSorted());
 });

@@ -79,7 +79,7 @@ describe('the Helm chart, rendered', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** What FTL makes of the file that it finds, and of the variables of the image and the pod, which override it. */
+  /** Loads FTL's options from the chart's file and from the variables of the image and the pod, which override the file. */
   function optionsIn(objects: readonly YamlMap[]) {
     const file = join(folder, 'ftl.yaml');
     writeFileSync(file, textOf(mapOf(only(objects, 'ConfigMap')['data'])['ftl.yaml']));

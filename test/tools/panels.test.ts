@@ -28,7 +28,7 @@ async function check(values: string, expr: string, course: Readonly<Record<strin
   }
 }
 
-describe(`what a panel asks`, () => {
+describe('the queries of the panels', () => {
   it('sees the first event of a counter, for an hour, and those that follow', async () => {
     const sum = `sum(${grown('x{code="c"}')}) or vector(0)`;
     const course = { '8m': 0, '15m': 1, '65m': 1, '80m': 0 };

@@ -16,18 +16,18 @@ const run = promisify(execFile);
 const LENGTH = 480;
 const EVENT = 260;
 
-/** What becomes of a node at `EVENT`. */
+/** What happens to a node at the time `EVENT`. */
 type Fate = 'stays' | 'misses a scrape' | 'is restarted' | 'is no target any more';
 interface Node {
   readonly name: string;
   readonly msp: string;
   readonly kind: 'peer' | 'orderer';
   readonly fate: Fate;
-  /** Of its organisation or channel. */
+  /** Whether the node leads its organisation or channel. */
   readonly leads: boolean;
 }
 
-/** As gauges say it, and counters of what goes on on a network that has nothing to do. */
+/** Returns a node's gauges and counters as they are on an idle network. */
 function seriesOf(node: Node): object[] {
   const labels = `job="fabric",instance="${node.name}",node="${node.name}",msp="${node.msp}",kind="${node.kind}"`;
   const found = [{ series: `up{${labels}}`, values: courseOf(node, { value: 1, after: 1, grows: 0, isUp: true }) }];
@@ -89,7 +89,7 @@ const FTL = Object.entries({
   values: `${value}x${LENGTH}`,
 }));
 
-/** What all rules say of such a network, looked at again and again. @throws with what fires, or waits to */
+/** Evaluates all rules repeatedly on such a network. @throws with the alerts that fire or are pending */
 async function nothingFires(nodes: readonly Node[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-quiet-'));
   try {

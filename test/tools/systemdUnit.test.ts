@@ -22,7 +22,7 @@ it('systemd takes the unit', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-systemd-'));
   try {
     const file = join(folder, 'ftl.service');
-    // It asks for a program that is there.
+    // The check requires that the unit's program exists, so point it at Node.
     writeFileSync(file, unit.replace('/usr/local/bin/ftl', process.execPath));
     const { stderr } = await promisify(execFile)(requireProgram('systemd-analyze'), ['verify', file]);
     // It says what it thinks of the machine's own units, too.

@@ -18,9 +18,9 @@ export interface Difference {
   readonly txId: string;
   readonly aspect: Aspect;
   readonly kind: 'missing' | 'wrong';
-  /** What is not there, or what is there and should not be. */
+  /** The fact that is missing, or that is stated but false. */
   readonly what: string;
-  /** What is true (of something wrong), where there is one such thing. */
+  /** The true value, if a stated fact is wrong and there is a single true value. */
   readonly truth?: string;
 }
 
@@ -29,7 +29,7 @@ export interface Report {
   /** Edges by point. */
   readonly edgesByPoint: Readonly<Record<string, AspectCount>>;
   readonly differences: readonly Difference[];
-  /** Transactions of which there is no trace, though at least a prefix of their ID is in the full evidence. */
+  /** Transactions without a trace, although the full evidence has at least a prefix of their ID. */
   readonly untraced: readonly string[];
   /** Traces that belong to no transaction. */
   readonly unknown: readonly string[];
@@ -49,7 +49,7 @@ class Tally {
   readonly edgesByPoint: Record<string, AspectCount> = {};
   readonly differences: Difference[] = [];
 
-  /** One value against one truth; null on either side means that nothing is stated or that there is nothing to state. */
+  /** Compares one stated value with the truth. Null means that nothing is stated, or that there is nothing to state. */
   value(txId: string, aspect: Aspect, truth: string | null, stated: string | null): void {
     const count = this.aspects[aspect];
     if (truth !== null) {
@@ -117,13 +117,13 @@ function traceOf(traces: readonly Trace[], { txId, channel }: TruthTransaction):
   );
 }
 
-/** Whom a trace names as creator; an unnamed client (`client`, `MSP/client` of the right MSP) states nothing. */
+/** Returns the creator that a trace names. An unnamed client (`client`, or `MSP/client` of the right MSP) counts as no statement. */
 function creatorFact(truth: TruthTransaction, trace: Trace): string | null {
   const { creator } = trace;
   return creator === 'client' || creator === `${truth.creatorMsp}/client` ? null : creator;
 }
 
-/** Unnamed clients in a trace's edges stand for the true creator, so that one unknown name is one difference, not many. */
+/** Maps unnamed clients in a trace's edges to the true creator, so that one unknown name counts as only one difference. */
 function named(trace: Trace, truth: TruthTransaction): (id: string | null) => string | null {
   const unnamed = new Set(['client', `${truth.creatorMsp}/client`]);
   const client = truth.creator;
@@ -137,13 +137,12 @@ function compareEdges(tally: Tally, truth: Truth, tx: TruthTransaction, trace: T
   const name = named(trace, tx);
   const stated = trace.edges.map((edge) => edgeFact({ ...edge, from: name(edge.from) }));
   const commits = new Set(Object.keys(truth.blocks.find(({ number }) => number === tx.block)?.commits ?? {}));
-  // Of which nobody saw where the block came from, or who asked for the endorsement or sent the transaction, is half an edge: missing,
-  // not wrong.
+  // An edge whose sender is not in the evidence is only half known. It counts as missing, not as wrong.
   const halves = [
     ...[...commits].map((peer) => ({ point: 'commit', from: null, to: peer })),
     ...tx.edges.filter(({ point }) => point !== 'gateway').map(({ point, to }) => ({ point, from: null, to })),
   ].map(edgeFact);
-  // Where the logs cannot tell how peers passed blocks on, what a trace says of it can be neither demanded nor refuted.
+  // If the logs do not show how peers passed blocks on, a trace's gossip edges can be neither required nor refuted.
   const untold = truth.gossipKnown ? [] : stated.filter((fact) => fact.startsWith('gossip '));
   tally.set(
     tx.txId,

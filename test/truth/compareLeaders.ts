@@ -1,12 +1,12 @@
 import type { LeaderTerm } from '#trace/topology/summaries.ts';
 import { type Truth, type TruthLeader, micros } from './truth.ts';
 
-/** Several lines tell one start or stop within this time. */
+/** Lines within this time report the same start or stop. */
 const SAME_MOMENT_US = 1000;
 
 type Kind = LeaderTerm['kind'];
 
-/** What is wrong with the end that a term states: a killed leader's is noticed only when the next one takes over. */
+/** Describes what is wrong with a term's stated end. A killed leader's end is noticed only when the next leader takes over. */
 function endDifference(truth: TruthLeader, next: TruthLeader | undefined, stated: string | null): string | null {
   if (truth.until === null) {
     return stated === null ? null : `ended at ${stated}, though it still led`;

@@ -1,7 +1,7 @@
 import type { Trace } from '#trace/trace.ts';
 
 const NO_TIME = { startedAt: null, endedAt: null, durationUs: null };
-/** Nothing is known: stands in where there is no trace, and is what a trace made by hand adds to. */
+/** A trace without any facts. It replaces a missing trace, and is the base of hand-written traces. */
 export const EMPTY_TRACE: Trace = {
   channel: '',
   txId: '',

@@ -1,6 +1,6 @@
 /**
- * What a node would have written at a lower logging level: the recordings were made at debug, and filtering their lines
- * gives the logs of a less talkative network without recording it again.
+ * Simulates a lower log level. The recordings were made at debug level, so filtering their lines gives the logs of a less verbose network
+ * without recording it again.
  */
 
 /** `FABRIC_LOGGING_SPEC` of peers and orderers. */
@@ -10,14 +10,14 @@ export interface LoggingSpec {
 }
 
 export const LOGGING_SPECS = {
-  /** As most networks run. */
+  /** The level at which most networks run. */
   info: { peer: 'info', orderer: 'info' },
-  /** The few loggers that show who called whom and how blocks travel. */
+  /** Debug level for only the few loggers that show calls between nodes and the path of blocks. */
   lean: {
     peer: 'info:endorser=debug:gateway=debug:common.deliver=debug:peer.blocksprovider=debug:gossip.comm=debug:gossip.gossip=debug:gossip.state=debug',
     orderer: 'info:orderer.common.broadcast=debug:common.deliver=debug:orderer.common.multichannel=debug',
   },
-  /** All that was recorded. */
+  /** Everything that was recorded. */
   all: { peer: 'debug', orderer: 'debug' },
 } as const satisfies Record<string, LoggingSpec>;
 export type LoggingLevel = keyof typeof LOGGING_SPECS;
@@ -89,7 +89,7 @@ export function filterLevel(lines: readonly string[], spec: string): string[] {
   });
 }
 
-/** The same over a whole log: text in, text out. `node` is the log's file name or anything that begins with `orderer` or not. */
+/** Filters a whole log's text. `node` is the log's file name, of which only the prefix `orderer` matters. */
 export function filterLog(text: string, level: LoggingLevel, node: string): string {
   const spec: LoggingSpec = LOGGING_SPECS[level];
   const lines = filterLevel(text.split('\n'), node.startsWith('orderer') ? spec.orderer : spec.peer);

@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import type { Trace } from '#trace/trace.ts';
 import { type TruthPoint, isUnnamedClient, micros } from './truth.ts';
 
-/** A log line, quoted as it is. `file` is the log's name without `.gz`, `at` UTC with microseconds (truncated). */
+/** A log line, quoted verbatim. `file` is the log's name without `.gz`, and `at` is in UTC, truncated to microseconds. */
 export interface GoldenLine {
   readonly file: string;
   readonly at: string;
@@ -18,10 +18,10 @@ export interface GoldenEdge {
   /** The hand-over's request; null where it is only known that it happened. */
   readonly at: string | null;
   readonly respondedAt: string | null;
-  /** Of the answer; for `commit` the validation code's name. */
+  /** The status of the response, or for `commit` the name of the validation code. */
   readonly status: number | string | null;
   readonly block: number | null;
-  /** `deliver` only: the orderer's own line, where its stream can be told to be this peer's. */
+  /** For `deliver` only: the time of the orderer's own line, if its stream can be matched with this peer. */
   readonly sentAt?: string | null;
   /** `endorse` only: the endorser's first line that names the transaction, which a decoder may take as the request. */
   readonly namedAt?: string;
@@ -30,7 +30,7 @@ export interface GoldenEdge {
   readonly evidence: readonly GoldenLine[];
 }
 
-/** One transaction whose every hand-over was worked out by hand. */
+/** A reference trace of one transaction, with every call worked out directly from the logs. */
 export interface Golden {
   readonly recording: 'fabric-v3.1.5' | 'fabric-v2.5.9';
   readonly txId: string;
@@ -48,7 +48,7 @@ export interface Golden {
   readonly duplicates: readonly { readonly block: number; readonly index: number; readonly code: string }[];
   readonly missing: readonly string[];
   readonly reasoning: readonly string[];
-  /** What is ambiguous. */
+  /** Notes on what is ambiguous. */
   readonly notes: readonly string[];
   /** In order of time. */
   readonly edges: readonly GoldenEdge[];
@@ -125,8 +125,8 @@ function sorted(ids: readonly string[]): string[] {
 }
 
 /**
- * How a trace made of all evidence differs from the golden one, in lines for people; empty if it does not. Every edge must be
- * there once and no other; where both state a time it must be that of a line which shows the edge.
+ * Lists how a trace from all evidence differs from the golden trace, as readable lines. Every edge must occur exactly once. If both traces
+ * give a time, it must be the time of a line that shows the edge.
  */
 export function goldenDifferences(golden: Golden, trace: Trace, toleranceUs = 2): string[] {
   const differences = edgeDifferences(golden, trace, toleranceUs);
@@ -136,7 +136,7 @@ export function goldenDifferences(golden: Golden, trace: Trace, toleranceUs = 2)
     }
   };
   same('code', trace.code, golden.code);
-  // Of a client that no block names, a trace knows nothing for certain.
+  // A trace may leave out the creator if no block names the client.
   if (trace.creator !== null || !isUnnamedClient(golden.creator)) {
     same('creator', trace.creator, golden.creator);
   }

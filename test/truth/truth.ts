@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * What really happened in a recorded network, worked out of the raw logs and blocks by `test/truth/make/`, which shares no
- * code with `trace/` and `collector/`. FTL's traces are checked against it.
+ * The ground truth of a recorded network, against which FTL's traces are checked. `test/truth/make/` derives it from the raw logs and
+ * blocks, and shares no code with `trace/` and `collector/`.
  */
 
 export type TruthPoint = 'gateway' | 'endorse' | 'broadcast' | 'deliver' | 'gossip' | 'commit';
@@ -16,7 +16,7 @@ export type Evidence = 'log' | 'derived' | 'attempt' | 'unseen';
 
 export interface TruthEdge {
   readonly point: TruthPoint;
-  /** Participant ID `MSP/CN`; null where nobody handed the block over (the genesis block at `peer channel join`). */
+  /** The sender's participant ID, `MSP/CN`. Null if there was no sender, as for the genesis block at `peer channel join`. */
   readonly from: string | null;
   readonly to: string;
   readonly evidence: Evidence;
@@ -56,7 +56,7 @@ export interface TruthTransaction {
   readonly block: number | null;
   readonly index: number | null;
   readonly duplicates: readonly { readonly block: number; readonly index: number; readonly code: string }[];
-  /** From the block; without a block `MSP/client`, or `client` where not even the MSP is in the evidence; null for genesis. */
+  /** The creator from the block. Without a block, it is `MSP/client`, or `client` if the MSP is unknown too. Null for genesis. */
   readonly creator: string | null;
   readonly creatorMsp: string | null;
   readonly chaincode: string | null;
@@ -75,7 +75,7 @@ export interface TruthLeader {
   readonly from: string;
   /** Null: still leading at the end of the recording. */
   readonly until: string | null;
-  /** `static`: leads without an election; `killed`: no line says so, its log breaks off. */
+  /** `static` means a leader without an election. `killed` means that the log breaks off without a line about a stop. */
   readonly how: 'elected' | 'static' | 'consensus';
   readonly ended: 'killed' | 'stopped' | null;
 }
@@ -83,7 +83,7 @@ export interface TruthLeader {
 export interface Truth {
   readonly recording: string;
   readonly channel: string;
-  /** False where the logs cannot tell how peers passed blocks on (info level, block gossip switched on). */
+  /** False if the logs do not show how peers passed blocks on, as at info level with block gossip enabled. */
   readonly gossipKnown: boolean;
   readonly nodes: readonly {
     readonly id: string;
@@ -105,7 +105,7 @@ export function edgesOf(truth: Truth, transaction: TruthTransaction): TruthEdge[
   return [...transaction.edges, ...(block?.edges ?? [])];
 }
 
-/** `client` or `MSP/client`: somebody of whom no certificate is in the evidence. */
+/** Whether an ID is `client` or `MSP/client`, which are used for a client whose certificate is not in the evidence. */
 export function isUnnamedClient(id: string): boolean {
   return id === 'client' || id.endsWith('/client');
 }

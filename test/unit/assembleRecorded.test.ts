@@ -23,8 +23,8 @@ const ways = (trace: Trace) => trace.edges.map(({ point, from, to }) => `${point
 const COMPLETE = ['outcome', 'block', 'creator', 'endorsers', 'commits'] as const;
 
 /**
- * The truth was worked out by other means; this file shows all else that a change of the code changes. `vitest --update=all` writes it
- * anew: read the difference before it is committed.
+ * The truth is checked separately. This snapshot shows every other effect of a code change. `vitest --update=all` rewrites it, so read the
+ * difference before you commit it.
  */
 const fileOf = (recording: string, name: string) => `${VECTORS}/${recording}/traces/${name}.txt`;
 const writtenOf = (recording: 'fabric-v3.1.5' | 'fabric-v2.5.9', { traces }: ReturnType<typeof traceAll>) =>

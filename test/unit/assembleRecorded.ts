@@ -57,8 +57,8 @@ export interface RecordedTrace {
 }
 
 /**
- * Every transaction of which the records tell, assembled from just the records that concern it.
- * @param now microseconds; without, nothing was written but these records
+ * Assembles every transaction in the records, each from only the records that concern it.
+ * @param now in microseconds. Without it, the records are assumed to be complete
  */
 export function traceAll(
   records: readonly StoredRecord[],
@@ -73,8 +73,8 @@ const placeIn = (places: Map<string, Set<string>>, id: string, channel: string) 
   places.set(id, (places.get(id) ?? new Set()).add(channel));
 
 /**
- * The records of each channel. One that names a transaction without its channel belongs to the channels that others name with it,
- * as it does in a store; to `''` where nobody names one.
+ * Groups the records by channel. As in a store, a record without a channel goes to the channels that other records name for its
+ * transaction, or to `''` if there are none.
  */
 function byChannel(records: readonly StoredRecord[]): ReadonlyMap<string, readonly StoredRecord[]> {
   const channels = new Map<string, StoredRecord[]>();

@@ -9,7 +9,7 @@ import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
-/** For tests: the complete chains of two Go networks, as a peer of each stored them, and what the peer said of them. */
+/** The complete chains of two Go networks, as a peer of each stored them, with the codes and hashes that the peer computed. */
 export interface RecordedChain {
   readonly name: string;
   readonly channel: string;

@@ -25,7 +25,7 @@ export const CHANNEL = 'own';
 export const org1 = ownOrganization('Org1MSP');
 export const org2: TestOrganization = makeOrganization('Org2MSP', 'peer');
 export const orderers: TestOrganization = makeOrganization('OrdererMSP', 'orderer');
-/** Of no organisation that the channel knows. */
+/** An organisation that is not a member of the channel. */
 export const stranger: TestOrganization = makeOrganization('StrangerMSP', 'peer');
 
 export const policyText = (text: string): Uint8Array => signaturePolicyAsApplicationPolicy(signaturePolicyBytes(text));

@@ -105,7 +105,7 @@ const query = trace({
 });
 
 describe('compareWithTruth', () => {
-  it('finds every fact of traces that tell the whole truth, an ID known by its prefix included', () => {
+  it('finds no differences for complete traces, even if an ID is known only by its prefix', () => {
     const report = compareWithTruth(truth, [perfect, query]);
     expect(report.differences).toEqual([]);
     expect(report.aspects).toEqual({
@@ -127,7 +127,7 @@ describe('compareWithTruth', () => {
     expect(report.aspects.edges).toEqual({ true: 7, found: 6, wrong: 0 });
   });
 
-  it('tells wrong from missing', () => {
+  it('distinguishes wrong facts from missing facts', () => {
     const lying = {
       ...perfect,
       code: 'MVCC_READ_CONFLICT',

@@ -10,8 +10,8 @@ import { expect, test } from 'vitest';
 import { traceAll } from './assembleRecorded.ts';
 
 /**
- * Whatever part of a network's logs and blocks somebody has, FTL states nothing that the whole of them contradicts.
- * `CUTS_SEED` tries others, `CUTS_RUNS` that many times as many and a larger network too.
+ * Given any part of a network's logs and blocks, FTL must state nothing that the whole recording contradicts. `CUTS_SEED` selects other
+ * parts. `CUTS_RUNS` multiplies their number, and adds a larger network.
  */
 const seed = Number(process.env['CUTS_SEED'] ?? 1);
 const times = Number(process.env['CUTS_RUNS'] ?? 1);
@@ -32,7 +32,7 @@ const stored: Tracing = async (records) => {
   }
 };
 
-/** The last one has fifty times as many lines: it takes part where somebody asks for more than the usual. */
+/** The last recording has fifty times as many lines, so it is used only if `CUTS_RUNS` is set. */
 const recordings = process.env['CUTS_RUNS'] === undefined ? CUT_RECORDINGS.slice(0, -1) : CUT_RECORDINGS;
 /** A cut of the incidents has five times as many transactions as one of the others. */
 const runsOf = (recording: string) =>

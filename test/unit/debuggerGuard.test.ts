@@ -28,7 +28,7 @@ async function isOpenAfter(script: string, flags: readonly string[] = []): Promi
 }
 
 describe('SIGUSR1', needs('posix'), () => {
-  it('leaves no debugger open if it came before the first module', async () => {
+  it('leaves no debugger open if SIGUSR1 arrived before the first module loaded', async () => {
     expect(await isOpenAfter(`${SIGNAL} ${until('url()')} ${GUARD}`)).toBe(false);
   });
 

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ELASTICSEARCH_VERSION, elasticsearchHome } from '../kit/elasticsearch/elasticsearchDistribution.ts';
 
 const ZIP = `elasticsearch-${ELASTICSEARCH_VERSION}.zip`;
-/** Of `other`, as sha256sum has it. */
+/** The SHA-256 of the text `other`, as sha256sum prints it. */
 const OTHER_SHA256 = 'd9298a10d1b0735837dc4bd85dac641b0f3cef27a47e5d53a54f2f3f5b2fcffa';
 const WRONG = new RegExp(
   `${ZIP.replaceAll('.', String.raw`\.`)} has the wrong checksum: expected SHA-256 [0-9a-f]{64}, found ${OTHER_SHA256}`,

@@ -5,15 +5,15 @@ import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
 import { openGoLedger } from '#fabric/blockFiles/goLedger.ts';
 
 /**
- * For tests: a channel of one organisation whose chaincode has two collections, one whose data lives for three blocks, as a Go peer
- * of release 3.1.5 kept it. Its transactions read hashes before and after their time, write them again, purge them and set policies.
+ * A channel that a Go peer 3.1.5 recorded, with one organisation and two collections, one of which expires after three blocks. Its
+ * transactions read hashes before and after expiry, rewrite and purge them, and set policies.
  */
 export const EXPIRY_CHAIN = resolve(import.meta.dirname, '../vectors/private-expiry');
 export const EXPIRY_CHANNEL = 'snap';
-/** Of the snapshot that the peer made on its way. */
+/** The block at which the peer took a snapshot. */
 export const SNAPSHOT_BLOCK = 20;
 
-/** Lays the block file out as the peer had it, and opens it. Whoever asks for it closes it. */
+/** Writes the block file into a peer's folder layout, and opens it. The caller must close it. */
 export async function openExpiryChain(folder: string): Promise<BlockReader> {
   const chain = join(folder, 'chains', 'chains', EXPIRY_CHANNEL);
   await mkdir(chain, { recursive: true });

@@ -2,14 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { codesOf, type ImportedCase, importCase, messagesOf } from '#test/truth/fieldCases/importCase.ts';
 
-/** What people bring when they ask what happened to a transaction, and the right answer to each. `docs/audit/questions.md` tells the same. */
+/** The files that people bring when they ask what happened to a transaction, and the right answer to each. See `docs/audit/questions.md`. */
 
 const states = ({ summaries }: ImportedCase) => summaries.map(({ state }) => state);
 const nodeEvents = ({ nodes }: ImportedCase) =>
   nodes.flatMap(({ id, events }) => (events ?? []).map(({ kind, message }) => ({ id, kind, message })));
 
 describe('what happened', () => {
-  it('control: a conflict with its key, and an outcome that nobody can know without blocks', async () => {
+  it('control: shows a conflict with its key, and an unknown outcome without blocks', async () => {
     const found = await importCase(['control']);
     const conflict = found.trace('6530d8c3');
     expect(conflict).toMatchObject({ state: 'invalid', code: 'MVCC_READ_CONFLICT' });
@@ -37,7 +37,7 @@ describe('what happened', () => {
     expect(codesOf(found.trace('af383bf1'))).toEqual(['outcome_unknown']);
   });
 
-  it('chaincode-500-sdk: the log cannot tell a refusal from a query', async () => {
+  it('chaincode-500-sdk: the log does not distinguish a refusal from a query', async () => {
     const trace = (await importCase(['chaincode-500-sdk'])).trace('e100cfe1');
     expect(trace.state).toBe('unknown');
     expect(messagesOf(trace)).toMatch(/may have rejected/);
@@ -110,7 +110,7 @@ describe('what happened', () => {
     );
   });
 
-  it('commit-timeout-with-blocks: valid, and who was late', async () => {
+  it('commit-timeout-with-blocks: shows the transaction as valid, and names the late peer', async () => {
     const trace = (await importCase(['commit-timeout-with-blocks'])).trace('a3449cdf');
     expect(trace).toMatchObject({ state: 'valid', code: 'VALID' });
     expect(codesOf(trace)).toEqual(['late_commit']);
@@ -118,7 +118,7 @@ describe('what happened', () => {
     expect(messagesOf(trace)).not.toMatch(/480 min/);
   });
 
-  it('couchdb-down: who lacks the block, in the words of its panic', async () => {
+  it('couchdb-down: names the peer that lacks the block, and quotes its panic', async () => {
     const trace = (await importCase(['couchdb-down'])).trace('6396e4a7');
     expect(trace).toMatchObject({ state: 'invalid', missing: [expect.stringContaining('nordfracht')] });
     expect(messagesOf(trace)).toMatch(/couchdb/i);
@@ -136,7 +136,7 @@ describe('what happened', () => {
     const sdk = await importCase(['chaincode-not-installed/sdk']);
     expect(states(gateway)).toEqual(['rejected']);
     expect(messagesOf(gateway.trace('e8865a00'))).toMatch(/not installed/);
-    // Of a proposal that an SDK sent, the endorser's line names no transaction.
+    // For a proposal that an SDK sent, the endorser's line names no transaction.
     expect(nodeEvents(sdk)).toMatchObject([{ message: expect.stringContaining('not installed') as string }]);
   });
 
@@ -182,7 +182,7 @@ describe('what happened', () => {
   });
 });
 
-describe('how it was saved', () => {
+describe('the forms in which logs were saved', () => {
   it.each([
     'logspout/logs.txt',
     'timestamps-flag/docker-logs-t.txt',
@@ -269,7 +269,7 @@ describe('how it was saved', () => {
   });
 });
 
-it('docs/audit/questions.md names an example of each question that is there', () => {
+it('docs/audit/questions.md names only examples that exist', () => {
   const page = readFileSync(new URL('../../docs/audit/questions.md', import.meta.url), 'utf8');
   const named = [...page.matchAll(/`([a-z-]+)`(?=(?:, `[a-z-]+`)* \|$)/gm)].map(([, name]) => name as string);
   expect(named.length).toBeGreaterThan(15);

@@ -193,7 +193,7 @@ it('reports a full disk only if the same process commits no further block', asyn
   expect(await incidentKinds(decode([start(), panic(2, 20), start(25), commit(2)]).records)).toEqual(['disk_full']);
 });
 
-it("does not take the error in a chaincode's output for a fault of the peer", async () => {
+it("does not mistake an error in a chaincode's output for a fault of the peer", async () => {
   const output =
     '2026-11-21T01:24:10.082Z error [c-api:lib/handler.js] [c-aaaa0001] Calling chaincode Invoke() returned error response [too many open files]. Sending ERROR message back to peer';
   const { records } = decode([

@@ -14,7 +14,7 @@ describe('the page of FTL’s own metrics', () => {
     expect(page).toBe(ftlMetricsPage());
   });
 
-  it('names all that a server tells', async () => {
+  it('lists every metric that a server exports', async () => {
     const server = await testServer({ traceMetrics: {} });
     try {
       const told = familiesOf(await (await server.get('/metrics')).text()).filter((name) => name.startsWith('ftl_'));

@@ -65,7 +65,7 @@ interface Truth {
   readonly affected: Readonly<Record<string, readonly string[]>>;
 }
 
-/** One transaction that failed by itself is a finding, and not an incident. */
+/** A single failed transaction is a finding, not an incident. */
 const FINDINGS = new Set(['phantom_read', 'duplicate_envelope']);
 
 const KINDS: Readonly<Record<string, IncidentKind>> = {
@@ -110,7 +110,7 @@ describe.for(INCIDENT_RECORDINGS)('%s', (folder) => {
     const found = inOrder(await imported(folder));
     expect(found.map(({ kind, nodes, to }) => [kind, nodes.map(nameOf), to === null])).toEqual(
       truth.map(({ kind, node, to }) => [
-        // While a node stays silent, its log cannot tell a freeze from a failed network.
+        // While a node stays silent, the logs cannot distinguish a freeze from a network failure.
         KINDS[kind] === 'node_frozen' && !to ? 'node_unreachable' : KINDS[kind],
         kind.startsWith('chaincode') ? [] : [node ?? []].flat().toSorted(),
         !to,
@@ -193,7 +193,7 @@ describe('fabric-incidents', () => {
         await settle(store);
         await readIncidents(store);
       }
-      // Each keeps the ID that its first evidence gave it.
+      // Each incident keeps the ID that it got from its first evidence.
       expect((await readIncidents(store)).incidents).toEqual(
         incidents.map(({ id: _id, ...rest }) => Object.assign(rest, { id: expect.any(String) })),
       );

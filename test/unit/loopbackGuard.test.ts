@@ -53,7 +53,7 @@ it.each([
   expect(connectArguments(args)[0]).toEqual(options);
 });
 
-it('hands on what stays on this machine as it is', () => {
+it('lets connections to this machine pass unchanged', () => {
   const { connect, reached, refused } = guarded();
   connect(7051, '127.0.0.1');
   connect({ path: '/run/a.sock' });
@@ -118,8 +118,8 @@ it('keeps the guard in a program that replaces its process', () => {
   expect(own['execve']?.('node', [], { A: 'b' })).toEqual(['node', [], { A: 'b', NODE_OPTIONS: '--import=guard' }]);
 });
 
-it('tells what a program was refused', async () => {
-  // Loaded before the guard, so that it is what lies below; and what it is called on is no socket.
+it('reports the targets that a child process was refused', async () => {
+  // The stub is loaded before the guard, so that the guard wraps it and no real socket is opened.
   const stub = "import net from 'node:net'; net.Socket.prototype.connect = () => console.log('stub');";
   const child = spawn(
     process.execPath,

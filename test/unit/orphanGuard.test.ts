@@ -8,7 +8,7 @@ import { expect, it } from 'vitest';
 
 const GUARD = fileURLToPath(new URL('../kit/processes/orphanGuard.ts', import.meta.url));
 
-/** Starts two processes as a server's launcher does, with a guard, and tells their group. */
+/** Starts two guarded processes as a server's launcher does, and prints their process group. */
 const PARENT = `
 const { spawn } = require('node:child_process');
 const [folder, how] = process.argv.slice(1);
@@ -54,7 +54,7 @@ it('kills a group whose parent was killed with kill -9, and removes its folder',
   await expect.poll(() => existsSync(folder), { timeout: 20_000 }).toBe(false);
 });
 
-it('kills it when it is told to, and leaves the folder', async () => {
+it('kills the process group on request, and keeps the folder', async () => {
   const { folder, group, end } = await parent('kill');
   expect(isAlive(group)).toBe(false);
   await end();

@@ -34,7 +34,7 @@ async function traceOf(prefix: string): Promise<Trace> {
   return (await store.trace(items.find(({ txId }) => txId.startsWith(prefix))!))!;
 }
 
-test("tells each failure of a cluster of FTL's orderers as one incident that has ended", async () => {
+test("reports each failure of a cluster of FTL's orderers as one incident that has ended", async () => {
   const report = await readIncidents(store);
   expect(titlesOf(report)).toEqual([
     'Leader orderer1 was down',

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** What belongs in the changelog. Readers of the page have one FTL, and do not know its history. */
+/** Matches history, which belongs in the changelog. Readers of the page know only their own version of FTL. */
 const HISTORY = [
   // Dates, except the start of Unix time, which is a value in requests.
   /\b(?!1970-01-01)(19|20)\d\d-\d\d-\d\d/,

@@ -37,7 +37,7 @@ test.for([
   expect(found.trace(id).state).toBe(state);
 });
 
-test('counts no call as submitted or as never ordered that nobody submitted', async () => {
+test('does not count a call that was never submitted as submitted or as never ordered', async () => {
   const { states, findings, breakdown } = await store.statistics({ by: ['function'] });
   expect(countOf('decided', states)).toBe(7);
   expect(findings.map(({ code }) => code)).toEqual(['outcome_unknown']);

@@ -10,7 +10,7 @@ import { MAJORITY, transaction } from './commitNetwork.ts';
 /** A private data collection of chaincode `basic`. */
 export interface TestCollection {
   readonly name: string;
-  /** In the policy language. */
+  /** The collection's members, in the policy language. */
   readonly members: string;
   readonly memberOnlyRead?: boolean;
   readonly requiredPeerCount?: number;
@@ -65,7 +65,7 @@ export function privateRwset(entries: Readonly<Record<string, string>>): ledger.
   return set;
 }
 
-/** What an endorser stores of a transaction until it is committed. */
+/** Builds the private data that an endorser stores until the transaction is committed. */
 export function endorsedData(entries: Readonly<Record<string, string>>): Uint8Array {
   const message = new transientstore.TxPvtReadWriteSetWithConfigInfo();
   message.setEndorsedAt(1);

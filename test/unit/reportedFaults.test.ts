@@ -37,7 +37,7 @@ async function outputOf(folder: string, { args: [command, ...files], stdin }: Ca
   }
 }
 
-test.each(NAMES)('tells the truth about the reported fault %s', async (name) => {
+test.each(NAMES)('diagnoses the reported fault %s correctly', async (name) => {
   const folder = vectorPath('reported-faults', name);
   const expected = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Case;
   const output = await outputOf(folder, expected);

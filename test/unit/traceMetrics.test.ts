@@ -22,7 +22,7 @@ const SECOND = 1000;
 interface Watched {
   readonly store: TraceStore;
   readonly metrics: TraceMetrics;
-  /** Adds records as they would come: in parts, with a look after each and this long until the next. */
+  /** Adds records in parts, as a collector would. After each part, it updates the metrics and lets `pauseMs` pass. */
   readonly feed: (all: readonly StoredRecord[], parts: number, pauseMs: number) => Promise<void>;
   readonly look: (afterMs: number) => Promise<void>;
   /** Values by labels, `name{label="value"}` without the metric's own name. */
@@ -95,7 +95,7 @@ async function watch(options: Partial<TraceMetricsOptions> = {}, store?: TraceSt
   };
 }
 
-/** What Go's own peer wrote into the blocks, by code. */
+/** Counts the validation codes that the Go peer wrote into the blocks. */
 function codesOfBlocks(): Record<string, number> {
   const { blocks } = JSON.parse(readFileSync(`${RECORDING}/validation.json`, 'utf8')) as {
     blocks: { transactions: { txId: string; validationCode: string }[] }[];
@@ -103,7 +103,7 @@ function codesOfBlocks(): Record<string, number> {
   const codes: Record<string, number> = {};
   const seen = new Set<string>();
   for (const { txId, validationCode } of blocks.flatMap(({ transactions }) => transactions)) {
-    // One that was ordered twice is one transaction, with the code of the first.
+    // A transaction that was ordered twice counts once, with the code of its first copy.
     if (seen.has(txId)) {
       continue;
     }
@@ -165,7 +165,7 @@ describe('on the recorded network', () => {
     const told = async () =>
       [...(await read('ftl_findings_total'))].filter(([labels]) => !labels.includes('not_committed_by'));
     const findings = await told();
-    // A record that nobody had sent yet: every trace of the block changes, no figure does.
+    // Add a new record that changes every trace of the block, but must not change any metric.
     const late = records.find(({ record }) => record.ftl.point === 'gossip.commit')!;
     const copy = { id: 'f'.repeat(16), record: { ...late.record, 'service.node.name': 'peer9.org9.example.com' } };
     await store.append([copy]);
@@ -197,7 +197,7 @@ describe('on the recorded network', () => {
     await long.look(10 * SECOND);
     const labels = await long.exemplars();
     expect(labels.length).toBe(told.length);
-    // What has no ID of its own goes by its place, which is short.
+    // A transaction without an ID is named by its position in the block, which is short.
     expect(labels.filter(({ tx_id: id = 'block:' }) => !id.startsWith('block:'))).toEqual([]);
   });
 
@@ -232,7 +232,7 @@ describe('on the recorded network', () => {
     const orders = [...told].filter(([labels]) => labels.startsWith('_count') && labels.includes(' order '));
     expect(orders.reduce((sum, [, count]) => sum + count, 0)).toBe(ordered.length);
 
-    // Every commit but those of peers that caught up later; the node's own duration where nobody saw the block arrive.
+    // Expect every commit except catch-up commits. If a block's arrival was not recorded, the node's own duration is used.
     const commits = traces.flatMap(({ commits: all, edges }) =>
       all
         .filter(({ catchUp }) => catchUp === undefined)
@@ -320,11 +320,11 @@ describe('on the recorded network', () => {
   test('ignores a peer that has been behind for a week when counting partial commits', async () => {
     const [gone, late] = ['peer0.org3.example.com', 'peer1.org1.example.com'];
     const { feed, look, read, store } = await watch();
-    // All logs go on past the last block, so that a block that they don't name is lacking.
+    // Mark all logs as read beyond the last block, so that a block that they do not name counts as missing.
     const mark = writeReadMark({ until: Date.parse('2027-01-01T00:00:00Z') * 1000, hasLiveBlocks: false });
     await store.append([], new Map([[readMarkKey('logs'), mark]]));
     const height = Math.max(...records.map(numberOf));
-    /** As far as these peers have them. */
+    /** Returns the records up to a block, but for the named peers only up to their own height. */
     const until = (block: number, has: Readonly<Record<string, number>>) =>
       records.filter((one) => numberOf(one) <= Math.min(block, has[one.record['service.node.name'] ?? ''] ?? height));
     const partly = async () => (await read('ftl_partially_committed')).get(CHANNEL);

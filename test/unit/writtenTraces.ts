@@ -1,7 +1,7 @@
 import { type Network, scenario } from '#test/kit/logs/recordedLogs.ts';
 import type { Trace } from '#trace/trace.ts';
 
-/** Of each kind of outcome by each way that the recording's scenario has, the trace of the first transaction, as text. */
+/** Returns, as text, the first trace of each combination of outcome and client path in the recording's scenario. */
 export function writtenTraces(recording: Network, traces: readonly Trace[]): string {
   const first = new Map<string, string>();
   for (const { txId, via, observed } of scenario(recording)) {
@@ -17,7 +17,7 @@ function isMeant(id: string, { txId, txIdPrefix }: Trace): boolean {
   return txId === id || (txIdPrefix !== undefined && id.startsWith(txIdPrefix));
 }
 
-/** Of records their number alone; sentences of ours are tested where they are made. */
+/** Serialises a value with only the number of its records, and without FTL's sentences, which have their own tests. */
 function plain(value: unknown): string {
   return JSON.stringify(value, (key, held: unknown) => {
     if (key === 'records' && Array.isArray(held)) {

@@ -145,14 +145,14 @@ export class ClusterNode {
     await running?.server.stop();
   }
 
-  /** Stops without a word to the others, who see a crash. Its files are closed properly. */
+  /** Stops without notifying the other orderers, which see a crash. Its files are closed properly. */
   async kill(): Promise<void> {
     this.cut();
     await this.stop();
     this.heal();
   }
 
-  /** Until `heal`, nobody reaches this node, and it reaches nobody, except through Deliver streams that it has open. */
+  /** Disconnects this node in both directions until `heal`. Only the Deliver streams that it has open keep working. */
   cut(): void {
     this.#isCut = true;
     this.#dropConnections();

@@ -1,6 +1,6 @@
 import type { Registry } from 'prom-client';
 
-/** What an orderer's metrics say about the transactions that consensus has ordered since its start. */
+/** An orderer's metrics about the transactions that consensus has ordered since its start. */
 export interface ConsensusTraffic {
   readonly bytes: number;
   readonly byId: number;

@@ -14,9 +14,9 @@ const file = readFileSync(vectorPath('smartbft', 'exchange.json.br'));
 const stored = JSON.parse(brotliDecompressSync(file).toString()) as Stored;
 const bytes = (base64: string): Uint8Array => new Uint8Array(Buffer.from(base64, 'base64'));
 
-/** What Go's BFT orderers sent to consenter 2. */
+/** Recorded messages that Go's BFT orderers sent to consenter 2. */
 export const GO_BFT = {
-  /** One of each type. The pre-prepare, the prepare and the commit are those of `block`. */
+  /** One message of each type. The pre-prepare, the prepare and the commit belong to `block`. */
   messages: new Map(Object.entries(stored.messages).map(([type, base64]) => [type, bytes(base64)])),
   block: bytes(stored.block),
   authRequest: bytes(stored.authRequest),

@@ -61,7 +61,7 @@ export class GoOrdererCopy implements Disposable {
     return globSync(this.path(pattern)).toSorted();
   }
 
-  /** Each file and folder, with a hash of its content. */
+  /** Lists each file and folder, with a hash of each file's content. */
   contents(): string[] {
     return this.find('**').map((path) => (statSync(path).isFile() ? `${path} ${hash(path)}` : path));
   }

@@ -6,7 +6,7 @@ import type { Chain } from '#node/deliver/chain.ts';
 import { type DeliverAnswer, readResponse } from '#fabric/client/deliverResponse.ts';
 import type { Delivery, DeliverService } from '#node/deliver/deliverService.ts';
 
-/** A chain in memory that grows when told. */
+/** A chain in memory to which the test appends blocks. */
 export class MemoryChain implements Chain {
   readonly channelId: string;
   readonly firstBlock: number;
@@ -106,5 +106,5 @@ export function answered(
   return outcome(service.handle(delivery, requestsOf(...requests), context));
 }
 
-/** What the call is ended with when a client goes away. */
+/** The error with which a call ends when its client disconnects. */
 export const CANCELLED = new RpcError('CANCELLED', 'the client went away');

@@ -66,7 +66,7 @@ export async function blockOf(orderer: Orderer, number: number, channelId?: stri
   return (await chain.block(number)) as BlockView;
 }
 
-/** All blocks that are there. */
+/** Returns all blocks of the orderer's ledger. */
 export async function allBlocks(orderer: Orderer, channelId?: string): Promise<BlockView[]> {
   const chain = chainOf(orderer, channelId);
   const blocks: BlockView[] = [];

@@ -10,7 +10,7 @@ import { OrdererNetwork, type TestChannelOptions } from './ordererNetwork.ts';
 export interface ClusterSetup extends NodeSetup {
   readonly size: number;
   readonly network?: OrdererNetwork;
-  /** Of `mychannel`, in its genesis block and in each update. */
+  /** The settings of `mychannel`, for its genesis block and for each update. */
   readonly channel?: TestChannelOptions;
 }
 

@@ -34,34 +34,34 @@ export interface TestChannelOptions {
   readonly bft?: TestBftOptions;
   /** Whether a new channel has the capability V3_0. Default: with `bft`. */
   readonly v3?: boolean;
-  /** Default: as it is, which is off in a new channel. */
+  /** By default, the setting is left unchanged. It is off in a new channel. */
   readonly orderById?: boolean;
   readonly maxInflightBlocks?: number;
   readonly tickInterval?: string;
   readonly electionTick?: number;
   readonly snapshotIntervalSize?: number;
-  /** Where followers pull blocks from. Default: nowhere, so that no test dials a port that it does not own. */
+  /** The addresses from which followers pull blocks. Empty by default, so that no test dials a port that it does not own. */
   readonly endpoints?: readonly string[];
 }
 
 /** A consenter's TLS certificate, with its `host:port` if others dial it. */
 export interface TestConsenter extends Holder {
   readonly address?: string;
-  /** With BFT. Default: 1 and the network's `signer`. */
+  /** The consenter's ID and signer, for BFT. The defaults are 1 and the network's `signer`. */
   readonly id?: number;
   readonly signer?: Signer;
 }
 
 const NOTHING = new Uint8Array(0);
 
-/** Organisations, keys and TLS of a network, made on the spot; its channels have one etcdraft consenter. */
+/** A network's organisations, keys and TLS certificates, freshly generated. Its channels have one etcdraft consenter. */
 export class OrdererNetwork {
   readonly org1: TestOrganization;
   readonly ordererOrg: TestOrganization;
   readonly tlsAuthority: Holder;
-  /** Of the orderer's TLS server. */
+  /** The orderer's TLS server certificate. */
   readonly server: Holder;
-  /** Of an administrator's TLS client. */
+  /** An administrator's TLS client certificate. */
   readonly client: Holder;
 
   constructor(
@@ -96,7 +96,7 @@ export class OrdererNetwork {
     return genesisBlock(genesisEnvelope(channelId, this.config(options, consenters)));
   }
 
-  /** A transaction that a client of the organisation made, with its ID. */
+  /** Returns a transaction from one of the organisation's clients. */
   transaction(
     parts: { readonly channelId?: string; readonly creator?: Signer; readonly bytes?: number } = {},
   ): Uint8Array {

@@ -8,7 +8,7 @@ import type { PendingDurability } from '#node/orderer/consensus/raft/accepted/pe
 import { Orderer } from '#node/orderer/orderer.ts';
 import { answerOf } from './ordererNetwork.ts';
 
-/** What the child needs of a network, as JSON in its folder. */
+/** The keys and certificates that the child process needs, saved as JSON in its folder. */
 export interface ChildMaterial {
   readonly node: Keys;
   readonly client: Keys;

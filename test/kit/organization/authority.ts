@@ -16,7 +16,7 @@ import { X509Msp } from '#fabric/msp/x509Msp.ts';
 
 export type Algorithm = 'P-256' | 'P-384' | 'Ed25519' | 'RSA';
 
-/** A certificate with its key, made on the spot. */
+/** A freshly generated certificate with its key. */
 export interface Holder extends KeyedCertificate {
   readonly pem: Uint8Array;
 }
@@ -124,7 +124,7 @@ export function serialized(holder: { readonly pem: Uint8Array } | Certificate, m
   return identity.serializeBinary();
 }
 
-/** An MSP of the newest version, unless told. */
+/** Creates an MSP, by default of the newest version. */
 export function setup(
   roots: readonly Holder[],
   more: Partial<MspDefinition> = {},
@@ -133,7 +133,7 @@ export function setup(
   return new X509Msp(definition(roots, more), version);
 }
 
-/** Code of the error that an identity meets on its way in or when it is validated; null for a member in good standing. */
+/** Returns the code of the error from deserialising or validating an identity; null for a valid member. */
 export function errorOf(owner: X509Msp, holder: { readonly pem: Uint8Array } | Certificate): string | null {
   try {
     owner.deserializeIdentity(serialized(holder, owner.mspId)).validate();

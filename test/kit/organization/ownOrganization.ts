@@ -12,12 +12,12 @@ import {
 import type { X509Msp } from '#fabric/msp/x509Msp.ts';
 import type { TestOrganization } from '../channel/signedChannel.ts';
 
-/** An organisation that keeps its authority, so that anybody can be made a member, or be revoked. */
+/** An organisation that keeps its CA, so that tests can issue and revoke members. */
 export interface OwnOrganization extends TestOrganization {
   readonly admin: Signer;
   /** A client whose certificate is on the organisation's revocation list. */
   readonly revoked: Signer;
-  /** The same of a peer. */
+  /** A peer whose certificate is revoked. */
   readonly revokedNode: Signer;
   readonly msp: X509Msp;
   member(name: string, unit: string, more?: HolderOptions): Signer;

@@ -34,7 +34,7 @@ export const CHANNEL = 'mychannel';
  */
 export type GoRecording = 'early' | 'late' | 'fromSnapshot';
 
-/** What Go's peer wrote in its snapshot after a block. The hash covers state, private data hashes, collections and transaction IDs. */
+/** Returns the snapshot metadata that Go's peer wrote after a block. Its hash covers state, private data hashes, collections and IDs. */
 export function goSnapshot(block: 14 | 18): object {
   return JSON.parse(readFileSync(vectorPath(`go-peer/snapshot${block}.json`), 'utf8')) as object;
 }
@@ -97,7 +97,7 @@ export class GoPeerFolder implements Disposable {
     return Takeover.prepare(this.root, log, interrupted);
   }
 
-  /** What a peer does at its start. */
+  /** Takes over the Go peer's folder, as FTL's peer does at its start. */
   async takeOver(options: Partial<TakeoverOptions> = {}, interrupted?: Promise<void>): Promise<void> {
     await using takeover = await this.prepare(interrupted);
     const { folders } = this;
@@ -109,7 +109,7 @@ export class GoPeerFolder implements Disposable {
     return PeerLedger.open({ ...options, folder: this.folders.ledgers, channelId: CHANNEL });
   }
 
-  /** What FTL's ledger contains, in short. */
+  /** Returns a short description of the content of FTL's ledger. */
   async contents(options: Pick<TakeoverOptions, 'state'> = {}) {
     await using ledger = await this.ledger(options);
     const snapshot = join(this.root, 'checkedSnapshot');

@@ -42,7 +42,7 @@ const QUICK: Readonly<Record<string, string>> = {
   CORE_PEER_GOSSIP_ELECTION_LEADERELECTIONDURATION: '300ms',
 };
 
-/** One peer takes blocks from the orderer, and passes them on. */
+/** Settings with which one elected peer pulls blocks from the orderer and passes them on. */
 export const ELECTED: Readonly<Record<string, string>> = {
   CORE_PEER_GOSSIP_USELEADERELECTION: 'true',
   CORE_PEER_GOSSIP_ORGLEADER: 'false',
@@ -113,7 +113,7 @@ export class GossipingPeers implements AsyncDisposable {
     return network;
   }
 
-  /** Those that run. */
+  /** The peers that are running. */
   get peers(): readonly Peer[] {
     return [...this.#peers.values()];
   }
@@ -148,7 +148,7 @@ export class GossipingPeers implements AsyncDisposable {
     return (
       readFileSync(this.#folder.node(name).records, 'utf8')
         .split('\n')
-        // What follows the last line's end is still being written.
+        // Drop the text after the last line break, which is still being written.
         .slice(0, -1)
         .map((line) => (JSON.parse(line) as { readonly ftl: Record<string, unknown> }).ftl)
     );

@@ -7,7 +7,7 @@ import type {
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 import type { ResponseMessage } from '#fabric/protos/transactionMessages.ts';
 
-/** What a chaincode of a test works with: the simulator itself, in place of the shim. */
+/** The interface of a test chaincode, which uses the simulator directly instead of the shim. */
 export interface TestStub {
   readonly invocation: ChaincodeInvocation;
   readonly namespace: string;

@@ -7,7 +7,7 @@ import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { JoinedChannels, type JoinedChannelsModules, type JoinedChannelsOptions } from '#node/peer/joinedChannels.ts';
 import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
 
-/** Gives blocks from a list, as they come. */
+/** A block source that delivers the blocks of a list, including blocks that are added later. */
 export class ListSource implements BlockSource {
   readonly rejected: { readonly block: number; readonly reason: string }[] = [];
   configChanges = 0;

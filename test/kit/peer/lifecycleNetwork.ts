@@ -44,7 +44,7 @@ export interface Answer {
   readonly results: SimulationResults | null;
 }
 
-/** Two organisations with a peer each, that hand private data to nobody. */
+/** Two organisations with one peer each. The peers do not distribute private data. */
 export class LifecycleNetwork implements AsyncDisposable {
   readonly org1: LifecyclePeer;
   readonly org2: LifecyclePeer;

@@ -22,7 +22,7 @@ import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { InProcessChaincodes } from './inProcessChaincodes.ts';
 import { TestPeerChannel } from './testPeerChannel.ts';
 
-/** Definitions as blocks committed them; which package runs one is told by hand. */
+/** Reads chaincode definitions from the committed blocks. The test sets which package runs each chaincode. */
 export class TestDefinitions implements ChaincodeDefinitionSource {
   readonly packages = new Map<string, string>();
 
@@ -118,7 +118,7 @@ export class TestPeer implements PeerChannels, AsyncDisposable {
     return Promise.reject(new Error(`cannot create ledger from snapshot ${folder}: no such folder`));
   }
 
-  /** What a client gets over gRPC. */
+  /** Sends a proposal, and returns the response that a gRPC client would get. */
   async propose(bytes: Uint8Array, more: Partial<CallContext> = {}): Promise<peer.ProposalResponse> {
     const context: CallContext = {
       address: '127.0.0.1:50000',

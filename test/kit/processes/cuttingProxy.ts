@@ -24,7 +24,7 @@ export async function cuttingProxy(
         to.write(bytes.subarray(0, limit - passed));
         passed += bytes.length;
         if (passed >= limit) {
-          // What it still takes goes out first.
+          // Cut in the next turn, so that the data already accepted is sent first.
           setImmediate(cut);
         }
       });

@@ -12,13 +12,13 @@ export interface Finished {
 }
 
 export interface RunOptions {
-  /** The command of another installation; this checkout's unless told. */
+  /** The command of another installation. The default is this checkout's. */
   readonly command?: string;
   readonly cwd?: string;
   readonly environment?: Readonly<Record<string, string>>;
   /** Standard input; none unless given. */
   readonly input?: string;
-  /** In octal; this process's unless given. */
+  /** The umask, in octal. The default is this process's. */
   readonly umask?: string;
 }
 

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { findProgram, TOOLS_FOLDER } from './program.ts';
 
 export const OLDEST_JAVA = 21;
-/** For a program that lives for minutes: the optimising compiler costs more than it brings, and nobody looks at counters in /tmp. */
+/** JVM options for a short-lived program. The optimising compiler would cost more than it saves, and the counters in /tmp are unused. */
 export const QUICK_JAVA: readonly string[] = ['-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
 const DEPENDENCY_PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1';
 const DOWNLOAD_MS = 600_000;
@@ -42,7 +42,7 @@ export async function cached(home: string, make: (work: string) => Promise<strin
   }
 }
 
-/** FTL_CACHE, else the user's folder for such things; the system's for root, as Elasticsearch must run as somebody else. */
+/** Returns FTL_CACHE or the user's cache folder. Root gets the system's, because Elasticsearch must run as another user. */
 export function cacheFolder(): string {
   const asked = process.env['FTL_CACHE'] ?? '';
   if (asked !== '') {
@@ -72,7 +72,7 @@ export function findJdk(): string | null {
   );
 }
 
-/** By the `release` file that every JDK has; 0 without. */
+/** Reads a JDK's major version from its `release` file; 0 if there is no such file. */
 function javaVersion(home: string): number {
   try {
     return Number(/^JAVA_VERSION="(\d+)/m.exec(readFileSync(join(home, 'release'), 'utf8'))?.[1] ?? 0);

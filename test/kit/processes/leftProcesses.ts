@@ -8,7 +8,7 @@ export interface LeftProcess {
   readonly command: string;
 }
 
-/** Processes that were started with this text in their environment. Only Linux tells; elsewhere there are none. */
+/** Lists the processes that were started with this text in their environment. Works only on Linux, and is empty elsewhere. */
 export function processesWith(text: string): readonly LeftProcess[] {
   return pids().flatMap((pid) => {
     try {
@@ -17,7 +17,7 @@ export function processesWith(text: string): readonly LeftProcess[] {
       }
       return { pid, command: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim() };
     } catch {
-      // It has ended meanwhile, or is somebody else's.
+      // The process has ended meanwhile, or belongs to another user.
       return [];
     }
   });

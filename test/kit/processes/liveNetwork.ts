@@ -32,14 +32,14 @@ const BIN = fileURLToPath(new URL('../../../bin/ftl.js', import.meta.url));
 const WAIT_MS = 120_000;
 
 export const CHANNEL = 'mychannel';
-/** What most tests call; any of its transactions may take it down. */
+/** The chaincode that most tests call. Any of its transactions may crash it. */
 export const CHAINCODE = 'faulty';
-/** The same code in processes of its own, for those who are not to be disturbed; one organisation's endorsement is enough. */
+/** The same code in separate processes, for clients that crashes must not disturb. One organisation's endorsement is enough. */
 export const STEADY = 'steady';
 /** The nodes run in processes of `ftl` itself. */
 export const FTL: NodeCommands = { program: process.execPath, args: [BIN] };
 
-/** What a node's `core.yaml` or `orderer.yaml` says other than the network tool wrote, by dotted key. */
+/** Overrides for a node's `core.yaml` or `orderer.yaml`, by dotted key. */
 export type NodeSettings = Readonly<Record<string, unknown>>;
 
 export interface LiveNetworkOptions {
@@ -51,11 +51,11 @@ export interface LiveNetworkOptions {
   readonly service?: boolean;
   /** Called when the folder exists, and no node runs yet. */
   readonly beforeStart?: (network: LiveNetwork) => void;
-  /** As a layout has it. */
+  /** The batch settings, as in a network layout. */
   readonly batch?: Readonly<Record<string, unknown>>;
 }
 
-/** How a transaction is made; what is left out is as an honest client does it. */
+/** Options for creating a transaction. The defaults are those of an honest client. */
 export interface Way {
   readonly signer?: Signer;
   readonly endorsers?: readonly GrpcClient[];
@@ -68,8 +68,8 @@ export interface Endorsed extends Endorsements {
 }
 
 /**
- * For tests: a network of FTL's own processes in a temporary folder, which goes with it: an orderer and two organisations with a peer
- * each, which run the chaincode of `test/chaincode/faulty` in processes of their own.
+ * A network of FTL's own processes in a temporary folder, which is deleted with it. It has an orderer and two organisations with one peer
+ * each. The peers run the chaincode of `test/chaincode/faulty` in separate processes.
  */
 export class LiveNetwork implements AsyncDisposable {
   readonly folder: NetworkFolder;
@@ -84,10 +84,10 @@ export class LiveNetwork implements AsyncDisposable {
 
   static async start(options: LiveNetworkOptions = {}): Promise<LiveNetwork> {
     const temporary = mkdtempSync(join(tmpdir(), 'ftl-faults-'));
-    // Where the peers run as root, their chaincode runs as somebody else, who has to pass through here.
+    // If the peers run as root, their chaincode runs as another user, who must be able to enter this folder.
     chmodSync(temporary, 0o755);
     const folder = new NetworkFolder(join(temporary, 'network'));
-    // Made some days ago, so that certificates can have expired since.
+    // Date the network two days back, so that tests can issue certificates that have already expired.
     const layout = await createNetwork(folder.path, layoutText(options), { now: new Date(Date.now() - 2 * DAY_MS) });
     const network = new LiveNetwork(folder, layout);
     for (const { peers, orderers } of layout.organizations) {
@@ -112,7 +112,7 @@ export class LiveNetwork implements AsyncDisposable {
   async up(): Promise<void> {
     const { folder } = this;
     await upNetwork({ folder, commands: FTL }, { connect, onProgress: () => {} }, AbortSignal.timeout(2 * WAIT_MS));
-    // What is connected already may still wait before it tries again.
+    // Existing connections may still be in their reconnect backoff, so wait until they are ready.
     await Promise.all([...this.peers, this.orderer].map((one) => one.ready(WAIT_MS)));
     await Promise.all(this.commits.map((one) => one.ready(AbortSignal.timeout(WAIT_MS))));
   }
@@ -171,7 +171,7 @@ export class LiveNetwork implements AsyncDisposable {
     return this.connections.organization('Org2');
   }
 
-  /** One of each organisation. */
+  /** A connection to each organisation's peer. */
   get peers(): readonly [GrpcClient, GrpcClient] {
     const [peer1, peer2] = [this.org1, this.org2].map((one) => this.connections.peer(one, firstOf(one.peers)));
     return [peer1 as GrpcClient, peer2 as GrpcClient];
@@ -191,7 +191,7 @@ export class LiveNetwork implements AsyncDisposable {
     return this.connections.signer(this.org1, 'User1');
   }
 
-  /** One of each organisation's peer. */
+  /** A commit watcher for each organisation's peer. */
   get commits(): readonly [CommitWatcher, CommitWatcher] {
     const [one, two] = [this.org1, this.org2].map((organization) =>
       this.connections.watcher(organization, firstOf(organization.peers), CHANNEL),
@@ -199,7 +199,7 @@ export class LiveNetwork implements AsyncDisposable {
     return [one as CommitWatcher, two as CommitWatcher];
   }
 
-  /** How a node is reached by those who make connections of their own. */
+  /** Returns a node's port and TLS roots, for tests that open their own connections. */
   addressOf(host: string): { readonly port: number; readonly tlsRoots: Buffer } {
     const ofHost = ({ host: own }: { readonly host: string }): boolean => own === host;
     const organization = this.layout.organizations.find((one) => nodesOf(one).some(ofHost)) as OrganizationLayout;
@@ -213,7 +213,7 @@ export class LiveNetwork implements AsyncDisposable {
     return connect({ address: `127.0.0.1:${through ?? port}`, serverName: host, tlsRoots });
   }
 
-  /** Somebody whom the organisation's authority vouches for. */
+  /** Returns a signer with a new certificate from the organisation's CA. */
   member({ mspId }: OrganizationLayout, name: string, options: HolderOptions = {}): Signer {
     const organization = this.layout.organizations.find((one) => one.mspId === mspId) as OrganizationLayout;
     return signerOf(mspId, issue(this.authority(organization), { name, units: ['client'], ...options }));

@@ -7,7 +7,7 @@ import { type Finished, finished } from './ftlProcess.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** Programs that need another machine, root, containers or a registry: their commands succeed if the files that they name are there. */
+/** Programs that need another machine, root, containers or a registry. Their stubs succeed if the files that they name exist. */
 const ELSEWHERE = [
   'amtool',
   'docker',
@@ -35,8 +35,8 @@ done
 `;
 
 /**
- * Commands that serve end once they do, and those that check an engine or a cluster must say that it is missing. A store in Elasticsearch
- * and a Fabric CA are no matter of these tests.
+ * A wrapper for `ftl`. Serving commands are stopped once they serve, and commands that check an engine or a cluster must report that it is
+ * missing. Commands for Elasticsearch and Fabric CA are skipped.
  */
 const FTL = `#!/bin/sh
 case " $* " in *" elasticsearch:"*|" identity "*) exit 0 ;; esac
@@ -94,11 +94,11 @@ esac
 
 export interface ManualShellOptions {
   readonly folder: string;
-  /** Of a running FTL, in the place of http://127.0.0.1:3850. */
+  /** The URL of a running FTL, which replaces http://127.0.0.1:3850. */
   readonly url: string;
 }
 
-/** What the reader types where a command asks for a password. */
+/** The input for commands that ask for a password. */
 export const PASSWORD = 'correct horse battery staple\n';
 
 /**
@@ -128,12 +128,12 @@ export class ManualShell {
     }
   }
 
-  /** As the manual has it, for this folder. */
+  /** Adapts the paths and addresses in the manual's text to this folder. */
   adapt(text: string): string {
     return (
       text
         .replaceAll('http://127.0.0.1:3850', this.#url)
-        // A broker is dialled, not bound, so no free port stands for it.
+        // FTL connects to a broker instead of listening there, so a free port cannot replace this address.
         .replaceAll('127.0.0.1:9092', 'kafka.invalid:9092')
         .replaceAll(/(?:0\.0\.0\.0|127\.0\.0\.1):\d{4}\b(?!\/)/g, '127.0.0.1:0')
         .replaceAll(/\b([a-zA-Z]*[pP]ort): \d+/g, '$1: 0')

@@ -1,13 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
 import { type Finished, finished, spawnFtl } from './ftlProcess.ts';
 
-/** Of a node's log, on standard error. */
+/** A line of a node's log on standard error. */
 export interface LogLine {
   readonly msg: string;
   readonly [field: string]: unknown;
 }
 
-/** A node in a process of its own, as an operator starts it. Who starts it stops it. */
+/** A node in its own process, started as an operator would. The caller must stop it. */
 export class NodeProcess {
   readonly #child: ChildProcess;
   readonly #ended: Promise<Finished>;
@@ -24,7 +24,7 @@ export class NodeProcess {
     return whole.split('\n').flatMap((line) => (line.startsWith('{') ? (JSON.parse(line) as LogLine) : []));
   }
 
-  /** Resolves when it says so. @throws what it said at its end */
+  /** Resolves when the node logs this message. @throws the node's output if it exits first */
   async says(message: RegExp): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const look = (): void => {

@@ -41,7 +41,7 @@ export interface Load {
   readonly pauseMs: number;
 }
 
-/** What the ledgers say about the transactions that orderers answered with SUCCESS. */
+/** The fate, according to the ledgers, of the transactions that orderers answered with SUCCESS. */
 export interface Audit {
   readonly accepted: number;
   readonly lost: readonly string[];
@@ -60,7 +60,7 @@ export class OrderersUnderLoad {
   readonly #user: Signer;
   readonly #channel: ChannelLayout;
   readonly #accepted = new Set<string>();
-  /** What `inBlocksOf` has read. */
+  /** The blocks and transaction IDs that `inBlocksOf` has read so far. */
   readonly #seen = { blocks: 0, txIds: new Set<string>() };
 
   private constructor(folder: NetworkFolder, layout: Layout) {
@@ -207,7 +207,7 @@ export class OrderersUnderLoad {
           await stream.send(await assembleTransaction(proposal, RESULT, this.#user), AbortSignal.any([signal]));
           this.#accepted.add(proposal.txId);
         } catch {
-          // Without SUCCESS, nothing was promised.
+          // Retry, because an orderer promises nothing without SUCCESS.
           await delay(RETRY_MS);
         }
         if (pauseMs > 0) {

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 
 /**
- * Reads one line, or sees its parent gone, however that came to its end. Then it kills a process group; of a virtual machine of Java's
- * that is killed a file stays in /tmp, wherever it was told to put such things. Without a word it removes the folder as well.
+ * Waits for one line of input or for its parent's exit, and then kills a process group. It also removes the file that a killed JVM leaves
+ * in /tmp. If the parent exited without sending a line, it removes the folder too.
  */
 const SCRIPT = `
 read -r word
@@ -20,7 +20,7 @@ export class OrphanGuard {
 
   /** @param group the process ID of its leader */
   constructor(group: number, folder: string) {
-    // In a group of its own: what ends this process, or stops the other group, must not reach it.
+    // The guard gets its own process group, so that signals to this process or to the guarded group do not reach it.
     this.#child = spawn('bash', ['-c', SCRIPT, String(group), folder], {
       detached: true,
       stdio: ['pipe', 'ignore', 'ignore'],

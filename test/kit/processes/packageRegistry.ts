@@ -45,7 +45,7 @@ export async function startPackageRegistry(): Promise<PackageRegistry> {
     const archive = /^\/-\/(?<id>.+)\.tar$/.exec(path)?.groups?.['id'];
     const answered =
       archive === undefined ? describe(path.slice(1), response) : sendPackage(packages.get(archive), response);
-    // Without an answer npm would wait, and hide what went wrong.
+    // Always respond, or npm would wait and hide the error.
     answered.catch((error: unknown) => {
       if (response.headersSent) {
         response.destroy();
@@ -81,7 +81,7 @@ export async function startPackageRegistry(): Promise<PackageRegistry> {
   }
 }
 
-/** By `name@version`. */
+/** Returns the installed packages, keyed by `name@version`. */
 function installedPackages(): ReadonlyMap<string, Installed> {
   // npm's own list of what it installed. Some packages say that they are of another version than the one they were published as.
   const list = JSON.parse(readFileSync(join(ROOT, 'node_modules/.package-lock.json'), 'utf8')) as {
@@ -89,7 +89,7 @@ function installedPackages(): ReadonlyMap<string, Installed> {
   };
   return new Map(
     Object.entries(list.packages)
-      // Of several versions the one that most packages see comes last.
+      // If a package has several versions, the least nested one comes last and wins.
       .toSorted(([a], [b]) => b.length - a.length)
       .map(([path, { version }]) => {
         const name = path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length);

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Where `.ci/install` puts what the system's packages do not have. */
+/** The folder in which `.ci/install` puts programs that the system's packages lack. */
 export const TOOLS_FOLDER = fileURLToPath(new URL('../../../.cache/tools', import.meta.url));
 
-/** Where a program is on PATH or among the installed tools, under the first of its names that is there; null where none is. */
+/** Finds a program on PATH or among the installed tools, trying its names in order. Returns null if it is missing. */
 export function findProgram(...names: readonly string[]): string | null {
   const onPath = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
   const folders = [...onPath, join(TOOLS_FOLDER, 'bin')];

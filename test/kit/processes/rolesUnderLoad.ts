@@ -62,7 +62,7 @@ export class RolesUnderLoad {
   committed = 0;
   /** Reads at an endorser after a commit that the client has seen. */
   reads = 0;
-  /** Those that returned an older value. */
+  /** The reads that returned an outdated value. */
   readonly stale: string[] = [];
   readonly #own: OrganizationLayout;
   readonly #user: Signer;

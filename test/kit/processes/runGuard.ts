@@ -8,7 +8,7 @@ import { endProcessesWith } from './leftProcesses.ts';
 /** Its value is in the environment of all programs of one run of the tests. */
 export const RUN_VARIABLE = 'TEST_RUN_ID';
 
-/** For programs that got the signal too. */
+/** How long to wait for programs that got the signal too, so that they can exit by themselves. */
 const GRACE_MS = 1000;
 
 /**
@@ -34,6 +34,6 @@ if (import.meta.main) {
   assert.match(id, /^[\da-f-]{36}$/);
   await text(process.stdin);
   while ((await endProcessesWith(id, GRACE_MS)).length > 0) {
-    // One of them may have started another meanwhile.
+    // Repeat, because a killed process may have started another meanwhile.
   }
 }

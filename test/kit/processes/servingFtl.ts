@@ -3,16 +3,16 @@ import { type Finished, finished, type RunOptions, spawnFtl } from './ftlProcess
 
 /** An `ftl start` or `ftl serve` on a free port. */
 export interface ServingFtl {
-  /** Without a slash at its end. Rejects, with all that it said, where it ends before it serves. */
+  /** The server's URL, without a trailing slash. Rejects with the process's output if it exits before it serves. */
   readonly url: Promise<string>;
   readonly pid: number;
-  /** What it has said so far. */
+  /** Returns the process's output so far. */
   readonly printed: () => string;
-  /** As an operator does, unless another signal is named. May be called again. */
+  /** Stops the process as an operator does, or with the given signal. May be called again. */
   readonly end: (signal?: NodeJS.Signals) => Promise<Finished>;
 }
 
-/** Starts the real `ftl`; the caller ends it, whether or not it came to serve. */
+/** Starts the real `ftl`. The caller must stop it, even if it never began to serve. */
 export function spawnServing(args: readonly string[], options?: RunOptions): ServingFtl {
   const child = spawnFtl([...args, '--port', '0', '--no-open'], options);
   const ended = finished(child);
@@ -28,7 +28,7 @@ export function spawnServing(args: readonly string[], options?: RunOptions): Ser
   void ended.then(({ status, stdout, stderr }) =>
     reject(new Error(`ftl ${args[0]} ended with ${status}: ${stdout}${stderr}`)),
   );
-  // Whoever only ends it has not asked for this.
+  // Avoid an unhandled rejection if the caller never awaits the URL.
   url.catch(() => {});
   return {
     url,
@@ -41,7 +41,7 @@ export function spawnServing(args: readonly string[], options?: RunOptions): Ser
   };
 }
 
-/** By which `ftl start` follows the nodes of a network: their records from the first on, who they are, and their blocks. */
+/** The options with which `ftl start` follows a local network's records, node identities and blocks. */
 export function following({ records, nodes, deliver }: NetworkFolder): string[] {
   return ['--logs', records, '--nodes', nodes, '--deliver', deliver, '--from', 'beginning'];
 }

@@ -7,7 +7,7 @@ import { spawnServing } from './servingFtl.ts';
 export interface StartedFtl {
   readonly url: string;
   readonly store: string;
-  /** What it has said so far. */
+  /** Returns the process's output so far. */
   readonly printed: () => string;
   stop(): Promise<void>;
 }

@@ -11,8 +11,8 @@ const PAUSE_MS = 10;
 const CALL_MS = 20_000;
 
 /**
- * For tests: a client that means no harm and goes on all the time, one transaction after the other, over connections of its own: endorsed by
- * the peer of Org1, which may be all of the network that it sees.
+ * A well-behaved client that submits one transaction after another over its own connections. Only Org1's peer endorses, so the client keeps
+ * working if it can reach no other peer.
  */
 export class SteadyClient {
   /** IDs of those that the orderer took. */

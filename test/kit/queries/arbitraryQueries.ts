@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 
-/** Few values, so that documents and queries meet. The strings differ in case, accents, composition, script and punctuation. */
+/** Few distinct values, so that queries often match documents. The strings differ in case, accents, composition, script and punctuation. */
 const STRINGS = [
   '',
   'a',

@@ -43,7 +43,7 @@ export class QueryNetwork implements AsyncDisposable {
   /** @param chaincodes as in a layout @param state for `ledger.state` of both peers */
   async start(couchDbAddress: string, chaincodes: readonly object[], state: Record<string, object | number> = {}) {
     const { folder } = this;
-    // Where the peers run as root, their chaincode runs as somebody else.
+    // If the peers run as root, their chaincode runs as another user, who must be able to enter this folder.
     chmodSync(this.#temporary.path, 0o755);
     const passwordFile = join(this.#temporary.path, 'password');
     writeFileSync(passwordFile, COUCHDB_ADMIN.password);
@@ -85,7 +85,7 @@ export class QueryNetwork implements AsyncDisposable {
     return this.folder.node(this.member(database).peer.host);
   }
 
-  /** As a user of the peer's organisation. @throws ClientError with the chaincode's message */
+  /** Evaluates a query as a user of the peer's organisation. @throws ClientError with the chaincode's message */
   async evaluate(database: Database, chaincode: string, ...args: string[]): Promise<Answer> {
     return (await this.#endorse(database, { channelId: CHANNEL, chaincode, args })).answer;
   }
@@ -108,7 +108,7 @@ export class QueryNetwork implements AsyncDisposable {
     }
   }
 
-  /** From the peer's records. */
+  /** Returns the queries that the peer recorded for a transaction. */
   async recorded(database: Database, { txId }: Answer): Promise<RecordedQuery[] | undefined> {
     const lineOf = (): string | undefined =>
       readFileSync(this.paths(database).records, 'utf8')

@@ -66,7 +66,7 @@ export function progressLine(id: number, { state, match, next, paused, recentAct
   return `${id}: ${stateName(state)} match=${match} next=${next}${paused ? ' paused' : ''}${recentActive ? '' : ' inactive'}`;
 }
 
-/** What the core has to reproduce of a command's output: all but etcd's log lines and two counters that `status` does not have. */
+/** The part of a command's output that the core must reproduce: everything except etcd's log lines and two counters that `status` lacks. */
 export function expectedLines(expected: string): readonly string[] {
   return (
     expected

@@ -48,7 +48,7 @@ export class RaftSimulation {
     this.#founders.forEach(() => this.#addNode());
   }
 
-  /** What happened, so that a test can show that the faults were real. */
+  /** Counts of what happened, so that a test can show that the faults really occurred. */
   get counts(): Readonly<Record<string, number>> {
     return { ...this.#counts, ...this.network.counts };
   }
@@ -66,7 +66,7 @@ export class RaftSimulation {
     return this.nodes.filter(({ id }) => this.invariants.voters.includes(id));
   }
 
-  /** Whether all voters have applied all that is committed, and agree on who they are. */
+  /** Whether all voters have applied all committed entries, and agree on the set of voters. */
   get isSettled(): boolean {
     const { history, voters } = this.invariants;
     return this.voters.every(

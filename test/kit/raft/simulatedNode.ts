@@ -76,7 +76,7 @@ export class SimulatedNode {
   }
 
   compact(keep: number): void {
-    // As `RaftStorage`, which refuses a snapshot that is older than the one it has.
+    // Behave like `RaftStorage`, which refuses a snapshot that is older than its current snapshot.
     if (this.raft !== null && this.state.index > 0 && (this.#work?.ready.snapshot ?? null) === null) {
       this.disk.writeSnapshot(this.state, keep);
       this.raft.compact(this.state, keep);

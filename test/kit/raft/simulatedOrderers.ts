@@ -21,7 +21,7 @@ const unused = () => Promise.reject(new Error('the configuration never changes')
 interface Process {
   readonly raft: RaftNode;
   readonly accepted: AcceptedMessages;
-  /** What a leader has received and not yet proposed. */
+  /** The messages that a leader has received but not yet proposed. */
   batch: EnvelopeView[];
   leaderAndTerm: string;
 }

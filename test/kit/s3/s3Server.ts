@@ -74,7 +74,7 @@ export class S3Server implements AsyncDisposable {
     };
   }
 
-  /** The same by the dotted keys of `core.yaml`. */
+  /** Returns the peer's settings for this server, by the dotted keys of `core.yaml`. */
   peerSettings(more: Readonly<Record<string, unknown>> = {}): Record<string, unknown> {
     return Object.fromEntries(Object.entries(this.layout(more)).map(([key, value]) => [`ftl.archive.${key}`, value]));
   }
@@ -86,7 +86,7 @@ export class S3Server implements AsyncDisposable {
     this.#master ??= new Weed(this.#folder.path, { master }, [
       'master',
       `-mdir=${this.#path('master')}`,
-      // By default it reports to its makers.
+      // By default, SeaweedFS sends telemetry to its developers.
       '-telemetry=false',
       '-volumeSizeLimitMB=256',
       `-port=${master.http}`,

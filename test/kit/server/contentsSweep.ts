@@ -28,8 +28,7 @@ import { targetAt } from './nodeTargets.ts';
 
 /**
  * Two servers have the networks `trade` and `food`, and differ only in the contents of Org2's transactions in `trade`. A user calls the
- * same operations on both. Whoever may not see these contents must get the same answers, so that not even a count or an empty list tells
- * anything.
+ * same operations on both. A user who may not see these contents must get identical responses, so that not even a count leaks them.
  */
 
 const EVERYTHING = { organizations: null, channels: null, networks: null } as const;
@@ -52,7 +51,7 @@ export const PLANTED_BLOCK = HISTORY + 1;
 /** Enough for an incident. */
 const CONFLICTS = 10;
 const LAST_BLOCK = PLANTED_BLOCK + CONFLICTS + 1;
-/** That of a rule. */
+/** Matches a rule's ID, which is random. */
 const RANDOM_ID = /\b[\da-f]{12}\b/g;
 export const PLANTED = /planted|987654/i;
 
@@ -97,12 +96,12 @@ const SILENCE = 'of-kept-rule';
 
 interface Found {
   readonly incident: string;
-  /** Of the first rule: one that both servers have, and one that only the planted contents raise. */
+  /** Two findings of the first rule: one that both servers have, and one that only the planted contents raise. */
   readonly ruleFindings: { readonly common: string; readonly planted: string };
 }
 
 function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
-  // The holder seeks another value than the rest, who must not learn what it was.
+  // The holder of the right searches for a different value than the other users, who must not learn that value.
   const field = user === 'holder' ? 'Holder' : 'Owner';
   const [word, conditions] = [`planted${field}`, [`${field}:planted${field}`, 'Value>1000']];
   const known = {
@@ -154,7 +153,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
       under(prefix, call),
     );
   });
-  // What a call adds is then in the lists.
+  // Run the calls that add something first, so that the lists then contain it.
   return (['POST', 'PUT', 'GET', 'DELETE'] as const).flatMap((method) =>
     calls.filter((call) => call.method === method),
   );
@@ -164,11 +163,11 @@ const under = (prefix: string, call: Call): Call => ({ ...call, path: prefix + c
 
 export interface Answered {
   readonly call: Call;
-  /** Of the server with the planted contents, and of the other one. */
+  /** The responses of the server with the planted contents, and of the other server. */
   readonly answers: readonly string[];
 }
 
-/** These measure the process. */
+/** These operations measure the process, so their responses always differ. */
 const MEASURED = new Set(['metrics']);
 export const differing = (answered: readonly Answered[]): Answered[] =>
   answered.filter(({ call, answers: [one, other] }) => one !== other && !MEASURED.has(call.operation));
@@ -180,13 +179,13 @@ export const leaksOf = (answered: readonly Answered[]): Answered[] => [
 ];
 
 export interface SweptServers extends AsyncDisposable {
-  /** Of the server with the planted contents. */
+  /** The store, log and accounts of the server with the planted contents. */
   readonly planted: { readonly store: TraceStore; readonly log: readonly string[]; readonly accountsFile: string };
-  /** Sweep as the holder first, so that the others meet the caches, rules and entries of the audit trail that this leaves. */
+  /** Calls all operations as a user. Sweep as the holder first, so that other users see the caches, rules and audit entries that it leaves. */
   sweep(user: User, isWanted?: (call: Call) => boolean): Promise<Answered[]>;
 }
 
-/** @param storeOfTrade opens an empty store, which is closed with the servers. The clock stands still until then. */
+/** @param storeOfTrade opens an empty store, which is closed with the servers. The clock is frozen until then. */
 export async function sweptServers(storeOfTrade = () => openStore('sqlite::memory:')): Promise<SweptServers> {
   await using stack = new AsyncDisposableStack();
   vi.useFakeTimers({ toFake: ['Date'], now: START + (LAST_BLOCK + 1) * DAY_MS });

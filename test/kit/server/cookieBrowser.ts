@@ -1,7 +1,7 @@
 /** Requests pages like a browser: it keeps cookies, also between the ports of a host, and follows redirects. */
 export class CookieBrowser {
   readonly #cookies = new Map<string, string>();
-  /** Of the last response. */
+  /** The URL of the last response. */
   address = '';
 
   async open(

@@ -9,15 +9,15 @@ export interface Call {
 }
 
 export interface Values {
-  /** By the name of a parameter, what exists on the server. It replaces the example's value. */
+  /** For each parameter name, a value that exists on the server. It replaces the example's value. */
   readonly known: Readonly<Record<string, string>>;
-  /** By the name of a parameter, values that are each tried in a call of their own. */
+  /** For each parameter name, values that are each tried in a separate call. */
   readonly tried: Readonly<Record<string, readonly string[]>>;
   /** Further fields of a body with the nth tried value. */
   readonly bodyFor: (n: number) => object;
 }
 
-/** Calls of an operation, made from its own schemas and examples, so that a new operation needs no entry anywhere. */
+/** Generates calls of an operation from its own schemas and examples, so that a new operation is covered automatically. */
 export function callsOf(operation: Operation, { known, tried, bodyFor }: Values): Call[] {
   const shape = operation.query instanceof z.ZodObject ? (operation.query.shape as Record<string, z.ZodType>) : {};
   const example = Object.fromEntries(new URLSearchParams(operation.exampleQuery));

@@ -19,7 +19,7 @@ export const inventoryOf = (nodes: readonly FoundNode[], more: Partial<Inventory
   ...more,
 });
 
-/** As a collector saves it. It does not expire during a test. */
+/** Returns an inventory as a collector saves it. It does not expire during a test. */
 export function inventoryCheckpoints(inventory: Inventory, host = hostname(), pid = 1): Map<string, string> {
   const saved: SavedInventory = { ...inventory, savedAt: Number.MAX_SAFE_INTEGER, collector: { host, pid } };
   return new Map([[`${INVENTORY_PREFIX}test`, JSON.stringify(saved)]]);

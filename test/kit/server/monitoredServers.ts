@@ -11,7 +11,7 @@ export const NODE_PATH = `/api/v1/nodes/Org1MSP/${NODE}`;
 export class MonitoredServers implements AsyncDisposable {
   readonly #stack = new AsyncDisposableStack();
 
-  /** Who does not want scrapes sees none within the test. */
+  /** Unless a test sets an interval, no scrape occurs while it runs. */
   async serve(monitoring: MonitoringOptions, more: Parameters<typeof testServer>[0] = {}): Promise<TestServer> {
     return this.own(await testServer({ monitoring: { scraper: { intervalMs: 3_600_000 }, ...monitoring }, ...more }));
   }

@@ -30,7 +30,7 @@ export interface OpenIdRegistration {
 
 export interface OpenIdServer {
   readonly issuer: string;
-  /** Whoever signs in next, without being asked. Null: the person cancels. Undefined: the provider's page asks for the name. */
+  /** The person who signs in next, without a prompt. With null, the person cancels. With undefined, the provider's page asks for a name. */
   person: string | null | undefined;
   /** They apply from the next request on. */
   quirks: Quirks;
@@ -166,7 +166,7 @@ export async function openIdServer(
   return self;
 }
 
-/** What somebody typed into the sign-in page. */
+/** Returns the name that was typed into the sign-in page. */
 async function nameIn(request: IncomingMessage): Promise<string> {
   return new URLSearchParams(await text(request)).get('name') ?? '';
 }

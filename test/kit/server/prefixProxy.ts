@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream';
 
 export interface PrefixProxy {
-  /** With the prefix, without a slash at the end. */
+  /** The proxy's URL with its prefix, and without a trailing slash. */
   readonly url: string;
   /** Paths outside the prefix that were requested. They get 404. */
   readonly strays: string[];

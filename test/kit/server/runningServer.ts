@@ -11,7 +11,7 @@ import { sampleRecords } from './sampleRecords.ts';
 
 export interface TestServer extends RunningServer {
   readonly store: TraceStore;
-  /** What the server logged, one object a line. */
+  /** The server's log, with one object for each line. */
   readonly log: Record<string, unknown>[];
   add(records: readonly StoredRecord[]): Promise<void>;
   get(path: string, headers?: Record<string, string>): Promise<Response>;
@@ -86,7 +86,7 @@ export async function rawRequest(
   });
 }
 
-/** Bytes to the port as they are, and all that comes back until the server closes. */
+/** Sends raw bytes to the port, and returns everything received until the server closes the connection. */
 export async function rawBytes(port: number, bytes: string): Promise<string> {
   return new Promise((resolve, reject) => {
     let answer = '';

@@ -12,9 +12,9 @@ export const COMPLETE = hex('complete');
 export const PENDING = hex('pending');
 /** Two transactions that begin alike. */
 export const TWINS = [`abcdef12${hex('one').slice(8)}`, `abcdef12${hex('two').slice(8)}`] as const;
-/** One ID in two channels. */
+/** An ID that occurs in two channels. */
 export const IN_BOTH = hex('both');
-/** Of this one, logs hold the first 8 characters only. */
+/** An ID of which the logs have only the first 8 characters. */
 export const SHORTENED = hex('shortened');
 export const BLOCK = 4;
 

@@ -3,7 +3,7 @@ import { createServer, type RequestListener } from 'node:http';
 import { createServer as createHttpsServer, type ServerOptions } from 'node:https';
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from 'node:net';
 
-/** Somebody who listens on a free port of this machine. */
+/** A mock server that listens on a free local port. */
 export interface StandIn extends AsyncDisposable {
   /** `http://127.0.0.1:PORT`, or `https://…`. */
   readonly url: URL;
@@ -31,7 +31,7 @@ export function answers(paths: Readonly<Record<string, object | string | Request
   };
 }
 
-/** Writes what is no HTTP, or ends when it likes. */
+/** A raw TCP server, for responses that are not valid HTTP or that end early. */
 export async function rawStandIn(onSocket: (socket: Socket) => void): Promise<StandIn> {
   return listening(createTcpServer(onSocket), 'http', 0);
 }

@@ -3,7 +3,7 @@ import { BlockList, isIP } from 'node:net';
 const LOOPBACK = new BlockList();
 LOOPBACK.addSubnet('127.0.0.0', 8);
 LOOPBACK.addAddress('::1', 'ipv6');
-// Who connects to the unspecified address reaches this machine.
+// A connection to the unspecified address reaches this machine.
 LOOPBACK.addAddress('0.0.0.0');
 LOOPBACK.addAddress('::', 'ipv6');
 
@@ -24,7 +24,7 @@ export function isMachineEngine(path: string): boolean {
 export interface ConnectOptions {
   readonly host?: string;
   readonly port?: unknown;
-  /** Of a socket in the file system. */
+  /** The path of a Unix socket. */
   readonly path?: string | null;
 }
 

@@ -7,15 +7,15 @@ import { type ConnectOptions, connectArguments, isLoopback, isMachineEngine } fr
 
 type Any = (...args: unknown[]) => unknown;
 type Methods = Record<string, Any>;
-/** Told of each target that was refused, as people write it. */
+/** Called with each refused target, in readable form. */
 type Report = (target: string) => void;
 
 /** Test files that share a process each ask for the guard. */
 let isGuarding = false;
 
 /**
- * From now on nothing in this process connects to, sends to or looks up anything but this machine: who tries sees an error as from a
- * machine without a network. Programs that it starts get `nodeOptions` besides their own NODE_OPTIONS.
+ * Prevents this process from connecting to, sending to or looking up anything but this machine. Such attempts fail as on a machine without
+ * a network. Child processes get `nodeOptions` in addition to their own NODE_OPTIONS.
  */
 export function guardLoopback(report: Report, nodeOptions: string): void {
   if (isGuarding) {
@@ -101,7 +101,7 @@ export function guardLookUps(resolver: Methods, report: Report): void {
     const method = resolver[name] as Any;
     resolver[name] = function guarded(this: unknown, ...args: unknown[]) {
       const host = typeof args[0] === 'string' ? args[0] : '';
-      // Of an address there is nothing to look up; all but `lookup` ask a name server.
+      // `lookup` needs no name server for an IP address. All other methods always ask one.
       if (name === 'lookup' && (host === '' || net.isIP(host) !== 0 || isLoopback(host))) {
         return method.apply(this, args);
       }

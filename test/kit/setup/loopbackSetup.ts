@@ -6,8 +6,8 @@ import { guardLoopback, withOption } from './loopbackGuard.ts';
 import { addRefused, REPORT, takeRefused } from './refusedTargets.ts';
 
 /**
- * Set up before every test file: the test fails in which anything tries to reach somebody beyond loopback, or to look a name up; and the
- * file fails that leaves a program running.
+ * Runs before every test file. It fails a test in which anything tries to connect beyond loopback or to look up a name, and it fails a file
+ * that leaves a program running.
  */
 const preload = new URL('./loopbackPreload.ts', import.meta.url);
 preload.searchParams.set('report', REPORT);
@@ -17,7 +17,7 @@ separateCompileCaches();
 // For programs that are started synchronously.
 process.env['NODE_OPTIONS'] = withOption(process.env['NODE_OPTIONS'], option);
 
-/** For programs that are told to end and take their time. */
+/** How long to wait for programs that were asked to stop and are slow to exit. */
 const GRACE_MS = 20_000;
 
 function fail(): void {
@@ -27,7 +27,7 @@ function fail(): void {
   }
 }
 afterEach(fail);
-// For what tries in a hook, or after the last test.
+// Also catch attempts in hooks and after the last test.
 afterAll(fail);
 // All programs that tests start, and those that these start, have the report's name in their environment.
 afterAll(async () => {

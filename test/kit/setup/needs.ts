@@ -19,7 +19,7 @@ export function fabricCaFolder(): string | null {
   );
 }
 
-/** All that a test may be skipped for: what no registry serves. `npm test` and `npm run test:all` fail any other skip. */
+/** The only reasons for which a test may be skipped: things that no registry provides. The test runner fails any other skip. */
 const NEEDS = {
   FABRIC_BIN: variable('FABRIC_BIN', "the folder with Go Fabric's programs, or several as in PATH"),
   FABRIC_SAMPLES: variable('FABRIC_SAMPLES', 'a checkout of fabric-samples'),

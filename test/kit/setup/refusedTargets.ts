@@ -15,7 +15,7 @@ export function addRefused(target: string): void {
   here.push(target);
 }
 
-/** Whom the tests and their programs tried to reach beyond loopback since the last call. */
+/** Returns the targets beyond loopback that tests and their programs tried to reach since the last call. */
 export function takeRefused(): readonly string[] {
   let children: readonly string[] = [];
   try {

@@ -14,7 +14,7 @@ export class SimulatedNetwork<Packet> {
   readonly counts = { partitions: 0, lostMessages: 0, duplicates: 0 };
   readonly #dice: Dice;
   readonly #faults: NetworkFaults;
-  /** By the round of their arrival. */
+  /** The packets in flight, by the round in which they arrive. */
   readonly #packets = new Map<number, Packet[]>();
   /** Directed links, as `from>to`. */
   readonly #cut = new Set<string>();

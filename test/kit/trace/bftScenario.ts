@@ -41,7 +41,7 @@ export function commitOf({ signer, data, view = 0, number = 10, metadata = [], .
   return { message: message.toString('base64'), signature: signature.toString('base64') };
 }
 
-/** What four BFT orderers record, and what their blocks show. Times are seconds. */
+/** Builds the records and blocks of four BFT orderers. Times are in seconds. */
 export class BftScenario {
   readonly records = CONSENTERS.map((node) =>
     stored(T0 - 100e6, node, { point: 'node.start', sender: { ...node.full, address: node.address } }),
@@ -67,7 +67,7 @@ export class BftScenario {
     return this.add(second, null, { point: 'channel.config', block: { number }, config, ...more });
   }
 
-  /** One block every 2 seconds. */
+  /** Adds one block every 2 seconds. */
   blocks(from: number, until: number, writers: readonly number[] = [1, 2, 3, 4]): this {
     for (let second = from; second < until; second += 2) {
       const number = this.#height++;
@@ -80,7 +80,7 @@ export class BftScenario {
     return this;
   }
 
-  /** A transaction that consenter 2 accepts, and that comes into the next block at `ordered`. */
+  /** Adds a transaction that consenter 2 accepts, and that is ordered into the next block at the time `ordered`. */
   transaction(second: number, ordered: number): this {
     const id = hex(`transaction ${second}`);
     const call = { tx_id: id, sender: P01.full, receiver: consenter(2).full };
@@ -123,7 +123,7 @@ export class BftScenario {
     return to === null ? this : this.add(to, consenter(by), { ...report, stage: 'ended' });
   }
 
-  /** By default about consenter 1 and block 10. */
+  /** Adds reports of misbehaviour, by default about consenter 1 and block 10. */
   accuse(second: number, reporters: readonly number[], claim: Partial<Misbehaviour>, error?: string): this {
     const misbehaviour: Misbehaviour = { kind: 'conflicting_commits', suspect: 1, view: 0, number: 10, ...claim };
     for (const id of reporters) {

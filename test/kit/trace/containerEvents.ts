@@ -2,7 +2,7 @@ import type { ContainerEvent } from '#trace/record/containerEvent.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { type ExampleNode, ORDERERS, PEERS, stored, T0 } from './exampleNetwork.ts';
 
-/** What a platform reports of one container of the example network. Times are those of a `Scenario`. */
+/** Builds the events that a platform reports for one container of the example network. Times are those of a `Scenario`. */
 export class ContainerEvents {
   readonly records: StoredRecord[] = [];
   readonly #common: Pick<ContainerEvent, 'node' | 'role' | 'workload'>;

@@ -5,8 +5,8 @@ import type { FtlFields, StoredRecord, TraceRecord } from '#trace/record/record.
 import { parseMicros } from '#trace/assemble/time.ts';
 
 /**
- * Records of a small network for tests and benchmarks: three orderers, two organisations with two peers each, one client.
- * One transaction in the forms in which networks tell of it.
+ * Records of a small network for tests and benchmarks: three orderers, two organisations with two peers each, and one client. It has one
+ * transaction, as each kind of source records it.
  */
 export const CHANNEL = 'mychannel';
 export const TX_ID = 'be8ab01d0afab9121a7de06e94f71f70767c7842172d1c8920f20747bc844ff7';
@@ -67,7 +67,7 @@ export function stored(us: number, writer: ExampleNode | null, fields: Fields): 
   return { id: hex(JSON.stringify(record)).slice(0, 16), record };
 }
 
-/** The same record with its writer's clock off by `us`. */
+/** Returns the records as they would be if the named node's clock were off by `us`. */
 export function skewed(records: readonly StoredRecord[], name: string, us: number): StoredRecord[] {
   return records.map(({ id, record }) =>
     record['service.node.name'] === name
@@ -84,7 +84,7 @@ export interface ExampleOptions {
   readonly at?: number;
 }
 
-/** What the start of a stock network's logs and its first blocks tell of the network. */
+/** The records about the network that come from the start of stock logs and from the first blocks. */
 export function networkFacts(): StoredRecord[] {
   const records: StoredRecord[] = [];
   const boot = T0 - 60_000_000;
@@ -158,7 +158,7 @@ export function policyFacts(): StoredRecord[] {
   ];
 }
 
-/** The transaction's block, as a block source tells it. */
+/** The records of the transaction's block, as a block source creates them. */
 export function blockRecords(options: ExampleOptions = {}): StoredRecord[] {
   const { txId = TX_ID, block = BLOCK, index = 0, code = 'VALID', at = T0 } = options;
   const number = { number: block, hash: hex(`block ${block}`), previous_hash: hex(`block ${block - 1}`) };
@@ -188,7 +188,7 @@ export function blockRecords(options: ExampleOptions = {}): StoredRecord[] {
   ];
 }
 
-/** What stock Go logs at info level tell of the transaction. */
+/** The transaction's records from stock Go logs at info level. */
 export function infoRecords(options: ExampleOptions = {}): StoredRecord[] {
   const { txId = TX_ID, block = BLOCK, at = T0 } = options;
   const source = 'log';
@@ -242,7 +242,7 @@ export function infoRecords(options: ExampleOptions = {}): StoredRecord[] {
   ];
 }
 
-/** What debug level adds. */
+/** The transaction's additional records at debug level. */
 export function debugRecords(options: ExampleOptions = {}): StoredRecord[] {
   const { txId = TX_ID, block = BLOCK, at = T0 } = options;
   const source = 'log';
@@ -299,7 +299,7 @@ export function debugRecords(options: ExampleOptions = {}): StoredRecord[] {
   ];
 }
 
-/** The transaction as our own, instrumented nodes tell it. */
+/** The transaction's records from FTL's own nodes. */
 export function instrumentedRecords(options: ExampleOptions = {}): StoredRecord[] {
   const { txId = TX_ID, block = BLOCK, at = T0, code = 'VALID' } = options;
   const tx = { channel: CHANNEL, tx_id: txId } as const;

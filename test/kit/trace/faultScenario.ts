@@ -26,7 +26,7 @@ export interface PlannedCall {
 
 type Seconds = (peer: ExampleNode) => number;
 
-/** What a fault does to one call. Numbers are additional seconds. */
+/** The effects of a fault on one call. Numbers are additional seconds. */
 export interface Effects {
   /** Until an endorser reads the proposal. */
   readonly reach?: Seconds;
@@ -36,7 +36,7 @@ export interface Effects {
   readonly accept?: number;
   /** The orderer's. Default: success. */
   readonly response?: { readonly status: number | undefined; readonly error: string };
-  /** Infinity: it never comes into a block. */
+  /** The delay of ordering. With Infinity, the transaction never reaches a block. */
   readonly order?: number;
   readonly deliver?: Seconds;
   readonly state?: Seconds;
@@ -44,7 +44,7 @@ export interface Effects {
   readonly code?: string;
   /** The client's organisation. Default: that of the gateway. */
   readonly starter?: string;
-  /** Default: the gateway and a peer of the other organisation. None: the call reaches nobody. */
+  /** By default, the gateway and a peer of the other organisation endorse. With an empty list, the call reaches no peer. */
   readonly endorsers?: readonly ExampleNode[];
 }
 
@@ -58,7 +58,7 @@ export interface FaultScenario {
   readonly until?: number;
 }
 
-/** For an effect on one peer. */
+/** Limits a delay to one peer. */
 export const on =
   (node: ExampleNode, seconds: number): Seconds =>
   (peer) =>
@@ -67,7 +67,7 @@ export const on =
 const GATEWAYS = [P01, P02, P11, P12];
 const WORDS = { function: 'Settle', key: 'asset', client: 'User1' };
 
-/** What Go nodes and blocks record while clients call each gateway in turn. Each transaction has a block of its own. */
+/** Builds the records of Go nodes and blocks while clients call each gateway in turn. Each transaction gets its own block. */
 export function recordsOf(
   { fault, otherwise, rate, until = 124 }: FaultScenario,
   words: Readonly<typeof WORDS> = WORDS,

@@ -26,7 +26,7 @@ interface StreamFields {
   };
 }
 
-/** The lines of a file and of those before it, oldest first. Lines that are no records are left out. */
+/** Reads the records of a file and its rotated predecessors, oldest first. Other lines are left out. */
 export function readRecords(path: string, files = 10): ReadRecord[] {
   const names = Array.from({ length: files }, (_, age) => (age === 0 ? path : `${path}.${age}`)).toReversed();
   return names.filter((name) => existsSync(name)).flatMap((name) => recordsOf(readFileSync(name, 'utf8')));
@@ -48,8 +48,8 @@ export function recordsOf(text: string): ReadRecord[] {
 }
 
 /**
- * For tests: checks one stream by what docs/audit/record-chain.md says and nothing else.
- * @returns numbers at which the chain breaks, and numbers that are not there
+ * Checks one stream using only the description in docs/audit/record-chain.md.
+ * @returns the numbers at which the chain breaks, and the missing numbers
  */
 export function checkStream(records: readonly ReadRecord[]): { readonly broken: number[]; readonly missing: number[] } {
   const broken: number[] = [];

@@ -10,7 +10,7 @@ interface BlockOptions {
   readonly hashOf?: (peer: ExampleNode, number: number) => string;
 }
 
-/** What the example network logs over some minutes. Times are seconds after its start-up has ended. */
+/** Builds the example network's records over a few minutes. Times are seconds after its start-up has ended. */
 export class Scenario {
   readonly records: StoredRecord[] = networkFacts();
   #height = 10;
@@ -21,7 +21,7 @@ export class Scenario {
     return this;
   }
 
-  /** One block every 2 seconds. */
+  /** Adds one block every 2 seconds. */
   blocks(
     from: number,
     until: number,

@@ -4,7 +4,7 @@ import { POINT_NAMES } from '#trace/record/points.ts';
 import { type StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { hex } from './exampleNetwork.ts';
 
-/** Records that fit the schema and make no sense: few names, so that they meet each other often. */
+/** Generates records that fit the schema but make no sense. There are few names, so that records often refer to the same things. */
 const one = <const T>(...values: readonly T[]) => fc.option(fc.constantFrom(...values), { nil: undefined });
 export const identity = fc.record(
   {

@@ -40,13 +40,13 @@ const NOTHING_WRONG = {
   streamBreaks: [],
 } as const satisfies Partial<TraceWithoutFindings>;
 
-/** What is found in it with these changes. */
+/** Returns the findings of the healthy trace with these changes. */
 export const findingsWith = (changes: Partial<TraceWithoutFindings>): Finding[] =>
   findAll({ ...healthy, ...NOTHING_WRONG, ...changes }).map((finding) =>
     withMessage({ ...finding, text: explained(finding, { findCause, rankOf }) }),
   );
 
-/** One record of a peer that is not there. */
+/** A gap of one record in a peer's stream. */
 export const gap = (number: number, more: Partial<StreamBreak> = {}): StreamBreak => ({
   node: 'Org1MSP/peer0.org1.example.com',
   kind: 'missing',

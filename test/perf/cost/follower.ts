@@ -17,13 +17,13 @@ const MEMORY_EVERY_MS = 250;
 
 export interface FollowerOptions {
   readonly checkout: string;
-  /** For the store and whatever else it writes. */
+  /** The folder for the store and FTL's other files. */
   readonly folder: string;
   /** A URL with the prefix of the indices. SQLite unless given. */
   readonly elasticsearch?: string;
 }
 
-/** What following a number of transactions took. */
+/** The cost of following a number of transactions. */
 export interface Cost {
   readonly transactions: number;
   /** Transactions per second that the network carried. */
@@ -86,7 +86,7 @@ class Follower {
     }
   }
 
-  /** Returns the CPU at the time when it had come to rest with this many traces. Asking costs CPU too, so it waits for the rest first. */
+  /** Returns the CPU time at which FTL became idle with this many traces. Requests cost CPU too, so it asks only once FTL is idle. */
   async untilSearchable(least: number): Promise<Reading> {
     const url = await this.#ftl.url;
     for (let rests = 0, wasComplete = false; rests < MAX_RESTS; ) {
@@ -130,7 +130,7 @@ class Follower {
     return resting === REST_SECONDS;
   }
 
-  /** Without replicas, and without SQLite's write-ahead log, which does not grow with the transactions. */
+  /** The store's size, without replicas and without SQLite's write-ahead log, which does not grow with the transactions. */
   async #storeBytes(): Promise<number> {
     const { elasticsearch, folder } = this.#options;
     if (elasticsearch === undefined) {

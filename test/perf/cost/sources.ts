@@ -10,7 +10,7 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import { ECS_VERSION, traceIdOf, type TraceRecord } from '#trace/record/record.ts';
 import { treeCpuMs } from '../processUse.ts';
 
-/** A network, or what stands in for it, that `ftl start` can follow. */
+/** A real or simulated network that `ftl start` can follow. */
 export interface Source {
   /** The flags with which `ftl start` follows it. */
   readonly flags: readonly string[];

@@ -9,7 +9,7 @@ export interface Defect {
   readonly organization?: string;
   /** Default: all. */
   readonly function?: string;
-  /** Of the executions. Default: all. */
+  /** The share of executions that the defect affects. By default, all. */
   readonly share?: number;
   readonly delayMs?: number;
   readonly error?: string;

@@ -11,7 +11,7 @@ import { CHAINCODE, CHANNEL, organizationOf, PEERS } from './topology.ts';
 
 export const CALLS_PER_SECOND = 2;
 export const FUNCTIONS = ['CreateAsset', 'TransferAsset', 'ReadAsset'];
-/** So many that transfers in turn do not conflict. */
+/** There are enough assets that consecutive transfers do not conflict. */
 const ASSETS = 60;
 const ORDINARY_ERROR_EVERY = 97;
 

@@ -16,7 +16,7 @@ export class Draw extends SeededRandom {
     return items.flatMap(() => left.splice(this.between(0, left.length - 1), 1));
   }
 
-  /** For a consumer whose number of choices depends on timing. */
+  /** Returns an independent generator for a consumer whose number of draws depends on timing. */
   fork(): Draw {
     return new Draw(this.between(0, 2 ** 31));
   }

@@ -5,11 +5,11 @@ import { HOST } from '#localnet/ports.ts';
 
 /** TCP proxies that are delayed or cut together. */
 export class Link implements Disposable {
-  /** In each direction. */
+  /** The delay in each direction. */
   delayMs = 0;
-  /** For each connection and direction. */
+  /** The bandwidth of each connection in each direction. */
   bytesPerSecond = Infinity;
-  /** Until then, nothing comes back from the target, and no connection is closed. */
+  /** Until this resolves, no data returns from the target, and no connection is closed. */
   silence: Promise<void> | null = null;
   #isCut = false;
   readonly #servers: Server[] = [];

@@ -115,7 +115,7 @@ export class FaultNetwork {
     return join(this.context.folder.path, 'defects.json');
   }
 
-  /** As an orchestrator does. The answers are not recorded, but Go logs a connection that it cannot accept only on this port. */
+  /** Probes each peer as an orchestrator does. The responses are unused, but Go logs failures to accept connections only on this port. */
   #askHealth(): void {
     for (const { operationsPort } of this.context.layout.organizations.flatMap(({ peers }) => peers)) {
       const options = { agent: false, signal: AbortSignal.timeout(HEALTH_CHECK_MS) };

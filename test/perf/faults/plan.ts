@@ -17,7 +17,7 @@ const SCENARIOS: Scenarios = {
   ...NETWORK_FAULTS,
   ...CHANGES,
 };
-/** Those that change the firewall run only when they are asked for. */
+/** The default kinds. Scenarios that change the firewall run only when they are named. */
 export const KINDS = Object.keys(SCENARIOS).filter((kind) => scenarioOf(kind).program !== 'iptables');
 const OVERLAP_SHARE = 0.5;
 
@@ -36,7 +36,7 @@ export function scenarioOf(kind: string): Scenario {
   return scenario;
 }
 
-/** Draws each kind once before any comes again. */
+/** Plans the faults, drawing each kind once before any kind repeats. */
 export function planFaults(draw: Draw, kinds: readonly string[], count: number): Episode[] {
   const rounds = Array.from({ length: Math.ceil(count / kinds.length) }, () => draw.shuffled(kinds));
   const episodes: Episode[] = [];

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
-/** What a client noted about one call. */
+/** A client's record of one call. */
 export interface Call {
   readonly txId: string;
   readonly gateway: string;
@@ -21,7 +21,7 @@ export interface Call {
   };
 }
 
-/** Where a fault is. */
+/** The location of a fault. */
 export interface Place {
   readonly node: string | readonly string[] | null;
   /** Other nodes that a right diagnosis may also name. */
@@ -32,7 +32,7 @@ export interface Place {
   readonly party?: string;
 }
 
-/** What the recorder did. */
+/** A fault that the recorder injected. */
 export interface Injection extends Place {
   readonly kind: string;
   readonly from: string;
@@ -59,7 +59,7 @@ export interface Fault extends Injection {
   readonly harm: boolean;
   /** A regular expression. A title and cause that match it name the cause. */
   readonly words: string | null;
-  /** By MSP ID: whether its clients were harmed. */
+  /** For each MSP ID, whether its clients were harmed. */
   readonly seenBy: Readonly<Record<string, boolean>>;
   /** IDs of the harmed calls by effect. No log and no block has those of `no_trace`. */
   readonly affected: Readonly<Record<string, readonly string[]>>;

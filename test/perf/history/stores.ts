@@ -4,7 +4,7 @@ import { javaCpuMs } from '../processUse.ts';
 
 export interface Ledger {
   readonly transactions: number;
-  /** Each `ftl` runs in it. */
+  /** The working directory of each `ftl` process. */
   readonly folder: string;
 }
 
@@ -14,7 +14,7 @@ export type StoreName = 'store' | 'scratch';
 interface Stores {
   url(ledger: Ledger, store: StoreName): string;
   remove(ledger: Ledger, store: StoreName): Promise<void>;
-  /** 0 if there is no store. */
+  /** The store's size; 0 if there is no store. */
   bytes(ledger: Ledger): Promise<number>;
   /** Returns the store that may be changed. */
   copy(ledger: Ledger): StoreName;

@@ -1,4 +1,4 @@
-/** What a figure of the longer ledger may be, given that of the shorter one. */
+/** The limit for a figure of the longer ledger, given the same figure of the shorter ledger. */
 const GOALS = {
   twice: (shorter: number) => 2 * shorter + 100,
   memory: (shorter: number) => 1.3 * shorter,

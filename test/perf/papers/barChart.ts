@@ -1,6 +1,6 @@
 export interface Series {
   readonly name: string;
-  /** One for each group; null draws no bar. */
+  /** One value for each group. Null draws no bar. */
   readonly values: readonly (number | null)[];
   /** An index of the palette. By default, the position of the series. */
   readonly colour?: number;

@@ -30,13 +30,13 @@ const BYTES_PER_MS_OF_MBIT = 125;
 interface Site {
   readonly site: string;
   readonly peers: number;
-  /** Of one connection from the orderers. */
+  /** The bandwidth of one connection from the orderers. */
   readonly mbit: number;
 }
 
 export interface SiteRow {
   readonly centres: number;
-  /** Of the whole network. */
+  /** The number of peers in the whole network. */
   readonly peers: number;
   readonly site: string;
   readonly gossip: boolean;
@@ -115,7 +115,7 @@ for (const uplinkGbit of FABRIC.uplinksGbit) {
     rows.push(...(await simulate(sites, false, uplinkGbit)));
   }
 }
-// These take most of the time, and the slower uplink already suffices.
+// Simulate these only with the slower uplink, because they take the most time and that uplink is already enough.
 for (const sites of SPREAD) {
   rows.push(...(await simulate(sites, true, FABRIC.uplinksGbit[0])));
 }

@@ -7,7 +7,7 @@ import { distinct, type Section, type Table } from './section.ts';
 export const PAGE = 'docs/internals/experiments.md';
 const CHARTS = 'images/experiments';
 
-/** What a run of one experiment leaves in `results/`. */
+/** The result of one experiment, as saved in `results/`. */
 export interface Result {
   readonly machine: string;
   /** The arguments that set the size of the run. */

@@ -25,7 +25,7 @@ export const FABRIC = {
     { site: 'Sydney', mbit: 108, direct: 2048, gossip: 2409 },
     { site: 'Oslo', mbit: 54, direct: 1838, gossip: 2013 },
   ],
-  /** Of a machine: the nominal value, and the lowest that experiment 4 measures. */
+  /** A machine's uplink: the nominal value, and the lowest value that experiment 4 measures. */
   uplinksGbit: [1, 5],
 } as const;
 

@@ -1,6 +1,6 @@
 import type { BarChart } from './barChart.ts';
 
-/** What the page shows of one experiment. */
+/** The page's section for one experiment. */
 export interface Section {
   /** By the name of their file. */
   readonly charts: Readonly<Record<string, BarChart>>;

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { type Cut, END, type LogCut, type Range } from './cut.ts';
 import type { CutLevel, Recording } from './recording.ts';
 
-/** From a place on for a length: shrinks to nothing at the beginning. */
+/** Generates a range from a start and a length. It shrinks towards an empty range at the beginning. */
 const anyRange: fc.Arbitrary<Range> = fc.oneof(
   { weight: 2, arbitrary: fc.constant<Range>([0, END]) },
   { weight: 1, arbitrary: fc.integer({ min: 1, max: END }).map((to): Range => [0, to]) },
@@ -17,7 +17,7 @@ const anyRange: fc.Arbitrary<Range> = fc.oneof(
 
 const someBlocks = fc.oneof({ weight: 2, arbitrary: fc.constant(null) }, { weight: 3, arbitrary: anyRange });
 
-/** Any part of a recording that somebody may have brought. */
+/** Generates any part of a recording that a user might have. */
 export function anyCut({ name, logs }: Recording): fc.Arbitrary<Cut> {
   const anyLog = (log: string): fc.Arbitrary<LogCut> =>
     fc.record({

@@ -11,14 +11,14 @@ import { type RecordedTruth, truthOf } from './truthOf.ts';
 /** Makes traces of records, as `traceAll` or a store does. */
 export type Tracing = (records: readonly StoredRecord[]) => Promise<readonly Omit<RecordedTrace, 'context'>[]>;
 
-/** What the same way of tracing says of the whole recording. */
+/** Traces the whole recording in the same way, as the reference for a cut. */
 export async function wholeTruth(name: CutRecording, tracing: Tracing): Promise<RecordedTruth> {
   const recording = readRecording(name);
   const traced = await tracing(recordsOfCut(recording, wholeCut(recording)));
   return { ...truthOf(name), traces: traced.map(({ trace }) => trace) };
 }
 
-/** What the traces of a cut say that is not so. */
+/** Returns the false statements in the traces of a cut. */
 export async function falseStatements(truth: RecordedTruth, cut: Cut, tracing: Tracing): Promise<FalseStatement[]> {
   const traces = await tracing(recordsOfCut(readRecording(cut.recording), cut));
   return traces.flatMap(({ trace, records: evidence }) =>
@@ -27,8 +27,8 @@ export async function falseStatements(truth: RecordedTruth, cut: Cut, tracing: T
 }
 
 /**
- * What is compared in the recording of incidents. Findings are not, because a gateway and an endorser log one failure in different words,
- * and a cut quotes the log that it has.
+ * The aspects that are compared in the recording of incidents. Findings are left out, because a gateway and an endorser log one failure in
+ * different words, and a cut quotes the log that it has.
  */
 const OUTCOMES: ReadonlySet<string> = new Set(['transaction', 'state', 'code', 'block', 'policy', 'policy satisfied']);
 

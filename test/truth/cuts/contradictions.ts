@@ -31,7 +31,7 @@ export function trueTraceOf(truth: RecordedTruth, { channel, txId, txIdPrefix }:
   );
 }
 
-/** All that a trace says and that is not so. To say less is never wrong. */
+/** Returns all false statements of a trace. A trace that states less than the truth is not wrong. */
 export function contradictionsOf(truth: RecordedTruth, trace: Trace): Contradiction[] {
   const whole = trueTraceOf(truth, trace);
   if (whole === undefined) {
@@ -183,7 +183,7 @@ class Comparison {
       const said = this.#describe(edge);
       const between = truths.filter(
         ({ point, from, to }) =>
-          // Whoever asks a gateway peer that endorses itself is drawn as asking for the endorsement.
+          // A call to a gateway peer that endorses the proposal itself may be shown as a call for endorsement.
           (point === edge.point || (point === 'endorse' && edge.point === 'gateway')) &&
           to === this.#who(edge.to) &&
           (edge.from === null || this.#from(from) === this.#from(edge.from)),
@@ -201,7 +201,7 @@ class Comparison {
     }
   }
 
-  /** An unnamed client is whoever the true one is. */
+  /** Treats an unnamed client as the true client. */
   #from(id: string | null): string | null {
     const isUnnamed = id === 'client' || id?.endsWith('/client') === true;
     return isUnnamed ? (this.#whole.creator ?? 'client') : this.#who(id);
@@ -235,7 +235,7 @@ class Comparison {
     }
   }
 
-  /** Peers that came later are no finding where their start is known: late they were all the same. */
+  /** Whether the peers that a message calls late really were late. The whole recording has no such finding if it shows their start. */
   #wereLate(message: string): boolean {
     const late = new Set(this.#whole.commits.filter(({ delayUs }) => delayUs! >= LATE_US).map(({ peer }) => peer));
     const members = this.#truth.peers.get(this.#whole.channel);
@@ -243,7 +243,7 @@ class Comparison {
     return named.length > 0 && named.every((peer) => late.has(peer));
   }
 
-  /** Whom a message names, which blocks, codes and quoted words. */
+  /** Extracts the participants, blocks, codes and quoted text that a message names. */
   #factsIn(message: string): ReadonlySet<string> {
     const facts = new Set<string>();
     for (const [, quoted] of message.matchAll(/“([^”]*)”/g)) {

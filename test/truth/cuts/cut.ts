@@ -9,7 +9,7 @@ export const END = 10_000;
 /** Places in a recording, the end excluded. What happened between two neighbouring ones is about the same much everywhere. */
 export type Range = readonly [from: number, to: number];
 
-/** What is left of one node's log. */
+/** The part of one node's log that a cut keeps. */
 export interface LogCut {
   readonly log: string;
   readonly level: CutLevel;
@@ -18,7 +18,7 @@ export interface LogCut {
   readonly hole: Range | null;
 }
 
-/** What somebody has of a recorded network. */
+/** The part of a recorded network's logs and blocks that a user has. */
 export interface Cut {
   readonly recording: CutRecording;
   readonly logs: readonly LogCut[];
@@ -33,15 +33,12 @@ export const wholeCut = ({ name, logs }: Recording): Cut => ({
   blocks: { peer: [0, END], orderer: null },
 });
 
-/**
- * Shorter holes are no loss of a file or of a shipper, but of single lines, and what a peer leaves out between two lines that
- * stand together can not be missed by anybody.
- */
+/** Holes are at least this long, like the loss of a file or a shipper's outage. FTL cannot notice that single lines are missing. */
 const SHORTEST_HOLE_MS = 2000;
 
 /**
- * From whom a peer pulls blocks is told once and holds until it is told anew. That this line alone is missing can't be noticed by
- * anybody either, so holes spare it.
+ * A peer logs its block source once, and that stays true until the next such line. FTL cannot notice that this line is missing, so holes
+ * never remove it.
  */
 const SUBSCRIBES = /Pulling next blocks from ordering service|BlockReceiver starting/;
 
@@ -52,7 +49,7 @@ export function timesOf({ moments }: Recording, [from, to]: Range): readonly [fr
   return [at(from), at(Math.max(from, to))];
 }
 
-/** The records that a collector makes of what is left. */
+/** Returns the records that a collector creates from a cut. */
 export function recordsOfCut(recording: Recording, cut: Cut): StoredRecord[] {
   const records = new Map<string, StoredRecord>();
   for (const log of cut.logs) {
@@ -76,7 +73,7 @@ export function recordsOfCut(recording: Recording, cut: Cut): StoredRecord[] {
   return [...records.values()];
 }
 
-/** Of each channel the same part. */
+/** Returns the same fraction of each channel's blocks. */
 export function blocksIn({ blocks }: Recording, [from, to]: Range): Recording['blocks'] {
   const heights = new Map<string, number>();
   for (const { channel, number } of blocks) {

@@ -9,7 +9,7 @@ const MAX_RECORDS = 15;
 
 export interface FalseStatement extends Contradiction {
   readonly trace: RecordedTrace['trace'];
-  /** All that the trace stands on. */
+  /** All records on which the trace is based. */
   readonly evidence: readonly StoredRecord[];
 }
 

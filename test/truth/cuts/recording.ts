@@ -7,13 +7,13 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { vectorPath } from '../../kit/setup/vectorPath.ts';
 import { filterLevel, LOGGING_SPECS } from '../filterLevel.ts';
 
-/** Recorded networks of which cuts are made. */
+/** The recorded networks from which cuts are taken. */
 export const CUT_RECORDINGS = ['fabric-v2.5.9', 'field-two-channels', 'fabric-incidents', 'fabric-v3.1.5'] as const;
-/** Those with a list of what was done to the network. */
+/** The recordings that come with a list of the injected faults. */
 export const INCIDENT_RECORDINGS = ['fabric-incidents', 'fabric-incidents-bft', 'fabric-incidents-v2.5'] as const;
 export type CutRecording = (typeof CUT_RECORDINGS | typeof INCIDENT_RECORDINGS)[number];
 
-/** `info`: as if debug had been off; `warnings` and `calm`: what somebody searched out of it, or left. */
+/** `info` simulates a log without debug lines. `warnings` and `calm` simulate a log that a user has filtered. */
 export const CUT_LEVELS = {
   all: 'as recorded',
   info: 'info level',
@@ -30,7 +30,7 @@ export interface RecordedLine {
 }
 
 export interface RecordedLog {
-  /** File name without its endings, as a collector names the stream until the log tells better. */
+  /** The file name without its extensions, which a collector uses until the log reveals the node's name. */
   readonly name: string;
   readonly lines: Readonly<Record<CutLevel, readonly RecordedLine[]>>;
 }
@@ -89,7 +89,7 @@ function readLog(path: string): RecordedLog {
   return { name, lines: { all: timed(all), info: timed(info), warnings: timed(warnings), calm: timed(calm) } };
 }
 
-/** Of the console format behind its colour, and of JSON: the time of an entry, not one that its text or a continued line tells. */
+/** These match an entry's own time in the console format and in JSON, but not a time within its text or a continuation line. */
 const CONSOLE = /^.{0,10}?(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d\.\d{3}) /;
 const JSON_LINE = /^\{[^{]*?"ts":(\d+\.\d+)/;
 

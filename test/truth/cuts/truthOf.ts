@@ -5,16 +5,16 @@ import type { Trace } from '#trace/trace.ts';
 import { recordsOfCut, wholeCut } from './cut.ts';
 import { type CutRecording, readRecording, type Recording } from './recording.ts';
 
-/** What the whole recording says, which other tests prove right (assembleRecorded.test.ts, twoChannels.test.ts). */
+/** The traces of the whole recording, which other tests verify (assembleRecorded.test.ts, twoChannels.test.ts). */
 export interface RecordedTruth {
   readonly traces: readonly Trace[];
   /** Any trace of a block, by `channel/number`: for what all its transactions share. */
   readonly blocks: ReadonlyMap<string, Trace>;
   /** Peers of each channel. */
   readonly peers: ReadonlyMap<string, ReadonlySet<string>>;
-  /** What nodes told of their own troubles, and who was part of them: causes that a finding may name. */
+  /** The problems that nodes logged about themselves, and the parties involved. A finding may name them as causes. */
   readonly troubles: { readonly parties: ReadonlySet<string>; isTold(words: string): boolean };
-  /** The participant behind whatever a cut may call it; undefined for a name that nobody has. */
+  /** Returns the true participant for any name that a cut may use; undefined for an unknown name. */
   identify(id: string): string | undefined;
 }
 
@@ -54,10 +54,7 @@ export function truthOf(name: CutRecording): RecordedTruth {
   return truth;
 }
 
-/**
- * Whether a node wrote it of itself, naming no transaction. A trouble that lasts is told in other words again and again, of which
- * only some become records.
- */
+/** Whether a node logged these words outside any transaction. A lasting problem is logged in many wordings, and only some become records. */
 function isWritten({ logs }: Recording, words: string): boolean {
   const start = words.slice(0, 60);
   const escaped = JSON.stringify(start).slice(1, -1);
@@ -66,7 +63,7 @@ function isWritten({ logs }: Recording, words: string): boolean {
   );
 }
 
-/** Which node wrote which log: its first records tell, under the name that the file gives it. */
+/** Maps each log to the node that wrote it, using the log's first records. */
 function logsOf(name: CutRecording, network: Network): ReadonlyMap<string, string> {
   const recording = readRecording(name);
   return new Map(

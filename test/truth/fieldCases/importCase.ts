@@ -13,14 +13,14 @@ import type { Trace, TraceSummary } from '#trace/trace.ts';
 
 const CASES = fileURLToPath(new URL('../../vectors/field-cases/', import.meta.url));
 
-/** What FTL holds after somebody imported the files of a case, and nothing else. */
+/** FTL's data after importing only the files of one case. */
 export interface ImportedCase {
   readonly result: ImportResult;
   readonly summaries: readonly TraceSummary[];
   readonly nodes: readonly NodeSummary[];
   /** The trace of a transaction by the beginning of its ID. */
   readonly trace: (id: string) => Trace;
-  /** What the terminal shows of it. */
+  /** Returns a trace as the terminal shows it. */
   drawing(id: string): string;
   /** Summaries of the transactions in which a text occurs. */
   readonly byText: ReadonlyMap<string, readonly TraceSummary[]>;

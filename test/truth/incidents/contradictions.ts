@@ -14,7 +14,7 @@ const OF_NODES: readonly IncidentKind[] = [
   'state_database_unavailable',
 ];
 
-/** What the whole may call an incident of which a part shows only the effect. */
+/** For each kind that a part of a recording may show, the kinds that the whole recording may give the same fault. */
 const ALSO: Partial<Record<IncidentKind, readonly IncidentKind[]>> = {
   node_down: ['quorum_lost', 'state_database_unavailable'],
   node_unreachable: [...OF_NODES, 'orderer_removed'],
@@ -28,10 +28,10 @@ const ALSO: Partial<Record<IncidentKind, readonly IncidentKind[]>> = {
   peer_censored: OF_NODES,
   misconfiguration: OF_NODES,
 };
-/** These name the node that suffers, and say that the reason is unknown. */
+/** These kinds name the affected node, and say that the cause is unknown. */
 const OF_VICTIMS: ReadonlySet<IncidentKind> = new Set<IncidentKind>(['peer_behind', 'node_cut_off']);
 
-/** What the incidents of a part of a recording state although the whole recording shows otherwise. */
+/** Returns the statements of a partial recording's incidents that the whole recording contradicts. */
 export function incidentContradictions(whole: RecordedIncidents, part: RecordedIncidents): string[] {
   return part.incidents.flatMap((incident) => {
     const { kind, nodes, from, to } = incident;

@@ -14,7 +14,7 @@ export interface RecordedIncidents extends IncidentReport {
   readonly network: Network;
 }
 
-/** What a store says about these records. */
+/** Returns the incidents that FTL derives from these records. */
 export async function incidentsOf(records: readonly StoredRecord[], heartbeat?: Heartbeat): Promise<RecordedIncidents> {
   const store = await openStore('sqlite::memory:');
   try {

@@ -72,7 +72,7 @@ function commitEdge(peer: string, at: string, handovers: readonly TruthEdge[]): 
   return { point: 'commit', from: first?.from ?? null, to: peer, evidence: first?.evidence ?? 'log', at };
 }
 
-/** A block's way: who handed it to whom and who committed it when. */
+/** Works out a block's path: who sent it to whom, and when each peer committed it. */
 export function blockOf(evidence: Evidence, { number, transactions }: RawBlock): TruthBlock {
   const handovers = [...deliverEdges(evidence, number), ...gossipEdges(evidence, number)];
   const commits: Record<string, string> = {};

@@ -12,7 +12,7 @@ export const by =
   (a: T, b: T) =>
     key(a) < key(b) ? -1 : key(a) > key(b) ? 1 : 0;
 
-/** All that was recorded of one network, read but not yet judged. */
+/** The raw logs and blocks of one recorded network, before any interpretation. */
 export interface Evidence {
   readonly recording: Recording;
   readonly lines: ReadonlyMap<string, readonly RawLine[]>;
@@ -21,7 +21,7 @@ export interface Evidence {
   readonly blocks: readonly RawBlock[];
 }
 
-/** Who listens at `host:port`. */
+/** Returns the node that listens at `host:port`. */
 export function nodeAt({ recording }: Evidence, address: string): string {
   const port = Number(address.split(':').at(-1));
   const node = recording.nodes.find((one) => one.port === port);

@@ -2,7 +2,7 @@ import type { TruthLeader } from '../truth.ts';
 import { type Evidence, by } from './evidence.ts';
 import type { RawLine } from './readLogs.ts';
 
-/** Who led the consensus when, by number of Raft node. */
+/** Returns the consensus leaders and their terms, which the logs identify by Raft node number. */
 export function consensusLeaders({ lines, recording }: Evidence): TruthLeader[] {
   const orderers = recording.nodes.filter(({ kind }) => kind === 'orderer');
   const changes = orderers

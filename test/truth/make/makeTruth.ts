@@ -141,7 +141,7 @@ export function makeTruth(folder: string, recording: Recording): Truth {
   return truth;
 }
 
-/** One block, transaction or term a line. */
+/** Serialises the truth with one block, transaction or term per line. */
 function write(truth: Truth): string {
   const parts = Object.entries(truth).map(([key, value]) =>
     Array.isArray(value)

@@ -12,7 +12,7 @@ export interface BlockTransaction {
   readonly chaincode: string | null;
   readonly function: string | null;
   readonly endorsers: readonly string[];
-  /** Who signed the update that an orderer wrapped into a CONFIG transaction. */
+  /** The signer of the update that an orderer wrapped into a CONFIG transaction. */
   readonly updater: string | null;
 }
 

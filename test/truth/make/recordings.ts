@@ -1,4 +1,4 @@
-/** What the recordings' own descriptions say of their nodes: which log is whose. */
+/** A node as the recording's own description lists it, with its log. */
 export interface RecordedNode {
   /** Log's file name without `.log.gz`. */
   readonly file: string;

@@ -6,9 +6,9 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
-/** After each start of a process this many lines stay whatever their logger, so that decoders meet the chatter too. */
+/** After each start of a process, this many lines are kept from any logger, so that decoders see irrelevant lines too. */
 const START_UP_LINES = 150;
-/** Before each start and at the end of the log: what a node wrote last tells when it died. */
+/** This many lines are kept before each start and at the end, because a node's last lines show when it died. */
 const LAST_LINES = 20;
 /** How many lines that show one and the same certificate stay in each log. */
 const CERTIFICATE_LINES = 3;
@@ -20,7 +20,7 @@ const DROPPED_DEBUG = new Map<string, RegExp>([
   ['committer.txvalidator', /Dispatch (starts|completes)|validateTx (starts|completes)|^Transaction is for channel/],
   ['orderer.consensus.etcdraft', /^Sending msg of|^Current active nodes/],
 ]);
-/** Of these loggers only such debug lines stay. */
+/** For these loggers, only the debug lines that match are kept. */
 const KEPT_DEBUG = new Map<string, RegExp>([
   ['lockbasedtxmgr', /^constructing new tx simulator txid/],
   ['validation', /marked as (valid|invalid)/],

@@ -1,6 +1,6 @@
 import type { RawLine } from './readLogs.ts';
 
-/** What one peer's log shows of blocks. Each rule quotes the text of the line that it stands on. */
+/** The facts about blocks in one peer's log. Each rule quotes the line on which it is based. */
 export interface PeerScan {
   readonly pkiId: string;
   readonly commits: ReadonlyMap<number, string>;
@@ -107,11 +107,11 @@ export function scanPeer(lines: readonly RawLine[]): PeerScan {
   return { pkiId, commits, handled, sent, received, fetched, subscribed, leading };
 }
 
-/** What one log shows of transactions. */
+/** The facts about transactions in one log. */
 export interface TransactionScan {
   /** `finished chaincode` lines: prefix → chaincode. Channel-less system calls are left out. */
   readonly finished: ReadonlyMap<string, string>;
-  /** Prefix → MSP of who signed the proposal. */
+  /** Maps an ID prefix to the MSP of the proposal's signer. */
   readonly creatorMsp: ReadonlyMap<string, string>;
   /** Full ID → endpoints that this gateway called for endorsement or evaluation, with the answer's status. */
   readonly called: ReadonlyMap<string, ReadonlyMap<string, number | null>>;

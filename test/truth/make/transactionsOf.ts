@@ -34,7 +34,7 @@ function broadcastEdges(evidence: Evidence, txId: string, from: string, gateway:
   return edges.toSorted(by((edge) => edge.at ?? ''));
 }
 
-/** Each (point, from, to) once; the earliest stands. */
+/** Keeps only the earliest edge for each point, sender and receiver. */
 function once(edges: readonly TruthEdge[]): TruthEdge[] {
   const pairs = new Map<string, TruthEdge>();
   for (const edge of edges) {
@@ -128,7 +128,7 @@ function hasFullId(evidence: Evidence, txId: string): boolean {
   return [...evidence.lines.values()].some((lines) => lines.some(({ raw }) => raw.includes(txId)));
 }
 
-/** Who took in a message of which the line names no transaction: the only orderer with such a line, else the only orderer. */
+/** Finds the orderer that received a message whose log line names no transaction: the only one with such a line, or the only orderer. */
 function unseenOrderer({ lines, recording }: Evidence): string {
   const update = [...lines].find(([, all]) => all.some(({ msg }) => msg.includes('processing config update message')));
   const id = update?.[0] ?? recording.nodes.find(({ kind }) => kind === 'orderer')?.id;

@@ -6,7 +6,7 @@ import { ChaincodeService } from '../../chaincode/chaincodeService.ts';
 import { freePort } from '../../chaincode/freePort.ts';
 import { signaturePolicyBytes } from '../../kit/channel/signedChannel.ts';
 
-/** The contract's every call, by both ways in which chaincode comes. */
+/** Tests every call of the contract API, with both ways of running chaincode. */
 describe.each(['service', 'program'] as const)('a contract that runs as a %s', (kind) => {
   let bed: ChaincodeBed;
   const services: ChaincodeService[] = [];
@@ -98,7 +98,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(await json('compositePage', 'owner', '2', first.next)).toEqual({ found: ['bob/car'], next: '' });
   });
 
-  test('tells the history of a key, newest first', async () => {
+  test('returns the history of a key, newest first', async () => {
     const ids: string[] = [];
     for (const value of ['1', '2']) {
       ids.push((await bed.submit('put', ['h', value])).proposal.txId);
@@ -188,7 +188,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(itself.message).toMatch(/execute failed: .*txid: [0-9a-f]{64}\(trade\) exists/);
   });
 
-  test('is told of a failure in the chaincode that it calls', async () => {
+  test('gets the error of a chaincode that it calls', async () => {
     const { payload } = await bed.invoke('call', ['second', '', 'fail tomorrow']);
     const { status, message } = JSON.parse(payload) as { readonly status: number; readonly message: string };
     expect(status).toBe(500);
@@ -210,7 +210,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     ]);
   });
 
-  test('knows who asks, and for what', async () => {
+  test("sees the client's identity and the proposal", async () => {
     const { payload, proposal } = await bed.invoke('whoAmI', ['x'], { transient: { a: 'b' } });
     expect(JSON.parse(payload)).toMatchObject({
       channel: CHANNEL,
@@ -245,7 +245,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
   });
 });
 
-/** Of one namespace, as it was endorsed; null where it was not touched. */
+/** Returns the endorsed read-write set of one namespace; null if the namespace was not used. */
 function readWrites(response: peer.ProposalResponse, namespace = 'every'): ledger.rwset.kvrwset.KVRWSet | null {
   const payload = peer.ProposalResponsePayload.deserializeBinary(response.getPayload_asU8());
   const action = peer.ChaincodeAction.deserializeBinary(payload.getExtension_asU8());

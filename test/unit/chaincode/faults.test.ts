@@ -35,7 +35,7 @@ const isAlive = (process_: number): boolean => {
   }
 };
 
-/** An orphan that nobody asks after stays in the table of processes, as a zombie. */
+/** An orphan that no parent reaps stays in the process table as a zombie. */
 const isZombie = (process_: number): Promise<boolean> =>
   readFile(`/proc/${process_}/stat`, 'utf8').then(
     (text) => /\) Z /.test(text),
@@ -87,7 +87,7 @@ describe('a chaincode that the peer started', () => {
     expect(await pid()).not.toBe(before);
   });
 
-  test('does not answer one transaction: others go on, and so does the process', async () => {
+  test('keeps the process and other transactions running if one transaction gets no response', async () => {
     const before = await pid();
     const slow = bed.invoke('never', []);
     await bed.submit('put', ['key', 'value']);
@@ -113,7 +113,7 @@ describe('a chaincode that the peer started', () => {
     expect((await proposed).getResponse()?.getMessage()).toContain('the caller cancelled the transaction');
   });
 
-  test('comes up once for all who wait, sees little of the environment, and ends with the peer', async () => {
+  test('starts once for all waiting proposals, sees little of the environment, and ends with the peer', async () => {
     const found = await Promise.all(Array.from({ length: 10 }, pid));
     expect(new Set(found).size).toBe(1);
     const { payload } = await bed.invoke('environment', []);
@@ -143,10 +143,10 @@ describe('a chaincode that the peer started', () => {
   });
 });
 
-describe('a chaincode that does not come up', () => {
+describe('a chaincode that fails to start', () => {
   afterEach(() => bed[Symbol.asyncDispose]());
 
-  test('tells with which words it ended', async () => {
+  test("reports the chaincode's last output", async () => {
     await start();
     await bed.install({ label: 'broken', type: 'node', path: `${CONTRACT}/../broken` });
     const { message } = await bed.invoke('get', ['a']);
@@ -215,7 +215,7 @@ describe('a chaincode that runs as a service', () => {
     await Promise.all(services.map((one) => one.stop()));
   });
 
-  test('comes, goes and comes again', async () => {
+  test('reconnects to a chaincode service that stops and starts again', async () => {
     const address = `127.0.0.1:${await freePort()}`;
     const connection = { address, dial_timeout: '300ms' };
     const packageId = await bed.install({ label: 'every_1', type: 'ccaas', connection });
@@ -232,7 +232,7 @@ describe('a chaincode that runs as a service', () => {
     expect((await bed.invoke('get', ['a'])).payload).toBe('b');
   });
 
-  test('hangs: its stream is dropped, other chaincode goes on', async () => {
+  test('drops the stream of a hanging chaincode, while other chaincode keeps working', async () => {
     const address = `127.0.0.1:${await freePort()}`;
     const packageId = await bed.install({
       label: 'every_1',

@@ -66,13 +66,13 @@ describe('a service behind TLS', () => {
     expect(await bed.invoke('get', ['a'])).toMatchObject({ status: 200, message: '' });
   });
 
-  test('that proves itself with a certificate of another authority is refused', async () => {
+  test('refuses a service whose certificate is from another CA', async () => {
     await start();
     const packageId = await serve(certificates.server(['localhost']), { root_cert: new ChaincodeCertificates().root });
     expect((await bed.invoke('get', ['a'])).message).toContain(`connection to ${packageId} failed`);
   });
 
-  test('that has another name is reached under its own', async () => {
+  test('reaches a service under the name in its certificate if that differs from its address', async () => {
     await start();
     const { certificate, key } = certificates.client('peer').pair;
     await serve(certificates.server(['chaincode.example.com']), {
@@ -86,7 +86,7 @@ describe('a service behind TLS', () => {
   });
 });
 
-/** What becomes of a chaincode that comes with this certificate. */
+/** Tries to register a chaincode with this certificate, and returns the outcome. */
 async function registers(clientCertificate: KeyPair | null, id: string): Promise<string> {
   const tls = bed.runtime.listenerTls([]);
   const client = connect({
@@ -114,7 +114,7 @@ async function registers(clientCertificate: KeyPair | null, id: string): Promise
 }
 
 describe('the listener', () => {
-  test('lets in nobody without a certificate of a launch', async () => {
+  test('refuses chaincode without the certificate that its launch was given', async () => {
     await start();
     await bed.install({ label: 'every_1', type: 'node', path: CONTRACT });
     expect(await registers(null, 'every')).toMatch(/UNAVAILABLE|No connection|alert|certificate/i);
@@ -124,12 +124,12 @@ describe('the listener', () => {
 });
 
 describe('a program', () => {
-  test('runs as nobody where the peer is root', async () => {
+  test('runs chaincode as the user nobody if the peer is root', async () => {
     await start(process.getuid?.() === 0 ? { user: { uid: 65_534, gid: 65_534 } } : {});
     await bed.install({ label: 'every_1', type: 'node', path: CONTRACT });
     const { message, payload } = await bed.invoke('environment', []);
     const uid = process.getuid?.() === 0 ? 65_534 : process.getuid?.();
-    // A checkout that others cannot look into is told of instead.
+    // If other users cannot read the checkout, the peer reports that instead.
     const kept = await checkReachable(MODULES, { uid: uid as number, gid: 65_534 }).then(
       () => false,
       () => process.getuid?.() === 0,
@@ -152,7 +152,7 @@ describe('a program', () => {
     expect(await bed.invoke('get', ['a'])).toMatchObject({ status: 200, message: '' });
   });
 
-  test('with dependencies needs an npm that its user may run', async () => {
+  test('building chaincode with dependencies needs an npm that its user may run', async () => {
     await start({ environment: { PATH: '/nowhere' } });
     const packageId = await bed.install({ label: 'needy', type: 'node', path: `${CONTRACT}/../needy` });
     await expect(bed.runtime.builder.build(packageId)).rejects.toMatchObject({
@@ -161,7 +161,7 @@ describe('a program', () => {
     });
   });
 
-  test('in Go needs a toolchain', async () => {
+  test('building Go chaincode needs a toolchain', async () => {
     await start({ environment: { PATH: '/nowhere' } });
     const path = join(bed.folder, 'go');
     await mkdir(path);
@@ -208,7 +208,7 @@ describe('external builders', () => {
     expect(await bed.invoke('get', ['a'])).toMatchObject({ status: 200, message: '' });
   });
 
-  test('that fail tell why', async () => {
+  test('a failed build reports its reason', async () => {
     await start(builders);
     const path = join(bed.folder, 'failing');
     await mkdir(path);

@@ -150,7 +150,7 @@ describe('a chaincode that breaks the rules', () => {
     await expect(shim.next()).rejects.toThrow(/protos.ChaincodeMessage|cannot handle message/);
   });
 
-  test('is answered with errors for what it asks in vain, and goes on', async () => {
+  test("returns errors for a chaincode's invalid requests, and continues", async () => {
     await registered();
     const stranger = new peer.ChaincodeMessage();
     stranger.setTxid('nobody');
@@ -198,7 +198,7 @@ describe('a chaincode that breaks the rules', () => {
     expect((await reading).status).toBe(200);
   });
 
-  test('answers with a failure, or with something that is no response', async () => {
+  test('handles a chaincode that returns a failure or a malformed response', async () => {
     await registered();
     const failed = bed.invoke('x', []);
     await shim.send(Type.ERROR, { serializeBinary: () => bytesOf('so it is') }, await shim.expect(Type.TRANSACTION));
@@ -209,7 +209,7 @@ describe('a chaincode that breaks the rules', () => {
   });
 });
 
-test('a peer that is told to sends signs of life, and counts what it is asked', async () => {
+test("a peer sends keepalives if configured, and counts the chaincode's requests", async () => {
   const registry = new Registry();
   const runtime = { devMode: true, keepaliveMs: 10, executeTimeoutMs: 1500 };
   await using other = await ChaincodeBed.start({ runtime, metrics: chaincodeMetrics(registry) });

@@ -8,7 +8,7 @@ const ENGLISH = PAGES.filter((page) => posix.dirname(page) === 'docs/runbooks');
 const CHINESE = PAGES.filter((page) => posix.dirname(page) === 'docs/runbooks/zh-CN');
 const chineseOf = (page: string) => `docs/runbooks/zh-CN/${basename(page)}`;
 
-/** What is the same in both languages, in any order: code, titles of panels, targets of links, numbers and names. */
+/** Extracts the parts that must be equal in both languages, in any order: code, panel titles, link targets, numbers and names. */
 function factsOf(parts: readonly Inline[], page: string): readonly string[] {
   const facts = parts.flatMap((part) => {
     if (typeof part === 'string') {
@@ -39,7 +39,7 @@ function outlineOf(page: string) {
   });
 }
 
-it('each runbook is there in Chinese', () => {
+it('each runbook has a Chinese translation', () => {
   expect(ENGLISH.length).toBeGreaterThan(30);
   expect(CHINESE).toEqual(ENGLISH.map(chineseOf));
 });

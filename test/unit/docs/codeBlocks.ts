@@ -18,7 +18,7 @@ export function codeBlocks(page: string): readonly CodeBlock[] {
   }));
 }
 
-/** Code within sentences and tables, as it is shown. */
+/** Returns the inline code in sentences and tables, as it is rendered. */
 export function inlineCode(page: string): readonly string[] {
   const text = readPage(page).replaceAll(/^```[^\n]*\n[\s\S]*?^```/gm, '');
   return Array.from(text.matchAll(/(`+)(.+?)\1/g), ([, , code = '']) => code.replaceAll('\\|', '|').trim());

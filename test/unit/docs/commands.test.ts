@@ -3,7 +3,7 @@ import { codeBlocks, commandsOf, inlineCode } from './codeBlocks.ts';
 import { refusalOf } from './ftlCommands.ts';
 import { PAGES, readPage } from './pages.ts';
 
-/** What `ftl` is given in a command, however it is started; null for other programs. */
+/** Returns a command's arguments to `ftl`, however it is started; null for other programs. */
 function ftlArguments([program, ...args]: readonly string[]): readonly string[] | null {
   if (program === 'ftl') {
     return args[0] === 'COMMAND' ? null : args;

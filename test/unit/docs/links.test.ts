@@ -16,7 +16,7 @@ function brokenLinks(page: string): string[] {
 }
 
 describe('links of the manual', () => {
-  it.each(PAGES)('%s links only to pages and headings that are there', (page) => {
+  it.each(PAGES)('%s links only to pages and headings that exist', (page) => {
     expect(brokenLinks(page)).toEqual([]);
   });
 
@@ -30,7 +30,7 @@ describe('links of the manual', () => {
     expect(PAGES.filter((page) => page.startsWith('docs/') && !reached.has(page))).toEqual([]);
   });
 
-  it('name pages that are there in code, configuration and messages', () => {
+  it('code, configuration and messages name only pages that exist', () => {
     const broken = FILES.filter((path) => !path.endsWith('.md') && !path.endsWith('.test.ts')).flatMap((path) =>
       Array.from(readPage(path).matchAll(/\b(docs\/[\w/.-]+\.(?:md|json))(?:#([\w-]+))?/g))
         .filter(([, page = '', anchor]) => !isThere(page, anchor))

@@ -17,7 +17,7 @@ import { FILES, FOLDERS, PAGES, readPage, ROOT } from './pages.ts';
 
 const HAND_WRITTEN = PAGES.filter((path) => !path.startsWith('docs/reference/'));
 
-/** Words of code in a page, wherever they stand. */
+/** Returns all code of a page, both inline and in blocks. */
 const codeOf = (page: string) => [...inlineCode(page), ...codeBlocks(page).map(({ text }) => text)].join('\n');
 const namesIn = (page: string, pattern: RegExp) => Array.from(codeOf(page).matchAll(pattern), ([name]) => name);
 
@@ -29,7 +29,7 @@ const METRICS = new Set([
   ...Array.from(readPage('docs/reference/ftl-metrics.md').matchAll(/^\| `(\w+)`/gm), ([, name = '']) => name),
   ...RULES.flatMap(({ record }) => record ?? []),
 ]);
-/** A name that ends with `_` stands for all that begin so. */
+/** A name that ends with `_` is a prefix of several metrics. */
 const isMetric = (name: string) =>
   name.endsWith('_') || METRICS.has(name.replace(/_(?:bucket|sum|count)$/, '')) || METRICS.has(name);
 
@@ -41,7 +41,7 @@ const ENVIRONMENT = new Set([
   ORDER_BY_ID,
 ]);
 
-/** `peer.tls.*` stands for all below it. */
+/** `peer.tls.*` covers all keys below `peer.tls`. */
 function isKey(name: string): boolean {
   const keys = Object.keys({ ...CORE_KEYS, ...ORDERER_KEYS }).map((key) => key.toLowerCase());
   const wanted = name.toLowerCase();
@@ -102,7 +102,7 @@ it('names only source files that exist in the internals pages and CONTRIBUTING.m
   );
 });
 
-/** Of npm, curl, Docker, Prometheus and others. */
+/** Flags of other programs, such as npm, curl, Docker and Prometheus. */
 const OTHERS_FLAGS = new Set([
   '--cacert',
   '--cert',
@@ -117,7 +117,7 @@ const OTHERS_FLAGS = new Set([
 /** Loggers of Go Fabric that look like keys. */
 const LOGGERS = new Set(['peer.blocksprovider', 'peer.chaincode', 'chaincode.accesscontrol']);
 
-/** What commands of the manual write, Kafka's scripts, and placeholders. */
+/** Paths that need not exist: files that the manual's commands write, Kafka's scripts, and placeholders. */
 const MADE =
   /^(?:.*NAME.*|bin\/kafka-|grafana\/prometheus\/targets\/nodes\.yml$|elk\/kubernetes\/(?:certificates|passwords\.env)$|network\/(?:nodes|connections|crypto-config))/;
 

@@ -24,7 +24,7 @@ const withoutDefault = (path: string) => [...read(path).matchAll(/\$\{([A-Z_]+)\
 const serviceOf = (name: string): YamlMap => mapOf(mapOf(compose['services'])[name]);
 const environmentOf = (name: string): YamlMap => mapOf(serviceOf(name)['environment']);
 
-/** What a service's environment sets. */
+/** Returns the names of a service's environment variables. */
 function variablesOf(name: string): string[] {
   return Object.keys(environmentOf(name));
 }

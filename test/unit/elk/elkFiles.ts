@@ -18,7 +18,7 @@ export function list(pattern: string): string[] {
   return globSync(pattern, { cwd: ELK }).toSorted();
 }
 
-/** All documents of a YAML file. Keys that stand twice, unknown anchors and the like are errors. */
+/** Reads all documents of a YAML file. Duplicate keys, unknown anchors and the like are errors. */
 export function readYaml(path: string): Yaml[] {
   return parseAllDocuments(read(path), { merge: true, uniqueKeys: true }).map((document) => {
     const [error] = [...document.errors, ...document.warnings];
@@ -37,12 +37,12 @@ export function listOf(value: Yaml | undefined): Yaml[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** A scalar as it is written; '' for what is none. */
+/** Returns a scalar as text, and '' for any other value. */
 export function textOf(value: Yaml | undefined): string {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? `${value}` : '';
 }
 
-/** Every text in a value, wherever it stands. */
+/** Yields every string in a value, at any depth. */
 export function* textsIn(value: Yaml): Generator<string> {
   if (typeof value === 'string') {
     yield value;

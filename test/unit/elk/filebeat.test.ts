@@ -10,7 +10,7 @@ const inputs = [...listOf(host['filebeat.inputs']).map(mapOf), mapOf(provider['h
 
 const POD_INPUT = 'pod-${data.kubernetes.pod.uid}-${data.kubernetes.container.name}';
 
-/** What autodiscover knows about a container. */
+/** The fields that Filebeat's autodiscover provides for a container. */
 const POD: Record<string, string> = {
   namespace: 'org1',
   'pod.name': 'peer0-0',

@@ -33,7 +33,7 @@ export function imagesUsed(): ReadonlyMap<string, ReadonlyMap<string, readonly s
   return used;
 }
 
-/** The texts under a key, wherever it stands. */
+/** Yields the strings under a key, at any depth. */
 function* valuesOf(value: Yaml, key: string): Generator<string> {
   for (const item of listOf(value)) {
     yield* valuesOf(item, key);

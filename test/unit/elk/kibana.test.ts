@@ -17,7 +17,7 @@ const objects = text
   .split('\n')
   .slice(0, -1)
   .map((line) => JSON.parse(line) as SavedObject);
-/** What documents hold, and what of it can be asked for. */
+/** For each data view, the fields that its documents have, and the fields that are searchable. */
 const FIELDS = {
   [RECORD_VIEW.id]: { held: schemaFields(), asked: mappedFields(recordMapping()) },
   [TRACE_VIEW.id]: { held: mappedFields(SUMMARY_MAPPING), asked: mappedFields(SUMMARY_MAPPING) },

@@ -30,7 +30,7 @@ const objects = manifests.flatMap((path) => readYaml(path)).map(mapOf);
 const nameOf = (object: YamlMap) => textOf(mapOf(object['metadata'])['name']);
 const ofKind = (kind: string) => objects.filter((object) => object['kind'] === kind);
 
-/** What generators make, by name: the keys under which it holds something. */
+/** Returns the keys of each generated ConfigMap or Secret, by its name. */
 function generated(generator: 'configMapGenerator' | 'secretGenerator'): Map<string, string[]> {
   const made = new Map<string, string[]>();
   for (const { path, content } of all) {
@@ -48,7 +48,7 @@ function generated(generator: 'configMapGenerator' | 'secretGenerator'): Map<str
 
 const configMaps = generated('configMapGenerator');
 const secrets = generated('secretGenerator');
-/** Made by Elastic's operator. */
+/** Elastic's operator creates this Secret. */
 secrets.set('ftl-es-elastic-user', ['elastic']);
 
 const workloads = ['StatefulSet', 'DaemonSet', 'Job'].flatMap(ofKind).map((object) => {
@@ -59,14 +59,14 @@ const containers = workloads.flatMap(({ name, object, pod }) =>
   listOf(pod['containers']).map((container) => ({ name, object, pod, container: mapOf(container) })),
 );
 
-/** What the containers of this name have in their environment. */
+/** Returns the environment variables of the containers with this name. */
 function variablesOf(name: string): string[] {
   return containers
     .filter(({ container }) => container['name'] === name)
     .flatMap(({ container }) => listOf(container['env']).map((one) => textOf(mapOf(one)['name'])));
 }
 
-/** Every object that stands under a key, wherever that is. */
+/** Yields every object under a key, at any depth. */
 function* under(value: Yaml, key: string): Generator<YamlMap> {
   for (const item of listOf(value)) {
     yield* under(item, key);
@@ -208,7 +208,7 @@ describe('the manifests for Kubernetes', () => {
   it('has no liveness probe that depends on another service', () => {
     for (const { name, container } of containers) {
       const command = JSON.stringify(container['livenessProbe'] ?? {});
-      // Each asks itself: over the port of the container, or at its own loopback.
+      // A probe must check only its own container, through its port or its loopback address.
       expect({ name, asksOthers: /test.*output|https?:\/\/(?!127\.0\.0\.1)/.test(command) }).toEqual({
         name,
         asksOthers: false,

@@ -46,7 +46,7 @@ const KNOWN: Readonly<Record<Section['type'], Readonly<Record<string, KnownPlugi
 
 const CODECS = new Set(['json', 'json_lines', 'line', 'plain']);
 
-/** What is wrong with a plugin's use; empty if nothing is. */
+/** Lists the errors in a plugin's configuration. */
 export function faultsOf(type: Section['type'], plugin: Plugin): string[] {
   const known = KNOWN[type][plugin.name];
   if (known === undefined) {

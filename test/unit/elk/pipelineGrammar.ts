@@ -40,7 +40,7 @@ export interface Section {
   readonly body: readonly Statement[];
 }
 
-/** Where a text stops to be a pipeline. */
+/** A syntax error in a Logstash pipeline. */
 export class GrammarError extends Error {
   override readonly name = 'GrammarError';
 }
@@ -284,7 +284,7 @@ class Parser {
     return this.#take('[') ? { kind: 'array', items: this.#items() } : this.#fail('a field, a value or a pattern');
   }
 
-  /** Text between quotes as it stands: escapes mean nothing unless `config.support_escapes` is on. */
+  /** Reads quoted text verbatim, because Logstash ignores escapes unless `config.support_escapes` is on. */
   #string(): string | null {
     return this.#match(STRING)?.slice(1, -1) ?? null;
   }

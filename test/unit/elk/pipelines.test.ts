@@ -6,7 +6,7 @@ import { list, listOf, mapOf, read, readYaml, textOf } from './elkFiles.ts';
 import { faultsOf } from './logstashPlugins.ts';
 import { parsePipeline, type Plugin, pluginsIn } from './pipelineGrammar.ts';
 
-/** What can be checked without Logstash. test/logstash runs the same files in a real one. */
+/** The checks that need no Logstash. test/logstash runs the same files in a real Logstash. */
 
 const FILES = list('logstash/pipeline/*.conf');
 const PIPELINES = listOf(readYaml('logstash/pipelines.yml')[0]).map(mapOf);

@@ -27,7 +27,7 @@ describe('certificates', () => {
     key: file(holder, 'tls.key'),
   });
 
-  it('are made once: for each holder its own, of one authority, with a key that its owner alone may read', () => {
+  it("creates each service's certificate once, from one CA, with a key that only its owner may read", () => {
     expect(makeCertificates({ folder, now })).toEqual(Object.keys(HOLDERS));
     const authority = new X509Certificate(file('authority', 'ca.crt'));
     const keys = Object.entries(HOLDERS).map(([holder, names]) => {
@@ -47,7 +47,7 @@ describe('certificates', () => {
     expect(file('ftl', 'tls.key')).toBe(keys[Object.keys(HOLDERS).indexOf('ftl')]);
   });
 
-  it('of servers follow a later change of the names, while the CA and the certificate of Filebeat stay', () => {
+  it("reissues the servers' certificates when the names change, and keeps the CA and Filebeat's certificate", () => {
     makeCertificates({ folder, now, names: ['old.example.com'] });
     const filebeat = pem('filebeat');
     const names = ['logs.example.com', '192.0.2.7'];
@@ -71,7 +71,7 @@ describe('certificates', () => {
     expect(makeCertificates({ folder, now })).toEqual(Object.keys(HOLDERS));
   });
 
-  it('come with a token for metrics, which FTL and Prometheus both get, and keep', () => {
+  it('creates one metrics token for both FTL and Prometheus, and keeps it', () => {
     makeCertificates({ folder, now });
     makeMetricsToken(folder, undefined);
     const token = file('ftl', 'metrics-token');
@@ -99,7 +99,7 @@ describe('certificates', () => {
   });
 });
 
-/** Answers in the order given, then always the last; keeps what came. */
+/** A mock server that gives these responses in order, repeats the last, and records the requests. */
 class Listener {
   readonly requests: {
     readonly method: string;
@@ -218,7 +218,7 @@ describe('the setup of Elasticsearch and Kibana', () => {
     await expect(importSavedObjects(endpoint, '{}\n', impatient)).rejects.toMatchObject({ code: 'unreachable' });
   });
 
-  it("brings saved objects into Kibana as a file, over those that are there, and tells of those that it doesn't take", async () => {
+  it('imports saved objects into Kibana, overwriting existing ones, and reports those that Kibana rejects', async () => {
     listener = new Listener([
       [200, '{"success":true,"successCount":7}'],
       [200, '{"success":false,"errors":[{"id":"x"}]}'],

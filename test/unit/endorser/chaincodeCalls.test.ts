@@ -8,7 +8,7 @@ import { basic, CHANNEL, codesOf, EndorserNetwork, MAJORITY, proposal } from './
 const textOf = (response: peer.Response | undefined): string =>
   Buffer.from(response?.getPayload_asU8() ?? []).toString();
 
-/** Calls what it is told to, and says what came of it. */
+/** A chaincode that calls the chaincode named in its arguments, and returns the result. */
 const caller: TestChaincode = async ({ args: [target = '', ...args], simulator, namespace, call }) => {
   await simulator.setState(namespace, 'called', new Uint8Array(Buffer.from(target)));
   const { response } = await call(target, args);
@@ -37,7 +37,7 @@ describe('a chaincode that calls another one', () => {
   const ask = (...args: readonly string[]): Promise<peer.ProposalResponse> =>
     network.peer.propose(proposal({ chaincode: 'caller', args }).bytes);
 
-  it('in its channel makes one transaction of both, whose events are its own', async () => {
+  it("a call within the channel gives one transaction with both read-write sets, and only the caller's events", async () => {
     const sent = proposal({ chaincode: 'caller', args: ['basic', 'put', 'deep', '1'] });
     const responses = await Promise.all(network.peers.map((one) => one.propose(sent.bytes)));
     expect(textOf(responses[0]?.getResponse())).toBe('200 put deep');
@@ -55,13 +55,13 @@ describe('a chaincode that calls another one', () => {
     expect(textOf((await ask('basic:7.0', 'put', 'k', '1')).getResponse())).toBe('200 put k');
   });
 
-  it('in another channel reads there and writes nothing there', async () => {
+  it('a call into another channel can read but not write there', async () => {
     const response = await ask('basic/other', 'put', 'far', '1');
     expect(textOf(response.getResponse())).toBe('200 put far');
     expect(namespacesWritten(response)).toEqual(['caller']);
   });
 
-  it('is told why where the other cannot be called', async () => {
+  it('the caller gets the reason if the other chaincode cannot be called', async () => {
     const messageFor = async (...args: readonly string[]): Promise<string> =>
       (await ask(...args)).getResponse()?.getMessage() ?? '';
     expect(await messageFor('nobody', 'put')).toContain(

@@ -12,7 +12,7 @@ const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 const sure = (name: string, channel: string): string =>
   `make sure the chaincode ${name} has been successfully defined on channel ${channel} and try again: `;
 
-/** Answers with the status that it is told. */
+/** A chaincode that responds with the status in its arguments. */
 const refuse: TestChaincode = async ({ args, simulator, namespace, event }) => {
   await simulator.setState(namespace, 'key', new Uint8Array([1]));
   event('never', 'seen');
@@ -67,11 +67,11 @@ describe('an endorsement', () => {
     expect([event.getChaincodeId(), event.getTxId(), event.getEventName()]).toEqual(['basic', sent.txId, 'put']);
     const results = ReadWriteSetView.fromBytes(action.getResults_asU8());
     expect(results.namespace('basic')?.writes.map(({ key }) => key)).toEqual(['a']);
-    // The transaction stands on the definition that it ran with.
+    // The transaction's read set includes the definition that it ran with.
     expect(results.namespace('_lifecycle')?.reads.map(({ key }) => key)).toContain('namespaces/fields/basic/Sequence');
   });
 
-  it('of two peers makes a transaction that is committed', async () => {
+  it('endorsements of two peers give a transaction that is committed', async () => {
     const sent = proposal({ args: ['put', 'both', 'yes'], transient: { secret: 'not in the ledger' } });
     const responses = await Promise.all(network.peers.map((one) => one.propose(sent.bytes)));
     expect(Buffer.from(responses[0]?.getPayload_asU8() ?? [])).toEqual(
@@ -85,13 +85,13 @@ describe('an endorsement', () => {
     expect(textOf(read.getResponse()?.getPayload_asU8() ?? new Uint8Array())).toBe('yes');
   });
 
-  it('of one peer is not enough where the policy wants a majority', async () => {
+  it("one peer's endorsement is not enough if the policy requires a majority", async () => {
     const sent = proposal({ args: ['put', 'alone', 'no'] });
     const envelope = endorsedTransaction(sent, [await network.peer.propose(sent.bytes)]);
     expect(codesOf(await network.block([envelope]))).toEqual(['ENDORSEMENT_POLICY_FAILURE']);
   });
 
-  it('says what the transaction touches, so that a client can plan whom to ask', async () => {
+  it('returns the chaincode interest, so that a client can plan further endorsements', async () => {
     const response = await network.peer.propose(proposal({ args: ['put', 'a', '1'] }).bytes);
     expect(response.getInterest()?.toObject().chaincodesList).toMatchObject([
       { name: 'basic', collectionNamesList: [], disregardNamespacePolicy: false },
@@ -110,14 +110,14 @@ describe('an endorsement', () => {
     expect(client.getResponse()?.toObject()).toMatchObject({ status: 404, message: 'refused' });
     expect([client.hasEndorsement(), client.getPayload_asU8().length]).toEqual([false, 0]);
 
-    // A failure comes with what was simulated, and nobody's signature.
+    // A failure includes the simulation's results, but no signature.
     const failure = await refusals.peer.propose(proposal({ args: ['500'] }).bytes);
     expect([failure.getResponse()?.getStatus(), failure.hasEndorsement()]).toEqual([500, false]);
     expect(payloadOf(failure).action.getEvents_asU8()).toHaveLength(0);
     expect(payloadOf(failure).action.getResponse()?.getMessage()).toBe('refused');
   });
 
-  it('of peers whose chaincode answers differently shows it: one transaction cannot hold both', async () => {
+  it('peers whose chaincode responds differently give endorsements that cannot share a transaction', async () => {
     await using different = await EndorserNetwork.start();
     different.install(
       'basic',

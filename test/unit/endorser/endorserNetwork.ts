@@ -22,7 +22,7 @@ export const MAJORITY = policyReference('/Channel/Application/Endorsement');
 /** Keys are made once for all tests of a file. */
 export const org1 = ownOrganization('Org1MSP');
 export const org2 = ownOrganization('Org2MSP');
-/** Of no organisation that the channel knows. */
+/** An organisation that is not a member of the channel. */
 export const stranger = ownOrganization('StrangerMSP');
 export const orderers = makeOrganization('OrdererMSP', 'orderer');
 
@@ -91,7 +91,7 @@ export class EndorserNetwork implements AsyncDisposable {
     }
   }
 
-  /** One block for all; what the first peer made of it. */
+  /** Commits one block on all peers, and returns the first peer's result. */
   async block(
     transactions: readonly Uint8Array[],
     privateData: readonly TxPrivateData[] = [],
@@ -117,7 +117,7 @@ export function proposal(parts: Partial<ProposalParts> = {}): TestProposal {
   return signedProposal({ channelId: CHANNEL, creator: org1.client, chaincode: 'basic', ...parts });
 }
 
-/** Reads, writes and tells: what most tests need. */
+/** A chaincode that reads, writes and emits an event, which is all that most tests need. */
 export const basic: TestChaincode = async ({ args, simulator, namespace, event }) => {
   const [called, key = 'key', value = 'value'] = args;
   if (called === 'get') {

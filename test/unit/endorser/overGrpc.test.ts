@@ -12,7 +12,7 @@ let client: peer.EndorserClient;
 let network: EndorserNetwork;
 let server: GrpcServer;
 const records: ChaincodeInvokeRecord[] = [];
-/** Lets the chaincode that waits go on. */
+/** Releases the waiting chaincode. */
 let release: () => void;
 let running = 0;
 const released = new Promise<void>((resolve) => {
@@ -83,7 +83,7 @@ describe('protos.Endorser', () => {
     expect(chaincode.getResponse()?.getStatus()).toBe(500);
   });
 
-  it('does not take what is too large, nor what is no message', async () => {
+  it('refuses oversized and malformed messages', async () => {
     const large = await failure(propose(proposal({ args: ['put', 'k', 'v'.repeat(300_000)] }).bytes));
     expect(large.code).toBe(status.RESOURCE_EXHAUSTED);
     const raw = connect({ address: server.address, tlsRoots: null });
@@ -93,7 +93,7 @@ describe('protos.Endorser', () => {
     expect((await propose(proposal().bytes)).hasEndorsement()).toBe(true);
   });
 
-  it('takes so many at a time and no more; who gives up makes room', async () => {
+  it('limits concurrent proposals, and frees a slot when a client cancels', async () => {
     const raw = connect({ address: server.address, tlsRoots: null });
     const ask = (args: readonly string[], signal?: AbortSignal): Promise<Uint8Array> =>
       raw.unary('/protos.Endorser/ProcessProposal', proposal({ args }).bytes, signal === undefined ? {} : { signal });

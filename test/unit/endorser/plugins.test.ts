@@ -70,7 +70,7 @@ describe('a validation plugin', () => {
     expect(block.transactions[0]?.reason).toBe('endorsed by one organisation only');
   });
 
-  it('that is not there, or cannot tell, stops the channel before the block, as a Go peer halts', async () => {
+  it('a missing or failing plugin stops the channel before the block, as a Go peer halts', async () => {
     await using network = await EndorserNetwork.start(definitions);
     network.install('basic', basic);
     const sent = proposal();
@@ -90,7 +90,7 @@ describe('libraries of plugins', () => {
   let folder: string;
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'ftl-plugins-'));
-    // The examples of the documentation, as they stand there; what a peer's process gives to them has its own name under a test runner.
+    // Run the manual's examples as written, except for the import of the plugin API, which has another name under the test runner.
     const page = await readFile(resolve(import.meta.dirname, '../../../docs/nodes/plugins.md'), 'utf8');
     const examples = [...page.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => code as string);
     const node = resolve(import.meta.dirname, '../../../node');
@@ -120,7 +120,7 @@ describe('libraries of plugins', () => {
     expect(codesOf(block)).toEqual(['ENDORSEMENT_POLICY_FAILURE']);
   });
 
-  it('are told apart from other modules when they are loaded', async () => {
+  it('distinguishes plugins from other modules when it loads them', async () => {
     for (const library of ['nothing.ts', 'broken.ts', 'absent.ts']) {
       await expect(loadEndorsementPlugins({ own: library }, folder)).rejects.toThrow(EndorserError);
       await expect(loadValidationPlugins({ own: library }, folder)).rejects.toThrow(/plugin own/);

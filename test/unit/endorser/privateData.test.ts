@@ -50,7 +50,7 @@ describe('private data', () => {
     const rwset = fields.find(({ field }) => field === 2)?.bytes as Uint8Array;
     const written = decodeTxPrivateData(0, rwset);
     expect(written.collections.map(({ collection }) => collection)).toEqual(['_implicit_org_Org1MSP', 'secrets']);
-    // Of the collections that were written, not of all that are defined.
+    // Only the collections that were written are included, not all defined collections.
     const [namespace, configs] = wireFields(fields.find(({ field }) => field === 3)?.bytes as Uint8Array, 'test');
     expect(Buffer.from(namespace?.bytes ?? []).toString()).toBe('basic');
     const names = peer.CollectionConfigPackage.deserializeBinary(configs?.bytes as Uint8Array)
@@ -95,7 +95,7 @@ describe('private data', () => {
     }
   });
 
-  it('of a chaincode that refuses is forgotten', async () => {
+  it('discards private data if the chaincode refuses the proposal', async () => {
     await using network = await EndorserNetwork.start(DEFINITIONS);
     network.install('basic', secret);
     const sent = proposal({ args: ['refuse', 'x'] });

@@ -52,7 +52,7 @@ const denied = (mspId: string) =>
 const YEAR_MS = 365 * 24 * 3600 * 1000;
 
 describe('a proposal is turned down, and no chaincode runs', () => {
-  it("with a signature that is not the creator's, or none", async () => {
+  it("refuses a missing signature, or a signature that is not the creator's", async () => {
     expect(await refusedFor({ signature: org2.client.signSync(Buffer.from('something else')) })).toBe(
       denied('Org1MSP'),
     );
@@ -60,7 +60,7 @@ describe('a proposal is turned down, and no chaincode runs', () => {
     expect(await refusedFor({ signature: new Uint8Array(0) })).toBe('error validating proposal: empty signature bytes');
   });
 
-  it('from an organisation that the channel does not know, or a name that is not its own', async () => {
+  it('refuses a creator from an unknown organisation or with the wrong MSP ID', async () => {
     const unknown = `error validating proposal: access denied: channel [${CHANNEL}] creator org unknown, creator is malformed`;
     expect(await refusedFor({ creator: stranger.client })).toBe(unknown);
     expect(await refusedFor({ identity: Buffer.from('nobody') })).toBe(unknown);
@@ -71,14 +71,14 @@ describe('a proposal is turned down, and no chaincode runs', () => {
     expect(await refusedFor({ creator: pretender })).toMatch(/^error validating proposal: access denied: channel/);
   });
 
-  it('from an identity that was revoked, or whose certificate has expired', async () => {
+  it('refuses a creator whose certificate is revoked or expired', async () => {
     expect(await refusedFor({ creator: org1.revoked })).toBe(denied('Org1MSP'));
     const notAfter = new Date(Date.now() - 1000);
     const expired = org1.member('late', 'client', { notAfter });
     expect(await refusedFor({ creator: expired })).toBe('proposal client identity expired');
   });
 
-  it('from an identity without a unit that its organisation knows', async () => {
+  it('refuses a creator without an organisational unit that its MSP knows', async () => {
     expect(await refusedFor({ creator: org1.member('odd', 'gardener') })).toBe(denied('Org1MSP'));
   });
 
@@ -91,7 +91,7 @@ describe('a proposal is turned down, and no chaincode runs', () => {
     expect(await refusedFor({ identity: new Uint8Array(0) })).toBe('error validating proposal: creator is empty');
   });
 
-  it('of another type, of another epoch, for no chaincode', async () => {
+  it('refuses a wrong type, a wrong epoch and a missing chaincode', async () => {
     const { MESSAGE } = common.HeaderType;
     expect(await refusedFor({ type: MESSAGE })).toBe('error validating proposal: invalid header type MESSAGE');
     expect(await refusedFor({ epoch: 1 })).toBe('error validating proposal: epoch is non-zero');
@@ -99,7 +99,7 @@ describe('a proposal is turned down, and no chaincode runs', () => {
     expect(await refusedFor({ headerChaincode: '' })).toBe('ChaincodeHeaderExtension.ChaincodeId.Name is empty');
   });
 
-  it('from a clock that is off by more than the time window, either way', async () => {
+  it('refuses a timestamp outside the time window, in either direction', async () => {
     const window =
       /^request unauthorized due to incorrect timestamp \S+Z, peer time \S+Z, peer.authentication.timewindow 15m0s$/;
     expect(await refusedFor({ time: new Date(Date.now() - 16 * 60_000) })).toMatch(window);
@@ -109,7 +109,7 @@ describe('a proposal is turned down, and no chaincode runs', () => {
     expect(almost.getResponse()?.getStatus()).toBe(200);
   });
 
-  it('that is in the ledger already, whatever became of it there', async () => {
+  it('refuses a transaction ID that is already in the ledger, whether valid or not', async () => {
     const valid = proposal({ args: ['put', 'once', '1'] });
     const responses = await Promise.all(network.peers.map((one) => one.propose(valid.bytes)));
     const invalid = proposal({ args: ['put', 'never', '1'] });
@@ -123,7 +123,7 @@ describe('a proposal is turned down, and no chaincode runs', () => {
 });
 
 describe('the channel', () => {
-  it('says who may propose; system chaincodes decide by themselves', async () => {
+  it("applies the channel's policy to proposals, except for system chaincodes, which check access themselves", async () => {
     const config = channelConfig([org1, org2], orderers);
     const application = config.channelGroup?.groups.get('Application');
     const policies = application?.groups.get('Org1MSP')?.policies as Map<string, ConfigPolicy>;
@@ -144,14 +144,14 @@ describe('the channel', () => {
 });
 
 describe('a channel that takes no more blocks', () => {
-  it('endorses nothing from a state that stays behind, and still tells of its ledger', async () => {
+  it('endorses nothing while the state is behind, but still answers queries about the ledger', async () => {
     const { channel } = network;
     channel.failure = 'ENOSPC: no space left on device, write';
     const message = `channel '${CHANNEL}' has stopped committing blocks: ENOSPC: no space left on device, write`;
     expect(await refused(proposal().bytes, 'UNAVAILABLE')).toBe(message);
     const defined = proposal({ chaincode: '_lifecycle', args: ['QueryChaincodeDefinitions'] });
     expect(await refused(defined.bytes, 'UNAVAILABLE')).toBe(message);
-    // Who may not propose is told that alone.
+    // A client that may not propose learns only that access is denied.
     expect(await refusedFor({ creator: org1.revoked })).toBe(denied('Org1MSP'));
     const info = proposal({ chaincode: 'qscc', args: ['GetChainInfo', CHANNEL] });
     expect((await network.peer.propose(info.bytes)).hasEndorsement()).toBe(true);
@@ -178,14 +178,14 @@ describe('filters', () => {
 });
 
 describe('hostile bytes', () => {
-  it('that are no proposal are named as such', async () => {
+  it('reports bytes that are not a proposal as malformed', async () => {
     expect(await refused(Buffer.from('garbage'), 'INTERNAL')).toContain('grpc: error unmarshalling request: ');
     expect(await refused(signProposal(Buffer.from('garbage'), org1.client))).toContain('failed parsing proposal: ');
     // Nothing at all decodes, and says nothing.
     expect(await refused(new Uint8Array(0))).toContain('incorrect timestamp 1970-01-01T00:00:00Z');
   });
 
-  it('in the part that only the chaincode will read are found before it runs', async () => {
+  it('detects malformed chaincode input before the chaincode runs', async () => {
     const good = peer.SignedProposal.deserializeBinary(proposal().bytes);
     const sent = peer.Proposal.deserializeBinary(good.getProposalBytes_asU8());
     // An entry of the transient map whose key is said to be longer than the entry.

@@ -19,7 +19,7 @@ function* endorsed(blocks: readonly Uint8Array[]): Generator<EnvelopeView> {
   }
 }
 
-it.each(VERSIONS)('what Go peers of %s signed is written byte by byte the same', (version) => {
+it.each(VERSIONS)('encodes responses byte for byte as Go peers of %s signed them', (version) => {
   let count = 0;
   for (const envelope of endorsed(recordedChain(version).blocks)) {
     const { action } = envelope.transaction;
@@ -48,7 +48,7 @@ it.each(VERSIONS)('the proposals that clients of %s sent have the hash that Go p
     const [sent] = peer.Transaction.deserializeBinary(payload.getData_asU8()).getActionsList();
     const actionPayload = peer.ChaincodeActionPayload.deserializeBinary(sent?.getPayload_asU8() ?? new Uint8Array(0));
     const content = peer.ChaincodeProposalPayload.deserializeBinary(actionPayload.getChaincodeProposalPayload_asU8());
-    // What the client handed to the chaincode alone left the proposal on its way into the transaction.
+    // Add transient data, which the real proposal may have had but the transaction does not contain.
     content.getTransientmapMap().set('secret', new Uint8Array([1, 2, 3]));
     const proposal = new peer.Proposal();
     proposal.setHeader(header.serializeBinary());

@@ -40,7 +40,7 @@ describe('qscc', () => {
   let test: TestPeer;
   let channel: TestPeerChannel;
   beforeAll(async () => {
-    // Nobody here has the keys of that network: its access control is not what this is about.
+    // Skip access control, because the test has no keys of the recorded network.
     const access = { check: () => Promise.resolve() };
     test = await TestPeer.open({ signer: org1.node, localMsp: org1.msp, access });
     channel = await test.join(BlockView.fromBytes(chain.blocks[0] as Uint8Array));
@@ -73,7 +73,7 @@ describe('qscc', () => {
     expect(hex(payload(await query('GetBlockByHash', stored.hash)))).toBe(hex(stored.bytes));
     const { txId } = (stored.envelopes[0] as (typeof stored.envelopes)[0]).channelHeader;
     expect(hex(payload(await query('GetBlockByTxID', txId)))).toBe(hex(stored.bytes));
-    // As Go clients ask for the last one.
+    // Go clients ask for the last block with the largest uint64.
     const last = BlockView.fromBytes(payload(await query('GetBlockByNumber', '18446744073709551615')));
     expect(last.number).toBe(HEIGHT - 1);
   });
@@ -118,7 +118,7 @@ describe('qscc', () => {
     await using guarded = await open();
     await guarded.join(BlockView.fromBytes(genesis('guarded')));
     expect((await ask(guarded, 'qscc', ['GetChainInfo', 'guarded'])).getStatus()).toBe(200);
-    // Of this peer's organisation, so that it is heard, but not of the channel's.
+    // The caller is of this peer's organisation, so the peer accepts the request, but it is not a member of the channel.
     await guarded.join(BlockView.fromBytes(chain.blocks[0] as Uint8Array));
     const foreign = await ask(guarded, 'qscc', ['GetChainInfo', chain.channel]);
     expect(foreign.getStatus()).toBe(500);
@@ -149,7 +149,7 @@ describe('cscc', () => {
     expect(test.list()).toEqual([]);
     const members = await ask(test, 'cscc', ['GetChannels'], { creator: org1.client });
     expect(members.getStatus()).toBe(200);
-    // Of another organisation nobody is even heard.
+    // A caller from another organisation is refused at once.
     await expect(ask(test, 'cscc', ['GetChannels'], { creator: org2.admin })).rejects.toThrow(
       'access denied: channel [] creator org unknown, creator is malformed',
     );

@@ -5,7 +5,7 @@ import { NO_TRACER, type StepResult, type Tracer, type TransactionStep } from '#
 import { endorsedTransaction } from '../../kit/blocks/signedProposal.ts';
 import { basic, CHANNEL, EndorserNetwork, MAJORITY, org1, proposal, stranger } from './endorserNetwork.ts';
 
-/** What was written, in order. */
+/** Collects the trace records in order. */
 class Written {
   readonly records: { readonly point: string; readonly step: TransactionStep | StepResult }[] = [];
   readonly tracer: Tracer = {
@@ -23,7 +23,7 @@ class Written {
 const TRACEPARENT = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01';
 
 describe('the records of a proposal', () => {
-  it('tell who asked for what, when the chaincode ended, and what was answered', async () => {
+  it("records the caller and function, the chaincode's end, and the response", async () => {
     const written = new Written();
     const definitions = ['basic', 'caller'].map((name) => ({ name, policy: MAJORITY }));
     await using network = await EndorserNetwork.start(definitions, { tracer: written.tracer });
@@ -62,7 +62,7 @@ describe('the records of a proposal', () => {
     }
   });
 
-  it('are written of what was turned down as well, with the reason', async () => {
+  it('also records refused proposals, with the reason', async () => {
     const written = new Written();
     await using network = await EndorserNetwork.start(undefined, { tracer: written.tracer });
     await expect(network.peer.propose(proposal({ creator: stranger.client }).bytes)).rejects.toThrow('access denied');

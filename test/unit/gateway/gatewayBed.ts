@@ -48,15 +48,15 @@ export interface GatewayBedOptions extends Partial<GatewayOptions> {
   readonly tracer?: Tracer;
 }
 
-/** A gateway before two organisations' endorsers, with the unmodified SDK. What gossip, discovery and orderers tell, the test says. */
+/** A gateway with two organisations' endorsers and the unmodified SDK. The test controls gossip, discovery and the orderers. */
 export class GatewayBed implements AsyncDisposable {
   readonly network: EndorserNetwork;
-  /** Of the first organisation, and with the gateway. */
+  /** The first organisation's peer, which runs the gateway. */
   readonly own: ChannelPeer;
   readonly other: ChannelPeer;
   peers: readonly ChannelPeer[];
   plan: EndorsementPlan | Error;
-  /** By address; each accepts and commits at once unless the test says otherwise. */
+  /** The orderers by address. Each accepts and commits at once unless the test replaces it. */
   readonly orderers = new Map<string, () => BroadcastAnswer | Promise<BroadcastAnswer>>();
   readonly sent: string[] = [];
   readonly logged: { readonly message: string; readonly fields: object }[] = [];

@@ -16,7 +16,7 @@ it.each(Object.entries(GRAFANA_FILES))('%s is current (node build/grafana.ts)', 
 });
 
 describe('dashboards', () => {
-  it('are all that Grafana is told to read, with IDs and titles of their own', () => {
+  it('the dashboards are all provisioned, and have unique IDs and titles', () => {
     expect(readdirSync(join(PROVISIONING, 'dashboards/ftl')).toSorted()).toEqual(
       Object.keys(DASHBOARDS)
         .map((name) => `${name}.json`)
@@ -69,7 +69,7 @@ describe('dashboards', () => {
   });
 });
 
-/** Where each name comes from that a panel or a rule asks for; that it is exported, an end-to-end test shows. */
+/** Checks that each metric in a panel or rule is defined somewhere. An end-to-end test checks that it is exported. */
 describe('metrics that are asked for', () => {
   const known = new Set([
     'up',
@@ -97,7 +97,7 @@ describe('metrics that are asked for', () => {
     const selectors = selectorsOf(expr);
     expect(selectors.length).toBeGreaterThan(0);
     for (const { name } of selectors) {
-      // Those of FTL's server and of processes are not on the page of the nodes.
+      // The metrics of FTL's server and of processes are not in the nodes' reference.
       if (/^(?:ftl_|process_|nodejs_|go_)/.test(name)) {
         continue;
       }

@@ -32,7 +32,7 @@ it('local.yml reads what `ftl network create` writes by default', () => {
   expect(files.filter((file) => matchesGlob(prometheusTargets, join('grafana/prometheus', file)))).toHaveLength(1);
 });
 
-/** What Prometheus fills in, in any order. */
+/** Returns an annotation's template placeholders, sorted. */
 const valuesIn = (text: string) => (text.match(/\{\{.*?\}\}/g) ?? []).toSorted();
 
 describe('each alert', () => {

@@ -4,7 +4,7 @@ import { CommitMetrics } from '#node/commit/commitMetrics.ts';
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
 import { commitAll, recordedChain, testLedger } from '../commitBlocks.ts';
 
-/** What `/metrics` of the Go peer peer0.org1 said when it had committed the recorded blocks. */
+/** The `/metrics` of the Go peer peer0.org1 after it had committed the recorded blocks. */
 const TOLD_BY_GO = [
   'ledger_blockchain_height{channel="mychannel"} 82',
   'ledger_transaction_count{chaincode="_lifecycle:syscc",channel="mychannel",transaction_type="ENDORSER_TRANSACTION",validation_code="VALID"} 7',

@@ -115,7 +115,7 @@ function ask(node: { readonly operations: { readonly address: string } }, of: Or
   });
 }
 
-/** Names and types, as the comments before the values tell. */
+/** Returns each metric's type, from the `# TYPE` lines. */
 function typesOf(text: string): Map<string, string> {
   return new Map(Array.from(text.matchAll(/^# TYPE (\S+) (\S+)$/gm), ([, name = '', type = '']) => [name, type]));
 }

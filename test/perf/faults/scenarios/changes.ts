@@ -1,4 +1,4 @@
-// What administrators do to the channel and to the chaincode's definition.
+// Scenarios in which administrators change the channel or the chaincode's definition.
 import { orderer } from '@hyperledger/fabric-protos';
 import { submit } from '#fabric/client/submit.ts';
 import { approveRequest, committedChaincodes } from '#fabric/client/systemChaincodes.ts';

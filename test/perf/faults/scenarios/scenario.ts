@@ -25,7 +25,7 @@ export interface Scenario {
   readonly falseTitle?: RegExp;
   /** A title and cause that match it name the cause. Null for maintenance. */
   readonly words: RegExp | null;
-  /** What each harmed client sees. Only such a fault is laid over another one, because their calls can be told apart. */
+  /** The error that each harmed client sees. Only a fault with such an error may overlap another, because its calls are recognisable. */
   readonly clientError?: RegExp;
   /** Without this program on PATH, the scenario is not drawn. */
   readonly program?: string;

@@ -20,7 +20,7 @@ import { settle } from '../../../truth/incidents/incidentsOf.ts';
 import type { Diagnosis } from './judge.ts';
 import type { Step } from './judgeReplay.ts';
 
-/** For the rest of this process. */
+/** Disables these checks for the rest of this process. */
 export function switchOff(names: readonly string[]): void {
   for (const name of names.includes('all') ? Object.keys(CHECKS) : names) {
     if (!(name in CHECKS)) {

@@ -6,10 +6,10 @@ import { CHAINCODE, organizationOf, PEERS } from '../topology.ts';
 
 /** An incident may begin this long before or after what it is about. */
 const TOLERANCE_MS = 10_000;
-/** These kinds tell an effect, and claim no cause. */
+/** These kinds describe an effect, and claim no cause. */
 const EFFECT_KINDS = new Set<IncidentKind>(['node_unreachable', 'peer_behind', 'no_leader', 'blind_spot']);
 
-/** An incident, as far as it is scored. */
+/** The fields of an incident that are scored. */
 export interface Diagnosis {
   readonly id: string;
   readonly kind: IncidentKind;
@@ -172,7 +172,7 @@ export class Judge {
     if (this.#mspId !== null || fault.party !== undefined) {
       return parties.some((party) => diagnosis.parties.includes(party));
     }
-    // An organisation stands for its nodes only if all of them are at fault.
+    // Naming an organisation counts as naming its nodes only if all of them are at fault.
     const named =
       diagnosis.nodes.length > 0
         ? diagnosis.nodes

@@ -15,7 +15,7 @@ export interface Statement extends Diagnosis {
 }
 
 export interface Replayed {
-  /** From the end of the first harmed call. */
+  /** For each fault, the time from the end of the first harmed call until FTL noticed it. */
   readonly noticedAfterMs: Map<Fault, number>;
   /** The first statement with each ID. */
   readonly incidents: Map<Fault, Statement[]>;

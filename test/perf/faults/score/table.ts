@@ -3,7 +3,7 @@ import type { Replayed } from './judgeReplay.ts';
 
 const NOTICE_MS = 30_000;
 
-/** Of one recording in one view. */
+/** The score of one recording in one view. */
 export interface Result extends Score {
   readonly replayed: Replayed | null;
 }
