@@ -12,7 +12,7 @@ export const STATES = {
 export type TxState = keyof typeof STATES;
 export const TX_STATES = Object.keys(STATES) as [TxState, ...TxState[]];
 
-/** What searches call `failed`. */
+/** The states that the search value `failed` includes. */
 export const FAILED_STATES = ['invalid', 'rejected', 'lost'] as const satisfies readonly TxState[];
 
 export const isFailed = (state: TxState): boolean => (FAILED_STATES as readonly TxState[]).includes(state);

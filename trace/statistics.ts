@@ -69,7 +69,7 @@ export interface Statistics {
     readonly count: number;
     readonly errors: number;
     readonly medianUs: number | null;
-    /** Of the median, as in `Percentiles`. */
+    /** The rank error of the median, as in `Percentiles`. */
     readonly rankError?: number;
   }[];
   /** Transactions that retention has deleted. Each counts at the start of its hour, and has no durations or calls. Absent if there are none. */
@@ -86,7 +86,7 @@ export interface Statistics {
 /** Transactions that have something in common. */
 export interface GroupFigures {
   readonly count: number;
-  /** Valid or failed. A transaction with an unknown outcome may be a query that nobody submitted. */
+  /** The valid and failed transactions. Unknown outcomes are left out, because they may be queries that were never submitted. */
   readonly submitted: number;
   /** Invalid, rejected or lost. */
   readonly failed: number;

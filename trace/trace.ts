@@ -192,7 +192,7 @@ const TraceHead = z.object({
   startedAt: Time,
   endedAt: Time,
   durationUs: Micros,
-  /** What users of other organisations do not see. These fields are null, empty or shortened. Absent if nothing is hidden. */
+  /** The fields that are hidden from users of other organisations. They are null, empty or shortened. Absent if nothing is hidden. */
   hidden: z.array(z.enum(HIDDEN_FIELDS)).optional(),
 });
 
@@ -231,7 +231,7 @@ export const Trace = TraceHead.extend({
     })
     .optional(),
   findings: z.array(Finding),
-  /** What nodes reported of its incident. `TraceExplainer` adds them. Empty for a transaction without findings. */
+  /** The node events of the transaction's incident, which `TraceExplainer` adds. Empty for a transaction without findings. */
   events: z.array(NodeEvent),
   /** Changes of leaders that the transaction may have had to wait for. Absent if there were none. */
   leaderChanges: z.array(LeaderChange).optional(),
@@ -244,13 +244,13 @@ export const Trace = TraceHead.extend({
 });
 export type Trace = z.infer<typeof Trace>;
 
-/** What summaries are made of: a trace whose texts need not be sentences. */
+/** The input for a summary: a trace whose texts need not be rendered as sentences. */
 export interface TraceData extends Omit<Trace, 'findings' | 'policy'> {
   readonly findings: readonly Omit<Finding, 'message' | 'translations'>[];
   readonly policy: Omit<Trace['policy'], 'reason' | 'translations'>;
 }
 
-/** A trace as it is assembled. `withMessages` makes sentences of its texts. */
+/** A freshly assembled trace. `withMessages` renders its texts as sentences. */
 export interface BareTrace extends TraceData {
   readonly findings: readonly BareFinding[];
 }

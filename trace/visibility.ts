@@ -13,7 +13,7 @@ export interface Visibility {
 export const isBound = (visibility: Visibility | undefined): visibility is Visibility =>
   visibility !== undefined && (visibility.organizations !== null || visibility.channels !== null);
 
-/** What a trace can hide from the members of other organisations than the one that started the transaction. */
+/** The fields of a trace that can be hidden from organisations that did not start the transaction. */
 export const HIDDEN_FIELDS = [
   'function',
   'creator',
@@ -28,7 +28,7 @@ export const HIDDEN_FIELDS = [
 ] as const;
 export type HiddenField = (typeof HIDDEN_FIELDS)[number];
 
-/** What is hidden of nodes of other organisations. `monitoring`: health, metrics, log specification and alerts. */
+/** The hidden fields of other organisations' nodes. `monitoring` covers health, metrics, log specification and alerts. */
 export const HIDDEN_OF_NODES = [
   'firstSeenAt',
   'lastSeenAt',

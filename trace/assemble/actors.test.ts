@@ -48,7 +48,7 @@ test.for<[string, StoredRecord[], string, string | null]>([
   ],
   ['its signature was found to be wrong', blockRecords({ code: 'BAD_CREATOR_SIGNATURE' }), 'client', null],
 ])('identifies the client and the creator when %s', ([, records, id, creator]) => {
-  // Whoever a gateway peer sends a transaction on for is its client.
+  // A participant for which a gateway peer submits a transaction is that transaction's client.
   const submit = stored(T0 + 1, P01, {
     point: 'gateway.submit',
     channel: CHANNEL,

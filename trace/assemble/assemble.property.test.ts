@@ -105,7 +105,7 @@ describe('assemble and the order of records', () => {
   });
 });
 
-/** What must not depend on clocks. */
+/** The parts of a trace that must not depend on the nodes' clocks. */
 const timeless = (trace: Trace) => ({
   code: trace.code,
   block: trace.block,
@@ -119,7 +119,7 @@ const timeless = (trace: Trace) => ({
 });
 const micros = (iso: string) => Date.parse(`${iso.slice(0, 23)}Z`) * 1000 + Number(iso.slice(23, 26));
 
-/** Edges whose effect stands before its cause. */
+/** Lists the edges whose effect is earlier than their cause. */
 function inversions(trace: Trace): string[] {
   const broadcast = trace.edges.find(({ point }) => point === 'broadcast')!;
   return trace.edges
@@ -134,7 +134,7 @@ function inversions(trace: Trace): string[] {
       if (point === 'commit') {
         return (handed?.respondedAt ?? '') > at;
       }
-      // One millisecond of tolerance for each step between nodes of which no record speaks of both.
+      // Allow one millisecond for each step between two nodes that no single record links.
       return point === 'deliver' && micros(at) < micros(broadcast.at!) - 3000;
     })
     .map(({ point, from, to }) => `${point} ${from} ${to}`);
@@ -152,7 +152,7 @@ describe('assemble with clocks that are off', () => {
           expect(timeless(trace)).toEqual(timeless(truth));
           const others = Object.keys(trace.clockOffsets).filter((node) => node !== id);
           expect(others).toEqual([]);
-          // What causality leaves open: how long the way from cause to effect took, here always below 0.6 s.
+          // Causality cannot determine the offset more exactly than the time from cause to effect, which is below 0.6 s here.
           const left = Math.abs((trace.clockOffsets[id] ?? 0) + skew);
           expect(left).toBeLessThanOrEqual(600_000);
         }),

@@ -14,7 +14,7 @@ interface Period {
   readonly to: number;
 }
 
-/** Who proposed and signed the transaction's block, and what it waited for. Null unless BFT orderers are known to have had it. */
+/** Returns the proposer, the signers and the waits of the transaction's block. Null unless BFT orderers are known to have had it. */
 export function bftOrderingOf(draft: TraceDraft): BftOrdering | null {
   const { block, evidence, clocks, zones } = draft;
   const { network, channel } = evidence;
@@ -42,7 +42,7 @@ export function bftOrderingOf(draft: TraceDraft): BftOrdering | null {
   };
 }
 
-/** From the first call of an orderer to the block. Without a block, for as long as a pool holds it. */
+/** The period from the first call of an orderer to the block. Without a block, it lasts as long as a request pool holds it. */
 function waitOf({ stages: { order }, occurrence, span, zones }: TraceDraft): Period | null {
   if (order.startedAt === null || zones.isMixed) {
     return null;

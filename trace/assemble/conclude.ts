@@ -53,7 +53,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     draft.span,
   );
   const position = occurrence && { number: occurrence.block, hash: block.hash, index: occurrence.index };
-  // One literal without spreads, because this runs for every transaction.
+  // Build the object as one literal without spreads, because this runs for every transaction.
   return {
     channel,
     txId: evidence.txId,

@@ -17,7 +17,7 @@ export interface Contents {
   readonly endorsers: readonly Identity[];
   /** The list comes from the block, so it is complete. */
   readonly areAllEndorsers: boolean;
-  /** Only an orderer's copy of the block was collected. */
+  /** True if only an orderer's copy of the block was collected, which has no validation codes. */
   readonly isUnvalidated: boolean;
   readonly readWriteSets: ReadWriteSummary[];
   readonly configUpdate: Trace['configUpdate'];

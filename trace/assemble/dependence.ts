@@ -17,13 +17,13 @@ import type { Outline } from './outline.ts';
 export const SUMMARY_KINDS = ['ledger', 'logged', 'unordered', 'disputed'] as const;
 export type SummaryKind = (typeof SUMMARY_KINDS)[number];
 
-/** What a store keeps beside a summary to find it when the network changes. */
+/** The data that a store keeps beside a summary, to find the summaries that a change of the network affects. */
 export interface Dependence {
   readonly kind: SummaryKind;
   /** The times of its first and last record in microseconds. */
   readonly first: number;
   readonly last: number;
-  /** As in `Outline`. It extends the period. */
+  /** The same value as in `Outline`. It extends the period on which the summary depends. */
   readonly examinedUntil: number | undefined;
   /** How its records name nodes. The transactions of a block share the set of its records. */
   readonly handles: readonly ReadonlySet<string>[];

@@ -42,7 +42,7 @@ function item(id: number, point: Item['point'], parties: Parties, stage?: FtlFie
   };
 }
 
-/** What left and what arrived, by their records, then all records. */
+/** Returns the edges that these records of sends and arrivals give. */
 function edges(...items: Item[]): string[] {
   const evidence: Evidence = {
     channel: CHANNEL,
@@ -111,7 +111,7 @@ test('matches a send without a named receiver to the only peer that got the bloc
   const got = item(20, 'deliver.block', { sender: O2, receiver: P11 });
   expect(edges(sent, got)).toEqual(['deliver orderer2 → peer1.org1: 10–20 (20,10)']);
   expect(edges(item(10, 'deliver.send', { clock: O2 }), got)).toEqual(['deliver orderer2 → peer1.org1: 10–20 (20,10)']);
-  // An address alone is no name: behind it is a port that the peer had for this call.
+  // An address alone does not identify a peer, because its port is ephemeral.
   const { ftl, ...rest } = item(10, 'deliver.send', { sender: O2, receiver: P11 });
   const byAddress = { ...rest, ftl: { ...ftl, receiver: { address: '127.0.0.1:40000' } } };
   expect(edges(byAddress)).toEqual([]);
@@ -135,7 +135,7 @@ test('ignores a send without a named receiver when the match is ambiguous', () =
     'deliver orderer2 → peer0.org2: ?–20 (20)',
   ]);
   expect(edges(item(10, 'deliver.send', { sender: O1 }), got)).toEqual([alone]);
-  // Who told by name of its send has sent nothing else.
+  // If an orderer's record names the receiver, its other sends are not attributed to that peer.
   expect(edges(sent, item(12, 'deliver.send', { sender: O2, receiver: P11 }), got)).toEqual([
     'deliver orderer2 → peer1.org1: 12–20 (12,20)',
   ]);

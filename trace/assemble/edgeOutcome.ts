@@ -1,7 +1,7 @@
 import { hasFailed } from '../hasFailed.ts';
 import type { Edge } from '../trace.ts';
 
-/** What statistics count of an edge. */
+/** The fields of an edge that statistics count. */
 export interface EdgeOutcome extends Readonly<Pick<Edge, 'point' | 'from' | 'to' | 'durationUs'>> {
   readonly failed: boolean;
 }

@@ -21,7 +21,7 @@ export interface Endorsement {
   lastInvoke: Item | null;
   /** The block contains this endorsement. */
   inBlock: boolean;
-  /** No record has the response, but the gateway went on to submit the transaction or to answer the query. */
+  /** True if no record has the response, but the gateway then submitted the transaction or answered the query. */
   isImplied: boolean;
   /** The record that shows that the endorser rejected the commit of a chaincode definition. */
   refusedCommit: Item | null;

@@ -10,8 +10,8 @@ export const isDuplicate = (error: string | undefined): boolean =>
   error !== undefined && /duplicate transaction found/i.test(error);
 
 /**
- * Whether a caller stopped waiting, or lost its connection, so that this error is not the other node's response. That node may respond
- * later, and to nobody.
+ * Whether a caller timed out or lost its connection, so that the error is not the other node's response. That node may still process the
+ * call.
  */
 export const isWithoutResponse = (error: string | undefined): boolean =>
   error !== undefined && /\bcode = (?:Canceled|DeadlineExceeded|Unavailable)\b/.test(error);

@@ -10,7 +10,7 @@ import { correctedTime } from './writeEdges.ts';
 export interface GatewayWait {
   /** The gateway peer, if the process that took the transaction committed it. */
   readonly peer?: string;
-  /** Otherwise that process's last report that it stood still, in corrected time. The client's call ended with the process. */
+  /** Otherwise, when that process last reported that it was stalled, in corrected time. The client's call ended with the process. */
   readonly until?: number;
 }
 

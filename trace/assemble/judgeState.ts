@@ -59,7 +59,7 @@ function judgeSubmitted(question: StateQuestion): TxState {
   if (areAllRefused && broadcasts.every(isRejectedByAnyOrderer)) {
     return 'rejected';
   }
-  // After a failure a gateway tries the next orderer, which may accept it. Only the result of the whole call tells.
+  // After a failure, a gateway tries the next orderer, which may accept the transaction. Only the whole call's result decides.
   return isAbsenceProved && areAllRefused && !gateway.isSubmitted ? 'rejected' : 'unknown';
 }
 

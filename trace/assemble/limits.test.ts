@@ -105,7 +105,7 @@ test("settles a transaction 5 s after the channel's batch timeout, which default
   expect(settledAt(configured, CHANNEL, null)).toBeNull();
 });
 
-/** As Fabric's lifecycle and system chaincodes name their functions. */
+/** The function names are those of Fabric's lifecycle and system chaincodes. */
 test.for<[string | null, string | null, boolean | null]>([
   ['qscc', null, true],
   ['cscc', 'JoinChain', true],
@@ -175,11 +175,11 @@ test('lists a block as missing on a peer only if the logs were read far enough o
       ...(until !== undefined && { read: { until: T0 + until, hasLiveBlocks: false } }),
     }).missing;
   expect(missing(HOUR)).toEqual([]);
-  // Somebody still reads, or has read until 5 s after the first commit.
+  // The peer counts as missing while a collector still reads, or has read until 5 s after the first commit.
   expect(missing(31 * SECOND, SECOND + 1)).toEqual([P12.id]);
   expect(missing(HOUR, 650_000 + 5 * SECOND)).toEqual([P12.id]);
   expect(missing(HOUR, 650_000 + 5 * SECOND - 1)).toEqual([]);
-  // What keeps blocks from it, while it lasts.
+  // It also counts as missing while a problem keeps blocks from reaching it.
   expect(missing(HOUR, undefined, trouble('orderer_unreachable', 0, 6 * SECOND))).toEqual([P12.id]);
   expect(missing(HOUR, undefined, trouble('orderer_unreachable', 0, 5 * SECOND))).toEqual([]);
   expect(missing(HOUR, undefined, trouble('orderer_unreachable', 6 * SECOND, 9 * SECOND))).toEqual([]);
@@ -221,7 +221,7 @@ test('names the chaincode that the client called, not one that this chaincode in
   });
   expect(nameIn([invoked(100, 'prices'), invoked(800, 'basic'), answered])).toBe('basic');
   expect(nameIn([invoked(100, 'prices'), ...blockRecords()])).toBe('basic');
-  // The block counts, whatever somebody wrote later.
+  // The block's chaincode name takes precedence over a later record's.
   const claimed = { point: 'endorse.response', ...tx, chaincode: 'prices', status: 200, receiver: P01.full } as const;
   expect(nameIn([...blockRecords(), stored(T0 + 950, P01, claimed)])).toBe('basic');
 });

@@ -69,7 +69,7 @@ test('dates a peer as online from the earliest uninterrupted sighting by another
     memberChanged(21, P02, P11, 'offline'),
     memberChanged(30, P02, P11, 'online'),
     memberChanged(31, P01, P11, 'online'),
-    // What it saw does not count any more.
+    // An offline peer's earlier observations of other peers no longer count.
     memberChanged(40, P01, P02, 'offline'),
     memberChanged(50, P01, P11, 'online'),
   ]);

@@ -145,7 +145,7 @@ export function pullAt(network: Network, channel: string, peer: string, at: numb
   return interval !== undefined && at < interval.to ? interval : null;
 }
 
-/** From `from` on, the peer has been online since `since`. */
+/** From the time `from` on, the peer counts as having been online since `since`. */
 interface Presence {
   readonly from: number;
   readonly since: number;
@@ -263,7 +263,7 @@ interface ConfigStep {
   readonly config: ChannelConfig;
 }
 
-/** When each collected configuration was in force. The first one also stands for the time before it. */
+/** The period in which each collected configuration was in force. The first one also covers the time before it. */
 export function configSteps(network: Network, channel: string): readonly ConfigStep[] {
   return getOrMake(indexOf(network).configSteps, channel, () => {
     const configs = network.configs(channel).toSorted((a, b) => parseMicros(a.at) - parseMicros(b.at));

@@ -2,7 +2,7 @@ import type { TraceData, TraceSummary } from '../trace.ts';
 import { type EdgeOutcome, isOfBlock, outcomeOf, outcomesOfCalls } from './edgeOutcome.ts';
 import { summarise } from './summarise.ts';
 
-/** What a store keeps of a trace. Outlines may share their arrays, so that a store can encode each array once. */
+/** The part of a trace that a store keeps. Outlines may share their arrays, so that a store can encode each array once. */
 export interface Outline {
   readonly summary: TraceSummary;
   /** The calls that concern only this transaction, in order of time. */

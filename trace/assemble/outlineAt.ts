@@ -41,7 +41,7 @@ export function outlineAt(draft: TraceDraft): (context: AssembleContext) => Prov
   };
 }
 
-/** Who led until a block's first commit decides which of its records date it (proposals.ts). */
+/** Returns the time of the last block's first commit. The leader until then decides which records date a block (proposals.ts). */
 function endOf(blocks: TraceWithoutFindings['laterBlocks']): number {
   const times = blocks.flatMap(
     ({ commits, firstSeenAt }) => commits.map(({ at }) => at).toSorted()[0] ?? firstSeenAt ?? [],

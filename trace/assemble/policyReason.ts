@@ -18,7 +18,7 @@ const TEXTS = defineTexts('policyReason', {
   endorsed: ['{who} endorsed; {asks}{contradiction}.', '背书组织：{who}；{asks}{contradiction}。'],
 });
 
-/** What evaluating the policy led to. */
+/** The result of evaluating the policy. */
 interface Judged {
   readonly satisfied: boolean;
   /** Organisations whose endorsement counts, of how many, for policies that refer to organisations. */
@@ -43,7 +43,7 @@ function organisationsOf(endorsers: readonly Identity[]): TextValue {
   return { list: names };
 }
 
-/** Who endorsed, what the policy requires, and what follows if the peers decided otherwise. Null if it is unknown whether it was satisfied. */
+/** Explains who endorsed, what the policy requires, and what it means if the peers decided otherwise. Null if the result is unknown. */
 export function policyReason(
   expression: string,
   satisfied: boolean | null,

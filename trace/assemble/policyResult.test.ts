@@ -112,16 +112,16 @@ describe('judgePolicy', () => {
       expression: definition.expression,
       satisfiedBy: [ONE.id],
     });
-    // In no block, and at an unknown time: not the newest.
+    // A transaction without a block and without a time is not judged by the newest policy.
     expect(judge({ block: null, endorsers: [ONE] }, facts)).toMatchObject({ expression: null, satisfied: null });
-    // Never in a block: that of its time. Nobody knows when exactly a change took effect.
+    // A transaction without a block is judged by the policy of its time. The exact moment of a change is unknown.
     const never = (us: number) => judge({ block: null, at: formatTime(T0 + us) }, facts).expression;
     expect([-1000, 1000, 6_000_000].map(never)).toEqual([null, null, definition.expression]);
   });
 
   test('gives no policy expression when the definition that the transaction read was not collected', () => {
     expect(judge({ definedIn: 3 }).expression).toBe('MAJORITY Endorsement');
-    // Block 9 changed it, and nobody collected that block.
+    // Block 9 changed the policy, but was not collected.
     expect(judge({ block: 12, definedIn: 9, code: 'VALID' })).toMatchObject({ expression: null, satisfied: true });
   });
 

@@ -41,7 +41,7 @@ export interface PolicyQuestion {
   readonly endorsers: readonly Identity[];
   /** Whether the list is complete. If not, further endorsements may satisfy the policy. */
   readonly areAllEndorsers?: boolean;
-  /** Only an orderer's copy was collected of its block or, without one, of a block of its time. */
+  /** True if its block, or without one a block of its time, was collected only from an orderer. */
   readonly isUnvalidated?: boolean;
   /** Queries have no endorsement policy. */
   readonly isQuery?: boolean;

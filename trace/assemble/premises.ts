@@ -22,7 +22,7 @@ import {
 import { BATCH_TIMEOUT_US, BFT_POOL_US } from './settling.ts';
 import { parseMicros } from './time.ts';
 
-/** From `from` on and before `to`: microseconds, or block numbers. */
+/** A half-open interval from `from` to `to`, in microseconds or block numbers. */
 export interface Step {
   readonly from: number;
   readonly to: number;
@@ -61,7 +61,7 @@ const SETTLING_US = 60_000_000;
 
 const always = (value: string | number): Step[] => [{ from: -Infinity, to: Infinity, value }];
 
-/** Each item holds until the next one. */
+/** Turns items into steps, each of which lasts until the next item. */
 const successive = <T>(items: readonly T[], from: (item: T) => number, value: (item: T) => string | number): Step[] =>
   items.map((item, n) => ({
     from: from(item),
@@ -69,7 +69,7 @@ const successive = <T>(items: readonly T[], from: (item: T) => number, value: (i
     value: value(item),
   }));
 
-/** From the last item on that both lists share, because the next one may end its step. */
+/** Returns the items from the last one that both lists share, because the next item may end that item's step. */
 const unshared = <T>(own: readonly T[], others: readonly T[] = []): readonly T[] =>
   own.slice(Math.max(0, sharedLength(own, others) - 1));
 
@@ -112,7 +112,7 @@ function* ofReports(network: Network, other: Network, channels: readonly string[
   for (const { node, kind, from, to, records } of network.events.filter((event, n) => event !== other.events[n])) {
     if (STANDSTILLS.has(kind) || HINDRANCES.has(kind)) {
       const reach = STANDSTILLS.has(kind) ? REPORT_VALIDITY_US : USUAL_COMMIT_TIME_US;
-      // As a part of the step, the reach is not summarised again at each further report.
+      // The step includes the reach, so that further reports do not cause those traces to be summarised again.
       const steps = [{ from: parseMicros(from) - reach, to: parseMicros(to) + reach }];
       yield { name: `event ${records[0]} of ${node}`, of: SUMMARY_KINDS, steps };
     }

@@ -62,7 +62,7 @@ export const isBftBlock = (network: Network, channel: string, number: number, it
 
 const termOf = ({ ftl }: Item) => ftl.consensus?.term ?? ftl.consensus?.view;
 
-/** The times alone do not tell, because a frozen leader creates its pending block when it wakes up. */
+/** Picks the record of the latest term. Times alone cannot decide, because a frozen leader creates its pending block when it wakes. */
 function ofLatestTerm(network: Network, channel: string, created: readonly Item[]): Item {
   const electedAt = ({ clock, at }: Item) =>
     (clock === null ? null : leaderSeenBy(network, channel, clock.id, at + 1))?.since ?? Number.MIN_SAFE_INTEGER;

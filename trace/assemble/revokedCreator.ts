@@ -21,7 +21,7 @@ const REVOKED = /^(?:error validating proposal: )?access denied.*certificate has
 /** By which the clocks of a gateway and an orderer may differ. */
 const SKEW_US = 1_000_000;
 
-/** Nodes tell a client only that access is denied, but they log the reason or the certificate. */
+/** Detects a revoked creator from the nodes' logs, which have the reason or the certificate. A client sees only "access denied". */
 export function revokedCreatorOf(
   evidence: Evidence,
   broadcasts: readonly Broadcast[],

@@ -43,7 +43,7 @@ export function holdTimeOf(network: Network, channel: string, edges: readonly Ca
   return holders.every((edge) => hasRestarted(network, edge)) ? BFT_COMPLAINT_US : BFT_POOL_US;
 }
 
-/** Without the configuration: only the clients of BFT leave a transaction with several orderers. */
+/** Whether the channel uses BFT. Without its configuration, several orderers holding one transaction indicate BFT. */
 export function isBft(network: Network, channel: string, holders: number, at: number): boolean {
   const consensus = configAt(network, channel, at)?.consensus;
   return consensus === undefined ? holders > 1 : consensus === 'BFT';

@@ -45,9 +45,9 @@ function spans(records: readonly StoredRecord[]): Record<string, (number | null)
 
 test('bounds each stage, from the first proposal to the commit on the gateway peer', () => {
   expect(spans(whole)).toEqual({
-    // From the first proposal that arrived to the last answer that the gateway peer had.
+    // Endorsement lasts from the first proposal's arrival to the gateway peer's last response.
     endorse: [55_000, 63_500],
-    // From the gateway peer's sending to the leader's creation of the block.
+    // Ordering lasts from the gateway peer's broadcast to the leader's creation of the block.
     order: [70_000, 627_000],
     deliver: [627_000, 633_300],
     commit: [633_300, 650_000],

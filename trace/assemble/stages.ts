@@ -21,7 +21,7 @@ export interface StageSpans {
 
 /** The times of a block that stages are made of. Peers that were catching up do not count. */
 export interface BlockSpans {
-  /** From its first to its last edge. */
+  /** The time from the first edge to the last. */
   readonly span: Span;
   readonly isCreationKnown: boolean;
   readonly writtenAt: number | null;
@@ -169,7 +169,7 @@ function endorsed({ point, status }: TimedEdge['draft']): boolean {
 
 const bare = (one: Stages['order']): Stages['order'] => ({ ...one, durationUs: null });
 
-/** For times that cannot be compared. */
+/** Removes the durations from stages whose times cannot be compared. */
 export function withoutDurations({ endorse, order, deliver, commit }: Stages): Stages {
   return { endorse: bare(endorse), order: bare(order), deliver: bare(deliver), commit: bare(commit) };
 }

@@ -27,7 +27,7 @@ import { type Witnesses, witnessesOf } from './witnesses.ts';
 import { correctedTime, timeEdges, type TimedEdge } from './writeEdges.ts';
 import type { Zones } from './zones.ts';
 
-/** All that the records say about a transaction. Nothing in it depends on the current time. */
+/** Everything that the records show about a transaction. Nothing in it depends on the current time. */
 export interface TraceDraft {
   readonly evidence: Evidence;
   readonly traceId: string;
@@ -50,7 +50,7 @@ export interface TraceDraft {
   readonly late: LatePeers;
   readonly stages: Stages;
   readonly stagesInDoubt: readonly (keyof Stages)[];
-  /** From its first to its last record. */
+  /** The time from the transaction's first record to its last. */
   readonly span: Span;
   readonly startedAt: string | null;
   readonly endedAt: string | null;

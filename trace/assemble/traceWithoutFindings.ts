@@ -45,7 +45,7 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   /** Nodes that deny that the block contains the transaction. */
   readonly denials: readonly Denial[];
   readonly reasons: readonly Reason[];
-  /** What went wrong while endorsers ran the chaincode. The chaincode may have handled it. */
+  /** Errors that occurred while endorsers ran the chaincode. The chaincode may have handled them. */
   readonly executionErrors?: readonly Reason[];
   /** The errors that are a chaincode's own text. */
   readonly returnedErrors?: ReadonlySet<string | undefined>;

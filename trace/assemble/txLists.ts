@@ -35,7 +35,7 @@ export class TxLists implements ListedIds {
     }
   }
 
-  /** In the order of the records. A transaction without an ID is named `block:NUMBER:INDEX`. */
+  /** Returns a transaction's mentions in the order of the records. A transaction without an ID is named `block:NUMBER:INDEX`. */
   mentionsOf(txId: string): readonly Mention[] {
     const mentions: Mention[] = [];
     const mayBeName = txId.startsWith('block:');
@@ -83,7 +83,7 @@ const positionsIn = (txs: List): Positions =>
     (_, index) => index,
   );
 
-/** For groups that nearly all have one member. `Map.groupBy` takes room for 17 in each. */
+/** Groups a list in which nearly all groups have one member. `Map.groupBy` would reserve room for 17 in each. */
 function groupedBy<T, V>(
   list: readonly T[],
   keyOf: (one: T) => string,

@@ -26,7 +26,7 @@ function commit(by: string, { own, hash, fields }: Committed = {}): CodedCommit 
 }
 
 interface Known {
-  /** What the block's copies say. */
+  /** The validation code in the block's copies. */
   readonly told?: string;
   readonly index?: number;
   readonly blocks?: readonly Item[];

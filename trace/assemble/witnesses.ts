@@ -86,7 +86,7 @@ export function witnessesOf(
     }
   }
   for (const { item, index, tx } of mentions) {
-    // Only the reason tells which policy or plugin it was.
+    // Only the peer's logged reason shows which policy or plugin refused the transaction.
     const isRefusal = tx.code === 'ENDORSEMENT_POLICY_FAILURE' && tx.reason !== undefined;
     if (isRefusal && item.ftl.block?.number === occurrence?.block && index === occurrence?.index) {
       reasons.push({ peer: (item.receiver ?? item.clock)?.id ?? null, text: tx.reason!, record: item.id });

@@ -6,7 +6,7 @@ export interface Zones {
   readonly offsets: ReadonlyMap<string, number>;
   /** Node ID → abbreviation, if the offset is unknown. */
   readonly unknown: ReadonlyMap<string, string>;
-  /** Only some offsets are known, or there are several unknown zones, so durations between nodes cannot be computed. */
+  /** True if only some offsets are known, or several zones are unknown, so that durations between nodes cannot be computed. */
   readonly isMixed: boolean;
 }
 

@@ -25,7 +25,7 @@ type Counted = z.infer<typeof Counted>;
 /** The first items, and how many there are. */
 export const ranking = <T extends z.ZodType>(item: T) => z.object({ items: z.array(item), total: z.int() });
 
-/** What an identity or an organisation did in some transactions. */
+/** The activity of an identity or an organisation, summed over a set of transactions. */
 export const ActivitySums = Counts.extend({
   firstAt: z.string().nullable(),
   lastAt: z.string().nullable(),

@@ -26,13 +26,13 @@ export const outcomeOf = (state: TxState): Act['outcome'] =>
 export const deletionsIn = (keys: KeySet | null | undefined): Act['deletions'] =>
   keys?.writes.filter(({ action }) => action === 'delete').length ?? null;
 
-/** Of a transaction that was ordered twice, the first copy. Another organisation may have used the same ID. */
+/** Picks the first copy of a transaction that this identity's organisation created. Another organisation may have used the same ID. */
 export const ownContents = (identity: string, copies: readonly Contents[] = []): Contents | undefined =>
   copies.find(({ msp = null }) => msp === mspIdOf(identity));
 
 /**
- * Whether it is part of its client's history. Queries are not: only logs show them, so all of them would be new on the day on which
- * somebody begins to collect logs.
+ * Whether a transaction is part of its client's history. Queries are not, because only logs show them, so they would all seem new on the
+ * day that log collection begins.
  */
 export const countsAsAct = (outcome: Act['outcome'], isInBlock: boolean): boolean => isInBlock || outcome === 'failed';
 

@@ -1,6 +1,6 @@
 import { addValues, type Hour, type ValueRange } from './hours.ts';
 
-/** What an identity has done so far. Hours are added in the order of time. */
+/** An identity's behaviour so far. Hours must be added in chronological order. */
 export class Baseline {
   /** Start of its first and of its last transaction, in milliseconds since 1970. */
   firstAt = Infinity;

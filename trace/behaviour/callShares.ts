@@ -3,7 +3,7 @@ import type { Hour } from './hours.ts';
 /** For each identity that had called the function on several days before `day`: the function's share of its calls until then. */
 export type CallShares = (call: string, day: number) => readonly number[];
 
-/** One call, or one day's, may itself be unusual. */
+/** A function becomes a habit only after this many days, because the calls of a single day may themselves be unusual. */
 const HABIT_DAYS = 2;
 /** More would not change the estimate. */
 const MAX_CALLERS = 100;

@@ -7,7 +7,7 @@ export interface Moment extends TraceKey {
   readonly at: number;
 }
 
-/** What the rules need to know of one transaction. */
+/** The facts about one transaction that the rules use. */
 export interface Act extends Moment {
   readonly identity: string;
   /** `chaincode.function`; null if the function is unknown. */
@@ -31,7 +31,7 @@ export interface ValueRange {
   maxIn: Moment;
 }
 
-/** What one identity did in one hour of UTC. The rules see nothing else, so memory grows with hours and not with transactions. */
+/** One identity's activity in one hour of UTC. The rules see nothing else, so memory grows with hours and not with transactions. */
 export interface Hour {
   readonly identity: string;
   /** Hours since 1970. */
@@ -84,7 +84,7 @@ export function inOrder(parts: readonly Hour[]): Hour[] {
   return hours.toReversed();
 }
 
-/** One for each identity and hour. */
+/** Merges the parts into one entry for each identity and hour. */
 export const joinedHours = (parts: readonly Hour[]): Hour[] =>
   [...Map.groupBy(parts, ({ identity }) => identity).values()].flatMap(inOrder);
 

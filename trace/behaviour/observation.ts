@@ -67,7 +67,7 @@ export const Observation = z.discriminatedUnion('kind', [
 export type Observation = z.infer<typeof Observation>;
 export type ObservationKind = Observation['kind'];
 
-/** How much FTL knows of an identity. */
+/** The extent of an identity's stored history. */
 export const IdentityHistory = z.object({
   identity: z.string(),
   from: z.string(),

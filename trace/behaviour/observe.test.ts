@@ -33,7 +33,7 @@ const roughHour = (count: number, day: number) => [
 
 const after = (...more: Act[][]) => observationsOf([...habit(20), ...more.flat()]);
 
-describe('each kind of unusual behaviour, with its numbers', () => {
+describe('reports each kind of unusual behaviour with its numbers', () => {
   it('reports the first call of a function once', () => {
     const call = 'basic.Delete';
     expect(after(acts(2, 20, 9, { call }), acts(1, 22, 9, { call }))).toEqual([
@@ -100,7 +100,7 @@ describe('each kind of unusual behaviour, with its numbers', () => {
   });
 });
 
-describe('what is not called unusual', () => {
+describe('behaviour that is not unusual', () => {
   it('says nothing about an identity that is younger than 14 days', () => {
     expect(observationsOf([...habit(13), ...wild(13)])).toEqual([]);
   });
@@ -140,7 +140,7 @@ describe('what is not called unusual', () => {
       after(more, acts(1, 21, 9, { call })).filter((seen) => seen.identity.endsWith('ann'));
     expect(ofAnn(others(1, [3, 8]))).toEqual([]);
     expect(ofAnn(others(10, [3, 8]))).toMatchObject([{ kind: 'first_call' }]);
-    // What the others do later is not known at that time.
+    // Other clients' later calls must not affect the result.
     expect(ofAnn(others(1, [3, 22]))).toMatchObject([{ kind: 'first_call' }]);
   });
 

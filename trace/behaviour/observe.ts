@@ -15,9 +15,9 @@ import {
 } from './rules.ts';
 import type { Surroundings } from './surroundings.ts';
 
-/** These compare with all that came before. */
+/** These rules compare an hour with the whole history before it. */
 const AT_ONCE = [firstCall, comeback];
-/** These leave out the last day, because the beginning of an episode would hide its peak. */
+/** These rules leave the last day out of the baseline, because the beginning of an episode would hide its peak. */
 const DELAYED = [burst, oddHour, failures, deletions, farValue];
 const EPISODE_HOURS = 24;
 

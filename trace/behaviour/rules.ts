@@ -27,7 +27,7 @@ type Facts<O = Observation> = O extends unknown
 export interface Match {
   readonly facts: Facts;
   readonly moment: Moment;
-  /** Of several hours in a row, the one with the highest is reported. */
+  /** How unusual the hour is. Among consecutive hours, only the strongest is reported. */
   readonly strength: number;
   /** Tells apart matches of the same kind. */
   readonly subject?: string;
@@ -149,7 +149,7 @@ export const farValue: Rule = ({ values }, before) =>
         ];
       });
 
-/** A pause counts only if FTL saw others act during it. Otherwise the network stood still, or its records are missing. */
+/** A pause counts only if FTL saw other clients act during it. Otherwise the network was idle, or its records are missing. */
 export const comeback: Rule = ({ first }, { lastAt, longestPauseMs }, around) => {
   const { days, factor } = THRESHOLDS.return;
   const pauseMs = first.at - lastAt;

@@ -1,7 +1,7 @@
 import type { View } from '../search/view.ts';
 import type { Hour } from './hours.ts';
 
-/** What the rules need to know of the transactions that started in a time range. */
+/** The data that the rules use about the transactions that started in a time range. */
 export interface BehaviourSums {
   /** Start of the oldest one, in milliseconds since 1970; infinite if there is none. */
   readonly oldestAt: number;

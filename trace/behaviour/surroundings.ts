@@ -1,7 +1,7 @@
 import { type CallShares, callSharesOf } from './callShares.ts';
 import type { Hour } from './hours.ts';
 
-/** What the whole network did. It never makes anything unusual, it only explains some things away. */
+/** The activity of the whole network. It never makes behaviour unusual, but can explain why behaviour is normal. */
 export interface Surroundings {
   /** Hours since 1970 in which most identities failed. That is an incident, and not the behaviour of one of them. */
   readonly outages: ReadonlySet<number>;
@@ -36,7 +36,7 @@ export function surroundingsOf(
       outages.add(hour);
     }
   });
-  // Only a first call needs them.
+  // Computed lazily, because only the rule for first calls needs the shares.
   let shares: CallShares | undefined;
   const callShares: CallShares = (call, day) => (shares ??= callSharesOf(histories))(call, day);
   return { outages, observedDays, callShares };

@@ -9,7 +9,7 @@ type Collection = NonNullable<ChaincodeDefinition['collections']>[number];
 type Policies = NonNullable<Collection['policies']>;
 type Names = { readonly name: string; readonly collection: string };
 
-/** What a definition's collections are compared with. */
+/** The earlier definition with which a definition's collections are compared. */
 export interface Earlier {
   readonly collections: readonly Collection[];
   /** The chaincode's endorsement policy before and after, which applies to collections without their own. Null if unknown. */
@@ -73,7 +73,7 @@ function memberChanges(names: Names, old: Collection, now: Collection): RuleChan
   if (changes.length > 0) {
     return changes;
   }
-  // The same organisations with other roles, or members that are not given by their roles.
+  // The remaining cases are the same organisations with other roles, or members that are not defined by roles.
   const [was, is] = [old.policies?.members, now.policies?.members];
   if (was === undefined || is === undefined) {
     return added.length + removed.length > 0 ? [{ kind, text: TEXTS.collectionMembers(names) }] : [];

@@ -13,7 +13,7 @@ export interface ConfigEvidence {
   readonly config: FromBlock<ChannelConfig>;
   /** All collected ones of the channel. */
   readonly configs: readonly FromBlock<ChannelConfig>[];
-  /** What the update's transaction lists; null if it is not in the store. */
+  /** The changes that the update's transaction lists; null if that transaction is not in the store. */
   readonly changes: readonly ConfigChange[] | null;
   readonly truncated: boolean;
   /** All of the channel. */
@@ -24,8 +24,8 @@ export interface ConfigEvidence {
 const MAX_NAMED = 10;
 
 /**
- * What a configuration block changed. Members, consenters and revocations come from comparing two configurations, which outlive retention.
- * The rest comes from the update's transaction.
+ * Lists the changes of a configuration block. Changes of members, consenters and revocations come from comparing two configurations, which
+ * outlive retention. The rest comes from the update's transaction.
  */
 export function configChanges(evidence: ConfigEvidence): RuleChange[] {
   const { config, configs, changes, truncated } = evidence;
@@ -146,7 +146,7 @@ function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfi
       const [was, is] = [resolved(before, old), resolved(after, now)];
       return parent === 'Channel' ? groupPolicyChange(policy, was, is) : policyChange(policy, was, is);
     }
-    // Equal texts are left out. Without the previous configuration, only the new one is there.
+    // Equal texts are left out. Without the previous configuration, only the new text is known.
     const changed = after === undefined ? TEXTS.policyRewritten : TEXTS.unknown;
     const sentence = change === 'added' ? TEXTS.policyAdded : change === 'removed' ? TEXTS.policyRemoved : changed;
     return { kind, text: sentence({ policy }), ...values };

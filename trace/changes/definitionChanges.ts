@@ -8,7 +8,7 @@ import { CHANGE_TEXTS as TEXTS } from './texts.ts';
 
 type Committed = FromBlock<ChaincodeDefinition>;
 
-/** What a chaincode definition changed. The first entry is always about the chaincode itself. */
+/** Lists the changes of a chaincode definition. The first entry is always about the chaincode itself. */
 export function definitionChanges({ block, value: now }: Committed, history: ChannelHistory): RuleChange[] {
   const { name, sequence, version = TEXTS.unknownVersion() } = now;
   const own = history.definitions.map(({ value }) => value).filter((one) => one.name === name);

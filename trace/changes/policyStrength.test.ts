@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { comparePolicies } from './policyStrength.ts';
 import { resolvePolicy } from './resolvePolicy.ts';
 
-/** `A` stands for `'A.peer'`. */
+/** `A` is short for `'A.peer'`. */
 const rule = (text: string) =>
   resolvePolicy(
     text.replaceAll(/\b([A-Z]\d*)(\.\w+)?(?![\w(])/g, (_, msp, role = '.peer') => `'${msp}${role}'`),

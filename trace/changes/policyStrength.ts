@@ -15,7 +15,7 @@ export interface PolicyComparison {
   readonly after: number | null;
 }
 
-/** Each lists signers that together satisfy a rule. A principal appears twice if two of its identities must sign. */
+/** Each quorum lists signers that together satisfy a rule. A principal appears twice if two of its identities must sign. */
 type Quorums = readonly (readonly string[])[];
 /** A majority of 20 organisations has 167,960. */
 const MAX_QUORUMS = 500;

@@ -13,11 +13,11 @@ export const CHANGE_KINDS = [
   'unknown',
 ] as const;
 
-/** One thing that a configuration update or a chaincode definition changed. */
+/** One change that a configuration update or a chaincode definition made. */
 export interface RuleChange {
   readonly kind: (typeof CHANGE_KINDS)[number];
   readonly text: Text;
-  /** Of a policy that replaced another. */
+  /** For a policy that replaced another: how its strength compares. */
   readonly strength?: Strength;
   /** A policy or setting in Fabric's notation. */
   readonly before?: string;

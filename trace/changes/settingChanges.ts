@@ -1,7 +1,7 @@
 import { formatDuration } from '#base/duration.ts';
 import type { ChannelConfig, ConfigChange } from '../record/recordedNetwork.ts';
 
-/** By path. Empty if a list has no entries, and undefined if the record does not tell. */
+/** Returns the settings by path. A value is empty for an empty list, and undefined if the record lacks the setting. */
 function settingsOf(config: ChannelConfig): Map<string, string | undefined> {
   const { batch_timeout_us: timeout, max_message_count: count, orderer_addresses: addresses = [] } = config;
   return new Map([
@@ -18,7 +18,7 @@ function settingsOf(config: ChannelConfig): Map<string, string | undefined> {
   ]);
 }
 
-/** Of the settings that the configurations themselves have, for an update whose transaction is not in the store. */
+/** Compares the settings in two configurations, for an update whose transaction is not in the store. */
 export function settingChanges(old: ChannelConfig, now: ChannelConfig): ConfigChange[] {
   const earlier = settingsOf(old);
   return [...settingsOf(now)].flatMap(([path, after]): ConfigChange[] => {

@@ -2,5 +2,5 @@
 export const ALERT_PREFIX = 'alerts:';
 /** Which server sends to the receiver. */
 export const ALERT_SENDER_PREFIX = `${ALERT_PREFIX}sender:`;
-/** What the receiver has got, and what it still has to get. */
+/** The checkpoint with the alerts that a receiver has got, and the alerts that are still to be sent. */
 export const ALERT_OUTBOX_PREFIX = `${ALERT_PREFIX}outbox:`;

@@ -12,7 +12,7 @@ export const isFabricNode = <T extends { readonly kind: string }>(
   node: T,
 ): node is T & { readonly kind: 'peer' | 'orderer' } => node.kind === 'peer' || node.kind === 'orderer';
 
-/** Each node once. What one source reads of it is not lacking because another cannot. */
+/** Merges the inventories into one entry per node. Data that one source reads does not count as missing because another cannot. */
 export function mergeFoundNodes(inventories: readonly Inventory[]): FoundNode[] {
   const all = inventories.flatMap(({ nodes }) => nodes);
   return Array.from(

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** A running collector saves this checkpoint, also while no records arrive. It tells an idle network from a collector that has stopped. */
+/** A checkpoint that a running collector saves even while no records arrive. It distinguishes an idle network from a stopped collector. */
 const Heartbeat = z.object({
   /** Milliseconds. The start of the collector. */
   since: z.number(),

@@ -41,7 +41,7 @@ const OptionalMark = HistoryMark.nullable();
 export const parseHistoryMark = (text: string): HistoryMark | undefined =>
   OptionalMark.safeParse(tryParseJson(text)).data ?? undefined;
 
-/** What the store lacks of a channel's blocks. */
+/** The blocks of a channel that the store still lacks. */
 export interface ChannelHistory {
   readonly channel: string;
   /** No block from this one on was passed over. `at` is in milliseconds. */
@@ -51,7 +51,7 @@ export interface ChannelHistory {
   /** Null if no range is pending. */
   readonly progress: {
     readonly pendingBlocks: number;
-    /** From 0 to 99. */
+    /** The progress, from 0 to 99. */
     readonly percent: number;
     /** Null if the speed is unknown, or no collector is reading. */
     readonly secondsLeft: number | null;
@@ -87,7 +87,7 @@ export const readHistory = async (
 export const rangeWith = <T extends UnreadRange>(ranges: readonly T[], block: number): T | undefined =>
   ranges.find(({ from, to }) => from <= block && block <= to);
 
-/** For each copy of a channel that is being read, its highest pending block. The store may have that from another copy. */
+/** Returns the highest pending block of each copy of a channel that is being read. The store may have it from another copy. */
 export const pendingOfCopies = (
   checkpoints: ReadonlyMap<string, string>,
   now: number,

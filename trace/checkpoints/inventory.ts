@@ -12,20 +12,20 @@ export interface FoundNode {
   readonly operations?: string;
   /** `POD:PORT`, if `operations` is a forwarded port. Users see this address. */
   readonly forwardedTo?: string;
-  /** FTL's own route to `operations` is broken, so silence there says nothing about the node. `lacks.metrics` tells why. */
+  /** Set if FTL's own route to `operations` is broken, so that silence says nothing about the node. `lacks.metrics` has the reason. */
   readonly isCut?: true;
   /** The channels whose blocks are read from it. */
   readonly channels: readonly string[];
-  /** What FTL lacks of it, each with the step that adds it. */
+  /** The data that FTL lacks for this node, each with the step that adds it. */
   readonly lacks: Readonly<Partial<Record<'log' | 'blocks' | 'metrics', Text>>>;
 }
 
-/** What a source has discovered. The collector saves it as a checkpoint whenever it changes. */
+/** The nodes that a source has discovered. The collector saves this as a checkpoint whenever it changes. */
 export interface Inventory {
   readonly source: 'docker' | 'kubernetes' | 'profile' | 'deliver';
   /** The engine, the namespace or the file. */
   readonly name: string;
   readonly nodes: readonly FoundNode[];
-  /** Of the source as a whole, each with its remedy. */
+  /** Problems of the source as a whole, each with its remedy. */
   readonly problems: readonly Text[];
 }

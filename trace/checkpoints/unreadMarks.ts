@@ -7,7 +7,7 @@ const UnreadMark = z.object({
   at: z.number(),
   /** Milliseconds. Since then, the collector has not been at the end of some source. */
   behindSince: z.number(),
-  /** Unread bytes of the followed logs. Other sources do not tell their size. */
+  /** Unread bytes of the followed logs. Other sources do not report their size. */
   bytes: z.number(),
 });
 export type UnreadMark = z.infer<typeof UnreadMark>;

@@ -79,7 +79,7 @@ export interface UsagePeriod {
   readonly sample: UsageSample;
 }
 
-/** Sorted by time, and for each time as fine as it is kept. */
+/** Reads a series of resource usage, sorted by time, at the finest resolution that is kept for each period. */
 export async function readUsage(store: Store, series: string): Promise<UsagePeriod[]> {
   const periods: UsagePeriod[] = [];
   for (const [tier, { widthMs }] of TIERS.entries()) {

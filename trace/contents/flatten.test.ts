@@ -17,7 +17,7 @@ test('keeps all digits of a large number, and both members of a repeated name', 
   expect(fields('{"n":12345678901234567891,"n":1}').map(({ text }) => text)).toEqual(['12345678901234567891', '1']);
 });
 
-test('tells a masked field from one that contains the same stars', () => {
+test('distinguishes a masked field from a field whose real value is the same stars', () => {
   expect(fields('{"a":"***","b":"***"}', ['a']).map(({ masked }) => masked)).toEqual([true, undefined]);
 });
 

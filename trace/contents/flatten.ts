@@ -1,17 +1,17 @@
 import type { ContentValue, RecordedContents } from '../record/contents.ts';
 
-/** What stands in JSON for a masked value. */
+/** The text that replaces a masked value in JSON. */
 export const MASK = '***';
 
 /** One scalar of a value. */
 export interface ContentField {
   /** Names of members, joined by dots, without positions in arrays: `Owner`, `items.price`. Empty if the value has no names. */
   readonly path: string;
-  /** With positions, for differences: `items[2].price`. */
+  /** The path with array positions, for showing differences: `items[2].price`. */
   readonly place: string;
-  /** A string without quotes. A number, `true`, `false` or `null` as it is written, so that large numbers keep their digits. */
+  /** A string without its quotes, or the literal text of a number, `true`, `false` or `null`, so that large numbers keep their digits. */
   readonly text: string;
-  /** For a number, and for a string that is a decimal number, because chaincodes write amounts in both ways. */
+  /** Set for a number, and for a string that is a decimal number, because chaincodes write amounts in both ways. */
   readonly number?: number;
   /** `text` is `MASK`. Searches and ranges skip such a field, and a difference cannot tell whether it changed. */
   readonly masked?: true;
@@ -105,7 +105,7 @@ export function scalarsOf(json: string, isLeaf?: (names: readonly string[]) => b
   return scalars;
 }
 
-/** What is nested deeper counts as one scalar. With `MAX_NAME`, this limits the length of paths. */
+/** Anything nested deeper counts as one scalar. Together with `MAX_NAME`, this limits the length of paths. */
 const MAX_DEPTH = 16;
 const MAX_NAME = 128;
 const EMPTY = /[[{]\s*[\]}]/y;

@@ -7,7 +7,7 @@ import type { HistoryReader } from './readCompleteness.ts';
 const NEWS_MS = 3_600_000;
 /** Younger ones may be evidence of what is wrong now. */
 const RECENT_MS = 86_400_000;
-/** Each is a clause of a query. The past of further ones is loaded, and then left out. */
+/** Each channel adds a clause to a query. For further channels, backfilled traces are loaded and then filtered out. */
 const MAX_CHANNELS = 100;
 
 /** Reads a store's changes for one reader, without those that come from a backfill. */
@@ -53,7 +53,7 @@ export class BackfillFilter {
   async recent(after: number, limit: number): Promise<Changes> {
     const changes = await this.#read(after, limit);
     await this.#notice(changes.traces, RECENT_MS);
-    // The last day of a channel that has been idle since still tells its state.
+    // Keep the last day of a channel that has been idle since, because it still shows the channel's state.
     const traces = changes.traces.filter(
       (one) => !(this.#isOlder(one, RECENT_MS) && this.#wasPending(one.channel, one.block!.number)),
     );

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { UnreadRange } from '../checkpoints/history.ts';
 
-/** What answers lack of the past. */
+/** The part of the past that answers do not cover yet. */
 export const Completeness = z.object({
   from: z.string().describe('Lists and figures lack nothing from this time on that the sources have delivered'),
   unread: z

@@ -14,7 +14,7 @@ export const completenessOf = (store: AnyReader): Promise<Completeness | null> =
   isLimited(store) ? store.completeness() : readCompleteness(store);
 
 export async function readCompleteness(store: HistoryReader, visibility?: Visibility): Promise<Completeness | null> {
-  // In this order, because blocks that were read become a backlog.
+  // Read the history before the backlog, because blocks that were just read move into the backlog.
   const history = await readHistory(store, Date.now());
   // Credentials that may only read from Elasticsearch get no backlog.
   const past = (await store.backlog().catch(() => null))?.past;

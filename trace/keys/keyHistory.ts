@@ -4,7 +4,7 @@ export const KeyName = z.object({
   channel: z.string(),
   /** The chaincode that owns the key. */
   namespace: z.string(),
-  /** For private data. `key` is then the hash of the key in hex. */
+  /** Set for private data. `key` is then the hash of the key in hex. */
   collection: z.string().optional(),
   /** As in traces: unprintable characters as `\u0000`, and a backslash doubled. */
   key: z.string(),
@@ -36,7 +36,7 @@ export const KEY_ACTIONS = ['write', 'delete', 'policy', 'read'] as const;
 export const KeyEntry = KeyTransaction.extend({
   /** `applied`: a version of the key. `failed`: an invalid transaction. `unknown`: a write in a block without validation codes. */
   outcome: z.enum(KEY_OUTCOMES),
-  /** What it did or tried. `policy`: it set the key's endorsement policy. Only failed attempts can be a mere `read`. */
+  /** What the transaction did or tried. `policy` means that it set the key's endorsement policy. Only failed attempts can be a `read`. */
   action: z.enum(KEY_ACTIONS),
   /** The version that it read (`block:position`). Null if it found no such key, and absent if it did not read the key. */
   read: z.string().nullable().optional(),
@@ -83,7 +83,7 @@ export const KeyGap = z.object({
   /** The known versions between which it lies. Null before the first one, and after the last one. */
   after: Position.nullable(),
   before: Position.nullable(),
-  /** For `version`: the missing one. Null if it is a deletion, whose position reads do not show. */
+  /** For the gap `version`: the missing version. Null if it is a deletion, whose position reads do not show. */
   version: z.string().nullable().optional(),
   txId: z.string().optional(),
   firstBlock: z.int().optional(),
@@ -147,7 +147,7 @@ export interface KeyListQuery {
   readonly cursor?: string | undefined;
 }
 
-/** In lists, the count of versions stops here. */
+/** Lists stop counting a key's versions at this number. */
 export const MAX_LISTED_VERSIONS = 1000;
 
 export const ListedKey = KeyName.extend({

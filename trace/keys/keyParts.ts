@@ -49,5 +49,5 @@ export function keyPrefix(key: string): string {
 /** Records cut a key after this many characters, and add an ellipsis. */
 export const MAX_KEY_LENGTH = 512;
 
-/** Whether the name stands for all keys that begin alike. */
+/** Whether a key was truncated, so that it represents all keys with the same beginning. */
 export const isCutKey = (key: string): boolean => key.length > MAX_KEY_LENGTH && key.endsWith('…');

@@ -15,8 +15,8 @@ import type { Direction, Provenance } from './provenance.ts';
 
 export interface KeySetReader {
   /**
-   * What at most `MAX_KEY_SETS` transactions read and wrote, in the order of `keys`. Left out are those of which no keys are known, and for
-   * a limited user those that other organisations started.
+   * Returns the reads and writes of at most `MAX_KEY_SETS` transactions, in the order of `keys`. It leaves out transactions without known
+   * keys, and for a limited user the transactions that other organisations started.
    */
   keySets(keys: readonly TraceKey[], view?: View): Promise<readonly KeySet[]>;
 }
@@ -31,7 +31,7 @@ export interface KeyReader extends KeySetReader {
   keyHistory(query: KeyHistoryQuery, view?: View): Promise<KeyHistory>;
   /** The key just before a position, or now. With a transaction's own position, this is the state that it changed. */
   keyState(name: KeyName, before?: Position, view?: View): Promise<KeyState>;
-  /** Each up to `MAX_KEY_COUNT`. */
+  /** Counts the uses of a key. Each count stops at `MAX_KEY_COUNT`. */
   keyCounts(name: KeyName, view?: View): Promise<KeyCounts>;
   /** Null if the keys of the transaction are unknown or hidden. */
   provenance(key: TraceKey, direction: Direction, view?: View): Promise<Provenance | null>;

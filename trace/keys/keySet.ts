@@ -2,7 +2,7 @@
 export interface KeyInChannel {
   /** The chaincode that owns the key. */
   readonly namespace: string;
-  /** For private data. `key` is then the hash of the key in hex. */
+  /** Set for private data. `key` is then the hash of the key in hex. */
   readonly collection?: string | undefined;
   readonly key: string;
 }
@@ -17,21 +17,21 @@ export interface KeyChange extends KeyInChannel {
   readonly action: 'write' | 'delete' | 'policy';
 }
 
-/** From `startKey` up to, but without, `endKey`. An empty end is open. Records do not list the keys that it returned. */
+/** A query from `startKey` to the exclusive `endKey`. An empty end is open. Records do not list the keys that it returned. */
 export interface RangeQuery {
   readonly namespace: string;
   readonly startKey: string;
   readonly endKey: string;
 }
 
-/** What a transaction read and wrote, or would have written if it were valid. */
+/** The keys that a transaction read and wrote, or would have written if it were valid. */
 export interface KeySet {
   readonly channel: string;
   readonly txId: string;
   /** Position in the channel. Of a transaction that was ordered twice, that of the valid or else the first copy. */
   readonly block: number;
   readonly index: number;
-  /** Without the read of the chaincode's definition, which every transaction has. */
+  /** The keys read, without the chaincode's definition, which every transaction reads. */
   readonly reads: readonly KeyRead[];
   readonly writes: readonly KeyChange[];
   readonly ranges: readonly RangeQuery[];

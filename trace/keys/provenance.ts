@@ -20,7 +20,7 @@ export type ProvenanceLink = z.infer<typeof ProvenanceLink>;
 
 export const PROVENANCE_LIMITS = ['truncated', 'ranges', 'not_applied', 'hidden', 'unlisted_reads'] as const;
 
-/** One step from a transaction. */
+/** The direct predecessors or successors of a transaction. */
 export const Provenance = z.object({
   channel: z.string(),
   transaction: KeyTransaction,

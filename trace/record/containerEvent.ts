@@ -5,7 +5,7 @@ export const CONTAINER_EXITS = ['exited', 'out_of_memory', 'evicted'] as const;
 export const PRESSURES = ['cpu_throttled', 'memory_pressure', 'disk_pressure'] as const;
 export type Pressure = (typeof PRESSURES)[number];
 
-/** What Docker or Kubernetes knows of a container. It does not show that the node works. */
+/** An event that Docker or Kubernetes reports for a container. It does not show that the node works. */
 export const ContainerEvent = z.looseObject({
   /**
    * `stopping`: the platform was told to stop it. `unobserved`: the platform does not deliver its log. That and `paused` have the `stage`
@@ -21,7 +21,7 @@ export const ContainerEvent = z.looseObject({
   exit_code: z.int().optional(),
   /** Its memory limit; for `disk_pressure`, the capacity of its disk. */
   limit_bytes: z.number().optional(),
-  /** Of a pressure: the share of the limit in use, or of the CPU periods that were throttled. */
+  /** For a pressure event: the share of the limit in use, or of the CPU periods that were throttled. */
   share: z.number().optional(),
 });
 export type ContainerEvent = z.infer<typeof ContainerEvent>;

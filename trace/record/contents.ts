@@ -7,7 +7,7 @@ import { z } from 'zod';
  */
 export const ContentValue = z.object({
   form: z.enum(['json', 'text', 'bytes', 'masked']),
-  /** As in the block, unless it is masked or cut. */
+  /** The value as in the block, unless it is masked or truncated. */
   text: z.string(),
   /** Bytes of the whole value in the block. */
   size: z.int().min(0),
@@ -29,9 +29,9 @@ export type WrittenValue = z.infer<typeof WrittenValue>;
 
 /** `ftl.contents` of a `block.contents` record. Private data are never part of it, because blocks only have their hashes. */
 export const RecordedContents = z.object({
-  /** Without the function's name. Absent, like `response` and `event`, if only the contents of a chaincode that this one called are collected. */
+  /** The arguments after the function's name. Like `response` and `event`, absent if only a called chaincode's contents are collected. */
   arguments: z.array(ContentValue).optional(),
-  /** What the transaction asked to write, in the namespaces whose contents are collected. Only a valid transaction changed the ledger. */
+  /** The transaction's writes in the namespaces whose contents are collected. Only a valid transaction changed the ledger. */
   writes: z.array(WrittenValue),
   /** The return value. Absent if it is empty. */
   response: ContentValue.optional(),
@@ -55,7 +55,7 @@ export const Contents = RecordedContents.extend({
   chaincode: z.string(),
   /** The creator's MSP. Absent if the creator cannot be decoded. */
   msp: z.string().optional(),
-  /** That of the transaction's `block.tx` record, in ISO 8601. */
+  /** The time of the transaction's `block.tx` record, in ISO 8601. */
   time: z.string(),
 });
 export type Contents = z.infer<typeof Contents>;

@@ -33,7 +33,7 @@ export const PartialIdentity = z.looseObject({
   pki_id: z.string().optional(),
   /** Channel and consenter ID, e.g. `mychannel/3`. Orderers often name each other only by this ID. */
   seat: z.string().optional(),
-  /** What an Idemix identity discloses. It has no `id` or `name`. */
+  /** The attributes that an Idemix identity discloses. Such an identity has no `id` or `name`. */
   idemix_role: z.string().optional(),
   idemix_unit: z.string().optional(),
 });
@@ -54,7 +54,7 @@ export function identityId(msp: string, commonName: string): string {
   return `${msp}/${commonName}`;
 }
 
-/** Stands for a node of which only a name is known that other nodes may have too. Certificates tell several such participants apart. */
+/** A placeholder for a node whose only known name may be shared with other nodes. The fingerprint distinguishes several of them. */
 export const unknownName = (kind: ParticipantKind, fingerprint?: string): string =>
   `unknown ${kind} ${fingerprint?.slice(0, 8) ?? ''}`.trimEnd();
 

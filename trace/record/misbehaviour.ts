@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { hexOf } from './recordFormats.ts';
 
-/** What a BFT orderer can report of another one (docs/audit/misbehaviour.md). */
+/** The kinds of misbehaviour that a BFT orderer can report about another orderer (docs/audit/misbehaviour.md). */
 export const MISBEHAVIOUR_KINDS = [
   'request_not_ordered',
   'invalid_proposal',
@@ -35,11 +35,11 @@ export const Misbehaviour = z.looseObject({
   number: z.int().min(0),
   /** Digests of the proposals, the reporter's own first. */
   digests: z.array(hexOf(32)).max(2).optional(),
-  /** Of a `differing_digest`: consenter ID of the orderer that voted for the second digest. */
+  /** For `differing_digest`: the consenter ID of the orderer that voted for the second digest. */
   voter: z.int().min(0).optional(),
   /** FTL also pairs signatures from different reports, so one is enough. */
   commits: z.array(SignedCommit).max(2).optional(),
-  /** Of a `request_not_ordered`: the transaction, how long it had waited, and how long ago the leader's last message had arrived. */
+  /** For `request_not_ordered`: the transaction, how long it had waited, and how long ago the leader's last message had arrived. */
   tx_id: z.string().min(1).max(256).optional(),
   waited_us: z.number().min(0).optional(),
   silent_us: z.number().min(0).optional(),

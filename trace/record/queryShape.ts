@@ -7,7 +7,7 @@ const MAX_FIELDS = 10;
 const INDEXED_OPERATORS = new Set(['$eq', '$gt', '$gte', '$lt', '$lte']);
 /** Their arguments are selectors. Those of all other operators are values, also the names in them. */
 const COMBINING_OPERATORS = new Set(['$and', '$or', '$nor', '$not', '$elemMatch', '$allMatch', '$keyMapMatch']);
-/** Stands for a value, and for a whole query that cannot be read. */
+/** The placeholder for a value, and for a whole query that cannot be read. */
 const VALUE = '?';
 
 /** The selector and the sort fields of a Mango query as JSON, with `?` for each value. Only `?` if it is invalid or very long. */

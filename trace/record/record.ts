@@ -61,7 +61,7 @@ export const TxRef = z.looseObject({
   reason: z.string().optional(),
 });
 
-/** A read-write set's summary: keys per namespace, values left out; at most 100 keys of each list, `truncated` says so. */
+/** The keys of a read-write set by namespace, without values. Each list has at most 100 keys, and `truncated` marks a longer list. */
 export const ReadWriteSummary = z.looseObject({
   namespace: z.string(),
   reads: z.array(z.looseObject({ key: z.string(), version: z.string().nullable().optional() })),
@@ -205,17 +205,17 @@ export const FtlFields = z.looseObject({
   function: z.string().optional(),
   /** For `endorse.response`: the transaction has no writes, like a query. Absent in a log that does not show it. */
   read_only: z.boolean().optional(),
-  /** Of a `chaincode.invoke` of FTL's own peers. */
+  /** For a `chaincode.invoke` of FTL's own peers: the rich queries that the chaincode ran. */
   rich_queries: z.array(RecordedQuery).optional(),
   duration_us: z.number().min(0).optional(),
   /** The duration of each step: in a `gossip.commit` of FTL's own peers (`commitStages.ts`), and an `order.block` of its BFT orderers. */
   durations_us: z.record(z.string(), z.number().min(0)).optional(),
   stage: z.string().optional(),
-  /** For a block that came from another peer. */
+  /** For a block that came from another peer: how it was transferred. */
   method: z.enum(GOSSIP_METHODS).optional(),
-  /** Of a `node.start` or `gossip.commit`. An `endorser` has not validated the block: the codes are those of the `sender`. */
+  /** For `node.start` and `gossip.commit`: the peer's role. An `endorser` does not validate blocks, but uses the `sender`'s codes. */
   role: z.enum(PEER_ROLES).optional(),
-  /** Of a `gossip.duplicates`. Of a `node.event`: the number of such lines before this one, if they are counted. */
+  /** For `gossip.duplicates`: the number of duplicates. For `node.event`: the number of earlier such lines, if they are counted. */
   duplicates: z.int().min(0).optional(),
   /** Release of the node's software (`node.start`). */
   node_version: z.string().optional(),
@@ -224,46 +224,46 @@ export const FtlFields = z.looseObject({
   /** Time that the client put into the channel header. */
   client_time: Timestamp.optional(),
   rw_sets: z.array(ReadWriteSummary).optional(),
-  /** Of a `block.tx`: the size of the transaction's envelope. */
+  /** For `block.tx`: the size of the transaction's envelope. */
   tx_bytes: z.int().min(0).optional(),
-  /** Of a `block.contents`. */
+  /** For `block.contents`: the transaction's arguments, writes, response and event. */
   contents: RecordedContents.optional(),
   /** For `validate.tx`: the read that made the transaction invalid. */
   conflict: ReadConflict.optional(),
-  /** Of an `endorse.mismatch`. */
+  /** For `endorse.mismatch`: how the endorsers' results differ. */
   difference: ResultDifference.optional(),
-  /** Of a `private_data.missing`. */
+  /** For `private_data.missing`: the collections whose data is missing. */
   collections: z.array(z.looseObject({ namespace: z.string(), collection: z.string() })).optional(),
-  /** Of a `consensus.misbehaviour`. */
+  /** For `consensus.misbehaviour`: the orderer's report. */
   misbehaviour: Misbehaviour.optional(),
-  /** Of a `node.event`. */
+  /** For `node.event`: the kind of event. */
   event: z.enum(NODE_EVENT_KINDS).optional(),
   /** Ambiguous time zone abbreviation from a log (`CST`). The record's time is then not in UTC but as printed. */
   zone: z.string().optional(),
   /** Orderers that signed a block. If only the number of a BFT consenter is known, it is in `consenter`. */
   signers: z.array(PartialIdentity).optional(),
-  /** Of a `block.header`. */
+  /** For `block.header`: the result of checking the orderers' signatures. */
   signatures: BlockSignatures.optional(),
-  /** Of a `block.header`: the size of the block's transactions, without its header and metadata. */
+  /** For `block.header`: the size of the block's transactions, without its header and metadata. */
   data_bytes: z.int().min(0).optional(),
   consensus: RecordedConsensus.optional(),
-  /** Of a `broadcast.response`: the channel orders by ID. An envelope that no majority of the orderers stores still goes in full. */
+  /** For `broadcast.response`: the channel orders by ID. An envelope that no majority of orderers stores is still ordered in full. */
   order_by_id: z.literal(true).optional(),
   config: ChannelConfig.optional(),
-  /** Of a `block.tx` of type CONFIG that an update led to. */
+  /** For a `block.tx` of type CONFIG: the update that produced the configuration. */
   config_update: ConfigUpdate.optional(),
   definition: ChaincodeDefinition.optional(),
-  /** Of a `chaincode.approval`. */
+  /** For `chaincode.approval`: the organisation's approval. */
   approval: ChaincodeApproval.optional(),
-  /** Of a `certificate.seen`. */
+  /** For `certificate.seen`: the certificate. */
   certificate: SeenCertificate.optional(),
   /** The certificate that a refused request named, as the node logged it. Nothing proves that its holder sent the request. */
   refused_certificate: RefusedCertificate.optional(),
-  /** Of a `stream.check`. */
+  /** For `stream.check`: the result of checking a node's record stream. */
   check: StreamCheck.optional(),
-  /** Of a `container.event`. */
+  /** For `container.event`: the event that the platform reported. */
   container: ContainerEvent.optional(),
-  /** Of a `span`. */
+  /** For `span`: the application's OpenTelemetry span. */
   span: RecordedSpan.optional(),
   /** Source: `record` (one of FTL's own nodes), `log` (a Go node's log), `block` (a block), `otlp` (a span). Defaults to `record`. */
   source: z.enum(['record', 'log', 'block', 'otlp']).optional(),

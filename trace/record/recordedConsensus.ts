@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** What an orderer knows about its channel's consensus. Orderers are named by their consenter numbers. */
+/** An orderer's view of its channel's consensus. Orderers are named by their consenter numbers. */
 export const RecordedConsensus = z.looseObject({
   /** The orderer that wrote the record. */
   node: z.int().optional(),
@@ -15,7 +15,7 @@ export const RecordedConsensus = z.looseObject({
   rotation: z.int().optional(),
   /** The orderers that the rotation skips. */
   blacklist: z.array(z.int()).optional(),
-  /** Of a new view: the orderers whose complaints the writer had received, or made. */
+  /** For a new view: the orderers whose complaints the writer had received, including its own. */
   complainers: z.array(z.int()).optional(),
 });
 export type RecordedConsensus = z.infer<typeof RecordedConsensus>;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { PartialIdentity } from './identity.ts';
 import { hexOf, Timestamp } from './recordFormats.ts';
 
-// What records say about the network itself: chaincode definitions, channel configurations and certificates.
+// The schemas of facts about the network itself: chaincode definitions, channel configurations and certificates.
 
 /** An endorsement policy in neutral form: a principal `MSP.role`, or n of rules. */
 export type PolicyRule = { readonly principal: string } | { readonly n: number; readonly rules: readonly PolicyRule[] };
@@ -53,7 +53,7 @@ export const ChaincodeApproval = z.looseObject({
   sequence: z.int(),
   version: z.string(),
   init_required: z.boolean(),
-  /** For endorsement and validation. */
+  /** The names of the endorsement and validation plugins. */
   plugins: z.array(z.string()),
   /** The endorsement policy, as in a definition. */
   expression: z.string(),
@@ -151,7 +151,7 @@ export const SeenCertificate = z.looseObject({
   msp: z.string(),
   /** Common name of the subject. */
   name: z.string().optional(),
-  /** From the organisational units or the attributes of Fabric CA, otherwise from where the block contains it. */
+  /** The role, from the organisational units or Fabric CA's attributes, or else from the certificate's place in the block. */
   role: z.enum(CERTIFICATE_ROLES),
   /** `identity`: signs proposals, endorsements, blocks or other certificates of this kind. `tls`: secures connections. */
   use: z.enum(['identity', 'tls']),

@@ -24,7 +24,7 @@ export interface Rule extends RuleDefinition {
   readonly id: string;
   /** Findings that end earlier are not raised (ISO 8601); null for no limit. */
   readonly from: string | null;
-  /** What its author may see. The rule selects and counts nothing else. */
+  /** The visibility of the rule's author. The rule selects and counts nothing outside it. */
   readonly scope: Visibility;
   /** Its search looks into contents. */
   readonly usesContents: boolean;
@@ -40,8 +40,8 @@ export interface RuleViewer {
 }
 
 /**
- * Whether somebody may know of a rule, its findings and its alerts. The search itself can name what is hidden, so a rule is shown only to
- * those who see all that it looks at.
+ * Whether a viewer may see a rule, its findings and its alerts. The search itself can name hidden things, so the viewer must be allowed to
+ * see everything that the rule searches.
  */
 export function maySeeRule(
   { visibility = EVERYTHING, contents = false }: RuleViewer,

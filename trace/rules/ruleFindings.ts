@@ -9,7 +9,7 @@ import type { Rule, Threshold } from './rule.ts';
 export interface RuleMatch
   extends Pick<TraceSummary, 'channel' | 'txId' | 'chaincode' | 'function' | 'state' | 'code' | 'block'> {
   readonly startedAt: string;
-  /** The same in microseconds. */
+  /** The same time in microseconds. */
   readonly time: number;
   /** Null if it is unknown or hidden. */
   readonly client: string | null;
@@ -50,7 +50,7 @@ export function matchOf(trace: TraceSummary): RuleMatch | null {
 
 export const ruleIdOf = (findingId: string): string => findingId.slice(0, findingId.lastIndexOf('-'));
 
-/** In microseconds; 0 for a rule without a threshold. */
+/** Returns a threshold's window in microseconds; 0 for a rule without a threshold. */
 export const windowOf = (threshold: Threshold | undefined): number => parseDuration(threshold?.within ?? '') ?? 0;
 
 /**
@@ -103,7 +103,7 @@ export function findingsOf(
 
 export const lastOf = ({ matches }: RuleFinding): RuleMatch => matches.at(-1) as RuleMatch;
 
-/** Each window that begins with a match and has too many. A match is in one of them at most. */
+/** Yields each window that begins with a match and has too many matches. Each match is in at most one window. */
 function* burstsOf(matches: readonly RuleMatch[], moreThan: number, window: number): Generator<readonly RuleMatch[]> {
   for (let [first, end] = [0, 0]; first < matches.length; ) {
     const until = (matches[first] as RuleMatch).time + window;

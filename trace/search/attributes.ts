@@ -38,14 +38,14 @@ export const ASKED_IN: readonly FindingCode[] = [
   'rejected_by_orderer',
 ];
 
-/** What the ID of a client becomes whose name is hidden. */
+/** Returns the ID that is shown for a client whose name is hidden. */
 export function shownClient(id: string): string[] {
   const msp = mspIdOf(id);
   return msp === null ? [] : [unnamedClient(msp)];
 }
 
 /**
- * What conditions can test in a shape. These functions define the meaning. Each store says where it keeps the same values, in
+ * The attributes of a shape that conditions can test. These functions define their meaning. Each store maps them to its own storage, in
  * store/sqlite/shapeSql.ts and store/elasticsearch/conditionClauses.ts.
  */
 export const SHAPE_ATTRIBUTES = {
@@ -65,7 +65,7 @@ export const SHAPE_ATTRIBUTES = {
   findings: ({ findings }) => findings.map(({ code }) => code),
   severities: ({ findings }) => findings.map(({ severity }) => severity),
   findingKinds: ({ findings }) => findings.map(({ code, severity }) => `${code} ${severity}`),
-  /** What the text search covers besides ID and keys, in lower case. Only for `contains`. */
+  /** The words that a text search covers besides ID and keys, in lower case. They support only the test `contains`. */
   words: ({ chaincode, function: called, creator, code, participants, findings }): string[] =>
     [chaincode, called, creator, code, ...participants, ...findings.map((finding) => finding.code)]
       .filter((word) => word !== null)
@@ -74,7 +74,7 @@ export const SHAPE_ATTRIBUTES = {
 
 export const TEXT_ATTRIBUTES = {
   ...SHAPE_ATTRIBUTES,
-  /** Only for `startsWith` and `contains`. */
+  /** The ID supports only the tests `startsWith` and `contains`. */
   txId: ({ txId }) => txId,
   /** The keys that the transaction read or wrote. Only for `is` and `startsWith`. */
   keys: ({ keys = [] }) => keys,

@@ -7,8 +7,8 @@ export interface TraceKey {
 }
 
 /**
- * What a search selects, as a tree that knows no store. Only its leaves are negated, so leaving out a leaf can only widen or only narrow
- * the result. Build it with the functions below, which remove what is always or never true.
+ * A search's conditions as a tree that is independent of any store. Only leaves are negated, so leaving out a leaf either only widens or
+ * only narrows the result. Build it with the functions below, which remove parts that are always or never true.
  */
 export type Condition = Junction | Test;
 
@@ -48,7 +48,7 @@ export interface ContentsTest {
   readonly kind: 'contents';
   readonly attribute: 'contents';
   readonly match: ContentsMatch;
-  /** Only the contents of what these organisations created count. Another one may have used the same transaction ID. */
+  /** Limits the test to contents that these organisations created, because another organisation may have used the same transaction ID. */
   readonly organizations?: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** What a search wants of a transaction's contents. Names and texts are as `folded` returns them. */
+/** A test on a transaction's contents. Names and texts are normalised by `folded`. */
 export type ContentsMatch =
   /** A value contains the text. */
   | { readonly text: string }
@@ -6,10 +6,10 @@ export type ContentsMatch =
   | { readonly name: string; readonly values: readonly string[] }
   /** Such a field is a number in this range, which includes both ends. */
   | { readonly name: string; readonly min: number; readonly max: number }
-  /** There is such a field. The empty name stands for any field. */
+  /** Tests that the field exists. An empty name matches any field. */
   | { readonly exists: string };
 
-/** Of a field's path, a search can name so many members, counted from its end. */
+/** A search can name at most this many trailing parts of a field's path. */
 export const MAX_PATH_NAMES = 4;
 
 const NAME = String.raw`[\p{L}_@$][\p{L}\p{N}_@$-]*(?:\.[\p{L}\p{N}_@$-]+){0,${MAX_PATH_NAMES - 1}}`;
@@ -68,7 +68,7 @@ export function readFieldMatch(written: string): ContentsMatch | null {
 const listed = (text: string): string[] =>
   [...new Set([...text.split(','), ...text.normalize('NFKC').split(/[,、]/)])].filter((one) => one !== '');
 
-/** The text, and the same with plain spaces if it has no-break ones, which nobody can see. */
+/** Returns the text, and a variant with plain spaces if it has no-break spaces, which look the same. */
 export const withPlainSpaces = (text: string): string[] => [...new Set([text, text.replaceAll(/\p{Zs}/gu, ' ')])];
 
 /** The name with which `Value>1000` or `Owner:` begins, as it is written; null for other words. */

@@ -4,19 +4,19 @@ import type { Condition } from './condition.ts';
 /** The type of a field's values. It decides how the API validates them, and how flags and filters are read. */
 export type ValueType =
   | { readonly type: 'text'; readonly minLength?: number; readonly maxLength: number }
-  /** `-` stands for no channel. */
+  /** A channel's name, or `-` for calls without a channel. */
   | { readonly type: 'channel' }
   /** An MSP ID. In a filter, its beginning is enough. */
   | { readonly type: 'organization' }
   | {
       readonly type: 'choice';
       readonly values: readonly string[];
-      /** Values that stand for several others. */
+      /** Values that are short for a group of other values. */
       readonly groups?: Readonly<Record<string, readonly string[]>>;
       /** Further values, which are not offered. */
       readonly others?: RegExp;
     }
-  /** `edge` is the end of a day or month that a date stands for. */
+  /** `edge` says whether a date means the start or the end of its day or month. */
   | { readonly type: 'time'; readonly edge: 'start' | 'end' }
   | { readonly type: 'boolean' | 'integer' | 'number' };
 
@@ -31,9 +31,9 @@ export type ValueOf<Type extends ValueType> = Type extends { readonly type: 'boo
 /** Parameters of the API, by name. */
 export type SearchParameters = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
-/** What is needed to understand a search. */
+/** The context that parsing a search needs. */
 export interface SearchContext {
-  /** Of dates and times without an offset. */
+  /** The time zone of dates and times without an offset. */
   readonly timeZone: string;
   /** Codes of findings. Without them, the API checks a code. */
   readonly findings?: readonly string[];
@@ -43,19 +43,19 @@ export interface SearchContext {
 
 /** A field in the search language: `key:value`. */
 export interface Filter {
-  /** In lower case. The first is the usual one. */
+  /** The filter's names, in lower case. The first is the usual name. */
   readonly keys: readonly [string, ...string[]];
   /** Place among the filters that the page suggests. Without one, it is not suggested. */
   readonly rank?: number;
-  /** For the manual, in Markdown. */
+  /** Describes what the filter selects, in Markdown for the manual. */
   readonly selects: string;
-  /** For the help of `ftl traces`. */
+  /** An example value for the help of `ftl traces`. */
   readonly example: string;
   /** Values for completion, if they are not those of the type. */
   readonly offers?: readonly string[];
   /** Other fields that `read` may set. */
   readonly alsoSets?: readonly string[];
-  /** Only if the type's own way to read a value is not enough. Returns null for an invalid value. */
+  /** A custom parser, for when the type's own parser is not enough. Returns null for an invalid value. */
   readonly read?: (written: Written, context: SearchContext) => SearchParameters | null;
   /** Says what to type instead of an invalid `{token}`. By default, the message names the choices or the example. */
   readonly invalid?: { readonly kind: string; readonly text: Template };
@@ -73,11 +73,11 @@ export interface Field<Type extends ValueType = ValueType, Value = never> {
   readonly list?: 'commas' | 'repeated';
   /** Has the parameter `not.NAME`, and its filter takes a minus. */
   readonly isExcludable?: boolean;
-  /** Each of its values is a condition of its own: all must hold, and each excluded one must not. */
+  /** Set if each value is a separate condition: all included values must match, and no excluded value may. */
   readonly isCumulative?: true;
   /** Looks into the contents of transactions, which needs `withContents`. */
   readonly needsContents?: true;
-  /** Of the API's parameter. */
+  /** The description of the API's parameter. */
   readonly description?: string;
   /** The option of `ftl traces`, which is named after the field: its placeholder, and its help. */
   readonly flag?: readonly [placeholder: string, help: string];
@@ -107,7 +107,7 @@ export const excludable = <const Type extends ValueType>(
   isExcludable: true as const,
 });
 
-/** Replaces the values that stand for several others. */
+/** Expands the values that are short for a group of other values. */
 export function ungrouped<T extends string>(type: ValueType, values: readonly T[]): T[] {
   const groups = type.type === 'choice' ? (type.groups ?? {}) : {};
   return values.flatMap((value) => (Object.hasOwn(groups, value) ? (groups[value] as readonly T[]) : [value]));

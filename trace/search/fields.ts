@@ -429,7 +429,7 @@ function textCondition(text: string): Condition {
 const inTrace = (word: string): Condition =>
   any(has('keys', 'is', [word]), has('txId', 'contains', [word]), has('words', 'contains', [word]));
 
-/** Only the data can tell whether `user:42` is a key, a text, or a field with its value. */
+/** Only the stored data can decide whether `user:42` is a key, a text, or a field with its value, so the condition tries each. */
 function wordCondition(word: string): Condition {
   const asField = onField(word) ?? NEVER;
   const quoted = quotedIn(word)?.match(/\S+/g)?.slice(0, MAX_WORDS);

@@ -12,7 +12,7 @@ const SPELLINGS: readonly (readonly [Operator, RegExp])[] = [
   ['EXCEPT', /^(?:except|excluding|without|但不是?|但非|排除|不含)$/i],
 ];
 
-/** These count also among plain words. */
+/** These words are operators even in a search with plain words. */
 export const isBasicOperator = (word: unknown): boolean => word === 'AND' || word === 'OR' || word === 'NOT';
 
 /** @param isLenient whether other spellings than capitals count */

@@ -46,7 +46,7 @@ export function parseSearch(text: string, context: SearchContext): ParsedSearch 
   const taken = new Set<string>();
   for (const part of conjunctsOf(tree)) {
     const names = part.kind === 'term' ? parametersSetBy(parseTerm(part.term, context)) : [];
-    // As one parameter, `key:a AND key:b` would select either key.
+    // Merged into one parameter, `key:a AND key:b` would select either key, so a repeated filter is not merged.
     if (part.kind === 'term' && !names.some((name) => taken.has(name))) {
       plain.push(...part.term);
       names.forEach((name) => taken.add(name));
@@ -176,7 +176,7 @@ function readFilter(
   const excluded = Object.entries(read).map(([parameter, one]) =>
     isBoolean ? [parameter, one === false] : [`not.${parameter}`, one],
   );
-  // The API excludes what meets either condition, not only what meets both.
+  // The API's `not.` parameters exclude what matches either condition, so they cannot exclude a combination of two.
   return excluded.length > 1 ? 'notCalled' : (Object.fromEntries(excluded) as SearchParameters);
 }
 

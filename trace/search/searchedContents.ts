@@ -3,7 +3,7 @@ import { flatten } from '../contents/flatten.ts';
 import { type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
 
 export interface SearchedField {
-  /** Each name follows a dot: `.write.owner`. */
+  /** The field's path, with a dot before each name: `.write.owner`. */
   readonly path: string;
   /** The two parts of the whole path, in their own case: `write` and `Owner`. */
   readonly root: string;
@@ -12,7 +12,7 @@ export interface SearchedField {
   readonly number: number | undefined;
 }
 
-/** What searches find in a transaction's contents, without repetitions. */
+/** The searchable texts and fields of a transaction's contents, without duplicates. */
 export interface SearchedContents {
   readonly texts: readonly string[];
   readonly fields: readonly SearchedField[];

@@ -1,7 +1,7 @@
 import { parseSearch } from './parseSearch.ts';
 import { ALIASES, QUERY_KEYS } from './tokens.ts';
 
-/** What other tools and Fabric call the filters. */
+/** The names that other tools and Fabric use for the filters. */
 const SYNONYMS: Readonly<Record<string, string>> = {
   status: 'state',
   result: 'state',
@@ -33,7 +33,7 @@ const MIN_PREFIX_LENGTH = 3;
 /** `state=failed`, `!state:failed`, `not.state=failed` */
 const CONDITION = /(?<![^\s(（])(not\.|[-!])?([A-Za-z]+|\p{Script=Han}+)(!?==?|[:：])(?=[^\s=:])/gu;
 
-/** The search that somebody probably meant who used other signs or names for filters; null if nothing is to be changed. */
+/** Suggests the search that the user probably meant by other symbols or filter names; null if there is nothing to change. */
 export function suggestion(text: string): string | null {
   const meant = text
     .replaceAll(CONDITION, (written, not: string | undefined, name: string, sign: string) => {

@@ -72,7 +72,7 @@ const FULL_WIDTH_FILTER = /(?<!\S)[-－]?[a-zａ-ｚ]+(?:[:：]| ：)(?: (?=[\d�
 const FULL_WIDTH_SIGN = /[０-９Ａ-Ｚａ-ｚ：，－＜＞＝．＊]/g;
 /** Documents put these spaces between the thousands of a number. */
 const SPACED_NUMBER = /(?<=[:：<>=＜＞＝≤≥.]\s?-?)\d{1,3}(?:[\u00a0\u2009\u202f]\d{3})+(?!\d)/g;
-/** People type a plain space there. Only where nothing but a number can stand is `1 000` not a value and a word. */
+/** People type a plain space between thousands. `1 000` counts as one number only where nothing but a number is allowed. */
 const TYPED_NUMBER = new RegExp(
   String.raw`(?<=(?:${COMPARISON}|\bblock:|\d\.\.) ?[-－−]?)\d{1,3}(?: \d{3})+(?=(?:\.\d+)?(?:[ )）]|$))|(?<=[:=]-?)\d{1,3}(?: \d{3})+(?=\.\.)`,
   'gu',
@@ -81,7 +81,7 @@ const TYPED_NUMBER = new RegExp(
 const OTHER_QUOTES =
   /"[^"]*"?|(?<![^\s:：(（=＝≠>])[“„＂]([^"“„”＂]*)[”“＂]|(?<=[:：]|(?:[=＝≠]|<>) ?)['‘]((?:[^"'‘’]|'')+)['’](?![^\s)）])/g;
 
-/** Replaces the quotes and spaces of word processors and Chinese keyboards. What is in quotes stays as it is. */
+/** Replaces the quotes and spaces of word processors and Chinese keyboards. Quoted text is left unchanged. */
 function plainTypography(text: string): string {
   return text
     .replaceAll(OTHER_QUOTES, (all, double?: string, single?: string) =>
@@ -153,7 +153,7 @@ const isToken = (item: Operator | Token | undefined): item is Token => typeof it
 const isPlainWord = (item: Operator | Token): boolean =>
   isToken(item) && item.key === null && fieldWordsOf(item.value).length === 0 && !/^[\da-f]{8,64}$/i.test(item.value);
 
-/** In `except org:A org:B`, the second filter may be excluded too, or be required. */
+/** Detects an ambiguity: in `except org:A org:B`, the second filter may be meant as excluded or as required. */
 const hasOpenException = (items: readonly (Operator | Token)[]): boolean =>
   items.some((item, n) => {
     const [first, second] = items.slice(n + 1, n + 3).map((one) => isToken(one) && ALIASES[one.key ?? '']);
@@ -192,7 +192,7 @@ export type TokenTree = Expression<readonly Token[]>;
 /** The tokens as the operators combine them, or what is wrong with the operators. */
 export const tokenTree = (text: string): TokenTree | SearchProblem => parseOperators(readItems(text));
 
-/** So many plain words in a row are a sentence. */
+/** This many plain words in a row count as a sentence. */
 const SENTENCE_WORDS = 4;
 
 /** Whether the text is a search with AND, OR or NOT, and not a message that happens to contain them. */
@@ -210,7 +210,7 @@ export function requiredTokens(text: string): Token[] {
   return 'token' in tree ? [] : conjunctsOf(tree).flatMap((one) => (one.kind === 'term' ? one.term : []));
 }
 
-/** What looks like the key of a filter but is none, with its colon. */
+/** Returns the words with a colon that look like filter names but are not. */
 export const unknownKeys = (text: string): string[] =>
   [...text.matchAll(/(?:^|[\s(（])-?([A-Za-z]+)[:：]\S/g)].flatMap(([, key = '']) =>
     ALIASES[key.toLowerCase()] === undefined ? [`${key}:`] : [],
@@ -266,7 +266,7 @@ export const writeTree = (tree: TokenTree): string => writeOperators(mapTerms(tr
 
 const looksLikeOperator = ({ key, value }: Token) => key === null && operatorOf(value, true) !== undefined;
 
-/** Without other plain words beside it, the word `or` needs quotes to stay one. */
+/** The word `or` needs quotes if no other plain word is beside it, or it would be read as an operator. */
 function writeTerm(tokens: readonly Token[]): string[] {
   const hasWords = tokens.some((token) => isPlainWord(token) && !looksLikeOperator(token));
   return tokens.map((token) =>

@@ -82,7 +82,7 @@ export interface Page<T> {
 }
 
 export interface PartialPage<T> extends Page<T> {
-  /** Only if the search stopped early: the value of its sort column there; null among the transactions without one. */
+  /** Set if the search stopped early: the value of the sort column at that point, or null among transactions without a value. */
   readonly searchedTo?: number | null;
 }
 
@@ -98,7 +98,7 @@ export interface PartialCount {
   readonly isStopped: boolean;
 }
 
-/** All that a query selects by, its view included. @throws InvalidCondition */
+/** Returns the complete condition of a query, including its view. @throws InvalidCondition */
 export function queryCondition(query: TraceConditions): Condition {
   const condition = all(
     withIdStarts(termCondition(query), query.idStarts),

@@ -8,7 +8,7 @@ import { MATCHES, predicateOf } from './predicate.ts';
 
 export { shownClient };
 
-/** What somebody sees of a store's transactions. Queries with a view select by what it shows, and never by what it hides. */
+/** A user's view of a store's transactions. A query with a view selects only by the values that the view shows. */
 export interface View extends Visibility {
   /** IDs of all known orderers. */
   readonly orderers: readonly string[];
@@ -73,7 +73,7 @@ export function seenBy<T extends Seen>(view: View, trace: T): T | null {
   return isOwn(view, starterOf(trace)) ? trace : withoutNames(view, trace);
 }
 
-/** Selects the stored transactions that the view shows, and that meet the condition as `seenBy` returns them. */
+/** Selects the stored transactions that the view shows, and that match the condition in the form that `seenBy` returns. */
 export function withinView(view: View, condition: Condition): Condition {
   const shown = view.organizations === null ? condition : replaceTests(condition, (test) => asShown(view, test));
   return all(shown, shownBy(view));

@@ -1,6 +1,6 @@
 import type { Text, TextValue } from './text.ts';
 
-/** The text with each value replaced by what `change` makes of it, the innermost first. A sentence that becomes `''` is left out. */
+/** Applies `change` to each value of a text, innermost first. A sentence that becomes `''` is left out. */
 export function mapValues({ id, values }: Text, change: (value: TextValue) => TextValue): Text {
   const changed = (value: TextValue): TextValue => change(withParts(value));
   const withParts = (value: TextValue): TextValue => {

@@ -1,4 +1,4 @@
-/** What users set instead of FTL's flags, by flag: `{ '--wallet': 'config.wallet' }`. */
+/** Maps FTL's flags to the settings that users set instead: `{ '--wallet': 'config.wallet' }`. */
 export type OptionNames = Readonly<Record<string, string>>;
 
 /** A quoted command, whose flags are its own. `ftl start` is the exception, because the names replace that command. */

@@ -95,7 +95,7 @@ describe('a peer whose log file is named by a prefix of its name', () => {
       'Org1MSP/peer1.org1.test',
       'Org2MSP/peer1.org2.test',
     ]);
-    // Its log need not tell any fact.
+    // This works even if the node's log has no facts about it.
     expect(resolved('peer1.org1', one, other)).toBe('Org1MSP/peer1.org1.test');
   });
 

@@ -33,7 +33,7 @@ interface Context {
 
 interface Progress {
   readonly ended: readonly LeaderTerm[];
-  /** The current term, as it is if no more reports follow. */
+  /** The current term as it will be if no more reports follow. */
   readonly current: readonly LeaderTerm[];
   readonly term: Term | null;
   /** The leader in each orderer's last report. */

@@ -108,7 +108,7 @@ function offlinePeriods(changes: readonly MemberChange[]): Absence[] {
       current.delete(node);
     }
   };
-  /** What each observer last reported, by peer. */
+  /** Each observer's last report, by peer. */
   const reports = new Map<string, Map<string, boolean>>();
   for (const { peer, observer, at, isOnline } of changes) {
     const ofPeer = reports.get(peer) ?? new Map<string, boolean>();
@@ -120,7 +120,7 @@ function offlinePeriods(changes: readonly MemberChange[]): Absence[] {
       const absence = { node: peer, from: at, until: null };
       periods.push(absence);
       current.set(peer, absence);
-      // What it saw before says nothing about the time after it.
+      // The peer's observations from before it went offline no longer count.
       for (const others of reports.values()) {
         others.delete(peer);
       }

@@ -71,7 +71,7 @@ export class Folds {
     return advance(items.slice(known?.count), known?.state as State | undefined);
   }
 
-  /** For results that do not depend on earlier items. */
+  /** A fold for results that do not depend on earlier items. */
   list<Item extends Timed, Result>(
     name: string,
     items: readonly Item[],

@@ -19,7 +19,7 @@ const certificate = (key: string, name = 'peer', kind: Kind = 'peer'): PartialId
   ...(kind === 'peer' && { pki_id: hex(`pki ${key}`) }),
 });
 
-/** What a node logs of itself during ten seconds. */
+/** The records that a node logs about itself in ten seconds. */
 const run = (name: string, second: number, own: PartialIdentity, more = {}): StoredRecord[] =>
   [second, second + 10].map((one) => {
     const kind = own.kind === 'orderer' ? 'orderer' : 'peer';

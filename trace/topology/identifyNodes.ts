@@ -6,7 +6,7 @@ import { agree, type CommonName, isGeneric, SharedNames } from './sharedNames.ts
 export interface IdentifiedNodes {
   readonly groups: readonly Group[];
   readonly shared: SharedNames;
-  /** Fingerprints of the certificates of which the evidence does not tell the node. */
+  /** Fingerprints of the certificates that the evidence does not link to a node. */
   readonly unassigned: ReadonlySet<string>;
   readonly certified: readonly PartialIdentity[];
 }
@@ -16,7 +16,7 @@ export interface IdentifiedNodes {
  * certificates, addresses, consenter IDs and the names of logs count.
  */
 export function identifyNodes(given: readonly Fact[], configs: readonly ChannelConfig[]): IdentifiedNodes {
-  // A caller whose TLS certificate has the name `peer` is no further node.
+  // A caller whose TLS certificate has a generic name such as `peer` does not count as another node.
   const facts = given.filter(({ reporter, kind, name = '.' }) => !(reporter && kind === undefined && isGeneric(name)));
   const ofConsenters = [...configs.flatMap(listedTwice), ...onlyReported(facts)];
   const shared = new SharedNames([...ofConsenters, ...heldBySeveral(facts, ofConsenters)]);
@@ -97,7 +97,7 @@ function areTwoNodes(a: Group, b: Group, name: string): boolean {
   return overlap || (isGeneric(name) && here!.size > 0 && there!.size > 0 && here!.isDisjointFrom(there!));
 }
 
-/** Whether a fact tells of a node more than a certificate does. */
+/** Whether a fact says more about a node than its certificate does. */
 const locates = ({ self, address, seat }: Fact): boolean => (self ?? address ?? seat) !== undefined;
 
 /** The certificates that only their name would assign to the group, if they may as well be those of another node. */

@@ -4,7 +4,7 @@ import { COMPLAINT_REASONS, type ComplaintReason } from '../record/recordedConse
 import type { ChannelConfig } from '../record/recordedNetwork.ts';
 import type { Folds } from './folds.ts';
 
-/** Whom an orderer took for the consensus leader of a channel from some time on. */
+/** An orderer's report of the channel's consensus leader from some time on. */
 export interface LeaderReport {
   readonly at: string;
   readonly observer: string;
@@ -14,9 +14,9 @@ export interface LeaderReport {
   readonly view: number | undefined;
   /** Raft's term. Only FTL's own orderers report it. */
   readonly term?: number;
-  /** For how long the leader had been silent when the orderer gave it up, at least; 0 if unknown. */
+  /** The minimum time for which the leader had been silent when the orderer abandoned it; 0 if unknown. */
   readonly silenceMs: number;
-  /** Of one of FTL's own BFT orderers. */
+  /** The complaint, if the report comes from one of FTL's own BFT orderers. */
   readonly complaint?: { readonly reason: ComplaintReason; readonly leader: Identity };
   /** The view began after a view change of this duration. Only FTL's own orderers report it. */
   readonly viewChangeUs?: number;
@@ -57,7 +57,7 @@ export function silenceBegan({ at, silenceMs }: LeaderReport): string {
   return silenceMs === 0 ? at : new Date(Math.max(0, Date.parse(at) - silenceMs)).toISOString().replace('Z', '000Z');
 }
 
-/** Stands for a consenter of which only the number is known. */
+/** A placeholder for a consenter of which only the number is known. */
 export const unnamedConsenter = (node: number): Identity => ({
   id: `consensus node ${node}`,
   kind: 'orderer',
@@ -104,11 +104,11 @@ export function leaderReportsOf(
 
 /** Go's BFT orderer never logs that it has no leader, only that it complains about it. */
 const BFT_COMPLAINT = /^Heartbeat timeout | expired, complaining about leader/;
-/** In the words of Go's BFT orderer, of FTL's consenters in records without `duration_us`, and of FTL's peer. */
+/** Matches a duration of silence as Go's BFT orderer, FTL's peer, and FTL's consenters in records without `duration_us` word it. */
 const SILENCE =
   /(?:last heartbeat was observed|^consenter \d+ has not responded for|not received within) (?:(\d+)h)?(?:(\d+)(?:m| min ))?(\d+(?:\.\d+)?)(?:s ago| s$)/;
 
-/** For how many milliseconds a node had not heard another; null if its message does not say. */
+/** Returns for how many milliseconds a node had not heard from another; null if its message does not say. */
 export function silenceIn(message: string): number | null {
   const [, hours = 0, minutes = 0, seconds] = SILENCE.exec(message) ?? [];
   return seconds === undefined

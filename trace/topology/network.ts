@@ -53,11 +53,11 @@ export interface Network {
   /** Resolves the canonical identity. For an unknown participant, creates one from the given data. */
   resolve(partial: PartialIdentity): Identity;
   readonly nodes: readonly NetworkNode[];
-  /** Whether a common name does not tell which node is meant. */
+  /** Whether several nodes share a common name. */
   readonly hasSharedNames: boolean;
   /** The nodes as blocks name them: one entry for each certificate. */
   readonly certified: readonly PartialIdentity[];
-  /** What `resolve` finds under each handle (`handlesOf`), as far as summaries depend on it. The texts only serve to be compared. */
+  /** The result of `resolve` for each handle (`handlesOf`), as far as summaries depend on it. The texts are only for comparison. */
   handles(): ReadonlyMap<string, string>;
   /** The channels that facts name. */
   readonly channels: readonly string[];
@@ -65,15 +65,15 @@ export interface Network {
   consenters(channel: string): ReadonlyMap<number, Identity>;
   /** The records that it was built from, sorted by time. */
   readonly facts: readonly StoredRecord[];
-  /** Those of one point. */
+  /** Returns the facts of one trace point. */
   factsAt(point: Point): readonly StoredRecord[];
-  /** The same as `buildNetwork` of all facts, but it reads only the last minutes again if the new ones are recent. */
+  /** Like `buildNetwork` with these facts added, but if they are recent, it reprocesses only the last few minutes. */
   extended(facts: readonly StoredRecord[]): Network;
-  /** For indexes of its lists. They must not call `resolve`, whose answers may change. */
+  /** Incremental indexes of the network's lists. They must not call `resolve`, whose answers may change. */
   readonly folds: Folds;
   /** Sorted by start. */
   leaders(channel: string): readonly LeaderTerm[];
-  /** What the orderers said about the consensus leader, sorted by time. */
+  /** The orderers' reports about the consensus leader, sorted by time. */
   leaderReports(channel: string): readonly LeaderReport[];
   /** The orderer with this consenter number; one that is named by the number if it is unknown. */
   consenter(channel: string, node: number): Identity;
@@ -90,7 +90,7 @@ export interface Network {
   configs(channel: string): readonly FromBlock<ChannelConfig>[];
   /** Sorted by time. An orderer's refusals for the same reason are recorded once a minute. */
   refusedSigners(channel: string): readonly RefusedSigner[];
-  /** Of all channels, sorted by time. */
+  /** The revocations of all channels, sorted by time. */
   revocations(): readonly Revocation[];
   /** All collected chaincode definitions of the channel, sorted by block. */
   definitions(channel: string): readonly FromBlock<ChaincodeDefinition>[];

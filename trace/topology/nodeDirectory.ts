@@ -122,7 +122,7 @@ export class NodeDirectory {
     return meanings;
   }
 
-  /** Resolves a participant whose name does not tell which node it is; undefined for all others. */
+  /** Resolves a participant whose name does not identify a single node; undefined for all other participants. */
   #withoutName(partial: PartialIdentity): Identity | undefined {
     const { id, name, ...rest } = partial;
     const { fingerprint, address } = rest;
@@ -300,7 +300,7 @@ function nodeOf(group: Group): NetworkNode {
   };
 }
 
-/** Of ascending lists without repetitions. A start usually is in several lists, so most of them are alike. */
+/** Merges two ascending lists without duplicates. They are usually almost equal, because a start is usually in several lists. */
 function union(a: readonly string[], b: readonly string[]): readonly string[] {
   const rest = b.slice(sharedLength(a, b));
   if (rest.length === 0) {

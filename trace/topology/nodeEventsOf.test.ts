@@ -52,7 +52,7 @@ describe('node events', () => {
     const kinds = (kind: NodeEventKind) =>
       eventsOf([told(0, kind, 'began', orderer), told(60, kind, 'lasts', peer)]).map(({ other }) => other);
     expect(kinds('orderer_unreachable')).toEqual([null]);
-    // Each other party is a trouble of its own.
+    // A problem with each other party is a separate event.
     expect(kinds('certificate_expired')).toEqual([O1.name, P11.name]);
   });
 });

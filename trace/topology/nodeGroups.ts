@@ -35,7 +35,7 @@ export interface Fact {
 export interface Group {
   /** Ascending by time. */
   readonly facts: Fact[];
-  /** From a certificate; at most one. */
+  /** The ID from the node's certificate. A group has at most one. */
   id: string | undefined;
   kind: ParticipantKind | undefined;
   msp: string | undefined;

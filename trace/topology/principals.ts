@@ -14,7 +14,7 @@ export function roleOf(principal: string): { readonly msp: string; readonly role
 export const thresholdOf = (implicit: 'ANY' | 'ALL' | 'MAJORITY', of: number): number =>
   implicit === 'ANY' ? Math.min(1, of) : implicit === 'ALL' ? of : Math.floor(of / 2) + 1;
 
-/** In Fabric's policy language: `OR('A.peer','B.peer')`, `AND(…)`, `OutOf(2,…)`. */
+/** Writes a rule in Fabric's policy language: `OR('A.peer','B.peer')`, `AND(…)`, `OutOf(2,…)`. */
 export function ruleText(rule: PolicyRule): string {
   if ('principal' in rule) {
     return `'${rule.principal}'`;

@@ -41,7 +41,7 @@ export function revocationsOf(channel: string, configs: readonly FromBlock<Chann
   return [...lifted, ...current.values()].toSorted((a, b) => a.block - b.block);
 }
 
-/** What a configuration block revoked. */
+/** Returns the revocations of one configuration block. */
 export function revokedIn(revocations: readonly Revocation[], channel: string, block: number): Revocation[] {
   return revocations.filter((one) => one.isNew && one.block === block && one.channel === channel);
 }

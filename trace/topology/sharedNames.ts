@@ -1,7 +1,7 @@
 import type { PartialIdentity } from '../record/identity.ts';
 import { mspOf, nameOf } from './nodeGroups.ts';
 
-/** A common name. Without an MSP ID, it stands for the name in all organisations. */
+/** A common name. Without an MSP ID, it applies to all organisations. */
 export interface CommonName {
   readonly kind: PartialIdentity['kind'];
   readonly msp: string | undefined;
@@ -12,7 +12,7 @@ type Named = Pick<PartialIdentity, 'id' | 'kind' | 'msp' | 'name'>;
 
 export const agree = <T>(a: T | undefined, b: T | undefined): boolean => a === undefined || b === undefined || a === b;
 
-/** Common names that do not tell which node is meant. Fabric CA gives one name to all nodes that are enrolled under one ID. */
+/** The common names that several nodes share. Fabric CA gives one name to all nodes that are enrolled under one ID. */
 export class SharedNames {
   readonly #byName: ReadonlyMap<string, readonly CommonName[]>;
 

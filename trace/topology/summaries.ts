@@ -43,7 +43,7 @@ export interface NodeSummary extends Identity {
   readonly streamBreaks: readonly Omit<StreamBreak, 'node'>[];
   /** Problems that the node reported, the latest last; at most 100. */
   readonly events: readonly NodeEvent[];
-  /** What a limited store does not show of the node. Absent if it shows everything. */
+  /** The node's fields that are hidden from a limited account. Absent if nothing is hidden. */
   readonly hidden?: readonly HiddenOfNode[];
 }
 

@@ -4,7 +4,7 @@ import { sharedLength } from '#base/sharedLength.ts';
 import type { Identity, PartialIdentity } from '../record/identity.ts';
 import type { NodeDirectory } from './nodeDirectory.ts';
 
-/** What folds have asked about nodes. Their checkpoints hold for a later network that gives the same answers. */
+/** Records the identities that folds have resolved. Their checkpoints stay valid for a later network that resolves them alike. */
 export class UsedIdentities {
   readonly #nodes: NodeDirectory;
   #answers = new Map<string, readonly [PartialIdentity, Identity]>();
@@ -13,7 +13,7 @@ export class UsedIdentities {
     this.#nodes = nodes;
   }
 
-  /** Without certificates and addresses, which change while the node stays the same. */
+  /** Leaves out certificates and addresses, which change while the node stays the same. */
   readonly resolve = (partial: PartialIdentity): Identity =>
     getOrMake(this.#answers, JSON.stringify(partial), () => {
       const { id, kind, msp } = this.#nodes.resolve(partial);
