@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { repeatEvery } from './repeatEvery.ts';
 
-test('continues after errors, and does not report the one that follows the abort', async () => {
+test('continues after errors, and does not report an error that follows the abort', async () => {
   const ending = new AbortController();
   const errors: unknown[] = [];
   const fail = async () => {

@@ -5,7 +5,7 @@ import { nodeRecords, parseNodes } from './nodesFile.ts';
 const peer = { name: 'peer0.org1.example.com', msp: 'Org1MSP', kind: 'peer' };
 
 describe('parseNodes', () => {
-  it('takes a list of nodes; an empty file is an empty list', () => {
+  it('parses a list of nodes, and reads an empty file as an empty list', () => {
     expect(
       parseNodes([
         { ...peer, addresses: ['peer0:7051'], logs: ['/l/*.log'] },
@@ -23,7 +23,7 @@ describe('parseNodes', () => {
     [[{ ...peer, addresses: ['peer0'] }], 'entry 1, addresses.0: must be host:port'],
     [[{ ...peer, adresses: [] }], 'adresses'],
     [[peer, peer], 'duplicate entry for Org1MSP/peer0.org1.example.com'],
-  ])('says what is wrong and where: %j', (content, message) => {
+  ])('reports what is wrong and where: %j', (content, message) => {
     expect(() => parseNodes(content)).toThrowError(expect.objectContaining({ code: 'bad_nodes_file' }));
     expect(() => parseNodes(content)).toThrow(message);
   });

@@ -6,7 +6,7 @@ test.each([
   ['tls://collector.example.com:5044', { host: 'collector.example.com', port: 5044, plaintext: false }],
   ['tcp://127.0.0.1:0', { host: '127.0.0.1', port: 0, plaintext: true }],
   ['[::1]:5044', { host: '::1', port: 5044, plaintext: false }],
-])('%s is an address', (text, address) => {
+])('parses the address %s', (text, address) => {
   expect(parseBeatsAddress(text)).toEqual(address);
 });
 

@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => rig.remove());
 
 describe('a window', () => {
-  it.each([false, true])('is acknowledged when the store has it and not before (compressed: %s)', async (compress) => {
+  it.each([false, true])('acknowledges a window only once the store has it (compressed: %s)', async (compress) => {
     const client = await rig.connected();
     const gate = Promise.withResolvers<void>();
     rig.store.before = () => gate.promise;
@@ -29,7 +29,7 @@ describe('a window', () => {
     await rig.collector.untilCaughtUp();
   });
 
-  it('is read the same wherever its bytes are cut', async () => {
+  it('reads a window the same way wherever its bytes are split', async () => {
     const client = await rig.connected({ keepAliveMs: 1e6 });
     const batch = Buffer.concat([
       lumberjack.batch(events(0, 2)),
@@ -52,7 +52,7 @@ describe('a window', () => {
     expect(rig.store.records.size).toBe(0);
   });
 
-  it('may have no events, and windows may follow one another unasked', async () => {
+  it('accepts an empty window, and windows that are sent without waiting for acknowledgements', async () => {
     const client = await rig.connected();
     client.write(lumberjack.window(0));
     for (const from of [0, 10, 20, 30]) {
@@ -63,7 +63,7 @@ describe('a window', () => {
     expect(rig.store.sequence).toEqual(range(0, 40));
   });
 
-  it('may mix compressed and plain frames', async () => {
+  it('accepts a window with both compressed and plain frames', async () => {
     const client = await rig.connected();
     const [a, b, c] = events(0, 3).map((event, index) => lumberjack.json(event, index + 1));
     client.write(Buffer.concat([lumberjack.window(3), a!, lumberjack.compressed(b!), c!]));
@@ -71,7 +71,7 @@ describe('a window', () => {
     expect(rig.store.sequence).toEqual([0, 1, 2]);
   });
 
-  it('is acknowledged after its sender has closed its side', async () => {
+  it('acknowledges a window even after the sender has closed its side', async () => {
     const client = await rig.connected();
     client.write(lumberjack.batch(events(0, 10)));
     client.end();
@@ -94,7 +94,7 @@ describe('a window', () => {
 });
 
 describe('while the store is slow', () => {
-  it('the sender gets signs of life, then the acknowledgement', async () => {
+  it('sends keepalives, and then the acknowledgement', async () => {
     const client = await rig.connected({ keepAliveMs: 5 });
     const gate = Promise.withResolvers<void>();
     rig.store.before = () => gate.promise;
@@ -107,7 +107,7 @@ describe('while the store is slow', () => {
     expect(await rig.metric('ftl_collector_beats_events_acknowledged_total')).toBe(10);
   });
 
-  it('a sender in the middle of a window learns how much of it is stored', async () => {
+  it('acknowledges the stored part of an incomplete window', async () => {
     const client = await rig.connected({ keepAliveMs: 5 });
     const [first, ...rest] = events(0, 3).map((event, index) => lumberjack.json(event, index + 1));
     client.write(Buffer.concat([lumberjack.window(3), first!]));
@@ -117,7 +117,7 @@ describe('while the store is slow', () => {
     expect(await rig.metric('ftl_collector_beats_events_acknowledged_total')).toBe(3);
   });
 
-  it('nothing more is read than a bounded amount', async () => {
+  it('reads only a bounded amount from the socket', async () => {
     const client = await rig.connected({ maxWaitingBytes: 50_000, keepAliveMs: 1e6 });
     const gate = Promise.withResolvers<void>();
     rig.store.before = () => gate.promise;
@@ -181,7 +181,7 @@ describe('stopping', () => {
 });
 
 describe('starting', () => {
-  it('fails with a typed error where the address is taken', async () => {
+  it('fails with a typed error if the address is in use', async () => {
     await rig.listen();
     const taken = rig.collector.status().beats!.port;
     const store = new MemoryRecords();

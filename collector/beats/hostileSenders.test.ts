@@ -48,7 +48,7 @@ describe('input that violates the protocol', () => {
       'too_large',
     ],
     ['both versions at once', Buffer.concat([lumberjack.window(1), lumberjack.json({}, 1, '1')]), 'bad_frame'],
-  ])('ends that connection alone, and is counted: %s', async (_, bytes, reason) => {
+  ])('closes only the offending connection, and counts it: %s', async (_, bytes, reason) => {
     const good = await rig.connected();
     const bad = await rig.connect();
     bad.write(bytes);
@@ -59,7 +59,7 @@ describe('input that violates the protocol', () => {
     expect(rig.status.connections).toBe(1);
   });
 
-  it('may be any bytes at any place of a window: what was acknowledged is stored, and others are served', async () => {
+  it('keeps acknowledged events and serves other senders after arbitrary bytes anywhere in a window', async () => {
     await rig.listen();
     const good = await rig.connect();
     const batch = lumberjack.batch(events(0, 4), { compress: true });
@@ -84,7 +84,7 @@ describe('input that violates the protocol', () => {
     await rig.until(() => rig.status.connections === 1);
   });
 
-  it('is a sender that falls silent', async () => {
+  it('disconnects a sender that falls silent', async () => {
     const silent = await rig.connected({ idleMs: 20, keepAliveMs: 5 });
     await silent.gone;
     const half = await rig.connect();
@@ -118,7 +118,7 @@ describe('input that violates the protocol', () => {
     expect(await refused('too_large')).toBe(1);
   });
 
-  it('is one sender too many', async () => {
+  it('refuses a sender above the limit of connections', async () => {
     const first = await rig.connected({ maxConnections: 1 });
     const second = await rig.connect();
     await second.gone;
@@ -138,7 +138,7 @@ describe('over TLS', () => {
   const strangers = tlsMaterial();
   const trusting = { ca: ours.ca };
 
-  it('events are taken', async () => {
+  it('accepts events over TLS', async () => {
     await rig.listen({ tls: ours.server });
     const client = await rig.connect({ tls: trusting });
     await client.send(events(0, 5000), { compress: true });
@@ -146,7 +146,7 @@ describe('over TLS', () => {
     expect(rig.status.tls).toBe(true);
   });
 
-  it('and with certificates of senders, only of those that the authority knows', async () => {
+  it('accepts only client certificates from the configured CA', async () => {
     await rig.listen({ tls: { ...ours.server, clientCa: ours.ca } });
     const client = await rig.connect({ tls: { ...trusting, ...ours.client } });
     await client.send(events(0, 10));
@@ -161,7 +161,7 @@ describe('over TLS', () => {
     expect(rig.store.sequence).toEqual(range(0, 10));
   });
 
-  it('old versions and plain text are refused', async () => {
+  it('refuses old TLS versions and plain text', async () => {
     await rig.listen({ tls: ours.server });
     const plain = await rig.connect();
     plain.write(lumberjack.batch(events(0, 10)));
@@ -179,7 +179,7 @@ describe('over TLS', () => {
     expect(rig.store.records.size).toBe(0);
   });
 
-  it('is what a sender may try in vain where plain text is configured', async () => {
+  it('refuses a TLS handshake if plain text is configured', async () => {
     await rig.listen();
     await expect(rig.connect({ tls: trusting })).rejects.toMatchObject({ code: 'ECONNRESET' });
     expect(await refused('bad_frame')).toBe(1);
@@ -193,7 +193,7 @@ describe('over TLS', () => {
     await expect(starting).rejects.toMatchObject({ code: 'beats_listen' });
   });
 
-  it('stops while senders are still shaking hands', async () => {
+  it('stops while TLS handshakes are still in progress', async () => {
     await rig.listen({ tls: ours.server });
     const client = await LumberjackClient.connect({ port: rig.status.port });
     await rig.stop();

@@ -64,19 +64,19 @@ describe('LineOrder', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  it('lets pass what follows, at once', () => {
+  it('passes on consecutive lines at once', () => {
     const bed = new Bed(FOREVER);
     bed.take(range(0, 5));
     expect(bed.came).toEqual(range(0, 5));
   });
 
-  it('lets pass everything that can have nothing before it elsewhere', () => {
+  it('does not wait for gaps if no earlier line can arrive on another connection', () => {
     const bed = new Bed(FOREVER);
     bed.take([3, 4, 9, 12], false);
     expect(bed.came).toEqual([3, 4, 9, 12]);
   });
 
-  it('takes a carriage return that events do not show into account', () => {
+  it('allows for a carriage return that events do not show', () => {
     const bed = new Bed(FOREVER, 100);
     bed.order.take(arrival(0, bed.peer, { offset: 101 }), true);
     expect(bed.came).toEqual([10.1]);
@@ -106,7 +106,7 @@ describe('LineOrder', () => {
     );
   });
 
-  it('lets pass old lines and lines without a place, even while others wait', () => {
+  it('passes on old lines and lines without an offset, even while others wait', () => {
     const bed = new Bed(FOREVER, 50);
     bed.take([9, 2]);
     bed.take([0], true, { offset: undefined });
@@ -150,7 +150,7 @@ describe('LineOrder', () => {
     expect(bed.came.at(-1)).toBe(9);
   });
 
-  it('waits long for an idle connection until the sender has skipped lines once', () => {
+  it('waits longer for an idle connection until the sender has skipped lines once', () => {
     const bed = new Bed(250, 0);
     for (const connection of [new Connection(), new Connection()]) {
       connection.isResting = true;

@@ -5,7 +5,7 @@ import { markOf, SentLines } from './sentLines.ts';
 const mark = (line: number) => markOf('', line * 100, `line ${line}`);
 
 describe('SentLines', () => {
-  it('knows lines again, after a checkpoint too', () => {
+  it('recognises repeated lines, also after a checkpoint', () => {
     const sent = new SentLines();
     const window = {};
     for (const line of range(0, 100)) {
@@ -23,7 +23,7 @@ describe('SentLines', () => {
     expect(new Set([markOf('', 1, 'a'), markOf('', 2, 'a'), markOf('', 1, 'b'), markOf('1:2', 1, 'a')]).size).toBe(4);
   });
 
-  it('forgets all but the last lines, and all but the last windows', () => {
+  it('remembers only the last lines and the last windows', () => {
     const many = new SentLines();
     const window = {};
     for (const line of range(0, 20_000)) {

@@ -27,7 +27,7 @@ function checks(): { stage: string | undefined; check: StreamCheck | undefined }
     .map(({ record }) => ({ stage: record.ftl.stage, check: record.ftl.check }));
 }
 
-describe('chains of records that are shipped', () => {
+describe('shipped record chains', () => {
   it('verifies chains whose parts arrive over several connections and are sent again', async () => {
     await rig.listen({ orderMs: 1e6 });
     const events = eventsOf(chainedLines(600));
@@ -44,7 +44,7 @@ describe('chains of records that are shipped', () => {
     expect(checks()).toEqual([]);
   });
 
-  it('are found broken where a line is missing or was altered, as in a file that is followed', async () => {
+  it('detects a missing or altered line, as in a followed file', async () => {
     const client = await rig.connected();
     const lines = chainedLines(40);
     lines[30] = lines[30]!.replace('tx30', 'txX');

@@ -54,7 +54,7 @@ describe('a line of a file', () => {
     expect(read({ ...FILEBEAT, message: 'Gruß' }).size).toBe(6);
   });
 
-  it('belongs to the file that it was before it was renamed', () => {
+  it('assigns a line to the same file after the file was renamed', () => {
     const log = { offset: 0, file: { path: '/var/log/fabric/peer.log.1' } };
     expect(read({ ...FILEBEAT, log, message: 'x' })).toMatchObject({
       path: '/var/log/fabric/peer.log',
@@ -67,7 +67,7 @@ describe('a line of a file', () => {
     expect(fileOf({ fingerprint: 'c5f1', inode: '12' })).toBe('c5f1');
   });
 
-  it('is read from the events of Filebeat 6 and of Logstash too', () => {
+  it('reads lines from the events of Filebeat 6 and of Logstash', () => {
     const six = { message: 'x', source: '/l/peer.log', offset: 5, beat: { hostname: 'h6', name: 'h6' } };
     expect(read(six)).toMatchObject({ host: 'h6', path: '/l/peer.log', offset: 5 });
     expect(read({ message: 'x', path: '/l/peer.log', host: 'h7', '@version': '1' })).toMatchObject({
@@ -77,7 +77,7 @@ describe('a line of a file', () => {
     });
   });
 
-  it('has no size where a container runtime wrapped it, and the name of its container', () => {
+  it("gives a container's line the container's name and no size", () => {
     const event = { ...FILEBEAT, stream: 'stderr', message: 'x', container: { name: 'peer0.org1' } };
     expect(read(event)).toMatchObject({ offset: 26, size: undefined, name: 'peer0.org1@host1' });
     expect(read({ ...event, kubernetes: { pod: { name: 'org1-peer0-0' } } }).name).toBe('org1-peer0-0@host1');
@@ -90,17 +90,17 @@ describe('a line of a file', () => {
     expect(read(journal)).toMatchObject({ path: '', name: 'events@host1' });
   });
 
-  it('may have its node named by the sender', () => {
+  it("takes the node's name from the sender if it gives one", () => {
     expect(read({ ...FILEBEAT, message: 'x', service: { node: { name: 'peer9' } } }).node).toBe('peer9');
     expect(read({ ...FILEBEAT, message: 'x', 'service.node.name': 'peer8' }).node).toBe('peer8');
   });
 });
 
-describe('a record that the sender has taken apart', () => {
+describe('a record that the sender has parsed', () => {
   /** As Filebeat does with keys_under_root and overwrite_keys. */
   const atRoot = { ...FILEBEAT, ...RECORD };
 
-  it('is put together to the same record', () => {
+  it('rebuilds the original record', () => {
     const { text, rebuilt, size, node } = read(atRoot);
     expect({ rebuilt, size, node }).toEqual({ rebuilt: true, size: undefined, node: undefined });
     expect(JSON.parse(text)).toEqual(RECORD);
@@ -129,12 +129,12 @@ describe('a record that the sender has taken apart', () => {
     }
   });
 
-  it('stays as the node wrote it if the sender kept that', () => {
+  it('uses the original line if the sender kept it', () => {
     const original = JSON.stringify(RECORD);
     expect(read({ ...atRoot, event: { original } })).toMatchObject({ text: original, rebuilt: false });
   });
 
-  it('may be an entry of a stock log', () => {
+  it('also rebuilds an entry of a Go Fabric log', () => {
     const entry = {
       level: 'info',
       ts: 1767225600.25,
@@ -150,12 +150,12 @@ describe('a record that the sender has taken apart', () => {
 });
 
 describe("events of Logstash's lumberjack output", () => {
-  it('are in the field that its codec filled', () => {
+  it("finds the event in the field that Logstash's codec filled", () => {
     const line = JSON.stringify({ ...FILEBEAT, message: 'x' });
     expect(readPairs(new Map([['line', line]]))).toMatchObject({ text: 'x', offset: 26 });
   });
 
-  it('may be plain lines with fields, as logstash-forwarder sends them', () => {
+  it('reads plain lines with fields, as logstash-forwarder sends them', () => {
     const pairs = { line: 'plain', file: '/l', offset: '12', host: 'old', path: '/l/peer.log' };
     expect(readPairs(new Map(Object.entries(pairs)))).toMatchObject({ text: 'plain', offset: 12, host: 'old' });
     expect(readPairs(new Map([['line', '{ no JSON']]))).toMatchObject({ text: '{ no JSON' });
@@ -168,7 +168,7 @@ describe('input that is not an event', () => {
     ['no object', '[1]', 'bad_event'],
     ['nothing in it', '{}', 'bad_event'],
     ['a message that is no text', '{"message":{"a":1}}', 'bad_event'],
-  ])('is a dead letter: %s', (_, text, code) => {
+  ])('turns an invalid event into a dead letter: %s', (_, text, code) => {
     expect(readEvent(text)).toMatchObject({ dead: { code } });
   });
 

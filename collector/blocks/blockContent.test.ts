@@ -29,7 +29,7 @@ describe('a block', () => {
     ['in base64 in lines', 'base64', Buffer.from(base64.replaceAll(/.{76}/g, '$&\r\n'))],
     ['in hex', 'hex', Buffer.from(block.toString('hex'))],
     ['with a line feed behind it', 'protobuf', Buffer.concat([block, Buffer.from('\n')])],
-  ])('%s gives the records of the block itself', (_name, form, bytes) => {
+  ])('%s gives the same records as the binary block', (_name, form, bytes) => {
     expect(blockFormOf(bytes.subarray(0, 1000))).toBe(form);
     expect(idsOf(bytes)).toEqual(idsOf(block));
   });
@@ -50,14 +50,14 @@ describe('a block', () => {
     });
   });
 
-  it('whose JSON was changed is refused', () => {
+  it('refuses a block whose JSON was altered', () => {
     const changed = json.toString().replace('UpdateAsset', 'x').replace('"is_delete": false', '"is_delete": true');
     expect(() => decodeBlock(Buffer.from(changed))).toThrow(
       expect.objectContaining({ code: 'data_hash_mismatch', message: expect.stringContaining('peer channel fetch') }),
     );
   });
 
-  it('whose JSON is cut off or nested without end is refused', () => {
+  it('refuses a block whose JSON is truncated or nested too deeply', () => {
     const nested = `${'{"n_out_of":{"rules":['.repeat(500)}${']}}'.repeat(500)}`;
     const damaged = [
       json.subarray(0, 20_000).toString(),
@@ -69,7 +69,7 @@ describe('a block', () => {
     }
   });
 
-  it('is not seen in other JSON, text or logs', () => {
+  it('does not mistake other JSON, text or logs for a block', () => {
     for (const text of ['{"data":{"type":1}}', 'CkYIARIg', '', '{}', 'abcdef', realBlock(3).toString()]) {
       expect(blockFormOf(Buffer.from(text))).toBeNull();
     }
@@ -77,7 +77,7 @@ describe('a block', () => {
 });
 
 describe('validation codes', () => {
-  it("are those of a peer's copy, and none in an orderer's", () => {
+  it("reads validation codes from a peer's copy, and finds none in an orderer's", () => {
     expect(codes('from-peer/cargo_8.block')).toEqual(['VALID', 'MVCC_READ_CONFLICT', 'VALID', 'VALID', 'VALID']);
     expect(codes('from-orderer/cargo_8.block')).toEqual([undefined, undefined, undefined, undefined, undefined]);
     expect(codes('config_block.pb')).toEqual([undefined]);

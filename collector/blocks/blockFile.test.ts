@@ -12,14 +12,14 @@ import { looksLikeBlock } from './looksLikeBlock.ts';
 import { firstEnvelope, realBlock } from '#test/kit/blocks/changedBlock.ts';
 
 describe('looksLikeBlock', () => {
-  it.each(VERSIONS)('%s: knows every real block by its first bytes', (version) => {
+  it.each(VERSIONS)('%s: recognises every real block by its first bytes', (version) => {
     for (const { bytes } of vendoredBlocks(version).blocks) {
       expect(looksLikeBlock(bytes)).toBe(true);
       expect(looksLikeBlock(bytes.subarray(0, 100))).toBe(true);
     }
   });
 
-  it('knows a block of any number', () => {
+  it('recognises a block of any number', () => {
     fc.assert(
       fc.property(fc.maxSafeInteger(), (number) => {
         const block = common.Block.deserializeBinary(realBlock(37));
@@ -30,7 +30,7 @@ describe('looksLikeBlock', () => {
     );
   });
 
-  it('is not taken in by logs, certificates, other messages or noise', () => {
+  it('does not mistake logs, certificates, other messages or noise for a block', () => {
     const others = [
       '',
       '\n',
@@ -69,7 +69,7 @@ describe('block files', () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  it('are read as they are, or gzipped, whatever their name', async () => {
+  it('reads plain and gzipped block files, whatever their name', async () => {
     const block = realBlock(67);
     const plain = await write('a.log', block);
     const zipped = await write('b.pb', gzipSync(block));
@@ -86,7 +86,7 @@ describe('block files', () => {
     expect(await failure(blockFileKind(folder))).toBe('BlockError unreadable');
   });
 
-  it('have a limit, before and after decompression', async () => {
+  it("limits a block file's size before and after decompression", async () => {
     const bomb = await write('bomb.pb.gz', gzipSync(Buffer.alloc(4 * 1024 * 1024)));
     expect(await failure(readBlockFile(bomb, { maxBytes: 1024 * 1024 }))).toBe('BlockError too_large');
     const large = await write('large.pb', Buffer.alloc(2048));

@@ -16,13 +16,13 @@ const stateOf = (records: readonly StoredRecord[]) =>
   records.find(({ record }) => record.ftl.point === 'block.header')?.record.ftl.signatures?.state;
 
 describe("orderers' signatures", () => {
-  it.each(VERSIONS)('%s: are verified in every block after the first', (version) => {
+  it.each(VERSIONS)('%s: verifies the signatures of every block after the first', (version) => {
     const source = new BlockSource();
     const states = vendoredRecording(version).blocks.map(({ bytes }) => stateOf(source.decode(bytes)));
     expect(states).toEqual(['not_checked', ...states.slice(1).map(() => 'verified')]);
   });
 
-  it('are not checked without the configuration', () => {
+  it('does not check signatures without the configuration', () => {
     expect(stateOf(new BlockSource().decode(realBlock(37)))).toBe('not_checked');
   });
 
@@ -134,12 +134,12 @@ describe('the configuration in force', async () => {
   const genesis = first.genesis();
   const one = await signedAfter(genesis, first);
 
-  it('is not a replaced one for a later block that points at the last block of its time', async () => {
+  it('does not verify a later block with a replaced configuration, even if the block refers to it', async () => {
     const replacing = await signedAfter(one, first, configOf(second, 1));
     expect(lastState(genesis, one, replacing, await signedAfter(one, first, undefined, 4))).toBe('invalid');
   });
 
-  it('is the verified one of two with the same block number', async () => {
+  it('prefers the verified configuration of two with the same block number', async () => {
     const foreign = await signedAfter(await signedAfter(second.genesis(), second), second, configOf(second, 7));
     const own = await signedAfter(one, first, configOf(first, 1));
     expect(lastState(foreign, genesis, one, own, await signedAfter(own, first))).toBe('verified');
@@ -150,7 +150,7 @@ describe('the configuration in force', async () => {
     expect(lastState(genesis, one, two, one, await signedAfter(two, second, configOf(second, 9)))).toBe('invalid');
   });
 
-  it('is kept for a quiet channel while 70 other channels are created', () => {
+  it("keeps a quiet channel's configuration while 70 other channels are created", () => {
     const others = Array.from({ length: 70 }, (_, at) => first.genesis({ channelId: `other${at}` }));
     expect(lastState(genesis, ...others, one)).toBe('verified');
   });

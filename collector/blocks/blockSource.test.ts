@@ -83,13 +83,13 @@ function expectAsRecorded(set: RecordedSet): void {
 }
 
 describe('records of real blocks', () => {
-  it.each(VERSIONS)('%s: say what the network said, of every transaction', (version) => {
+  it.each(VERSIONS)("%s: the records match the network's own data for every transaction", (version) => {
     const set = vendoredRecording(version);
     expect(set.blocks.length).toBeGreaterThan(17);
     expectAsRecorded(set);
   });
 
-  it('name everybody by certificate', () => {
+  it('names every participant by its certificate', () => {
     const [first] = transactionsOf(decodeBlock(realBlock(37)));
     expect(first).toMatchObject({
       channel: 'mychannel',
@@ -113,7 +113,7 @@ describe('records of real blocks', () => {
     ]);
   });
 
-  it('keep nanoseconds of the client in client_time, microseconds in @timestamp', () => {
+  it("keeps the client's nanoseconds in client_time, and microseconds in @timestamp", () => {
     const [record] = ofPoint(decodeBlock(realBlock(1)), 'block.tx');
     expect([record?.['@timestamp'], record?.ftl.client_time]).toEqual([
       '2026-11-21T00:20:40.832837Z',
@@ -211,7 +211,7 @@ describe('facts of the network', () => {
     expect(ofPoint(decodeBlock(ordererCopy(realBlock(3))), 'chaincode.definition')).toEqual([]);
   });
 
-  it('introduce endorsers, signers and consenters, each once', () => {
+  it('records each endorser, signer and consenter once', () => {
     const source = new BlockSource();
     const { blocks } = vendoredBlocks('v3.1.5');
     const told = blocks.flatMap(({ bytes }) => ofPoint(source.decode(bytes), 'node.identity').map(({ ftl }) => ftl));
@@ -248,7 +248,7 @@ describe('record IDs', () => {
     expect([...new Set(ids(stateless))]).toEqual(ids(once));
   });
 
-  it("are the same for two peers' copies where these agree", () => {
+  it("gives the same records for two peers' copies that agree", () => {
     // Another orderer signed this peer's copy, and its commit hash differs.
     const mine = decodeBlock(realBlock(37));
     const other = decodeBlock(
@@ -258,7 +258,7 @@ describe('record IDs', () => {
     expect(other[0]?.id).not.toBe(mine[0]?.id);
   });
 
-  it("differ for an orderer's copy, which knows no codes", () => {
+  it("gives different records for an orderer's copy, which has no validation codes", () => {
     const orderers = decodeBlock(ordererCopy(realBlock(37)));
     expect(transactionsOf(orderers).map((ftl) => 'code' in ftl)).toEqual([false, false]);
     expect(ofPoint(orderers, 'block.header')[0]?.ftl.txs?.map((tx) => 'code' in tx)).toEqual([false, false]);
@@ -274,15 +274,15 @@ describe('record IDs', () => {
 const decodeWith = (change: (data: Uint8Array[]) => Uint8Array[]) =>
   transactionsOf(decodeBlock(changedBlock(realBlock(37), { data: change })));
 
-describe('transactions that are not what they should be', () => {
-  it('are records with an error when nothing of them can be decoded', () => {
+describe('malformed transactions', () => {
+  it('creates a record with an error if nothing of a transaction can be decoded', () => {
     const found = decodeWith(([first]) => [first as Uint8Array, Uint8Array.of(1, 2, 3)]);
     expect(found[0]?.error).toBeUndefined();
     expect(found[1]).toMatchObject({ tx_id: 'block:37:1', tx_index: 1, code: 'MVCC_READ_CONFLICT' });
     expect(found[1]?.error).toMatch(/^common\.Envelope: /);
   });
 
-  it('keep what can be decoded', () => {
+  it('keeps the parts of a transaction that can be decoded', () => {
     const envelope = common.Envelope.deserializeBinary(firstEnvelope(realBlock(37)));
     const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());
     const transaction = peer.Transaction.deserializeBinary(payload.getData_asU8());
@@ -326,7 +326,7 @@ const failure = (bytes: Uint8Array, options = {}) => {
 };
 
 describe('bytes that are not an intact block', () => {
-  it('give no record but a reason', () => {
+  it('gives an error code and no record for bytes that are not a block', () => {
     const block = realBlock(37);
     expect(failure(new Uint8Array(0))).toBe('not_a_block');
     expect(failure(Buffer.from('{"level":"info"}\n'))).toBe('not_a_block');
@@ -338,7 +338,7 @@ describe('bytes that are not an intact block', () => {
     expect(failure(forged.serializeBinary())).toBe('data_hash_mismatch');
   });
 
-  it('may claim a channel that cannot be', () => {
+  it('refuses a block with an invalid channel name', () => {
     const renamed = changedBlock(realBlock(37), {
       data: (list) => list.map((one) => changedHeader(one, (header) => header.setChannelId('c'.repeat(250)))),
     });
@@ -358,7 +358,7 @@ describe('bytes that are not an intact block', () => {
 });
 
 describe('blocks of BFT consensus', () => {
-  it('have their signers looked up by number in the configuration in force', () => {
+  it('looks up signers by consenter number in the configuration in force', () => {
     const signer = BlockView.fromBytes(realBlock(1)).signers[0];
     const consenter = new common.Consenter();
     consenter.setId(2);

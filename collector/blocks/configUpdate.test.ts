@@ -67,7 +67,7 @@ describe('the changes of a configuration update', () => {
     expect(configUpdateOf(envelope, null)?.changes).toEqual([policy, timeout]);
   });
 
-  it('names what was removed only where the configuration before is known', async () => {
+  it('lists removed elements only if the previous configuration is known', async () => {
     const envelope = await ordered(({ groups }) => {
       delete groups.Application.groups.Org2MSP;
     });

@@ -33,7 +33,7 @@ function outcome(bytes: Uint8Array): string {
   }
 }
 
-describe('a source fed by an enemy', () => {
+describe('a block source with hostile input', () => {
   it('refuses damaged files with a BlockError', () => {
     const met = new Set<string>();
     fc.assert(

@@ -99,19 +99,19 @@ describe('readWriteSummary', () => {
 });
 
 describe('printable', () => {
-  it('leaves readable text of any language alone', () => {
+  it('leaves readable text of any language unchanged', () => {
     for (const text of ['asset20', 'Größe 1', '资产', '😀', "it's {ok}"]) {
       expect(printable(text)).toBe(text);
     }
   });
 
-  it('shows a composite key, controls and tricks with direction', () => {
+  it('escapes composite keys, control characters and bidirectional overrides', () => {
     expect(printable('\u0000owner~id\u0000tom\u{10ffff}')).toBe('\\u0000owner~id\\u0000tom\\u{10ffff}');
     expect(printable('a\nb\u202ec\u2028\\')).toBe('a\\u000ab\\u202ec\\u2028\\\\');
     expect(printable('\ud800')).toBe('\\ud800');
   });
 
-  it('cuts what is too long', () => {
+  it('truncates long text', () => {
     expect(printable('x'.repeat(600))).toBe(`${'x'.repeat(512)}…`);
   });
 });

@@ -84,7 +84,7 @@ describe.each(['docker', 'kubernetes'] as const)('on %s', (kind) => {
   });
 });
 
-it('lacks a log without timestamps, also after a restart, until a line can be decoded', async () => {
+it('reports a log without timestamps as missing, also after a restart, until a line can be decoded', async () => {
   const platform = connect(rig);
   const peer = platform.add(PEER);
   platform.write(peer, 'finished chaincode: basic duration: 5ms\n');
@@ -208,7 +208,7 @@ const readUntil = async () => {
 };
 
 describe('a platform that stalls', () => {
-  it('leaves only the nodes of that kubelet unobserved, and stops the time once all are', async () => {
+  it("marks only that kubelet's nodes as unobserved, and stops the read position once all nodes are", async () => {
     const platform = Object.assign(connect(rig, 'kubernetes'), { forwardsPorts: true });
     let now = Date.UTC(2026, 1, 1);
     rig.modules = { platform, clock: () => now };
@@ -279,11 +279,11 @@ async function crashed(...restarts: readonly number[]) {
 }
 
 describe('a pod in a crash loop', () => {
-  it('has no gap in its log if FTL has read each run', async () => {
+  it('reports no gap if FTL has read the log of each run', async () => {
     expect(await crashed(1, 2, 3)).toEqual([]);
   });
 
-  it('has a gap that names the crash loop if FTL has missed a run', async () => {
+  it('reports a gap that names the crash loop if FTL has missed a run', async () => {
     expect(await crashed(1, 3)).toEqual([expect.stringMatching(/^peer0 restarted .* crash loop/)]);
   });
 });

@@ -22,13 +22,13 @@ describe('contents of the recorded Go network', () => {
   const records = recorded({ chaincodes: ['*'] });
   const all = records.flatMap(({ record }) => contentsOf(record) ?? []);
 
-  it('give each key’s last version the value that the peer’s state database has', async () => {
+  it('the last written value of each key equals the value in the peer’s state database', async () => {
     const store = await openStore('sqlite::memory:');
     onTestFinished(() => store.close());
     expect(await finalValues(store)).toEqual(recordedState());
   });
 
-  it('have arguments, the written value and the creator’s organisation', () => {
+  it('records arguments, the written value and the creator’s organisation', () => {
     expect(all.find(({ block }) => block === 37)).toMatchObject({
       chaincode: 'basic',
       msp: 'Org1MSP',
@@ -40,13 +40,13 @@ describe('contents of the recorded Go network', () => {
     expect(records.map(({ record }) => TraceRecord.parse(record))).toEqual(records.map(({ record }) => record));
   });
 
-  it('change no other record, and are absent unless their chaincode is named', () => {
+  it('changes no other record, and collects contents only for the named chaincodes', () => {
     const others = records.filter(({ record }) => contentsOf(record) === null);
     expect(recorded()).toEqual(others);
     expect(recorded({ chaincodes: ['other'] })).toEqual(others);
   });
 
-  it('contain no owner anywhere if Owner is masked, although arguments and return values name owners', () => {
+  it('leaves no owner anywhere if Owner is masked, although arguments and return values name owners', () => {
     const owners = new RegExp(`\\b(${[...new Set(JSON.stringify(all).match(/(?<=Owner\\":\\")\w+/g))].join('|')})\\b`);
     expect(JSON.stringify(all.map((one) => one.arguments))).toMatch(owners);
     expect(JSON.stringify(all.map((one) => one.response))).toMatch(owners);
@@ -95,12 +95,12 @@ describe('values of a transaction', () => {
     [null, null],
   ])('classifies a value by its form: %j', (value, expected) => expect(written(value)).toEqual(expected));
 
-  it('are cut between characters, and keep their size', () => {
+  it('truncates values between characters, and keeps their original size', () => {
     expect(written('张三李四', { maxValueBytes: 7 })).toEqual({ form: 'text', text: '张三', size: 12, cut: true });
     expect(written('x'.repeat(9000))).toMatchObject({ text: 'x'.repeat(8192), size: 9000, cut: true });
   });
 
-  it('are limited in number and total size, and say so', () => {
+  it('limits the number and total size of values, and marks the contents as truncated', () => {
     const writes = Array.from({ length: 1002 }, (_, n) => ({ key: `k${n}`, value: 'x'.repeat(1024) }));
     const found = contents({ sets: [{ namespace: 'basic', writes }] });
     expect(found?.omitted).toBe(2);
@@ -108,17 +108,17 @@ describe('values of a transaction', () => {
     expect(found?.writes.at(-1)?.value).toEqual({ form: 'text', text: '', size: 1024, cut: true });
   });
 
-  it('include the event', () => {
+  it('includes the event', () => {
     const payload = { form: 'json', text: '[1]', size: 3 };
     expect(contents({ event: ['Sold', '[1]'] })?.event).toEqual({ name: 'Sold', payload });
   });
 
-  it('include nothing of private data', () => {
+  it('includes no private data', () => {
     const collections = [{ name: 'prices', keys: ['secret'], privateHash: new Uint8Array(32) }];
     expect(contents({ sets: [{ namespace: 'basic', collections }] })?.writes).toEqual([]);
   });
 
-  it('are only the writes of a called chaincode if the caller is not named', () => {
+  it("includes only a called chaincode's writes if the calling chaincode is not named", () => {
     const sets = ['basic', 'coins'].map((namespace) => ({ namespace, writes: [{ key: 'k', value: namespace }] }));
     const found = contents({ args: ['secret'], sets, event: ['Sold', 'secret'] }, { chaincodes: ['coins'] });
     expect(found?.writes.map(({ namespace }) => namespace)).toEqual(['coins']);
@@ -140,9 +140,9 @@ describe('masks', () => {
     ['{"Owner":4711000815,"memo":"from 4711000815"}', '{"Owner":"***","memo":"***"}'],
     ['{"Owner":300,"Value":13000}', '{"Owner":"***","Value":13000}'],
     ['["item1","Zoe"]', '["item1","***"]'],
-  ])('turn %s into %s', (value, text) => expect(written(value, { masks })?.text).toBe(text));
+  ])('masks turn %s into %s', (value, text) => expect(written(value, { masks })?.text).toBe(text));
 
-  it('keep an argument without a name only if it is a key or the value of a visible field', () => {
+  it('keeps an unnamed argument only if it is a key or the value of a visible field', () => {
     const found = contents(
       { args: ['item1', 'blue', 'Zoe', 'Max'], value: '{"Color":"blue","Owner":"Zoe"}' },
       { masks },
@@ -151,17 +151,17 @@ describe('masks', () => {
     expect(found?.writes[0]?.value?.masked).toEqual(['Owner']);
   });
 
-  it('apply to the name and the payload of the event', () => {
+  it('applies masks to the name and the payload of the event', () => {
     const { event } = contents({ value: '{"Owner":"Zoe"}', event: ['To-Zoe', '{"to":"Zoe"}'] }, { masks }) ?? {};
     expect(event).toMatchObject({ name: '***', payload: { text: '{"to":"***"}' } });
   });
 
-  it('hide every text of a transaction that has too many masked values to look for', () => {
+  it('hides every text of a transaction that has too many masked values to search for', () => {
     const assets = Array.from({ length: 300 }, (_, index) => ({ Owner: `Person${1000 + index}` }));
     expect(written(JSON.stringify({ assets, note: 'last was Person1299' }), { masks })?.text).not.toContain('Person');
   });
 
-  it('apply before the cut', () => {
+  it('applies masks before truncating a value', () => {
     const value = `{"note":"Zoe","pad":"${'x'.repeat(100)}","Owner":"Zoe"}`;
     const expected = { form: 'text', text: '{"note":"***","p', cut: true, size: value.length };
     expect(written(value, { masks, maxValueBytes: 16 })).toMatchObject(expected);
@@ -171,11 +171,11 @@ describe('masks', () => {
     ['bytes', Buffer.from('\n\u0003Zoe')],
     ['invalid JSON', '{"Owner":"Zoe"'],
     ['JSON too large to be scanned', `{"Owner":"Zoe","pad":"${'x'.repeat(300_000)}"}`],
-  ])('leave out %s', (_, value) => {
+  ])('masks leave out %s', (_, value) => {
     expect(written(value, { masks })).toEqual({ form: 'masked', text: '', size: value.length });
   });
 
-  it('hide what is nested too deeply to be scanned', () => {
+  it('hides JSON that is nested too deeply to be scanned', () => {
     expect(written(`${'{"a":'.repeat(30)}{"Owner":"Zoe"}${'}'.repeat(30)}`, { masks })?.text).not.toContain('Zoe');
   });
 

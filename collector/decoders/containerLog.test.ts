@@ -39,18 +39,18 @@ function compose(container: string, lines: readonly string[], colour: boolean): 
 describe('lines in a container runtime’s wrapper', () => {
   const expected = bare(peer!.lines);
 
-  it('have records to compare with', () => {
+  it('the unwrapped sample gives records to compare with', () => {
     expect(expected.records.length).toBeGreaterThan(50);
   });
 
   it.each([
     ['Docker json-file', docker(peer!.lines)],
     ['CRI', cri(peer!.lines)],
-  ])('%s: give what the lines inside give', (_name, wrapped) => {
+  ])('%s: gives the same records as the unwrapped lines', (_name, wrapped) => {
     expect(bare(wrapped)).toEqual(expected);
   });
 
-  it('are the same for JSON entries and for our own records', () => {
+  it("unwraps JSON entries and FTL's own records too", () => {
     const { lines } = recordedLogs('fabric-v3.1.5')[3]!;
     const some = lines.slice(0, 1500);
     const own = bare(some).records.map((record) => JSON.stringify(record));
@@ -61,7 +61,7 @@ describe('lines in a container runtime’s wrapper', () => {
   });
 
   it.each([true, false])(
-    'docker compose (colour: %s): each container has its own decoder, and its name until the log says better',
+    'docker compose (colour: %s): each container has its own decoder, and is named by its prefix until the log names the node',
     (colour) => {
       const first = compose('peer0.org1', peer!.lines, colour);
       const second = compose('orderer', orderer!.lines, colour);
@@ -97,7 +97,7 @@ describe('lines in a container runtime’s wrapper', () => {
     ]);
   });
 
-  it('can be cut between any two lines', () => {
+  it('resumes from a snapshot between any two lines', () => {
     const wrapped = [
       ...docker(peer!.lines.slice(0, 130)),
       ...cri(peer!.lines.slice(130, 200)),
@@ -116,7 +116,7 @@ describe('lines in a container runtime’s wrapper', () => {
     );
   });
 
-  it('never throw, whatever is inside', () => {
+  it('never throws, whatever the wrapper contains', () => {
     const wrapper = constantFrom(
       '{"log":"',
       '2026-01-01T00:00:00Z stderr P ',

@@ -72,8 +72,8 @@ function byDecoder(line: string): unknown {
   return decoded.dead === undefined ? decoded : 'dead';
 }
 
-describe('our own records', () => {
-  it('pass as they are', () => {
+describe("records of FTL's own nodes", () => {
+  it('passes valid records through unchanged', () => {
     expect(decodeRecord(JSON.stringify(full))).toEqual({ records: [full] });
     for (const { lines } of recordedLogs('fabric-v2.5.9')) {
       for (const record of decodeFabric(lines).records) {
@@ -82,7 +82,7 @@ describe('our own records', () => {
     }
   });
 
-  it('keep unknown fields, wherever they are', () => {
+  it('keeps unknown fields at any level', () => {
     const more = {
       ...full,
       host: { name: 'h' },
@@ -123,12 +123,12 @@ describe('our own records', () => {
       { log: 'a line', trace: ['x'] },
       { log: 'a line', trace: ['x'] },
     ],
-  ])('keep what is nested beside them: %j', (nested, dotted) => {
+  ])('keeps other nested fields: %j', (nested, dotted) => {
     const shared = { '@timestamp': full['@timestamp'], ftl: full.ftl };
     expect(decodeRecord(JSON.stringify({ ...shared, ...nested })).records).toStrictEqual([{ ...shared, ...dotted }]);
   });
 
-  it('are none of those that collectors alone make', () => {
+  it('refuses kinds of records that only a collector may create', () => {
     const check = { stream: 's', from: 1, to: 1, since: full['@timestamp'], until: full['@timestamp'] };
     const line = JSON.stringify({ ...full, ftl: { version: 1, point: 'stream.check', stage: 'missing', check } });
     expect(decodeRecord(line).dead).toBeUndefined();
@@ -139,7 +139,7 @@ describe('our own records', () => {
     }
   });
 
-  it('have up to four million characters', () => {
+  it('accepts records of up to four million characters', () => {
     const line = JSON.stringify({ ...full, message: '' });
     const long = line.replace('"message":"', (start) => start + 'x'.repeat(4_000_000 - line.length));
     expect(decodeRecord(long).records).toHaveLength(1);
@@ -232,7 +232,7 @@ describe('the fast check', () => {
     expect(isPlainRecord({ ...full, 'service.type': 'fabric-orderer', more: 1 })).toBe(true);
   });
 
-  it('says what the schema says, whatever one field holds', () => {
+  it('agrees with the schema for any value of a single field', () => {
     assert(
       property(constantFrom(...ftlKeys), odd, (key, value) => {
         const line = JSON.stringify({ ...full, ftl: { ...full.ftl, [key]: value } });
@@ -249,7 +249,7 @@ describe('the fast check', () => {
     );
   });
 
-  it('says what the schema says of identities, blocks and lists of transactions', () => {
+  it('agrees with the schema on identities, blocks and lists of transactions', () => {
     const inner = tuple(
       constantFrom('sender', 'receiver', 'creator', 'block', 'consensus', 'txs', 'endorsers', 'signers'),
       constantFrom(

@@ -11,7 +11,7 @@ describe('the logging specification', () => {
     expect(loggers.length).toBeGreaterThan(5);
   });
 
-  it('reads as Fabric parses it: levels by logger, colons between, the default first', () => {
+  it("follows Fabric's syntax: the default level first, then levels by logger, separated by colons", () => {
     for (const { peer, orderer } of LOGGING_SPECS) {
       for (const spec of [peer, orderer]) {
         expect(spec).toMatch(/^info(:[a-z.A-Z]+=debug)*$/);
@@ -19,7 +19,7 @@ describe('the logging specification', () => {
     }
   });
 
-  it('is what the reference page shows', () => {
+  it('matches the reference page', () => {
     const page = readFileSync(new URL('../../docs/reference/logging-spec.md', import.meta.url), 'utf8');
     expect(page).toBe(loggingSpecPage());
   });
@@ -31,7 +31,7 @@ describe('the logging specification', () => {
     }
   });
 
-  it('fills lines of 100 characters', () => {
+  it('wraps its lines at 100 characters', () => {
     const lines = loggingSpecText().split('\n');
     const isOff = (line: string, next = ''): boolean =>
       line.length > 100 ||

@@ -8,7 +8,7 @@ const ENTRY = '2026-11-21 01:24:48.082 UTC 0001 INFO [endorser] callChaincode ->
 const json = recordedLogs('fabric-v3.1.5')[0]!.lines.slice(0, 200);
 
 /** The fast look: it spares nearly all lines the slow one, and must say what that would say. */
-describe('a line is known at first sight', () => {
+describe("the quick check of a line's format", () => {
   it('recognises every default format of a node', () => {
     const printed = (['2.2', '2.5'] as const).flatMap((order) =>
       [true, false].flatMap((colour) => json.map((line) => asConsole(line, order, colour).split('\n', 1)[0]!)),

@@ -448,7 +448,7 @@ const chainOf = (firstBlock: number, height: number) =>
 describe('a long ledger', () => {
   const blocks = recordedLedger('fabric-incidents');
 
-  it('is pulled newest first, also after the node was unreachable, and gives the records of oldest first', async () => {
+  it('pulls a long ledger newest first, also after an outage, and gives the same records as oldest first', async () => {
     const server = await peer(chainOf(0, 60));
     const target = targetOf(server, { channels: ['trade'] });
     const running = await collect(target, { history: SMALL_LIMITS });
@@ -463,7 +463,7 @@ describe('a long ledger', () => {
     expect(joinHistory(store.saved, 0)).toEqual([]);
   });
 
-  it('is pulled back to the snapshot from which the peer joined', async () => {
+  it('pulls a long ledger back to the snapshot from which the peer joined', async () => {
     const target = targetOf(await peer(chainOf(25, 60)), { channels: ['trade'] });
     await (await collect(target, { history: SMALL_LIMITS })).untilCaughtUp();
     expect(headers()).toHaveLength(35);

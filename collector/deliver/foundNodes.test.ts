@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { foundNodes } from './foundNodes.ts';
 import type { NodeWatch } from './nodeWatch.ts';
 
-it('lists each discovered peer of those that share a common name', () => {
+it('lists each discovered peer, even if several share a common name', () => {
   const peers = [
     ['Org1MSP', 'a.org1:7051'],
     ['Org1MSP', 'shared.org1:7051'],

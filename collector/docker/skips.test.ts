@@ -11,7 +11,7 @@ it.each([
   ['local', { 'max-size': '500k' }, 50],
   ['fluentd', { 'cache-max-size': '5m' }, 500],
   ['journald', {}, null],
-])('knows how soon %s with %o can fill a file', (Type, Config, ms) => {
+])('computes how soon %s with %o can fill a file', (Type, Config, ms) => {
   expect(fileTimeOf({ HostConfig: { LogConfig: { Type, Config } } } as Inspection)).toBe(ms);
 });
 

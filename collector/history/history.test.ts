@@ -35,7 +35,7 @@ function altered(
 }
 
 describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place) => {
-  it('gives new blocks with their configuration and definitions while the past waits for summaries', async () => {
+  it('stores new blocks with their configuration and definitions while the backfill waits for summaries', async () => {
     await using rig = new HistoryRig(place);
     rig.backlog = HISTORY_DEFAULTS.maxBacklog + 1;
     rig.write(ALL.slice(0, -1));
@@ -59,7 +59,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(comparable(rig.store.records.values())).toEqual(oldestFirst(ALL));
   });
 
-  it('leaves out what is before `since`, and fills it in for an earlier value', async () => {
+  it('skips blocks before `since`, and fills them in for an earlier value', async () => {
     await using rig = new HistoryRig(place);
     rig.write(BLOCKS);
     for (const first of [50, 30]) {
@@ -93,7 +93,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(rig.history).toBeUndefined();
   });
 
-  it('passes over what was written during an outage, also after a checkpoint without a mark', async () => {
+  it('reads blocks from an outage newest first, also after a checkpoint without a mark', async () => {
     await using rig = new HistoryRig(place);
     rig.write(BLOCKS.slice(0, 25));
     await rig.run(HISTORY_DEFAULTS);
@@ -115,7 +115,7 @@ it('does not read what retention would delete', async () => {
   expect(rig.history?.unread).toMatchObject([{ from: 0, to: 39, leftOut: 'retention' }]);
 });
 
-it('reads around a missing and a cut file, and reads them at the next start if they are back', async () => {
+it('skips a missing and a truncated file, and reads them at the next start if they are back', async () => {
   await using rig = new HistoryRig('folder');
   rig.write(BLOCKS.toSpliced(10, 10), 10);
   truncateSync(rig.path('trade', 'blockfile_000003'), 200);
@@ -154,7 +154,7 @@ it('imports a ledger from `since` with its definitions, and is complete after an
   expect(comparable(rig.store.records.values())).toEqual(oldestFirst(BLOCKS));
 });
 
-it('calls blocks with damaged data unavailable, and reads them once they are repaired', async () => {
+it('reports blocks with damaged data as unavailable, and reads them once they are repaired', async () => {
   await using rig = new HistoryRig('folder');
   const blocks = ledgerOf(30);
   const damaged = [3, 4, 19, 20];

@@ -167,7 +167,7 @@ describe('an acknowledgement', () => {
     expect((await rig.store.info()).records).toBe(2);
   });
 
-  it('is not lost when FTL restarts', async () => {
+  it('loses no acknowledged span when FTL restarts', async () => {
     await rig.start();
     const exporter = exporters.protobuf!(rig.address);
     const again = exporters.gRPC!(rig.address);

@@ -35,7 +35,7 @@ describe('the transaction of a span', () => {
     ['a database', { transaction_id: '4711', channel: 'c1' }, {}],
     ['a channel of something else', { tx_id: txId, channel: '#sales' }, { tx_id: txId }],
     ['a text', { message: `submitted ${txId}`, 'fabric.tx_id': `transaction ${txId}` }, {}],
-  ])('is named as by %s', async (_, attributes, expected) => {
+  ])('reads the transaction ID in the form used by %s', async (_, attributes, expected) => {
     const [{ tx_id, channel } = {}] = await withAttributes(attributes);
     expect({ ...(tx_id && { tx_id }), ...(channel && { channel }) }).toEqual(expected);
   });

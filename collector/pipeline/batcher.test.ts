@@ -29,7 +29,7 @@ function feed(batcher: Batcher, stream: Stream, count: number): void {
 }
 
 describe('Batcher', () => {
-  it('seals full batches with the positions of that very moment', async () => {
+  it('seals a full batch with the checkpoints of that moment', async () => {
     const batcher = new Batcher({ maxRecords: 3, maxDelayMs: 1e6, maxQueued: 10 });
     const a = new Stream('a');
     const b = new Stream('b');
@@ -63,7 +63,7 @@ describe('Batcher', () => {
     expect(waits).toEqual([200, 1000, 200]);
   });
 
-  it('pushes back when full and lets go when a batch is taken', async () => {
+  it('applies backpressure when full, and releases it when a batch is taken', async () => {
     const batcher = new Batcher({ maxRecords: 2, maxDelayMs: 1e6, maxQueued: 1 });
     const stream = new Stream('a');
     expect(batcher.room()).toBeUndefined();
@@ -96,7 +96,7 @@ describe('Batcher', () => {
     expect((await batcher.take(1000))?.records).toHaveLength(1);
   });
 
-  it('says when all that was added is stored, and does not wait for the batch to fill', async () => {
+  it('reports when all added records are stored, without waiting for the batch to fill', async () => {
     const batcher = new Batcher({ maxRecords: 100, maxDelayMs: 1e6, maxQueued: 1 });
     expect(await batcher.written()).toBe(true);
     const stream = new Stream('a');
@@ -130,7 +130,7 @@ describe('Batcher', () => {
     expect(await written).toBe(true);
   });
 
-  it('waits for what is sealed alone where the open batch turns out to hold nothing', async () => {
+  it('waits only for the sealed batches if the open batch turns out to be empty', async () => {
     const batcher = new Batcher({ maxRecords: 100, maxDelayMs: 1e6, maxQueued: 1 });
     batcher.lineDone({ checkpoint: () => null });
     const written = batcher.written();

@@ -91,8 +91,8 @@ const alterationsIn = (store: MemoryRecords) =>
     .filter(({ record }) => record.ftl.stage === 'altered')
     .map(({ record }) => record.ftl.check);
 
-describe('lines that a runtime has cut within a character', () => {
-  it('are put together of their bytes: the same records as without the runtime', async () => {
+describe('lines that a container runtime has split within a character', () => {
+  it('reassembles the lines from their bytes, and gives the same records as without the runtime', async () => {
     const plain = await imported(lines.map((line) => `${line}\n`).join(''));
     const cut = await imported(Buffer.concat(lines.map(cri)));
     expect(plain.records.size).toBeGreaterThan(lines.length);
@@ -100,7 +100,7 @@ describe('lines that a runtime has cut within a character', () => {
     expect([...cut.records]).toEqual([...plain.records]);
   });
 
-  it('are put together when the collector was stopped between two pieces', async () => {
+  it('reassembles a line if the collector was stopped between two pieces', async () => {
     const content = cri(lines[1]!);
     const first = content.indexOf('\n') + 1;
     writeFileSync(rig.path('peer.log'), content.subarray(0, first));
@@ -115,7 +115,7 @@ describe('lines that a runtime has cut within a character', () => {
     );
   });
 
-  it('do not count as altered where Docker has lost the character, while others still do', async () => {
+  it('does not report a line as altered if Docker lost the split character, but still reports other changes', async () => {
     const wrapped = lines.map(docker);
     expect(wrapped.some((line) => line.includes('\ufffd'))).toBe(true);
     const store = await imported(Buffer.concat(wrapped));

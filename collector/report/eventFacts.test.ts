@@ -33,13 +33,13 @@ it('lists a limited number of reasons, and counts the rest', () => {
   expect(told.at(-1)).toBe('4 times from 20:18Z to 20:21Z, with other messages');
 });
 
-it('goes by the times of the records, not by their order', () => {
+it('uses the times of the records, not their order', () => {
   expect(sentences([40, 'panic', 'began', { error: 'b' }], [20, 'panic', 'began', { error: 'b' }])).toEqual([
     '2 times from 20:20Z to 20:40Z: b',
   ]);
 });
 
-it('takes the end of a trouble for its end, once it is over everywhere', () => {
+it('reports a problem as ended only once it has ended on every channel', () => {
   const began: Told[] = [
     [10, 'orderer_unreachable', 'began', lost('a')],
     [11, 'orderer_unreachable', 'began', lost('b')],

@@ -22,7 +22,7 @@ it.each([
   expect(levelOf(line)).toBe(level);
 });
 
-it('the lowest of all lines is that of the log', () => {
+it("a log's level is the lowest level of its lines", () => {
   expect(levelOf(`${CONSOLE} WARN [x] f -> a`, `${CONSOLE} INFO [x] f -> b`, `${CONSOLE} ERRO [x] f -> c`)).toBe(
     'info',
   );

@@ -37,14 +37,14 @@ describe.each([
 ] as const)('UnpackingReader of %s', (compression, pack, block) => {
   const packed = pack(text);
 
-  it('reads members one after another', async () => {
+  it('reads concatenated compressed streams in order', async () => {
     expect(await read(compression, Buffer.concat([packed, pack('second\n'), packed]))).toEqual({
       content: `${text}second\n${text}`,
       error: undefined,
     });
   });
 
-  it('leaves out what was read before', async () => {
+  it('skips the part that was read before', async () => {
     expect((await read(compression, packed, 100_001)).content).toBe(text.slice(100_001));
   });
 
@@ -66,7 +66,7 @@ describe.each([
   });
 });
 
-it('ignores zeros behind the end of a gzip file, as padding is', async () => {
+it('ignores zero padding after the end of a gzip file', async () => {
   expect(await read('gzip', Buffer.concat([gzipSync(text), Buffer.alloc(100_000)]))).toEqual({
     content: text,
     error: undefined,

@@ -45,7 +45,7 @@ function warnings(): string[] {
 }
 
 describe('a log that grows between being found and its first read', () => {
-  it('is read after all of 90 rotated files that the pattern names', async () => {
+  it('reads the log after all 90 rotated files that the pattern matches', async () => {
     for (const day of range(0, 90)) {
       writeAt(rig.path(`peer0.log.${90 - day}.gz`), gzipSync(ownLines(day, day + 1)), 1000 + day);
     }
@@ -56,7 +56,7 @@ describe('a log that grows between being found and its first read', () => {
     expect(rig.store.sequence).toEqual(range(0, 92));
   });
 
-  it('is read although a rotated name beside it cannot be read', async () => {
+  it('reads the log although a rotated file beside it is unreadable', async () => {
     mkdirSync(rig.path('peer0.log.1'));
     writeAt(log(), ownLines(0, 5), 200);
     await rig.start();
@@ -71,7 +71,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     rig.options = { openFiles };
   });
 
-  it('is read from its beginning, then as it grows', async () => {
+  it('reads a file from its beginning, and then as it grows', async () => {
     writeFileSync(log(), ownLines(0, 10));
     await rig.start();
     expect(await rig.untilSequence(10)).toEqual(range(0, 10));
@@ -79,7 +79,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(20)).toEqual(range(0, 20));
   });
 
-  it('is caught up with only after the lines that were written since the last check', async () => {
+  it('counts as caught up only after reading the lines written since the last check', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start({ pollMs: 3_600_000 });
     await rig.untilSequence(5);
@@ -88,7 +88,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(rig.store.sequence).toEqual(range(0, 9));
   });
 
-  it('may appear later', async () => {
+  it('reads a file that appears later', async () => {
     await rig.start({ start: 'end' });
     mkdirSync(rig.path('deeper'));
     writeFileSync(log(), ownLines(0, 3));
@@ -108,7 +108,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.metric('ftl_collector_dead_letters_total')).toBe(0);
   });
 
-  it('keeps a partial line over a restart', async () => {
+  it('keeps an incomplete line across a restart', async () => {
     const line = ownLine(1);
     writeFileSync(log(), ownLine(0) + line.slice(0, 50));
     await rig.start();
@@ -128,7 +128,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(2)).toEqual([5, 6]);
   });
 
-  it('remembers that it began at the end', async () => {
+  it('remembers that it started at the end of the file', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start({ start: 'end' });
     await rig.stop();
@@ -291,7 +291,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(rig.store.sequence).toEqual(range(0, 9));
   });
 
-  it('twice while the collector is down, the older file compressed after the newer one was written', async () => {
+  it('handles two rotations while the collector is down, if the older file was compressed last', async () => {
     writeAt(log(), ownLines(0, 5), 100);
     await rig.start();
     await rig.untilSequence(5);
@@ -321,7 +321,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(rig.collector.status().deadLetters).toBe(0);
   });
 
-  it('into a compressed file without a readable byte is reported once, and the next lines are read', async () => {
+  it('reports an unreadable compressed file once, and reads the next lines', async () => {
     writeAt(log(), ownLines(0, 5), 100);
     await rig.start();
     await rig.untilSequence(5);
@@ -346,7 +346,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(warned).toEqual([expect.stringContaining("logrotate's `extension`")]);
   });
 
-  it('twice between two looks', async () => {
+  it('handles two rotations between two polls', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start({ pollMs: 200 });
     await rig.untilSequence(5);
@@ -369,7 +369,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(15)).toEqual(range(0, 15));
   });
 
-  it('while the collector is down, more than once, the oldest compressed', async () => {
+  it('handles several rotations while the collector is down, with the oldest file compressed', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start();
     await rig.untilSequence(5);
@@ -433,7 +433,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(20)).toEqual(range(0, 20));
   });
 
-  it('does not make streams of rotated files that the pattern matches too', async () => {
+  it('does not treat rotated files that match the pattern as separate logs', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start({ logs: [rig.path('peer0.log*')] });
     await rig.untilSequence(5);
@@ -478,7 +478,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(5)).toEqual(range(0, 5));
   });
 
-  it('is let go when it has been gone for a while, and makes room for others', async () => {
+  it('forgets a file that has been gone for a while, to make room for others', async () => {
     await rig.start({ goneMs: 20, maxLogs: 1 });
     const followed = () => rig.collector.status().files.map(({ file }) => file);
     for (let container = 0; container < 2; container++) {
@@ -501,7 +501,7 @@ describe.each(WAYS)('compressed files, $name', ({ openFiles }) => {
     rig.options = { openFiles };
   });
 
-  it('a torn one is reported once and what can be read is kept', async () => {
+  it('reports a truncated compressed file once, and keeps its readable lines', async () => {
     const whole = gzipSync(ownLines(0, 2000));
     const deadLetters = { path: rig.path('dead.ndjson') };
     writeFileSync(rig.path('peer0.log.gz'), whole.subarray(0, whole.length / 2));
@@ -540,7 +540,7 @@ describe.each(WAYS)('compressed files, $name', ({ openFiles }) => {
     expect(rig.collector.status().deadLetters).toBe(0);
   });
 
-  it('resume within the content', async () => {
+  it('resumes in the middle of a compressed file', async () => {
     writeFileSync(rig.path('peer0.log.gz'), gzipSync(ownLines(0, 3000)));
     let appended = 0;
     rig.store.before = () => {

@@ -84,7 +84,7 @@ describe('logs whose form is guessed', () => {
   const BROKEN = fileURLToPath(new URL('../../test/vectors/broken-networks/', import.meta.url));
 
   it.each(['orderer1.harbour.example.log', 'peer0.bakery.example.log', 'peer0.mill.example.log'])(
-    'give the same records with quotation marks around the format as without: %s',
+    'gives the same records with and without quotation marks around the format: %s',
     async (name) => {
       const path = `${BROKEN}quoted-log-format/${name}`;
       const text = readFileSync(path, 'utf8');
@@ -100,26 +100,26 @@ describe('logs whose form is guessed', () => {
     },
   );
 
-  it("are of one peer if each line starts with the level's letter", async () => {
+  it("attributes a log to one peer if each line starts with the level's letter", async () => {
     const { reports } = await imported(`${BROKEN}level-letter-first/node.log`);
     expect(reports).toMatchObject([{ lines: 4, linesUnderstood: 4 }]);
     expect(reports[0]?.summary).toMatch(/^written by node \(peer\) from/);
   });
 
-  it("are of the nodes that Microfab's prefixes name, with its own line reported as not understood", async () => {
+  it("attributes lines to the nodes in Microfab's prefixes, and reports Microfab's own line as not understood", async () => {
     const { reports } = await imported(`${BROKEN}microfab-couchdb-query/microfab.log`);
     expect(reports[0]?.summary).toMatch(/^written by orderer \(orderer\), millpeer \(peer\) and bakerypeer \(peer\) /);
     expect(reports[0]?.summary).toContain('16 of 17 lines understood, not “[       microfabd] 2021/04/06');
   });
 
-  it('count entries in an unknown form as not understood, but not the lines of a stack trace', async () => {
+  it('counts entries in an unknown form as not understood, but not the lines of a stack trace', async () => {
     const [first, ...rest] = readFileSync(CONTROL, 'utf8').trimEnd().split('\n');
     const lines = [first, 'goroutine 1 [running]:', '\tmain.go:12', '16/05 07:22:39 something else', ...rest];
     writeFileSync(rig.path('peer.log'), lines.join('\n'));
     expect((await imported(rig.path('peer.log'))).reports).toMatchObject([{ lines: 10, linesUnderstood: 9 }]);
   });
 
-  it('are explained if the quotation marks were around `json`', async () => {
+  it('explains a log whose format was `json` in quotation marks', async () => {
     writeFileSync(rig.path('peer.log'), '"json"\n"json" channel=grain\n');
     expect((await imported(rig.path('peer.log'))).reports[0]?.summary).toContain('part of FABRIC_LOGGING_FORMAT');
   });
@@ -128,7 +128,7 @@ describe('logs whose form is guessed', () => {
 const little = (text: string) => Buffer.from(text, 'utf16le');
 
 describe('files as people send them', () => {
-  it.each(['logs.zip', 'logs.tar.gz'])('are read out of an archive: %s', async (name) => {
+  it.each(['logs.zip', 'logs.tar.gz'])('reads files from an archive: %s', async (name) => {
     const plain = await imported(CONTROL);
     const { ids, reports, skipped, errors } = await imported(`${CASES}archives/${name}`);
     expect(errors).toEqual([]);
@@ -139,7 +139,7 @@ describe('files as people send them', () => {
     expect(skipped).toEqual([`${CASES}archives/${name}/logs/crypto-config.yaml`]);
   });
 
-  it('stay in their folder, whatever an archive calls them, and leave nothing behind', async () => {
+  it('unpacks an archive only into its own folder, whatever its paths, and leaves nothing behind', async () => {
     const archive = pack();
     archive.entry({ name: '../../outside/peer0-nord.log' }, readFileSync(CONTROL));
     archive.finalize();
@@ -153,7 +153,7 @@ describe('files as people send them', () => {
     expect(readdirSync(rig.path('temporary'))).toEqual([]);
   });
 
-  it('are refused with a way out if an archive is damaged', async () => {
+  it('refuses a damaged archive, and names the remedy', async () => {
     const whole = readFileSync(`${CASES}archives/logs.zip`);
     writeFileSync(rig.path('half.zip'), whole.subarray(0, whole.length / 2));
     const { errors } = await imported(rig.path('half.zip'));
@@ -162,7 +162,7 @@ describe('files as people send them', () => {
   });
 
   it.each(['grafana-explore.json', 'get-log-events.json', 'logs-insights-results.csv'])(
-    'are read out of an export, the oldest line first: %s',
+    'reads an export with the oldest line first: %s',
     async (name) => {
       const log = readFileSync(CONTROL);
       const text = readFileSync(`${CASES}loki-cloudwatch/${name}`, 'utf8');
@@ -177,7 +177,7 @@ describe('files as people send them', () => {
     },
   );
 
-  it('are read in UTF-16 of either order, with and without a byte-order mark, and with CRLF', async () => {
+  it('reads UTF-16 in either byte order, with and without a byte-order mark, and with CRLF', async () => {
     const plain = await imported(CONTROL);
     const text = readFileSync(CONTROL, 'utf8').replaceAll('\n', '\r\n');
     const forms = [
@@ -200,7 +200,7 @@ async function writers(...folders: string[]) {
 }
 
 describe('files of one name in several folders', () => {
-  it('are of several nodes, unless one is a copy', async () => {
+  it('attributes files of the same name to separate nodes, unless one is a copy', async () => {
     const text = readFileSync(CONTROL, 'utf8');
     const lines = text.split('\n');
     for (const [folder, content] of Object.entries({ org1: text, org2: lines.slice(1).join('\n'), copy: text })) {

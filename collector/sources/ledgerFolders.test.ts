@@ -213,7 +213,7 @@ describe('a ledger folder with block files in object storage', () => {
     });
   });
 
-  it('is followed with a dead letter only for a file that was dropped before it was read', async () => {
+  it('follows the ledger, with a dead letter only for a file that was dropped before it was read', async () => {
     const path = write(`${CHANNEL}blockfile_000000`, tradeLedger(0, 1));
     await (await start()).untilCaughtUp();
     await rig.stop();
@@ -237,7 +237,7 @@ describe('blocks of Fabric-X', () => {
   const MESSAGE = 0;
   const REFUSED = { code: 'fabric_x', reason: expect.stringContaining('Fabric-X') };
 
-  it('are refused by that name, also the configuration and blocks without a committed transaction', async () => {
+  it('refuses them as Fabric-X, including the configuration and blocks without a committed transaction', async () => {
     write('0.block', withStatus(0, 1));
     write('1.block', withStatus(1, 1, MESSAGE));
     write('2.block', withStatus(2, 3, MESSAGE));
@@ -246,12 +246,12 @@ describe('blocks of Fabric-X', () => {
     expect(store.records.size).toBe(0);
   });
 
-  it('are refused once for a ledger file', async () => {
+  it('refuses a Fabric-X ledger file only once', async () => {
     const path = write('blockfile_000000', ledgerOf([1, 2].map((number) => withStatus(number, 1, MESSAGE))));
     expect((await imported(path)).errors).toMatchObject([REFUSED]);
   });
 
-  it('are not confused with a block of Fabric in which a client submitted the type MESSAGE', async () => {
+  it('does not mistake a Fabric block for Fabric-X because a client submitted the type MESSAGE', async () => {
     const { errors, store } = await imported(write('1.block', withStatus(1, 3, MESSAGE)));
     expect(errors).toEqual([]);
     expect(pointsOf(store, 'block.tx')).toMatchObject([{ tx_type: 'MESSAGE', code: 'BAD_COMMON_HEADER' }]);

@@ -22,7 +22,7 @@ function writeLogs(count: number): void {
 }
 
 describe('many followed files', () => {
-  it('are read and read on with few of them open', async () => {
+  it('keeps reading all files while only a few are open', async () => {
     writeLogs(600);
     await rig.start({ openFiles: 3 });
     expect(sorted(await rig.untilSequence(600))).toEqual(range(0, 600));
@@ -45,7 +45,7 @@ describe('many followed files', () => {
     expect([...rig.store.saved.keys()].filter((key) => key.startsWith('tail:'))).toEqual([`tail:${logOf(5)}`]);
   });
 
-  it('are refused at the start beyond the limit, rotated ones not counted', async () => {
+  it('refuses to start with more files than the limit, not counting rotated files', async () => {
     writeLogs(4);
     writeFileSync(rig.path('node0.log.1'), ownLines(10, 12));
     const logs = [rig.path('*.log*')];
@@ -59,7 +59,7 @@ describe('many followed files', () => {
 });
 
 describe('the state of files', () => {
-  it('is the same from the thread that looks at thousands', async () => {
+  it('gets the same file states from the worker thread as from the main thread', async () => {
     writeLogs(2);
     const watched = [logOf(0), `${logOf(1)}\0${rig.path('nothing')}`, rig.path('nothing')];
     const few = await Promise.all(watched.map(stateOf));
@@ -72,7 +72,7 @@ describe('the state of files', () => {
 });
 
 describe('the names in a large folder', () => {
-  it('are known after each change, and not listed again without one', async () => {
+  it('sees every change of the folder, and does not list it again without a change', async () => {
     writeLogs(300);
     const names = new RotatedNames(new FolderVersions(20));
     const rotated = () => names.of(logOf(0));

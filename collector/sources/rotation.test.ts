@@ -19,7 +19,7 @@ describe('streamPathOf', () => {
     ['/l/peer.1.log', '/l/peer.1.log'],
     ['/l/orderer1', '/l/orderer1'],
     ['/l/orderer.1', '/l/orderer.1'],
-  ])('%s is of %s', (path, stream) => {
+  ])('%s belongs to the stream %s', (path, stream) => {
     expect(streamPathOf(path)).toBe(stream);
   });
 });

@@ -39,7 +39,7 @@ describe('rotated files', () => {
     expect(order(...copied)).toEqual(['peer.log.2', 'peer.log.1']);
   });
 
-  it('whose names say nothing of the order are read by their times', () => {
+  it('reads files by modification time if their names do not show the order', () => {
     expect(order(file('peer.log.old', 5), file('peer.log-20261121', 3))).toEqual(['peer.log-20261121', 'peer.log.old']);
   });
 });

@@ -52,7 +52,7 @@ describe('pieces of one log that overlap', () => {
     expect((await imported({ 'tuesday.log': tuesday, 'monday.log': monday })).writers).toEqual(expected);
   });
 
-  it('are of one node if none names it, however much they share', async () => {
+  it('attributes overlapping parts to one node if none names it, however much they share', async () => {
     const { writers, ids } = await imported({
       'c.log': commits(2500, 4000),
       'b.log': commits(500, 3000),
@@ -63,7 +63,7 @@ describe('pieces of one log that overlap', () => {
     expect(ids).toEqual((await imported({ 'a.log': commits(0, 4000) })).ids);
   });
 
-  it('are copies, whole or torn', async () => {
+  it('recognises complete and truncated copies of a log', async () => {
     const lines = commits(0, 30);
     const { writers, ids } = await imported({
       'peer (1).log': lines,
@@ -74,7 +74,7 @@ describe('pieces of one log that overlap', () => {
     expect(ids).toHaveLength(30);
   });
 
-  it('are copies among any number of logs', async () => {
+  it('recognises a copy among any number of logs', async () => {
     const others = range(0, 70).map((wait) => [`node${wait}x.log`, commits(0, 10, wait + 10)] as const);
     const copies = { 'peer.log': commits(0, 10), 'peer (1).log': commits(0, 10) };
     const { writers } = await imported({ ...Object.fromEntries(others), ...copies });
@@ -83,7 +83,7 @@ describe('pieces of one log that overlap', () => {
 });
 
 describe('logs of several nodes', () => {
-  it('stay apart, even if some of their entries are equal', async () => {
+  it('keeps the logs apart even if some of their entries are equal', async () => {
     const real = { 'a.log': PEER.slice(-40), 'b.log': OTHER.slice(-40) };
     expect((await imported(real)).writers).toEqual({ 'a.log': 'a', 'b.log': 'b' });
     const alike = ['peer0-kaiser.log', 'peer0-nordfracht.log'].map((name) =>
@@ -98,7 +98,7 @@ describe('logs of several nodes', () => {
     expect((await imported(apart)).writers).toEqual({ 'a.log': 'a', 'b.log': 'b' });
   });
 
-  it('stay apart if a file holds them all, too', async () => {
+  it('keeps the logs apart even if another file contains them all', async () => {
     const [a, b] = [commits(0, 20), commits(0, 20, 3)];
     const { writers } = await imported({ 'a.log': a, 'all.log': [...a, ...b], 'b.log': b });
     expect([writers['a.log'], writers['b.log']]).toEqual(['a', 'b']);
@@ -107,7 +107,7 @@ describe('logs of several nodes', () => {
     expect(joined.writers['b.log']).toBe('b');
   });
 
-  it('stay apart if they share too little to be sure', async () => {
+  it('keeps logs apart that share too little to be sure', async () => {
     const files = { 'a.log': commits(0, 3), 'b.log': commits(0, 3) };
     expect((await imported(files)).writers).toEqual({ 'a.log': 'a', 'b.log': 'b' });
   });

@@ -13,7 +13,7 @@ const folder = temporaryFolder();
 afterAll(folder.remove);
 
 describe.each(['v2.5.9', 'v3.1.5'] as const)('the network of Go Fabric %s', (version) => {
-  it('is exported as a whole and by organisation, and confirmed with its first block', async () => {
+  it('exports a period as a whole and by organisation, and verifies it against the genesis block', async () => {
     await using recorded = await recordedEvidence(version, folder.path);
     const trust = { certificates: [], blocks: [BlockView.fromBytes(realBlock(0, version))] };
     for (const subject of [{ kind: 'period' }, { kind: 'organization', msp: 'Org2MSP' }] as const) {

@@ -103,7 +103,7 @@ describe.each([
     honest = await new EvidenceFiles(files).verified(folder.path, trust);
   });
 
-  it('is correct without a change', () => {
+  it('verifies as correct without a change', () => {
     expect(honest.result).toBe('correct');
   });
 
@@ -125,7 +125,7 @@ describe.each([
     return keepsAll && verification.result === 'correct' ? 'same' : 'lowered';
   }
 
-  it('is refused or proves less after a change of any field of the manifest or a trace that is not called stated', async () => {
+  it('is refused or proves less after a change of any manifest or trace field that it does not mark as only stated', async () => {
     const original = documentOf(new EvidenceFiles(files));
     const fields = Map.groupBy(leavesOf(original, []), fieldOf);
     const names = [...fields.keys()].filter((one) => !SIGNED_AGAIN.test(one));

@@ -164,7 +164,7 @@ describe("a node's records", () => {
     expect(codesOf(verification, 'proved').includes('records_signed')).toBe(status === 'proved');
   });
 
-  it('are only stated after the last seal, where anybody can continue the chain', async () => {
+  it('does not prove records after the last seal, because anybody can continue the chain there', async () => {
     const { evidence, byBlock } = await exported({ recorder: org1.other });
     evidence.editLines(evidence.path('records'), (lines) => {
       const chain = (lines.at(-1) as string).slice(-67, -3);

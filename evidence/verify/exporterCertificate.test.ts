@@ -23,16 +23,16 @@ function vouches(pem: string, isInFile: boolean, trust: Partial<Trust> = {}) {
 }
 
 describe("the exporter's certificate", () => {
-  it('counts if a CA of the channel issued it, and then rests on this CA', () => {
+  it("accepts the exporter's name if a CA of the channel issued the certificate, and names that CA", () => {
     expect(vouches(member, true)).toEqual(['Org1MSP', 'ca.org1.example.com', 1]);
   });
 
-  it('counts if a CA issued it that the user trusts', () => {
+  it("accepts the exporter's name if a CA that the user trusts issued the certificate", () => {
     expect(vouches(regulator, true, { certificates: [ca.certificate] })).toEqual([null, 'ca.regulator', 0]);
     expect(vouches(member, false, { blocks: [genesis] })).toEqual(['Org1MSP', 'ca.org1.example.com', 0]);
   });
 
-  it('does not count once a configuration revokes it, whatever else the user trusts', () => {
+  it('does not accept the name once a configuration revokes the certificate, whatever else the user trusts', () => {
     const holder = issue(ca, { name: 'Former employee', units: ['client'] });
     const pem = Buffer.from(holder.pem).toString();
     const orderers = makeOrganization('OrdererMSP', 'orderer');
@@ -55,7 +55,7 @@ describe("the exporter's certificate", () => {
     expect(under(first, { blocks: [revoking] })).toBeNull();
   });
 
-  it('is nothing but a claim otherwise', () => {
+  it("treats the exporter's name as only a claim if no known CA issued the certificate", () => {
     const namesake = issue(authority('ca.org1.example.com'), { name: 'User1@org1.example.com' });
     const nobody = [undefined, undefined, 0];
     expect(vouches(Buffer.from(namesake.pem).toString(), true, { blocks: [genesis] })).toEqual(nobody);

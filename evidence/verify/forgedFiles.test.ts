@@ -22,8 +22,8 @@ it.each([
   expect(codesOf(verification, 'proved')).toEqual(['exporter_signature']);
 });
 
-describe('a file that would fill the memory', () => {
-  it('is refused before a manifest of five million entries is parsed', async () => {
+describe('a file that would exhaust the memory', () => {
+  it('refuses a manifest of five million entries before parsing it', async () => {
     await expect(verifyEvidence(evidenceVector('forged/manifest-15MiB.zip'))).rejects.toMatchObject({
       code: 'too_large',
     });
@@ -35,7 +35,7 @@ describe('a file that would fill the memory', () => {
     ['a line of empty objects', TRACES, 'too_large', () => `[${'{},'.repeat(300_000)}{}]\n`],
     ['deeply nested lists', TRACES, 'too_large', () => `${'['.repeat(10_000)}${']'.repeat(10_000)}\n`],
     ['a huge certificate', 'certificate', 'too_large', () => 'A'.repeat(LIMITS.certificateBytes + 1)],
-  ])('is refused for %s', async (_name, path, code, content) => {
+  ])('refuses a file with %s', async (_name, path, code, content) => {
     const evidence = new EvidenceFiles(await EvidenceFiles.read(evidenceVector('reduced-1.zip')));
     evidence.edit(path === 'certificate' ? evidence.path(path) : path, content);
     await expect(evidence.verified(folder.path)).rejects.toMatchObject({ code });

@@ -426,7 +426,7 @@ describe('a forgery that the exporter has signed', () => {
 describe('another network', () => {
   const otherCa: Trust = { certificates: [], blocks: [BlockView.fromBytes(realBlock(0, 'v2.5.9'))] };
 
-  it('is found out with its first block', async () => {
+  it('detects a forged network from the real genesis block', async () => {
     expect(codes(await verifyEvidence(original, { trust: otherCa }))).toEqual(
       expect.arrayContaining(['other_channel', 'untrusted_orderer']),
     );
@@ -436,7 +436,7 @@ describe('another network', () => {
     expect(new Set(authorities.map(({ trust }) => trust))).toEqual(new Set(['confirmed']));
   });
 
-  it('is found out with the CA certificate of an organisation', async () => {
+  it("detects a forged network from an organisation's CA certificate", async () => {
     const { certificate } = makeOrganization('OrdererMSP', 'orderer').node;
     const trust = { certificates: [certificate], blocks: [] };
     expect(codes(await verifyEvidence(original, { trust }))).toEqual(['untrusted_orderer']);
@@ -493,7 +493,7 @@ describe('a file that is not an evidence file', () => {
     await expect(verifyEvidence(path)).rejects.toMatchObject({ code: 'newer_version' });
   });
 
-  it('whose files would fill the memory is refused before they are read', async () => {
+  it('refuses an archive whose files would exhaust the memory before reading them', async () => {
     const bytes = readFileSync(original);
     const entry = bytes.lastIndexOf(MANIFEST) - 46;
     bytes.writeUInt32LE(0xf000_0000, entry + 24);

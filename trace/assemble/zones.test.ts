@@ -47,7 +47,7 @@ test('reports an unknown time zone for a single log, and still gives the duratio
 test.for([
   // Ten minutes off: no time zone makes up for that.
   printed(logs, 8 + 1 / 6, 'CST'),
-  // Both abbreviations are ambiguous, so each node may be in any of several zones.
+  // With several ambiguous zones, no offset can be determined.
   printed(printed(logs, 5.5, 'IST'), 0, 'IST').map(({ id, record }) => ({
     id,
     record: { ...record, ftl: { zone: 'CST', ...record.ftl } },

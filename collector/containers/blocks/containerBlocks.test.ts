@@ -80,7 +80,7 @@ it('follows a ledger through a half-written block, a second file and a later cha
   expect(platform.copied).toEqual([]);
 });
 
-it('says "no channel yet" of a new peer, but not of one whose ledger has vanished', async () => {
+it('reports "no channel yet" for a new peer, but not for a peer whose ledger has vanished', async () => {
   const { files } = platform.add({ name: 'peer0' });
   await rig.start();
   await rig.until(() => found()[0]?.lacks.blocks !== undefined);

@@ -5,7 +5,7 @@ import { decodeFabric } from '#test/kit/logs/recordedLogs.ts';
 const deadOf = (lines: readonly string[]) => decodeFabric(lines).dead.map(({ code }) => code);
 
 describe('lines that are not entries, and broken entries', () => {
-  it('lets continuation lines, other output and lines of no interest pass in silence', () => {
+  it('silently ignores continuation lines, other output and irrelevant lines', () => {
     expect(
       decodeFabric([
         '',

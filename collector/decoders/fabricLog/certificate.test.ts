@@ -10,7 +10,7 @@ const alive = (pkiId: string, pem = PEM) =>
   `Alive Message:Membership: Endpoint:p:1 PKI-id:${pkiId}Identity:OneMSP${pem}\nTimestamp: `;
 const identityIn = (text: string) => aliveMembers(text, 0)[0]?.identity();
 
-describe('a member that gossip shows', () => {
+describe('the members in a gossip message', () => {
   it('identifies a node by its certificate, with or without a final line feed', () => {
     for (const pem of [PEM, `${PEM}\n`]) {
       const pki_id = pkiIdOf(pem);
@@ -37,7 +37,7 @@ describe('a member that gossip shows', () => {
     }
   });
 
-  it('is one of sixteen at most, from a place in the line on', () => {
+  it('reads at most sixteen members, starting at a given position in the line', () => {
     const text = alive(pkiIdOf(PEM));
     expect(aliveMembers(text.repeat(17), 0)).toHaveLength(16);
     expect(aliveMembers(text.repeat(3), text.length)).toHaveLength(2);

@@ -69,7 +69,7 @@ describe('a second log within a stream', () => {
     },
   );
 
-  it('may follow an entry that the end of the first log completes', () => {
+  it('detects a second log that follows an unfinished multi-line entry', () => {
     const start = `${cut.at(-1)!.slice(0, 27)} ffff INFO [nodeCmd] serve -> Starting peer:`;
     const first = [...cut, start, ' Version: v2.5.9'];
     const second = one.slice(-150);
@@ -77,12 +77,12 @@ describe('a second log within a stream', () => {
     expect(told([...first, ...second])).toHaveLength(told(first).length + told(second).length);
   });
 
-  it('is of the node that it names', () => {
+  it('attributes a second log to the node that it names', () => {
     expect(told([...one, ...other])).toEqual([...told(one), ...told(other)]);
     expect(namesIn([...cut, ...one])).toEqual(['file', 'peer0.org1.example.com']);
   });
 
-  it('may be mixed with the first', () => {
+  it('separates a second log that is interleaved with the first', () => {
     const mixed = [...one.slice(-150), ...cut].toSorted((a, b) => (a.slice(0, 23) < b.slice(0, 23) ? -1 : 1));
     expect(namesIn(mixed)).toEqual(['file', 'several nodes in file']);
   });

@@ -94,7 +94,7 @@ describe('lines whose time jumps back', () => {
     }
   });
 
-  it('give the first of several dead letters at the end', () => {
+  it('returns the first of several dead letters when it is flushed', () => {
     const decoder = create();
     const lines = linesOf('10:1 20:2 12:call 13:x').map(FORMS.console);
     for (const line of [...lines.slice(0, 3), lines[0]!.slice(0, 40), lines[3]!]) {
@@ -106,7 +106,7 @@ describe('lines whose time jumps back', () => {
   it.each([
     ['the numbers of the entries go on', '10:1:0001 20:2:0002 5:9:0003 4:12:0004 9:13', 'one,one,one,one,one,'],
     ['not if they skip one', '10:1:0001 20:2:0002 12:9:0004', 'one,one,two,'],
-  ])('are of one clock that was set where %s', (_, lines, expected) => {
+  ])("treats the jump as one node's clock change if %s", (_, lines, expected) => {
     expect(told(linesOf(lines).map(FORMS.console), false).join()).toBe(expected);
   });
 });
@@ -114,15 +114,15 @@ describe('lines whose time jumps back', () => {
 const json = (lines: string) => linesOf(lines).map(FORMS.json);
 
 describe('lines in order', () => {
-  it('are of several nodes if one block is committed twice', () => {
+  it('attributes lines to several nodes if one block is committed twice', () => {
     expect(told(json('10:1 11:2 12:1 5:1'), true).join()).toBe('one,one,mixed,mixed,');
   });
 
-  it('may commit a block again after a start', () => {
+  it('lets one node commit a block again after a restart', () => {
     expect(told(json('10:1 11:start 12:call 13:1'), false).join()).toBe('one,,one one,one,');
   });
 
-  it('may start at any time in another file', () => {
+  it('lets a new file start at any time', () => {
     const decoder = create();
     const [first = '', ...others] = json('20:2 10:9 11:2');
     decoder.line(first);
@@ -142,7 +142,7 @@ describe('memory', () => {
     expect(names.findLastIndex((name) => name !== '')).toBe(count + 1);
   });
 
-  it('saves 64 blocks', () => {
+  it('saves at most 64 blocks in its snapshot', () => {
     const decoder = create();
     for (let block = 0; block < 100; block++) {
       decoder.line(FORMS.json([block, `${block}`]));
@@ -151,7 +151,7 @@ describe('memory', () => {
   });
 });
 
-it('a configured node has written all lines', () => {
+it('attributes all lines to the configured node', () => {
   const decoder = fabricLogs({ fallbackName: 'file', self: { name: 'peer0' } }, undefined);
   const records = json('10:1 20:2 12:1').flatMap((line) => decoder.line(line).records);
   expect(records.map((record) => record['service.node.name'])).toEqual(['peer0', 'peer0', 'peer0']);

@@ -35,7 +35,7 @@ const usual = {
 };
 
 /** The lines follow the defaults of FABRIC_LOGGING_FORMAT in common/flogging/global.go (2.2 and 2.5), with parts left out. */
-describe('a line of the console', () => {
+describe('a console log line', () => {
   it.each<readonly [line: string, entry: ReturnType<typeof readEntry>]>([
     [`${HEAD} UTC 0001 INFO${REST}`, usual],
     [`${HEAD} UTC fffff INFO${REST}`, usual],
@@ -103,7 +103,7 @@ describe('a line of the console', () => {
     expect(read).toMatchObject(levels.map((level) => Object.assign({ level }, shared)));
   });
 
-  it('has a level by any of its beginnings, in capitals', () => {
+  it('recognises a level by any upper-case prefix of its name', () => {
     expect(['I', 'INF', 'INFO', 'ERRO', 'PANIC', 'D'].map(isLevel)).toEqual(Array(6).fill(true));
     expect(['', 'info', 'INFOS', 'X', 'NFO'].map(isLevel)).toEqual(Array(5).fill(false));
   });

@@ -20,7 +20,7 @@ function told(lines: readonly string[]) {
 const levels = (lines: readonly string[]) =>
   decode(lines).records.map((record) => [record['service.node.name'], record['log.level']]);
 
-describe('a format of one’s own', () => {
+describe('a custom log format', () => {
   it.each([
     '%{time} %{level} [%{module}] %{message}',
     '%{time} %{module} %{message}',
@@ -83,7 +83,7 @@ describe('a format of one’s own', () => {
   });
 
   it.each(['%{module} %{message} %{time}', '%{message} (%{module} %{time})'])(
-    'may have the time behind messages of one line: %s',
+    'reads a format that has the time after the message, for single-line messages: %s',
     (format) => {
       const short = entries.filter((line) => !line.includes('\\n'));
       expect(told(short.flatMap((line) => printed(format, line)))).toEqual(told(short));
@@ -105,7 +105,7 @@ describe('a format of one’s own', () => {
 const CALL = 'finished chaincode: a duration: 5ms';
 const TIME = '2026-11-21 01:24:48.082';
 
-describe('a line in the format of another one', () => {
+describe('learning a custom format from a line', () => {
   it.each([
     [
       `2026/11/21 01:24:48|INFO|endorser|f|${CALL}`,
@@ -135,7 +135,7 @@ describe('a line in the format of another one', () => {
     ['its logger is a word', `${TIME} endorser ${CALL}`, `${CALL} {"ts":1}`],
     ['its message is a known one', `${TIME} endorser ${CALL}`, `${TIME} endorser hello`],
     ['it has what is needed, or may still get it', `${TIME} nodeCmd Starting peer:`, 'nodeCmd Starting peer:'],
-  ])('is learnt where %s', (_, sample, other) => {
+  ])('learns the format if %s', (_, sample, other) => {
     expect(CustomFormat.learn(sample)).toBeInstanceOf(CustomFormat);
     expect(CustomFormat.learn(other)).toBeUndefined();
   });
@@ -144,7 +144,7 @@ describe('a line in the format of another one', () => {
     [`endorsers ${TIME} ${CALL}`, 'the name of the logger'],
     [`my.endorser ${TIME} ${CALL}`, 'the name of the logger'],
     [`01:24:48 endorser ${CALL}`, 'the time with its date'],
-  ])('is not learnt from %s', (line, missing) => {
+  ])('does not learn a format from %s', (line, missing) => {
     expect(CustomFormat.learn(line)).toMatchObject({
       code: 'bad_format',
       reason: expect.stringContaining(missing) as string,

@@ -16,7 +16,7 @@ describe('an entry in JSON', () => {
     }
   });
 
-  it('is the last of its process by its level', () => {
+  it('recognises the levels panic and fatal as the end of the process', () => {
     const levels = ['panic', 'fatal', 'panicky', 'fatalist', 'error', 'info'];
     expect(levels.map((level) => isFatalJson(`{"level":"${level}","ts":1}`))).toEqual([
       true,
@@ -46,7 +46,7 @@ describe('an entry in JSON', () => {
     ['{"a":{"ts":5},"ts":1795224288.5}', '2026-11-21T01:24:48.500000Z'],
     ['{"ts":"2026-11-21T01:24:48.082Z"}', '2026-11-21T01:24:48.082000Z'],
     ['{"ts":"1795224288.5"}', '2026-11-21T01:24:48.500000Z'],
-  ])('has the time that its own digits say: %s', (line, time) => {
+  ])('reads the time exactly from its digits: %s', (line, time) => {
     expect(parseJson(line)).toMatchObject({ time });
   });
 

@@ -5,7 +5,7 @@ import { FabricState } from './state.ts';
 const START = Date.parse('2026-11-21T00:20:00Z');
 const problem = { event: 'no_leader', channel: 'c' } as const;
 
-describe('a problem that a node logs again and again', () => {
+describe('a problem that a node logs repeatedly', () => {
   /** Each case lists seconds and log lines, each followed by the event that is expected. */
   it.each([
     ['once a minute', '0 down began, 59.999 down, 60 down lasts, 119.999 down, 120 down lasts'],

@@ -23,7 +23,7 @@ it.each<
   expect([...others, undefined].map(read)).toEqual([...others, undefined].map(() => undefined));
 });
 
-it('a node has an address that others can reach', () => {
+it('accepts only addresses that other nodes can reach', () => {
   const addresses = [
     'peer0:7051',
     '10.0.0.1:7051',

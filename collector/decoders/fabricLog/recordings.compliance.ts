@@ -121,7 +121,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(missing).toEqual([]);
     });
 
-    it('never gives a port that a connection happened to have as an identity', () => {
+    it("never uses a connection's ephemeral port as an identity", () => {
       const listening = new Set(
         ['7050', '7150', '7250', '7051', '7061', '9051', '9061', '11051'].flatMap((port) => [
           `127.0.0.1:${port}`,
@@ -134,7 +134,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
   });
 
   describe('fabric-v2.5.9, info level, console with colour', () => {
-    it('knows release, MSP, address and PKI-ID of every peer, and of the orderer what its configuration says', () => {
+    it("records the release, MSP, address and PKI-ID of every peer, and the orderer's configured identity", () => {
       expect(all('fabric-v2.5.9', 'node.start').map(({ ftl }) => ftl.node_version)).toEqual(Array(5).fill('2.5.9'));
       for (const [node, records] of network('fabric-v2.5.9')) {
         const facts = records.filter(({ ftl }) => ftl.point === 'node.identity').map(({ ftl }) => ftl.sender);
@@ -162,7 +162,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       }
     });
 
-    it('has milliseconds as the console prints them', () => {
+    it('keeps the milliseconds that the console format prints', () => {
       const [start] = network('fabric-v2.5.9').get('peer0.org1') ?? [];
       expect(start?.['@timestamp']).toBe('2026-11-21T01:24:48.082000Z');
     });

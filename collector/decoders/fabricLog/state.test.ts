@@ -50,12 +50,12 @@ const stateOf = (snapshot?: unknown, self?: PartialIdentity) =>
   new FabricState({ fallbackName: 'file', ...(self === undefined ? {} : { self }) }, snapshot);
 
 describe('the state from earlier lines', () => {
-  it('is saved whole', () => {
+  it('saves the whole state in its snapshot', () => {
     expect(stateOf(full).snapshot()).toStrictEqual(full);
     expect(stateOf().snapshot()).toStrictEqual(EMPTY);
   });
 
-  it('holds for the next process only where it is not about open requests', () => {
+  it('keeps the state across a restart of the node, except for open requests', () => {
     const state = stateOf(full);
     state.restarted();
     expect(state.snapshot()).toStrictEqual({ ...EMPTY, ...lasting });
@@ -113,7 +113,7 @@ describe('the node', () => {
     expect([state.takeFormerName(), state.takeFormerName()]).toEqual([former, undefined]);
   });
 
-  it('has no former name where the file bears its own, or where nothing was written under it', () => {
+  it("has no former name if the file has the node's name, or if no record used the former name", () => {
     expect(stateOf({ ...EMPTY, name: 'file', former: 'written' }).takeFormerName()).toBeUndefined();
     expect(stateOf({ ...EMPTY, name: 'log' }).takeFormerName()).toBeUndefined();
   });

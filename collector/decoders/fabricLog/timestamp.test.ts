@@ -30,7 +30,7 @@ describe('epoch time', () => {
     }
   });
 
-  it('gives every microsecond back', () => {
+  it('round-trips every microsecond', () => {
     assert(
       property(integer({ min: 0, max: 4_102_444_799 }), integer({ min: 0, max: 999_999 }), (second, micro) => {
         const digits = String(micro).padStart(6, '0');
@@ -48,7 +48,7 @@ describe('epoch time', () => {
 });
 
 describe('clock time', () => {
-  it('reads zones by letter as UTC and by offset as they are', () => {
+  it('treats zone abbreviations as UTC, and applies numeric offsets', () => {
     expect(fromClock('2026-11-21 01:24:48.082 UTC')).toBe('2026-11-21T01:24:48.082000Z');
     expect(fromClock('2026-11-21 01:24:48.082 CET')).toBe('2026-11-21T01:24:48.082000Z');
     expect(fromClock('2026-11-21 01:24:48.082')).toBe('2026-11-21T01:24:48.082000Z');
@@ -59,17 +59,17 @@ describe('clock time', () => {
     expect(fromClock('2026-11-21 01:24:48.082 -03')).toBe('2026-11-21T04:24:48.082000Z');
   });
 
-  it('may be another day in UTC, but no year of five digits', () => {
+  it('converts to another day in UTC, but refuses a year of five digits', () => {
     expect(fromClock('9999-12-31 22:59:59 -01')).toBe('9999-12-31T23:59:59.000000Z');
     expect(fromClock('9999-12-31 23:00:00 -01')).toBeUndefined();
   });
 
-  it('has a zone by name that may be one of several', () => {
+  it('keeps a zone abbreviation that is ambiguous', () => {
     const zones = ['CST', 'CEST', 'UTC', 'Z', 'GMT', '+01:00'].map((zone) => zoneOf(`2026-11-21 01:24:48.082 ${zone}`));
     expect(zones).toEqual(['CST', 'CEST', undefined, undefined, undefined, undefined]);
   });
 
-  it('refuses what the calendar does not have', () => {
+  it('refuses dates that do not exist', () => {
     for (const text of ['2026-13-01 00:00:00', '2026-02-31 00:00:00', '2026-01-01 25:00:00', '2026-01-01', 'now']) {
       expect(fromClock(text)).toBeUndefined();
     }

@@ -44,7 +44,7 @@ describe('a stream that begins late', () => {
     expect(check(streams, { seq: 3, minute: 20, ...line })).toEqual(told);
   });
 
-  it('follows the latest of its node', () => {
+  it("links a stream to its node's latest earlier stream", () => {
     const streams = new RecordStreams();
     for (const [stream, seq, minute] of [
       ['a', 3, 10],
@@ -57,7 +57,7 @@ describe('a stream that begins late', () => {
   });
 });
 
-it('32 streams are followed', () => {
+it('follows at most 32 streams', () => {
   for (const [others, told] of [
     [31, ['missing 4-4 since 10']],
     [32, []],
@@ -71,7 +71,7 @@ it('32 streams are followed', () => {
   }
 });
 
-it('names of any length are not kept', () => {
+it('does not follow streams with overlong names', () => {
   const told = [
     [512, 64],
     [513, 64],

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KnownChains } from './knownChains.ts';
 
-it('knows the latest 1024 records of a stream, but for those that were lost', () => {
+it('remembers the latest 1024 records of a stream, except lost ones', () => {
   const step = fc.oneof(
     { weight: 6, arbitrary: fc.record({ read: fc.integer({ min: 1, max: 600 }) }) },
     fc.record({ lost: fc.integer({ min: 1, max: 1500 }) }),

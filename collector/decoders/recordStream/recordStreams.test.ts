@@ -69,13 +69,13 @@ function checks(lines: readonly string[]): TraceRecord[] {
 
 const altered = (line: string) => line.replace('mychannel', 'yourchannel');
 
-describe('a stream that is as its node wrote it', () => {
+describe('an unaltered stream', () => {
   it('gives no finding, with seals and without', async () => {
     expect(found(await written(50))).toEqual([]);
     expect(found(await written(50, { seal: { everyRecords: 7 } }))).toEqual([]);
   });
 
-  it('gives none from start to start, and where the collector begins in the middle', async () => {
+  it('gives no finding across restarts of the node, or if the collector begins in the middle', async () => {
     await written(10);
     await written(10);
     const lines = await written(10);
@@ -126,7 +126,7 @@ describe('a stream that is as its node wrote it', () => {
     expect(found([...lines, ...lines])).toEqual([]);
   });
 
-  it('gives none when its node was killed in the middle of a line', async () => {
+  it('gives no finding if the node was killed in the middle of a line', async () => {
     const path = join(folder, 'records.ndjson');
     await written(10);
     const [torn = ''] = await written(1);
@@ -142,7 +142,7 @@ describe('a stream that is as its node wrote it', () => {
     expect(told(decoder.flush().records)).toEqual(['read 0-9']);
   });
 
-  it('may be several nodes side by side', async () => {
+  it('checks the interleaved streams of several nodes', async () => {
     const one = await written(20);
     rmSync(join(folder, 'records.ndjson'));
     const two = await written(20, {}, other);
@@ -151,14 +151,14 @@ describe('a stream that is as its node wrote it', () => {
 });
 
 describe('a line that was altered', () => {
-  it('is found, whichever it is', async () => {
+  it('detects an altered line at any position', async () => {
     const lines = await written(20);
     for (const at of [0, 1, 7, 19]) {
       expect(found(lines.with(at, altered(lines[at] as string)))).toEqual([`altered ${at}-${at} hash`]);
     }
   });
 
-  it('is found when it was only written in another way', async () => {
+  it('detects a line that was only reformatted', async () => {
     const lines = await written(20);
     const rewritten = `${lines[7]} `;
     expect(found(lines.with(7, rewritten))).toEqual(['altered 7-7 hash', 'altered 8-8 hash']);
@@ -183,8 +183,8 @@ describe('a line that was altered', () => {
   });
 });
 
-describe('lines that were moved or put in', () => {
-  it('are found', async () => {
+describe('lines that were moved or inserted', () => {
+  it('detects moved and inserted lines', async () => {
     const lines = await written(20);
     const swapped = lines.with(7, lines[8] as string).with(8, lines[7] as string);
     expect(found(swapped)).toEqual(['missing 7-7', 'altered 7-7 order', 'read 7-7']);
@@ -194,14 +194,14 @@ describe('lines that were moved or put in', () => {
     expect(found(lines.toSpliced(0, 0, forged))).toEqual(['altered 0-0 order']);
   });
 
-  it('are found without a number too', async () => {
+  it('detects an inserted line without a sequence number', async () => {
     const lines = await written(20);
     const { ftl, ...rest } = JSON.parse(lines[5] as string) as TraceRecord;
     const plain = JSON.stringify({ ...rest, ftl: { version: 1, point: 'tx.seen', tx_id: ftl.tx_id } });
     expect(found(lines.toSpliced(10, 0, plain, plain))).toEqual(['altered 9-9 inserted']);
   });
 
-  it("cannot speak in the collector's place", async () => {
+  it("does not let an inserted line pose as the collector's own check", async () => {
     const lines = await written(4);
     const decoder = decoderOf();
     found(lines.toSpliced(1, 2), decoder);
@@ -215,7 +215,7 @@ describe('lines that were moved or put in', () => {
 });
 
 describe('lines that are missing', () => {
-  it('are counted, with the times between which they were written', async () => {
+  it('counts missing lines, and gives the times between which they were written', async () => {
     const lines = await written(20);
     const seen = checks(lines.toSpliced(5, 3));
     const time = (at: number) => (JSON.parse(lines[at] as string) as TraceRecord)['@timestamp'];
@@ -225,14 +225,14 @@ describe('lines that are missing', () => {
     expect(seen[0]?.['service.node.name']).toBe('peer0.Org1MSP');
   });
 
-  it('are found across a restart of the collector', async () => {
+  it('detects missing lines across a restart of the collector', async () => {
     const lines = await written(20);
     const before = decoderOf();
     found(lines.slice(0, 5), before);
     expect(found(lines.slice(8), decoderOf(before.snapshot()))).toEqual(['missing 5-7']);
   });
 
-  it('are found at the end of a stream and at its beginning, if the node was followed', async () => {
+  it('detects missing lines at the end and the beginning of a stream, if the node was followed', async () => {
     await written(10);
     const lines = await written(10);
     expect(found(lines.toSpliced(7, 3))).toEqual(['missing 7-9']);
@@ -240,7 +240,7 @@ describe('lines that are missing', () => {
     expect(found(lines.toSpliced(7, 6))).toEqual(['missing 0-2']);
   });
 
-  it('are found where the whole of a start is gone', async () => {
+  it('detects that a whole stream between two starts is missing', async () => {
     await written(10);
     await written(10);
     const lines = await written(10);
@@ -344,8 +344,8 @@ describe('a seal', () => {
   });
 });
 
-describe('a switch', () => {
-  it('turns it off', async () => {
+describe('the option checkRecords', () => {
+  it('turns the check of record streams off', async () => {
     const lines = await written(20);
     const decoder = createStreamDecoder('auto', { fallbackName: 'node', checkRecords: false });
     expect(found(lines.toSpliced(3, 2), decoder)).toEqual([]);

@@ -121,7 +121,7 @@ describe('a stream', () => {
     ]);
   });
 
-  it('knows which record had a chain value, as far as it was read', () => {
+  it('finds the record with a given chain value among the records read', () => {
     const follower = StreamFollower.begin(owner, 's', LINES[3]!, 0, () => undefined);
     follower.line(LINES[4]!, 0);
     follower.line(LINES[6]!, 0);

@@ -33,7 +33,7 @@ function words(line: string, width: number): string[] {
 const entry = (length: number) => '2026-11-21 01:24:48.082 UTC 0001 INFO [a] b -> '.padEnd(length, 'word');
 const at80 = (lines: readonly string[]) => lines.flatMap((line) => columns(line, 80, false)).join('\n');
 
-describe('a log whose lines were broken', () => {
+describe('a log whose lines were wrapped', () => {
   it.each(Object.entries(logs))("restores a line that was wrapped at the terminal's width: %s", (_kind, lines) => {
     for (const width of [72, 80, 100, 120, 132]) {
       const broken = lines.flatMap((line) => columns(line, width, false));
@@ -69,7 +69,7 @@ describe('a log whose lines were broken', () => {
     expect(unbrokenLines(['On Monday Anna wrote:', ...broken].join('\n'), isKnownLine)?.slice(1)).toEqual(lines);
   });
 
-  it('is known by half of its entries, where they are few', () => {
+  it('detects wrapping in a short log if half of its entries are wrapped', () => {
     const short = entry(60);
     const broken = [entry(100), entry(110)];
     const half = [...broken, short, short];
@@ -84,7 +84,7 @@ describe('a log whose lines were broken', () => {
     ['one line in nine', 80, 8, [entry(60), 'more'], false],
     ['five entries of many', 80, 5, Array<string>(20).fill(entry(60)), true],
     ['four of many', 80, 4, Array<string>(20).fill(entry(60)), false],
-  ])('is known with %s: %#', (_, width, broken, whole, isKnown) => {
+  ])('detects wrapping with %s: %#', (_, width, broken, whole, isKnown) => {
     const lines = [...whole, ...Array<string>(broken).fill(entry(width + 20))];
     const text = lines.flatMap((line) => columns(line, width, false)).join('\n');
     expect(unbrokenLines(text, isKnownLine)).toEqual(isKnown ? lines : undefined);

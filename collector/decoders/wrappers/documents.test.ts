@@ -104,7 +104,7 @@ describe('a document of many lines', () => {
       'p',
     ],
     ['a column of cells', control.map((line) => `${quoted(line)}\n`).join(''), 'file'],
-  ])('… %s', (_, text, name) => {
+  ])('gives the same records as the plain log: %s', (_, text, name) => {
     expect(decode(linesInDocument(text)?.lines ?? [])).toEqual(decode(control, name));
   });
 
@@ -134,7 +134,7 @@ describe('input that is not a document', () => {
     }
   });
 
-  it('is a log in a custom format whose lines are about equally long', () => {
+  it('does not treat a custom-format log with lines of similar length as a document', () => {
     const messages = ['finished chaincode: a duration: 5ms', 'one unknown message', 'another unknown one'];
     const lines = messages.map(
       (message) => `I Nov 21 2026 00:20:17.100 +0000 [endorser] -> ${message.padEnd(40, '.')}`,
@@ -142,12 +142,12 @@ describe('input that is not a document', () => {
     expect(linesInDocument(lines.join('\n'))).toBeUndefined();
   });
 
-  it('is a log of text in which chaincode prints objects, the newest first', () => {
+  it('does not treat a text log as a document because chaincode prints objects in it', () => {
     const printed = [3, 2, 1].map((second) => JSON.stringify({ time: `2026-05-01T12:00:0${second}Z` }));
     expect(linesInDocument([control[0], ...printed].join('\n'))).toBeUndefined();
   });
 
-  it('is one entry, or one that lies too deep', () => {
+  it('does not treat a single entry, or entries that are nested too deeply, as a document', () => {
     expect(linesInDocument(JSON.stringify({ message: control[0] }, null, 2))).toBeUndefined();
     const nested = (depth: number): unknown => (depth === 0 ? control : { a: nested(depth - 1) });
     expect(linesInDocument(JSON.stringify(nested(8)))?.lines).toHaveLength(control.length);
@@ -160,7 +160,7 @@ describe('input that is not a document', () => {
     expect(linesInDocument([...entries, ...earlier].join('\n'))).toBeUndefined();
   });
 
-  it('is something else', () => {
+  it('does not treat empty or unrelated text as a document', () => {
     for (const text of [
       '',
       '{}',

@@ -24,7 +24,7 @@ describe('quotation marks around FABRIC_LOGGING_FORMAT', () => {
     '%{time} %{level} %{module}: %{message}',
   ];
   it.each(formats.flatMap((format) => ['"', "'"].map((mark) => [mark, format])))(
-    'change no record: %s around %j',
+    'quotation marks change no record: %s around %j',
     (mark, format) => {
       const plain = decode(logOf(format));
       const quoted = logOf(`${mark}${format}${mark}`);
@@ -35,7 +35,7 @@ describe('quotation marks around FABRIC_LOGGING_FORMAT', () => {
     },
   );
 
-  it('are remembered in a checkpoint, so that an entry of several lines loses its closing mark', () => {
+  it('remembers the quotation marks in a checkpoint, so that a multi-line entry loses its closing mark', () => {
     const [first = '', ...rest] = asConsole(entries[0]!, '2.5', false).split('\n');
     const before = decoder();
     before.line(`"${first}`);

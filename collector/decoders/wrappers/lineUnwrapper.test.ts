@@ -9,7 +9,7 @@ const inObjects = (depth: number): string =>
   depth === 0 ? ENTRY : JSON.stringify({ message: inObjects(depth - 1), n: depth });
 
 describe('continuation lines', () => {
-  it('is known at first sight behind an entry without a wrapper', () => {
+  it('quickly recognises a continuation line after an entry without a wrapper', () => {
     const unwrapper = new LineUnwrapper(isEntry);
     const lines = ['goroutine 1 [running]:', 'spec {', 'at 12:30:00', '"msg"'];
     const known = () => lines.map((line) => unwrapper.isPlainlyMore(line));
@@ -26,7 +26,7 @@ describe('continuation lines', () => {
     expect(known()).toEqual([true, false, false, false]);
   });
 
-  it('has a source that had an entry before', () => {
+  it('gives a continuation line a source only if that source has had an entry', () => {
     const unwrapper = new LineUnwrapper(isEntry);
     const first = '{"message":"more","pod_name":"p0"}';
     expect(unwrapper.open(first)).toEqual({ source: '', text: first });
@@ -35,7 +35,7 @@ describe('continuation lines', () => {
     expect(unwrapper.open('{"message":"more","pod_name":"p1"}')).toBeUndefined();
   });
 
-  it('may be of 4096 sources', () => {
+  it('remembers up to 4096 sources', () => {
     const unwrapper = new LineUnwrapper(isEntry);
     for (let source = 0; source < 4097; source++) {
       unwrapper.open(`p${source}  | ${ENTRY}`);
@@ -44,8 +44,8 @@ describe('continuation lines', () => {
   });
 });
 
-describe('an entry in others', () => {
-  it('is found four wrappers down', () => {
+describe('nested wrappers', () => {
+  it('finds an entry inside four wrappers', () => {
     expect(textOf(new LineUnwrapper(isEntry), inObjects(4))).toBe(ENTRY);
     expect(textOf(new LineUnwrapper(isEntry), inObjects(5))).not.toBe(ENTRY);
   });
@@ -56,7 +56,7 @@ describe('an entry in others', () => {
     expect(new LineUnwrapper(isEntry).open(line)).toEqual({ source: 'peer@node7', text: json });
   });
 
-  it('is looked for within limits', () => {
+  it('limits the search for an entry', () => {
     let looks = 0;
     const unwrapper = new LineUnwrapper(() => {
       looks += 1;
@@ -81,7 +81,7 @@ describe('a checkpoint', () => {
     expect(textOf(new LineUnwrapper(isEntry, snapshot), line)).toBe(text);
   });
 
-  it('keeps a format of its own, and an object that is open', () => {
+  it('keeps a custom format and an open object in its snapshot', () => {
     const first = new LineUnwrapper(isEntry);
     const text = textOf(first, CUSTOM);
     expect(text).toContain('[endorser] -> finished chaincode: a duration: 5ms');
@@ -95,7 +95,7 @@ describe('a checkpoint', () => {
     expect(textOf(second, CUSTOM.replace('|a|', '|b|'))).toBe(text);
   });
 
-  it('holds nothing of what there is not', () => {
+  it('has an empty snapshot at the start', () => {
     expect(new LineUnwrapper(isEntry).snapshot()).toStrictEqual({ pieces: [], containers: [] });
   });
 });

@@ -24,13 +24,13 @@ describe('an object spread over several lines', () => {
     ['with lists', { fields: { message: [ENTRY, 'with "quotes"', 1, [{ a: 1 }]] }, tags: ['a'] }.fields],
     ['a record of FTL, its members sorted', { ftl: { event: 'commit', v: 1 }, msg: 'm' }],
     ['empty members', { a: {}, b: [], message: ENTRY }],
-  ])('is put together: %s', (_, value) => {
+  ])('reassembles the object: %s', (_, value) => {
     expect(objectsIn(linesOf(value))).toEqual([value]);
     expect(objectsIn(linesOf([value, value]))).toEqual([value, value]);
     expect(objectsIn(linesOf(value).map((line) => `${line}\r`))).toEqual([value]);
   });
 
-  it('is each entry of an export, not the export', () => {
+  it('returns each entry of an export, not the export as a whole', () => {
     const entries = [{ message: 'a' }, { message: 'b' }];
     expect(objectsIn(linesOf({ took: 1, hits: { hits: entries } }))).toEqual(entries);
     expect(objectsIn(linesOf({ 1: entries[0], 2: entries[1] })).slice(0, 2)).toEqual(entries);
@@ -64,7 +64,7 @@ describe('an object spread over several lines', () => {
     }
   });
 
-  it('may have a million characters, its first and last line among them', () => {
+  it('accepts an object of up to a million characters, including its first and last line', () => {
     const most = 1_000_000 - '{'.length - '"log": ""'.length - '}'.length;
     expect(objectsIn(['{', `"log": "${'x'.repeat(most)}"`, '}'])).toHaveLength(1);
     expect(objectsIn(['{', `"log": "${'x'.repeat(most + 1)}"`, '}'])).toEqual([]);

@@ -12,7 +12,7 @@ it.each([
   ['steps of a build', 'Step 3/7 | TIME | ', 'file'],
   ['a path of a cluster', 'cluster-a/fabric/org1-peer0-0/peer TIME ', 'org1-peer0-0'],
   ['a job of GitLab', 'TIME 01O ', 'file'],
-])('the time before a line names no node: %s', (_, prefix, name) => {
+])("does not take a timestamp before a line as a node's name: %s", (_, prefix, name) => {
   const lines = control.map((line) => `${prefix.replace('TIME', `${line.slice(0, 23).replace(' ', 'T')}456Z`)}${line}`);
   expect(decode(lines, 'file')).toEqual(decode(control, name));
 });

@@ -7,7 +7,7 @@ const isEntry = (text: string): boolean => text === ENTRY;
 const nested = (depth: number): Json => (depth === 0 ? { text: ENTRY } : { a: nested(depth - 1) });
 const members = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, at) => [`m${at}`, '']));
 
-describe('the line in an object', () => {
+describe('finding the log line in a JSON object', () => {
   it.each<readonly [what: string, value: Json, text: string | undefined]>([
     ['the member that holds an entry', { message: 'longer than the entry of the log by some words', x: ENTRY }, ENTRY],
     ['an entry where lines usually are', { x: ENTRY, log: ENTRY }, ENTRY],
@@ -21,11 +21,11 @@ describe('the line in an object', () => {
     ['among the first 256 members', { ...members(255), z: ENTRY }, ENTRY],
     ['not behind them', { ...members(256), z: ENTRY }, ''],
     ['none', { a: 1 }, undefined],
-  ])('is %s', (_, value, text) => {
+  ])('picks %s', (_, value, text) => {
     expect(insideObject(value, isEntry)?.text).toBe(text);
   });
 
-  it('is the member that had the last entry, if none has one', () => {
+  it('picks the field that had the last entry, if no field has an entry', () => {
     const value = { message: 'a', other: 'b' };
     expect(insideObject(value, isEntry, 'other')?.text).toBe('b');
     expect(insideObject(value, isEntry, 'gone')?.text).toBe('a');
@@ -37,14 +37,14 @@ describe('the line in an object', () => {
     expect(memberNamed('x')).toBeUndefined();
   });
 
-  it('may be an object with the members of an entry', () => {
+  it('accepts a nested object with the fields of an entry', () => {
     const entry = { level: 'info', ts: 1, name: 'endorser', caller: 'a.go:1', msg: 'x' };
     const inside = insideObject({ jsonPayload: entry, stream: 'stdout' }, isEntry);
     expect(inside).toMatchObject({ text: JSON.stringify(entry) });
     expect(inside).not.toHaveProperty('onward');
   });
 
-  it('is one of Docker in any order of members', () => {
+  it("recognises Docker's wrapper with any order of fields", () => {
     const value = { time: '2026-11-21T01:24:48Z', stream: 'stdout', log: 'a' };
     expect(insideObject(value, isEntry)).toEqual({ text: 'a', piece: { of: 'stdout', more: true } });
     expect(insideObject({ ...value, log: 'a\n' }, isEntry)).toEqual({
@@ -64,7 +64,7 @@ describe('the line in an object', () => {
     [{ _HOSTNAME: 'node7', SYSLOG_IDENTIFIER: 'peer' }, 'peer@node7'],
     [{ _HOSTNAME: 'node7' }, undefined],
     [{ SYSLOG_IDENTIFIER: 'peer' }, undefined],
-  ])('has a source: %j', (value, source) => {
+  ])("reads the line's source: %j", (value, source) => {
     expect(insideObject({ ...value, log: ENTRY }, isEntry)?.source).toBe(source);
   });
 
@@ -81,7 +81,7 @@ describe('the line in an object', () => {
     [{ _p: 'P' }, '', true],
     [{ _LINE_BREAK: 'line-max' }, '', true],
     [{ _LINE_BREAK: 'eof' }, '', false],
-  ])('may be a piece of a longer one: %j', (value, of, more) => {
+  ])('recognises a piece of a longer line: %j', (value, of, more) => {
     expect(insideObject({ ...value, log: ENTRY }, isEntry)?.piece).toEqual({ of, more });
   });
 });

@@ -23,21 +23,21 @@ function joined(parts: readonly Buffer[], hasBytes: boolean) {
 }
 
 describe('a line in pieces', () => {
-  it('is whole again, wherever it was cut, if its bytes are at hand', () => {
+  it('restores a line that was split anywhere, if its bytes are available', () => {
     for (let one = 1; one < BYTES.length; one++) {
       expect([one, joined(cutAt(one), true)]).toEqual([one, { text: WHOLE, damaged: false }]);
     }
     expect(joined(cutAt(2, 5, 12), true)).toEqual({ text: WHOLE, damaged: false });
   });
 
-  it('has lost the character that was cut otherwise', () => {
+  it('loses only the split character if the bytes are not available', () => {
     const damaged = Array.from({ length: BYTES.length - 1 }, (_, at) => joined(cutAt(at + 1), false)?.damaged);
     // The characters have 1, 2, 3, 4, 1 and 2 bytes.
     expect(damaged).toEqual([false, true, false, true, true, false, true, true, true, false, false, true]);
     expect(joined(cutAt(2, 6), false)?.damaged).toBe(true);
   });
 
-  it('is asked for its bytes only where a character was cut', () => {
+  it("asks for a line's bytes only if a character was split", () => {
     const bytes = vi.fn<() => string | undefined>();
     const pieces = new Pieces([['old', 'a']]);
     expect(pieces.add('old', 'b', false, bytes)).toEqual({ text: 'ab', damaged: false });
@@ -45,7 +45,7 @@ describe('a line in pieces', () => {
     expect(bytes).not.toHaveBeenCalled();
   });
 
-  it('has an end to its length, as does the number of lines', () => {
+  it('limits the length and the number of incomplete lines', () => {
     const pieces = new Pieces();
     const add = (key: string, text: string, more = true) => pieces.add(key, text, more, () => undefined);
     for (let count = 0; count < 5; count++) {

@@ -21,7 +21,7 @@ describe('rows', () => {
     ['by a column of dates', columns('date', 'Dec 1, 2026 @ 00:00:01.615', 'Nov 30, 2026 @ 23:59:51.615')],
     ['by a column with gaps', columns('_time', '', null, '2026-11-21T00:00:02Z', 'soon', '2026-11-21T00:00:01Z')],
     ['of other text', [{ message: 'hello' }, ...rows(2), { message: 'hello' }, ...rows(1)]],
-  ])('are turned round if the newest is first: %s', (_, some) => {
+  ])('reverses rows that are sorted newest first: %s', (_, some) => {
     expect(isNewestFirst(some)).toBe(true);
     expect(oldestFirst(some)).toEqual(some.toReversed());
   });
@@ -35,7 +35,7 @@ describe('rows', () => {
     ['a column is not about the time', columns('count', 2, 1)],
     ['there is one', rows(1)],
     ['there is none', []],
-  ])('stay where %s', (_, some) => {
+  ])('keeps the order of rows if %s', (_, some) => {
     expect(isNewestFirst(some)).toBe(false);
     expect(oldestFirst(some)).toBe(some);
   });

@@ -99,7 +99,7 @@ describe('a wrapper', () => {
     ['  12 ', '  13 '],
     ['> ', '> '],
     ['1,', '2,'],
-  ])('is known again by the name that a checkpoint keeps: %j', (before, next) => {
+  ])('finds a wrapper again by the name in a checkpoint: %j', (before, next) => {
     const line = `${before}${ENTRY}`;
     const found = WRAPPERS.map((wrapper) => wrapper.open(line, isEntry)).find((opened) => opened?.text === ENTRY);
     const onward = wrapperNamed(found?.onward?.saved ?? '');
@@ -107,7 +107,7 @@ describe('a wrapper', () => {
     expect(onward?.open('more', isEntry)).toBeUndefined();
   });
 
-  it('is known by its own name, and by no other', () => {
+  it('finds each wrapper only by its own name', () => {
     expect(WRAPPERS.map(({ name }) => wrapperNamed(name))).toEqual(
       WRAPPERS.map(({ name }) => WRAPPERS.find((one) => one.name === name)),
     );
@@ -116,14 +116,14 @@ describe('a wrapper', () => {
 });
 
 describe('any other text before an entry', () => {
-  it('is taken off with the colour of the entry left, and gives its last name', () => {
+  it("removes the prefix, keeps the entry's colour, and takes the prefix's last name as the source", () => {
     const line = `Step 3 of p0.one at p1.two: \u001b[34m${ENTRY}`;
     const wrapper = prefixOf(line, (text) => text.startsWith('\u001b[34m2026'));
     expect(wrapper?.open(line, isEntry)).toEqual({ text: `\u001b[34m${ENTRY}`, source: 'p1.two' });
     expect(wrapper?.open('Step 14 of p0.one at p1.two: more', isEntry)?.text).toBe('more');
   });
 
-  it('holds up to seven other times', () => {
+  it('accepts a prefix with up to seven timestamps', () => {
     const times = (count: number) => `${'2026-11-21 00:00:00 '.repeat(count)}${ENTRY}`;
     expect(prefixOf(times(7), isEntry)).toBeDefined();
     expect(prefixOf(times(8), isEntry)).toBeUndefined();

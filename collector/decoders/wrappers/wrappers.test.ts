@@ -131,7 +131,7 @@ describe('a line that only looks wrapped', () => {
     expect(told([entry], 'file')[0]?.[0].ftl.chaincode).toBe('a|b');
   });
 
-  it('continues the entry before it, whatever it looks like', () => {
+  it('treats the line as a continuation of the previous entry, whatever it looks like', () => {
     const start = entry.replace(/\[endorser\].*/, '[nodeCmd] serve -> Starting peer:');
     const lines = [start, 'note  | text', '12: x', ' Version: 2.5.9', ' Go version: go1.23'];
     expect(told(lines, 'file')[0]?.[0].ftl.node_version).toBe('2.5.9');

@@ -38,7 +38,7 @@ describe('broadcast', () => {
     });
   });
 
-  it('answers in order of arrival per address, configuration updates between', () => {
+  it('matches responses with requests in order of arrival per address, with configuration updates in between', () => {
     const lines = entries('orderer.common.broadcast', [
       arrived('t1'),
       ['[channel: c] Broadcast is processing config update message from 1.1.1.1:1'],
@@ -61,7 +61,7 @@ describe('broadcast', () => {
     ]);
   });
 
-  it('gives no answer to what arrived before the orderer started again', () => {
+  it("matches no response with a request from before the orderer's restart", () => {
     const lines = [
       ...entries('orderer.common.broadcast', [arrived('t1')]),
       ...entries('orderer.common.server', [['Starting orderer:\n Version: v3.1.5\n Commit SHA: x\n']]),

@@ -25,7 +25,7 @@ const callers = (lines: readonly string[]) =>
 const client = { address: '1.1.1.1:1', kind: 'client' };
 
 describe('the caller of an endorsement', () => {
-  it('is the client itself where a call has neither a deadline nor a certificate', () => {
+  it('names the client itself as the caller if a call has neither a deadline nor a certificate', () => {
     expect(ftlOfAllFormats([...ran('aaaa0001'), ...ended('ProcessProposal', 0.012)])[1]).toEqual({
       point: 'tx.seen',
       channel: 'c',
@@ -35,7 +35,7 @@ describe('the caller of an endorsement', () => {
     });
   });
 
-  it('is the peer whose certificate the call shows', () => {
+  it('names the peer whose certificate the call shows', () => {
     const call = ended('ProcessProposal', 0.012, {
       'grpc.request_deadline': 1795220463.5,
       'grpc.peer_subject': 'CN=p0.one,C=US',
@@ -85,12 +85,12 @@ describe('the proposal of a call', () => {
     ['2s', 2000],
     ['1m2.5s', 62_500],
     ['1h', 3_600_000],
-  ])('ran its chaincode within %s, but for rounding', (duration, ms) => {
+  ])('matches a proposal whose chaincode ran within %s, allowing for rounding', (duration, ms) => {
     expect(proposalOf(callOf(duration), stateOf(ms - 3))?.id).toBe('0');
     expect(proposalOf(callOf(duration), stateOf(ms - 2))).toBeUndefined();
   });
 
-  it('is the only one if the duration is not known', () => {
+  it('without a duration, matches a proposal only if it is the only one', () => {
     for (const duration of [undefined, 'long']) {
       expect(proposalOf(callOf(duration), stateOf(99_999))?.id).toBe('0');
       expect(proposalOf(callOf(duration), stateOf(99_999, 1))).toBeUndefined();

@@ -44,7 +44,7 @@ describe("a chaincode's output", () => {
     `input: ${answer('Error: forged')}`,
     `${answer('Error: forged')} or not`,
     answer('x').replace('c-aaaa', 'aaaa'),
-  ])('counts in the frame of its library alone: %s', (text) => {
+  ])("ignores output that lacks the chaincode library's framing: %s", (text) => {
     expect(ftlOf([...said(text), ...finished])).toEqual(ftlOf(finished));
   });
 });

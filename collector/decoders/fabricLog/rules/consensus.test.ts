@@ -4,7 +4,7 @@ import { entries, ftlOf, ID } from '#test/kit/logs/entries.ts';
 const writing = (channel: string) => ['Writing block [7] (Raft index: 9) to ledger', { channel, node: 1 }] as const;
 
 describe('consensus', () => {
-  it('reads what SmartBFT says', () => {
+  it("reads SmartBFT's log messages", () => {
     const lines = [
       ...entries('orderer.consensus.smartbft.chain', [
         [

@@ -16,7 +16,7 @@ const subscriptions = (lines: readonly string[]) => {
 };
 
 describe('a peer of BFT channels', () => {
-  it('pulls each channel from an orderer of its own, at another one after the first is gone', () => {
+  it('pulls each channel from its own orderer, and switches when that orderer stops', () => {
     expect(subscriptions(recorded('farm0')).slice(0, 3)).toEqual([
       'supply 127.2.0.1:7050 from 1',
       'pay 127.2.0.2:7050 from 1',
@@ -24,18 +24,21 @@ describe('a peer of BFT channels', () => {
     ]);
   });
 
-  it.each(['farm0', 'farm1', 'bft1', 'bft2'])('%s reads the same if the reader stops between any two lines', (node) => {
-    const lines = recorded(node);
-    let snapshot: unknown;
-    const pieces = lines.map((line) => {
-      const decoder = fabricLog.create({ fallbackName: 'node' }, structuredClone(snapshot));
-      const { records } = decoder.line(line);
-      snapshot = decoder.snapshot();
-      return records;
-    });
-    const last = fabricLog.create({ fallbackName: 'node' }, snapshot).flush().records;
-    expect([...pieces.flat(), ...last]).toEqual(decodeAll(lines, fabricLog.create({ fallbackName: 'node' })).records);
-  });
+  it.each(['farm0', 'farm1', 'bft1', 'bft2'])(
+    '%s gives the same records if the decoder restarts between any two lines',
+    (node) => {
+      const lines = recorded(node);
+      let snapshot: unknown;
+      const pieces = lines.map((line) => {
+        const decoder = fabricLog.create({ fallbackName: 'node' }, structuredClone(snapshot));
+        const { records } = decoder.line(line);
+        snapshot = decoder.snapshot();
+        return records;
+      });
+      const last = fabricLog.create({ fallbackName: 'node' }, snapshot).flush().records;
+      expect([...pieces.flat(), ...last]).toEqual(decodeAll(lines, fabricLog.create({ fallbackName: 'node' })).records);
+    },
+  );
 
   it('resets its state after a restart', () => {
     expect(subscriptions(recorded('farm1')).slice(0, 5)).toEqual([
@@ -103,7 +106,7 @@ it('reads blocks from the channel’s own logger at debug', () => {
   ]);
 });
 
-it('leaves an orderer that catches up alone: it has the same logger', () => {
+it('does not mistake an orderer that catches up for a peer, although it uses the same logger', () => {
   const lines = [
     ...entries('orderer.common.server', [['Starting orderer:\n Version: v3.1.5\n']]),
     ...connected('o1:1'),

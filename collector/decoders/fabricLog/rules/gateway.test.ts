@@ -102,7 +102,7 @@ describe('gateway', () => {
     ]);
   });
 
-  it('counts a BFT orderer that has the transaction already among those that took it', () => {
+  it('counts a BFT orderer that already has the transaction as having accepted it', () => {
     const lines = ftlOf(fieldCase('bft-gateway/gateway-bft.log'));
     const orderers = [1, 2, 3, 4].map((n) => `bft${n}.example.com:7050`);
     const told = lines.map(({ point, receiver, stage, status, error }) => [
@@ -180,7 +180,7 @@ describe('gateway', () => {
   });
 });
 
-it('an orderer answers with a status of the protocol', () => {
+it('reads every error status with which an orderer can respond', () => {
   const statuses = Object.entries(common.Status).filter(([name]) => !['UNKNOWN', 'SUCCESS'].includes(name));
   const lines = entries(
     'gateway',

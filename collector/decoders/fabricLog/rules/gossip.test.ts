@@ -62,7 +62,7 @@ describe('gossip', () => {
     },
   );
 
-  it('does not believe a certificate that is not of its PKI-ID', () => {
+  it('ignores a certificate that does not match its PKI-ID', () => {
     const message = `Got message: GossipMessage: Alive Message:Membership: Endpoint:p:1 PKI-id:${'ab'.repeat(32)}Identity:Org1MSP-----BEGIN CERTIFICATE-----\nMIIC\n-----END CERTIFICATE-----\nTimestamp:`;
     expect(ftlOf(entries('gossip.comm', [[message]]))).toEqual([]);
   });

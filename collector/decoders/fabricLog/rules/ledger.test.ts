@@ -27,7 +27,7 @@ const endorsersTold = (order: readonly ['vscc' | 'committer.txvalidator', [strin
     ({ error }) => /\(endorsed.*/.exec(error ?? '')?.[0],
   );
 
-describe('a read that was out of date', () => {
+describe('a read conflict', () => {
   it('records a read conflict with the transaction that changed the key', () => {
     const lines = entries('validation', [
       [
@@ -91,7 +91,7 @@ describe('a read that was out of date', () => {
 });
 
 describe('validation', () => {
-  it('gives a phantom read no reason that is not its own', () => {
+  it("does not give a phantom read another transaction's reason", () => {
     const lines = entries('validation', [
       [
         'Transaction invalidation due to version mismatch, readset version does not match committed version',
@@ -152,7 +152,7 @@ describe('validation', () => {
     );
   });
 
-  it('names a transaction without ID by its place', () => {
+  it('names a transaction without an ID by its position in the block', () => {
     const lines = entries('validation', [
       [
         'Channel [c]: Block [9] Transaction index [3] TxId [] marked as invalid by committer. Reason code [BAD_PAYLOAD]',
@@ -176,7 +176,7 @@ describe('validation', () => {
     expect(ftlOf(entries('validation', [[line]]))).toMatchObject([{ tx_id: ID, code: 'INVALID_WRITESET' }]);
   });
 
-  it('reads what the validators of 1.4 capabilities say', () => {
+  it('reads the messages of the validators for 1.4 capabilities', () => {
     const lines = entries('committer.txvalidator', [
       [
         `VSCCValidateTx for transaction txId = ${ID} returned error: validation of endorsement policy for chaincode cc in tx 9:2 failed: signature set did not satisfy policy`,
@@ -194,7 +194,7 @@ describe('validation', () => {
     ]);
   });
 
-  it('names the endorsers of a transaction whose policy was not met, where they can only be its own', () => {
+  it('names the endorsers of a transaction that failed its policy, if they can belong to no other transaction', () => {
     expect(
       endorsersTold([
         ['vscc', unmet('p0')],

@@ -34,7 +34,7 @@ const unknown = { point: 'node.event', event: 'endorsements_differ', stage: 'beg
 const ofTransaction = [{ point: 'endorse.mismatch', tx_id_prefix: 'aaaa0001' }];
 
 describe("endorsers' results that differ", () => {
-  it("are of the one proposal that was open when the gateway's call ended", () => {
+  it("assigns the difference to the only proposal that was open when the gateway's call ended", () => {
     const [, record] = ftlOfAllFormats([...ran('aaaa0001'), ...differ, ...ended('Endorse')]);
     expect(record).toEqual({
       point: 'endorse.mismatch',

@@ -101,7 +101,7 @@ function changedState(before: unknown, after: unknown): string {
     : `  state: ${changed.map((key) => `${key}=${JSON.stringify(state![key])}`).join(' ')}\n`;
 }
 
-it('lines become the records that are written down, or dead letters where a part is missing', async () => {
+it('lines give the records in the snapshot, or dead letters if a part is missing', async () => {
   const written = logs.map((lines) => {
     const decoder = fabricLog.create({ fallbackName: 'node' });
     const told = lines.map((line) => {

@@ -41,7 +41,7 @@ describe('missing private data', () => {
     ]);
   });
 
-  it('is the reason of a later endorsement that needs it', () => {
+  it('records missing private data as the reason of a later endorsement that fails without it', () => {
     const told = ftlOf(fieldCase('private-data-missing/peer1-kaiser.log'));
     expect(told.find(({ point }) => point === 'private_data.missing')).toMatchObject({
       tx_id: '71b38b40d60b94b8f712b08de89d5f7c461f2d967bde2998acc385b18f347a40',

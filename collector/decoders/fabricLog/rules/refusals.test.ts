@@ -23,7 +23,7 @@ const late = (error: string) =>
   entries('endorser', [['Failed to invoke chaincode', { channel: 'c', chaincode: 'cc', error }]]);
 const reasonsOf = (path: string) => responses(fieldCase(path)).map(({ tx_id: id, error }) => [id, error]);
 
-describe('endorsements refused', () => {
+describe('refused endorsements', () => {
   it('records a refusal once, with the cause and the full ID', () => {
     expect(ftlOfAllFormats(failure('timeout expired while executing transaction'))).toEqual([
       { ...answer, tx_id: ID, error: 'timeout expired while executing transaction' },
@@ -45,7 +45,7 @@ describe('endorsements refused', () => {
     expect(ftlOfAllFormats(lines)).toMatchObject([{ ...answer, tx_id_prefix: PREFIX }]);
   });
 
-  it("never take another transaction's ID from a text for their own", () => {
+  it("never takes another transaction's ID from an error text", () => {
     const other = 'b'.repeat(64);
     const [line] = failure(`details for the TXID [${other}] not available`, `failed to execute transaction ${other}`);
     expect(ftlOf([line!])).toMatchObject([{ tx_id_prefix: PREFIX }]);
@@ -99,7 +99,7 @@ describe('endorsements refused', () => {
     ]);
   });
 
-  it('leave no trace of calls outside any channel', () => {
+  it('creates no record for calls without a channel', () => {
     const lines = failure('chaincode already installed').map((line) =>
       line.replaceAll('"channel":"c"', '"channel":""'),
     );
@@ -130,7 +130,7 @@ describe("a chaincode's request that the peer could not serve", () => {
     expect(second).not.toHaveProperty('error');
   });
 
-  it('says nothing of the next run of the same proposal, if the first one failed', () => {
+  it("does not apply a failed run's error to the next run of the same proposal", () => {
     const lines = [
       ...entries('chaincode', [[`[${PREFIX}] Failed to handle GET_STATE. error: private data is not available`]]),
       ...failure('timeout expired while executing transaction'),
@@ -155,7 +155,7 @@ describe('lines from production logs', () => {
     expect(reasonsOf('chaincode-timeout/json/peer0-kaiser.json.log')).toEqual(expected.slice(0, 1));
   });
 
-  it('a refusal at info level says nothing that the log does not hold', () => {
+  it('a refusal at info level states only what the log contains', () => {
     // The second one is that the client asked itself.
     expect(ftlOf(fieldCase('chaincode-500-sdk/peer0-kaiser.log')).map(({ point }) => point)).toEqual([
       'chaincode.invoke',
@@ -163,7 +163,7 @@ describe('lines from production logs', () => {
     ]);
   });
 
-  it('chaincode that is not installed is the reason, by gateway and by SDK', () => {
+  it('names a chaincode that is not installed as the reason, for gateway and SDK clients', () => {
     const reason = "chaincode definition for 'manifest' exists, but chaincode is not installed";
     expect(ftlOf(fieldCase('chaincode-not-installed/gateway/peer0-nordfracht.log'))[1]).toMatchObject({
       point: 'endorse.result',

@@ -30,7 +30,7 @@ describe('a refused call that only the access log shows', () => {
     ]);
   });
 
-  it('names the caller where its TLS certificate does', () => {
+  it('names the caller from its TLS certificate', () => {
     const error =
       'request unauthorized due to incorrect timestamp 2026-11-21T00:00:00Z, peer time 2026-11-21T01:00:00Z';
     expect(ftlOf(ended('ProcessProposal', error, { 'grpc.peer_subject': 'CN=app.one,C=US' }))).toMatchObject([
@@ -42,7 +42,7 @@ describe('a refused call that only the access log shows', () => {
     'no peers available to evaluate chaincode cc in channel c',
     'failed to find any endorsing peers for org(s): TwoMSP',
     'no orderer nodes available',
-  ])('may be one of the gateway: %s', (reason) => {
+  ])('records a refused call of the gateway: %s', (reason) => {
     expect(ftlOf(ended('Endorse', `rpc error: code = Unavailable desc = ${reason}`))).toMatchObject([
       { event: 'request_refused', error: `${reason} (called from 1.1.1.1:1)` },
     ]);

@@ -160,12 +160,12 @@ describe('the problems that a node logs about itself', () => {
     expect(told('nodeCmd', ['Received signal: 10 (user defined signal 1)'])).toEqual([]);
   });
 
-  it('nothing of a warning about an expiry time that was never set', () => {
+  it('ignores a warning about an expiry time that was never set', () => {
     const warning = 'Certificate of o2 from o2.one:7050 for channel c expires in less than -2562047h47m16.854775808s';
     expect(told('orderer.common.cluster.step', [warning])).toEqual([]);
   });
 
-  it('nothing of a stream that the peer ended itself', () => {
+  it('ignores a stream that the peer ended itself', () => {
     const reading = 'Encountered an error reading from deliver stream: rpc error: code =';
     const fields = { ...c, 'orderer-address': ORDERER };
     expect(told('peer.blocksprovider', [`${reading} Canceled desc = context canceled`, fields])).toEqual([]);
@@ -200,7 +200,7 @@ describe('the problems that a node logs about itself', () => {
       ['Successfully sent StepRequest to 2 after failed attempt(s)', c],
       'consenter_unreachable',
     ],
-  ])('and when it is over: %s, %j', (logger, began, ended, event) => {
+  ])('records the end of a problem: %s, %j', (logger, began, ended, event) => {
     expect(told(logger, began, ended)).toEqual([`${event} began c`, `${event} ended c`]);
   });
 
@@ -213,7 +213,7 @@ describe('the problems that a node logs about itself', () => {
     expect(events.flatMap(({ error }) => error ?? [])).toEqual([lines[1]![0]]);
   });
 
-  it('how long a request had been forwarded when it complains about the same request', () => {
+  it('records how long a request had been forwarded when the node complains about that request', () => {
     const forward = (id: string): Line => [`Request {aa ${id}} timeout expired, forwarding request to leader: 1`, c];
     const complaint: Line = ['Request {aa 01} leader-forwarding timeout expired, complaining about leader: 1', c];
     const waited = (...lines: Line[]) =>
@@ -224,7 +224,7 @@ describe('the problems that a node logs about itself', () => {
     expect(waited(forward('02'), complaint)).toEqual([undefined]);
   });
 
-  it('which peers it reaches again', () => {
+  it('records which peers the node reaches again', () => {
     const down = entries('gossip.comm', [
       ["p1.one:7051, PKIid:aa isn't responsive: EOF"],
       ["p2.one:7051, PKIid:bb isn't responsive: EOF"],
@@ -287,7 +287,7 @@ describe('a process that ends', () => {
     `${at} 0001 INFO [x] f -> y`,
     '{"level":"info","ts":1795224288.082,"name":"x","caller":"a.go:1","msg":"y"}',
     'ts=1795224288.082 level=info name=x caller=a.go:1 msg=y',
-  ])("has the time of the last entry in Go's own words, after a restart of the collector too: %s", (line) => {
+  ])("gives Go's crash message the time of the last entry, also after a restart of the collector: %s", (line) => {
     const before = fabricLog.create({ fallbackName: 'node' });
     before.line(line);
     const after = fabricLog.create({ fallbackName: 'node' }, JSON.parse(JSON.stringify(before.snapshot())));
