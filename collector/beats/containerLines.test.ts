@@ -18,7 +18,7 @@ const TIME = '2026-01-01T00:00:00.123456789Z';
 /** The length at which Docker splits a line. */
 const PIECE = 16 * 1024;
 
-/** Lines of one of our nodes: short, long, and one with what JSON escapes. */
+/** Lines of an FTL node: a short line, a long line, and a line with characters that JSON escapes. */
 const lines = [
   ownLine(1),
   ownLine(2, 40_000),

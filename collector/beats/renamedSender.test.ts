@@ -29,7 +29,7 @@ beforeEach(() => {
 });
 afterEach(() => rig.remove());
 
-/** Sends the events to a collector that is started for them, so that it knows earlier ones only from the store. */
+/** Sends the events to a newly started collector, which knows earlier events only from the store. */
 async function ship(to: BeatsRig, ...windows: object[][]): Promise<void> {
   const client = await to.connected({ orderMs: 1 });
   for (const window of windows) {
@@ -85,7 +85,7 @@ describe('lines at a known path from a new host name', () => {
   const docker = `/var/lib/docker/containers/${'ab'.repeat(32)}/${'ab'.repeat(32)}-json.log`;
   const pod = '/var/log/pods/org1_peer0-0_0b1c2d3e-0b1c-0b1c-0b1c-0b1c2d3e4f50/peer/0.log';
 
-  /** The first sender has shipped five lines of its log. The second begins at line `from` of its own. */
+  /** In each case, the first sender has shipped five lines of its log, and the second sender begins at line `from` of its log. */
   type Case = [
     title: string,
     first: Omit<Sender, 'host'> & { host?: string; log?: Buffer },

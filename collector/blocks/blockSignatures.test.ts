@@ -51,7 +51,7 @@ describe('after a migration from Raft to BFT', async () => {
     { checkExpiration: true, permittedTypes: new Set(['BFT']), now: () => new Date() },
     { signer: network.signer, bundle: () => raft, checkConsensus: () => undefined },
   ).processConfigUpdate(EnvelopeView.fromBytes(update));
-  /** Signed by one orderer. Unless it is a configuration, it names block 0 as the last one. */
+  /** Returns the next block, signed by one orderer. Unless it is a configuration, it names block 0 as the last configuration. */
   const after = (last: BlockView, envelope: EnvelopeView) =>
     new BlockWriter(genesis, network.signer).finish(
       BlockView.create({ number: last.number + 1, previousHash: last.hash }, [envelope]),
@@ -93,7 +93,7 @@ const signedAfter = (last: BlockView, by: OrdererNetwork, config?: Uint8Array, n
     config !== undefined,
   );
 
-/** @param sequences of each block after the first: that of its configuration, or null for a transaction */
+/** @param sequences for each block after the first, its configuration's sequence, or null for a transaction block */
 async function chainOf(sequences: readonly (number | null)[]): Promise<BlockView[]> {
   const network = new OrdererNetwork();
   const blocks = [network.genesis()];

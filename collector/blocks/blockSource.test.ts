@@ -262,11 +262,11 @@ describe('record IDs', () => {
     const orderers = decodeBlock(ordererCopy(realBlock(37)));
     expect(transactionsOf(orderers).map((ftl) => 'code' in ftl)).toEqual([false, false]);
     expect(ofPoint(orderers, 'block.header')[0]?.ftl.txs?.map((tx) => 'code' in tx)).toEqual([false, false]);
-    // Neither depends on the block.
+    // These two kinds of records do not depend on the block.
     const shared = new Set<string>(['node.identity', 'certificate.seen']);
     const peers = new Set(ids(decodeBlock(realBlock(37)).filter(({ record }) => !shared.has(record.ftl.point))));
     expect(ids(orderers).filter((id) => peers.has(id))).toEqual([]);
-    // A configuration in it was accepted by the orderers: that is enough.
+    // A configuration needs no validation code, because the orderers have accepted it.
     expect(ofPoint(decodeBlock(ordererCopy(realBlock(67))), 'channel.config')).toHaveLength(1);
   });
 });

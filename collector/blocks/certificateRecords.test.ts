@@ -73,7 +73,7 @@ describe('certificateFields', () => {
   });
 });
 
-/** A transaction with another creator. */
+/** Returns the transaction with another creator. */
 function createdBy(envelope: Uint8Array, idBytes: Uint8Array): Uint8Array {
   const whole = common.Envelope.deserializeBinary(envelope);
   const payload = common.Payload.deserializeBinary(whole.getPayload_asU8());

@@ -41,7 +41,7 @@ describe('the logging specification', () => {
   });
 });
 
-/** Neither a setting nor a logger nor a title above them. */
+/** Whether a line is prose, and not a setting, a logger or a heading. */
 function isText(line: string): boolean {
   return line !== '' && !/=|^ {4}|:$/.test(line);
 }

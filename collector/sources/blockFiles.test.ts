@@ -44,7 +44,7 @@ test('marks a lag when block files that arrive after the start take ten seconds 
   pass(60_000);
   expect(marks).toEqual([]);
 
-  // All at once, so that one look finds them.
+  // Move all files in at once, so that a single scan finds them.
   const staged = mkdtempSync(`${folder}-`);
   for (const number of [1, 2, 3]) {
     writeFileSync(join(staged, `block${number}`), '');

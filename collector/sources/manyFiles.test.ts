@@ -79,7 +79,7 @@ describe('the names in a large folder', () => {
     for (const number of range(1, 5)) {
       writeFileSync(rig.path(`node0.log.${number}`), '');
       expect(await rotated()).toHaveLength(number);
-      // Until the folder's time is known to be an old one.
+      // Wait until the folder's modification time is old enough for its listing to be cached.
       await new Promise((wake) => {
         setTimeout(wake, 30);
       });

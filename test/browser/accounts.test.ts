@@ -109,7 +109,7 @@ test('the reader signs in at the address that was asked for, and may not do more
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { name: 'Only administrators can see this page' }).waitFor();
   await page.getByRole('button', { name: 'Signed in as ben Org2MSP' }).waitFor();
-  // The page does not offer it, so this is what a script would do.
+  // The page does not offer this request, so send it as a script would.
   const answer = await page.request.get(addressOf('/api/v1/accounts'));
   expect(answer.status()).toBe(403);
 });

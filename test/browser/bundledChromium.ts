@@ -40,7 +40,7 @@ async function unpack(name: string, folder: string): Promise<void> {
  * function unpacks those only on AWS, and hands a half-written program to a second process that asks at the same time.
  */
 export async function bundledChromium(): Promise<Executable> {
-  // Another release has another size.
+  // The archive's size identifies the release.
   const home = join(CACHE, `chromium-${statSync(join(PACKED, 'chromium.br')).size}`);
   if (!existsSync(home)) {
     await mkdir(CACHE, { recursive: true });

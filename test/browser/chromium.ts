@@ -11,7 +11,7 @@ const SYSTEM = [
 
 const ADVICE = 'Install one (apt-get install chromium, dnf install chromium), and set CHROMIUM_PATH to it.';
 
-/** Nothing but what the test asks for: no GPU, no first-run pages, no traffic of the browser's own. */
+/** Disables everything that the test does not need: the GPU, first-run pages, and the browser's own network traffic. */
 const FLAGS = [
   '--headless',
   '--no-sandbox',
@@ -42,7 +42,7 @@ export async function findChromium(environment: NodeJS.ProcessEnv = process.env)
   return { path, environment: {} };
 }
 
-/** A real Chromium with an empty profile of its own, which is removed with it. */
+/** Launches a real Chromium with a fresh profile, which is removed when it closes. */
 export async function launchChromium(environment: NodeJS.ProcessEnv = process.env): Promise<Browser> {
   const found = await findChromium(environment);
   try {

@@ -168,7 +168,7 @@ describe('the network', () => {
     expect(everybody).toHaveLength(8);
     expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining([...everybody, 'Org1MSP/User1@org1.example.com']));
 
-    // Wider with more transactions.
+    // A line with more transactions must be wider.
     const byCount = edges.toSorted((a, b) => (a.data?.count ?? 0) - (b.data?.count ?? 0));
     const widths = byCount.map(({ width }) => width ?? 0);
     expect(widths).toEqual(widths.toSorted((a, b) => a - b));
@@ -197,7 +197,7 @@ describe('the network', () => {
     await expect.poll(() => stateOf(PEER)).toContain('health-failing');
     expect(await page.locator('.graph').getByRole('img').getAttribute('aria-label')).toContain('peer0.org1 unhealthy');
 
-    // Chosen in the picture: what is wrong, its leadership, its alerts, its calls; and the way to its page.
+    // Clicking a node in the graph shows its problems, leadership, alerts and calls, and a link to its page.
     const { x, y } = await middleOf(PEER);
     await page.mouse.click(x, y);
     await page.waitForURL((url) => url.searchParams.get('node') === PEER);

@@ -71,7 +71,7 @@ test('shows on the overview whether ledgers agree, why latency rose and which fu
   await expectFigure(before.nth(0).getByRole('link'));
   await expectFigure(before.nth(1).getByRole('link'));
 
-  // Which function fails most?
+  // The first row is the function that fails most.
   const most = page.locator('.groups tbody tr').first();
   expect(await most.innerText()).toContain('CreateAsset');
   expect(await most.locator('.stands-out').count()).toBe(1);

@@ -66,7 +66,7 @@ test('finds the transactions that Org2 started in the last hour in three clicks'
   await page.getByLabel('Organisation that started it').click();
   await page.locator('.ant-select-item-option', { hasText: 'Org2MSP' }).click();
   await expectTotal(`startedBy=Org2MSP&from=${new Date(now.getTime() - 3_600_000).toISOString()}`);
-  // Every column is in sight.
+  // Every column is visible without scrolling.
   const last = await page.getByRole('columnheader', { name: 'findings' }).boundingBox();
   expect((last?.x ?? 0) + (last?.width ?? Infinity)).toBeLessThanOrEqual(1280);
   // This size equals the same window at a zoom of 200 %.

@@ -77,7 +77,7 @@ async function connected(port: number): Promise<LumberjackClient> {
   }
 }
 
-/** All files' events as a Filebeat reads them: some of each file in turn. Halfway, it gets a new container, and with it a new host name. */
+/** Returns the events of all files, interleaved as a Filebeat reads them. Halfway, the Filebeat gets a new container and host name. */
 function eventsByContainer(logs: string): object[][] {
   const files = readdirSync(logs).map((name) =>
     filebeatEvents(gunzipSync(readFileSync(join(logs, name))), `/var/log/fabric/${basename(name, '.gz')}`),

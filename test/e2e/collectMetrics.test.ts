@@ -43,7 +43,7 @@ it('a collector without a server exports the metrics that the alert rules need',
   expect(await over).toMatchObject({ status: 0 });
 });
 
-it('says what is wrong with the address', async () => {
+it('explains an invalid metrics address', async () => {
   const taken = createServer();
   await new Promise<void>((resolve) => {
     taken.listen(0, '127.0.0.1', resolve);

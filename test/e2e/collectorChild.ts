@@ -1,6 +1,6 @@
 /**
- * A collector in a process of its own, to be killed: `node collectorChild.ts DATABASE BATCH OPEN_FILES GLOB…`. Says `ready` once it follows
- * the files, stops in good order when its standard input ends, and then says `stopped`.
+ * A collector process for a test to kill: `node collectorChild.ts DATABASE BATCH OPEN_FILES GLOB…`. It prints `ready` once it follows the
+ * files. When its standard input ends, it stops gracefully and prints `stopped`.
  */
 import { pino } from 'pino';
 import { Registry } from 'prom-client';

@@ -62,7 +62,7 @@ class Collector {
   readonly ready: Promise<void>;
   output = '';
 
-  /** @param openFiles fewer than there are logs: they are closed whenever they rest */
+  /** @param openFiles if it is below the number of logs, idle logs are closed */
   constructor(database: string, batch: number, openFiles: number, logs: readonly string[]) {
     this.child = spawn(process.execPath, [CHILD, database, String(batch), String(openFiles), ...logs], {
       stdio: ['pipe', 'pipe', 'inherit'],

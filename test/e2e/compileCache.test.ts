@@ -21,7 +21,7 @@ test('a command keeps its compiled code in the user’s cache folder', () => {
   }
 });
 
-test('commands that set different flags of V8 keep separate code, because V8 rejects that of other flags', () => {
+test('commands with different V8 flags keep separate caches, because V8 rejects code compiled with other flags', () => {
   using home = temporaryFolder();
   for (const command of ['peer', 'orderer']) {
     spawnSync(process.execPath, [FTL, command, '--help'], { env: { XDG_CACHE_HOME: home.path } });

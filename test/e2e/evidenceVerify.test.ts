@@ -13,7 +13,7 @@ it.each([
   ['period-1.zip', 0, /^Proved by hashes and signatures, if the CA certificates below are genuine and /m],
   ['reduced-1.zip', 2, /^Missing$/m],
   ['forged/one-tx-counted-500.zip', 1, /^The file is WRONG/m],
-])('`ftl evidence verify` ends for %s with status %i', async (name, status, text) => {
+])('`ftl evidence verify` exits for %s with status %i', async (name, status, text) => {
   expect(await measuredVerify(evidenceVector(name))).toMatchObject({ status, stdout: expect.stringMatching(text) });
 });
 

@@ -278,7 +278,7 @@ interface Revocation {
 
 const revocations = new WeakMap<LiveNetwork, Promise<Revocation>>();
 
-/** Once for a network: a client is put on its organisation's revocation list, by an update of the configuration. */
+/** Revokes a client through a configuration update. This happens only once for each network. */
 function revocation(network: LiveNetwork): Promise<Revocation> {
   const there = revocations.get(network) ?? revoke(network);
   revocations.set(network, there);

@@ -60,7 +60,7 @@ describe('a key in SoftHSM', () => {
     expect(signatures.filter((one) => !isLowS(curve, readEcdsaSignature(one) as EcdsaSignature))).toEqual([]);
   });
 
-  it('is found by KeyIds before AltID, and refused if it belongs to another certificate', async () => {
+  it('finds a key by KeyIds before AltID, and refuses a key that belongs to another certificate', async () => {
     const [mapped, alternative] = [newKey('P-256', 'mapped'), newKey('P-256', 'alternative')];
     const ids = { keyIds: new Map([[skiOf(mapped), 'mapped']]), altId: 'alternative' };
     expect(await (await open(mapped, ids)).signs()).toBe(true);
@@ -84,7 +84,7 @@ describe('a key in SoftHSM', () => {
     expect(lines).toEqual(['lost the HSM session, reopening it', 'HSM session recovered']);
   });
 
-  it('replaces a library that hangs, while the event loop runs on', async () => {
+  it('replaces a library that hangs, without blocking the event loop', async () => {
     const { key, clock, signs } = await open(newKey());
     process.kill(key.pid as number, 'SIGSTOP');
     const signed = signs();
@@ -93,7 +93,7 @@ describe('a key in SoftHSM', () => {
     expect(await signed).toBe(true);
   });
 
-  it('fails while the token is away, says why once, and signs again when it is back', async () => {
+  it('fails while the token is missing, logs the reason once, and signs again when it is back', async () => {
     const { key, lines, clock, signs } = await open(newKey());
     const putBack = hsm.remove();
     try {
@@ -113,7 +113,7 @@ describe('a key in SoftHSM', () => {
     ]);
   });
 
-  it('gets no further login after the PIN was changed under it', async () => {
+  it("does not try to log in again after the token's PIN was changed", async () => {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const place = { label: 'Changing', folder: join(folder.path, 'changing') };
     const changing = new SoftHsm(place.folder, place.label);
@@ -134,7 +134,7 @@ describe('a key in SoftHSM', () => {
 });
 
 describe('evidence with a key in SoftHSM', () => {
-  it('is signed by the holder of the certificate, and a wrong PIN is not tried again by the next command', async () => {
+  it("signs evidence as the certificate's holder, and does not retry a wrong PIN in the next command", async () => {
     const now = new Date();
     const auditor = issueIdentity(issueAuthority('ca', 'audit', now), 'auditor', 'client', now);
     hsm.importKey(auditor.privateKey);

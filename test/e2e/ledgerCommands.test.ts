@@ -83,12 +83,12 @@ describe('ftl ledger', () => {
     expect((lines(stdout).at(-1) as { commitHash: string }).commitHash).toBe(hex(stored.at(-1)?.commitHash ?? null));
   });
 
-  it('import: says which block was refused and why, and keeps those before it', async () => {
+  it('import reports which block was refused and why, and keeps the earlier blocks', async () => {
     const files = join(root, 'files');
     await mkdir(files);
     for (const [number, bytes] of chain.blocks.slice(0, 6).entries()) {
       const altered = Uint8Array.from(bytes);
-      // Somewhere in the transactions.
+      // Flip a bit somewhere in the transactions of block 5.
       altered[600] = number === 5 ? (altered[600] as number) ^ 1 : (altered[600] as number);
       await writeFile(join(files, `b${number}.pb`), altered);
     }
@@ -164,7 +164,7 @@ describe('ftl ledger', () => {
   });
 
   it("verify reads a Go peer's folder without changing it", async () => {
-    // Block files and nothing of ours beside them: what a Go peer has of a channel, apart from its databases.
+    // Create a folder with only block files, like a Go peer's folder without its databases.
     const folder = join(root, 'production');
     const chains = join(folder, 'ledgersData/chains/chains/mychannel');
     await mkdir(chains, { recursive: true });

@@ -54,7 +54,7 @@ afterEach(async () => {
   acknowledged.push(...steady.acknowledged);
 });
 
-/** How a call ended: gRPC status, `OK`. */
+/** Returns the gRPC status with which a call ended, or `OK`. */
 async function statusOf(call: () => Promise<unknown>): Promise<string> {
   try {
     await call();
@@ -122,7 +122,7 @@ describe('malformed requests', () => {
   });
 });
 
-/** Open files of a process, sockets among them. */
+/** Counts a process's open files, including sockets. */
 function openFiles(pid: number): number {
   return execFileSync('ls', [`/proc/${pid}/fd`], { encoding: 'utf8' }).split('\n').length;
 }
@@ -165,7 +165,7 @@ describe('a connection', () => {
 
 describe('stalled deliver clients', () => {
   it('uses bounded memory for deliver clients that do not read their blocks', async () => {
-    // Some 5 MB of blocks.
+    // Create about 5 MB of blocks.
     for (let round = 0; round < 3; round++) {
       await Promise.all([0, 1, 2, 3].map((number) => network.submit(large(number))));
     }
@@ -179,7 +179,7 @@ describe('stalled deliver clients', () => {
       const readers = Array.from({ length: 40 }, () =>
         connectHttp2(`https://127.0.0.1:${port}`, { ca: tlsRoots, servername: host }),
       );
-      // A message of gRPC: not compressed, so long.
+      // Frame the request as a gRPC message: a flag for no compression, and the length.
       const message = Buffer.concat([Buffer.alloc(5), seek]);
       message.writeUInt32BE(seek.length, 1);
       await Promise.all(
@@ -318,7 +318,7 @@ describe('the ledgers after all faults', () => {
     }
     expect(acknowledged.length).toBeGreaterThan(50);
     expect(acknowledged.filter((txId) => codes.get(txId)?.join() !== '0')).toEqual([]);
-    // The hash of a commit covers all changes of the state up to it.
+    // Comparing the last commit hash is enough, because it covers all earlier changes of the state.
     const ends = [blocks?.at(-1), others?.at(-1)].map((block) => {
       const { number, hash, metadata } = block as BlockView;
       return { number, hash, flags: metadata[TRANSACTIONS_FILTER], commitHash: metadata[COMMIT_HASH] };

@@ -17,9 +17,9 @@ type Recording = 'fabric-v3.1.5' | 'field-two-channels';
 /** A transaction's outcome, and what its trace reports. */
 interface Shape {
   readonly code: string | null;
-  /** Codes of its copies. */
+  /** The validation codes of the transaction's copies. */
   readonly duplicates: readonly (string | null)[];
-  /** `code severity`. */
+  /** The findings, each as `code severity`. */
   readonly findings: readonly string[];
 }
 
@@ -29,7 +29,7 @@ const SETTLED_MS = 5500;
 /** The client got no result, because it never submitted the transaction. */
 const NOTHING = /^$/;
 
-/** Kinds that Go networks were recorded with: the recording's step, the outcome by which its transactions of this kind are known. */
+/** The kinds that were also recorded on Go networks, each with the recording's step and the outcome that identifies its transactions. */
 const RECORDED: readonly {
   readonly recording: Recording;
   readonly step: string;
@@ -121,7 +121,10 @@ const ENDORSED_AND_REJECTED: Shape = {
   findings: ['never_ordered warning', 'rejected_by_orderer error'],
 };
 
-/** Kinds of which no recording is at hand: what Fabric's source says (core/common/validation, orderer/common/msgprocessor, core/endorser). */
+/**
+ * The kinds without a recording. Their expectations come from Fabric's source (core/common/validation, orderer/common/msgprocessor,
+ * core/endorser).
+ */
 const UNRECORDED: Partial<Readonly<Record<Kind, readonly [RegExp, Shape]>>> = {
   // Go peers were recorded at level info, at which they do not say whether they endorsed.
   'endorsed and not sent': [NOTHING, { code: null, duplicates: [], findings: ['never_ordered warning'] }],

@@ -24,7 +24,7 @@ const LAYOUT = `organizations:
 chaincodes: [{ name: assets, port: 0 }]
 `;
 
-/** `ftl start` without anything else. */
+/** Runs `ftl start` without options. */
 async function start(cwd = folder) {
   const ftl = spawnServing(['start'], { cwd });
   running.push(ftl);

@@ -22,7 +22,7 @@ chaincodes: []
 const path = mkdtempSync(join(tmpdir(), 'ftl-lost-output-'));
 const folder = new NetworkFolder(join(path, 'network'));
 let peer: PeerLayout;
-/** Takes nothing: a disk that is full. */
+/** A file descriptor that refuses all writes, like a full disk. */
 let full: number;
 let child: ChildProcess;
 

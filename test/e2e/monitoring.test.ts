@@ -98,7 +98,7 @@ const fires = ({ items }: Alerts, node: Named): boolean =>
 describe('the nodes of a live network', () => {
   const stack = new AsyncDisposableStack();
   let network: LiveNetwork;
-  /** `ftl start` with a scraper of its own; follows the records. */
+  /** An `ftl start` that scrapes the nodes itself and follows their records. */
   let scraping: Served;
   /** `ftl serve` at an address that others reach too; with Prometheus and Alertmanager. */
   let asking: Served;

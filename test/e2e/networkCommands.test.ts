@@ -23,7 +23,7 @@ afterAll(() => {
 
 describe('ftl network', () => {
   it.each([[], ['create'], ['up'], ['down'], ['status'], ['logs'], ['load'], ['add-org'], ['chaos']])(
-    'explains itself: %s',
+    'prints its help: %s',
     async (...command) => {
       const { status, stdout } = await runFtl(['network', ...command, '--help']);
       expect(status).toBe(0);
@@ -32,7 +32,7 @@ describe('ftl network', () => {
     },
   );
 
-  it('create makes a network in a folder, once', async () => {
+  it('create makes a network in a folder, and refuses to do so twice', async () => {
     const layout = join(folder, 'bank.yaml');
     writeFileSync(
       layout,
@@ -92,7 +92,7 @@ describe('ftl network', () => {
     [['add-org', 'Org3', '--dir', dir], /the network in .* is not running. Start it with `ftl network up`/],
     [['chaos', 'heal', 'peer0', '--dir', dir], /name both nodes, or none/],
     [['chaos', 'kill', 'leader', '--dir', dir], /use `kill NODE` or `kill leader CHANNEL \[ORGANISATION\]`/],
-  ])('says what is wrong with %j', async (args, message) => {
+  ])('explains the error in %j', async (args, message) => {
     const { status, stderr } = await runFtl(['network', ...args]);
     expect(status).toBe(1);
     expect(stderr).toMatch(message);
@@ -100,7 +100,7 @@ describe('ftl network', () => {
   });
 });
 
-describe('a network of its own shape, in a folder with an odd name', () => {
+describe('a network with a custom layout, in a folder with an unusual name', () => {
   const bank = join(folder, 'my bank');
   const layout = `organizations:
   - { name: Ordering-Co, domain: order.net, orderers: [{ name: o1, port: 0, adminPort: 0, operationsPort: 0 }] }

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { needs } from '#test/kit/setup/needs.ts';
 
 const BIN = fileURLToPath(new URL('../../bin', import.meta.url));
-/** The programs without any package beside them. */
+/** A folder with only the launcher, and no packages beside it. */
 let alone: string;
 beforeAll(() => {
   alone = mkdtempSync(join(tmpdir(), 'ftl-old-node-'));
@@ -26,7 +26,7 @@ function startedBy(version: string, ...program: readonly string[]) {
   return spawnSync(process.execPath, pretending(version, ...program), { encoding: 'utf8' });
 }
 
-/** An installation with a Node of its own, whose command line is this text. */
+/** Creates an installation with its own Node, and `cli` as the source of its command. */
 function installation(name: string, cli: string): string {
   const folder = join(alone, name);
   cpSync(BIN, join(folder, 'bin'), { recursive: true });
@@ -48,7 +48,7 @@ test('a Node whose SQLite is too old is refused at the start, in one sentence th
   expect(startedBy('24.10.1', join(BIN, 'ftl.js'), '--version').status).toBe(0);
 });
 
-test("npm's scripts are refused alike", () => {
+test("npm's scripts also refuse a Node that is too old", () => {
   const script = ['--import', join(alone, 'bin/requireNode.js'), '--eval', 'console.log("ran")'];
   const { status, stderr, stdout } = startedBy('22.1.0', ...script);
   expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
@@ -62,7 +62,7 @@ test('reports a missing file beside the program in one sentence', () => {
   expect(stderr).toMatch(/^This ftl was installed from its sources without being built.*--ignore-scripts=false`\.\n$/);
 });
 
-test('a Node that npm installed with ftl runs it, whatever Node started it', () => {
+test('ftl runs under the Node that npm installed with it, whichever Node started it', () => {
   const ftl = installation('installed', 'export const main = async (argv) => (console.log(argv.join()), 3);');
   const { status, stdout, stderr } = startedBy('20.1.0', ftl, 'trace', 'a b');
   expect({ status, stdout, stderr }).toEqual({ status: 3, stdout: 'trace,a b\n', stderr: '' });

@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 
-test('a peer’s ledger of format 1 is whole: chain, signatures, codes, commit hashes and state', async () => {
+test('a peer’s ledger of format 1 verifies: chain, signatures, codes, commit hashes and state', async () => {
   const verified = await runFtl(['ledger', 'verify', '--quiet', '--json', '--ledger', ledger]);
   expect({ status: verified.status, stderr: verified.stderr }).toEqual({ status: 0, stderr: '' });
   const info = await runFtl(['ledger', 'show', '--ledger', ledger, 'info']);
@@ -28,14 +28,14 @@ test('a peer’s ledger of format 1 is whole: chain, signatures, codes, commit h
   expect(history.stdout).toContain('Henri');
 });
 
-test('a network’s folder of format 1 is known with its nodes, channel and chaincode', async () => {
+test('a network’s folder of format 1 is read with its nodes, channel and chaincode', async () => {
   const status = await runFtl(['network', 'status', '--dir', network]);
   expect(status.stdout).toMatch(/^orderer\.example\.com +stopped/m);
   expect(status.stdout).toMatch(/^peer0\.org1\.example\.com +stopped/m);
   expect(status.stdout).toMatch(/^chaincode assets +stopped/m);
 });
 
-test('a network’s folder of format 1 gets a new user', async () => {
+test('a user can be added to a network’s folder of format 1', async () => {
   const { stdout } = await runFtl(['network', 'add-user', 'ann', '--dir', network]);
   expect(stdout).toMatch(/^Added ann@org1\.example\.com to Org1MSP\./);
 });

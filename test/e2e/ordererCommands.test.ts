@@ -47,7 +47,7 @@ async function channelsOf(kind: 'peer' | 'orderer') {
   return nodes.flatMap(({ name, channels }) => channels.map((channel) => ({ ...channel, node: name })));
 }
 
-/** Waits until one orderer leads, but not this one, and further blocks reach the ledger of a node of this kind. */
+/** Waits until an orderer other than `former` leads, and further blocks reach the ledger of a node of this kind. */
 async function leaderOtherThan(former = '', kind: 'peer' | 'orderer' = 'peer'): Promise<string> {
   const height = async (): Promise<number> => Math.max(0, ...(await channelsOf(kind)).map((one) => one.height ?? 0));
   let leaders: string[] = [];

@@ -163,7 +163,7 @@ const SERVING = '0801';
 const height = (): Promise<number> =>
   withPeer(org1, async (client) => (await chainInfo(client, CHANNEL, connections.signer(org1, 'Admin'))).height);
 
-/** A transaction without endorsements: ordered, and then marked invalid. */
+/** Orders a transaction without endorsements, which the peer then marks invalid. */
 async function order(): Promise<void> {
   const user = connections.signer(org1, 'User1');
   const proposal = createProposal({ channelId: CHANNEL, chaincode: 'none', args: ['x'] }, user);

@@ -97,7 +97,7 @@ describe('a real Prometheus and Alertmanager', () => {
     }
   });
 
-  it('fills the choices of every dashboard', async () => {
+  it('fills the variables of every dashboard', async () => {
     for (const { title, templating } of DASHBOARDS) {
       for (const { name, query } of templating.list) {
         const [, selector, label] = /^label_values\((.*), (\w+)\)$/.exec(query?.query ?? '') ?? [];
@@ -130,7 +130,7 @@ describe('a real Prometheus and Alertmanager', () => {
     }
   });
 
-  it('evaluates every rule; each names only what is exported', async () => {
+  it('evaluates every rule, and each rule uses only exported metrics', async () => {
     const bodies = await Promise.all(
       [
         ...(JSON.parse(readFileSync(network.folder.prometheusTargets, 'utf8')) as { targets: [string] }[]).map(
@@ -158,7 +158,7 @@ describe('a real Prometheus and Alertmanager', () => {
     }
   });
 
-  it('keeps the traces of single transactions beside the time of each stage', async () => {
+  it("keeps exemplars that link each stage's duration to a transaction", async () => {
     const exemplars = await prometheus.exemplars('ftl_stage_duration_seconds_bucket');
     expect(exemplars.length).toBeGreaterThan(0);
     const { datasources } = parse(readFileSync(join(GRAFANA, 'provisioning/datasources/prometheus.yaml'), 'utf8'));
@@ -233,7 +233,7 @@ describe('a real Prometheus on Go’s nodes', () => {
 });
 
 describe('a real Prometheus at operations services with TLS', () => {
-  it('reads nodes whose authority it knows and which know its own, by the lines that the configuration has for it', async () => {
+  it('scrapes nodes over mutual TLS with the settings that the configuration provides', async () => {
     await using stack = new AsyncDisposableStack();
     const folder = mkdtempSync(join(tmpdir(), 'ftl-operations-'));
     stack.defer(() => rmSync(folder, { recursive: true }));

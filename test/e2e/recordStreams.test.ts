@@ -23,7 +23,7 @@ const NODE = 'peer0.Org1MSP';
 const folder = mkdtempSync(join(tmpdir(), 'ftl-record-streams-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Starts of a node one after the other, into files that rotate; `between` is called again and again. */
+/** Writes the records of several consecutive runs of a node into rotating files, and calls `between` repeatedly meanwhile. */
 async function writeRecords(path: string, starts: number, between: () => Promise<void>): Promise<number> {
   let count = 0;
   for (let start = 0; start < starts; start++) {

@@ -66,7 +66,7 @@ afterAll(async () => {
   folder.remove();
 });
 
-/** Replaces certificate and key one after the other, by a certificate that expires in three days. */
+/** Replaces the certificate and then the key. The new certificate expires in three days. */
 function renew(organization: OrganizationLayout, files: { certificate: string; key: string }, key: 'same' | 'new') {
   const { tlsCaCertificate } = pathsOf(organization);
   const ca = readdirSync(dirname(tlsCaCertificate)).find((name) => name.endsWith('_sk')) as string;
@@ -133,7 +133,7 @@ const anyChange: ConfigChange = valueChange(['Orderer'], 'BatchTimeout', () => {
 });
 
 describe('renewed TLS certificates', () => {
-  it('are used by peers for their listeners, gossip, blocks and the expiry metric', async () => {
+  it('peers use a renewed certificate for their listeners, gossip, blocks and the expiry metric', async () => {
     const members = nodes.layout.organizations.slice(1);
     const peers: Peer[] = [];
     const started = members.map(async (organization) => {

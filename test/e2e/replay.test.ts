@@ -117,7 +117,7 @@ describe('ftl replay with the code that wrote the ledger', () => {
   it.each([
     [['--tx', idIn(54)], '--strict: 1 of 1 were skipped and may hide a change'],
     [['--since', '2200-01-01'], '--strict: no transaction was compared'],
-  ])('exits with 3 under --strict where nothing proves that the code is the same ($1)', async (args, message) => {
+  ])('exits with 3 under --strict if nothing proves that the code is the same ($1)', async (args, message) => {
     const { status, stderr } = await onLedger('--path', CHAINCODE, '--strict', ...args);
     expect(stderr).toContain(message);
     expect(status).toBe(3);
@@ -136,14 +136,14 @@ describe('ftl replay with the code that wrote the ledger', () => {
     expect(results).toMatchObject([{ function: 'Put', result: 'same' }]);
   });
 
-  it("reproduces what CouchDB's spelling of JSON and its rich queries gave, and skips a changed query", async () => {
+  it("reproduces results that depend on CouchDB's JSON formatting and rich queries, and skips a changed query", async () => {
     const path = changed(['stub.getQueryResult(query)', `stub.getQueryResult(query.replace('Nobody', 'Ann'))`]);
     const couchDb = vectorPath('replay', 'couchdb.blockfile.gz');
     const { results, others } = await resultsOf(ftl('assets', '--blocks', couchDb, '--path', path, '--json'));
     expect([results.length, others]).toEqual([15, ['7 Query rich_query']]);
   });
 
-  it('skips what reads state from before the first block or from a gap, and a call to a chaincode that was not given', async () => {
+  it('skips transactions that read state from before the first block or from a gap, or call a chaincode that was not given', async () => {
     const blocks = join(folder.path, 'later');
     mkdirSync(blocks);
     for await (const { block } of ledgerBlocks(LEDGER)) {
@@ -167,7 +167,7 @@ describe('ftl replay with the code that wrote the ledger', () => {
 });
 
 describe('ftl replay with changed code', () => {
-  it('finds with --twice what a process keeps in memory, although its first run equals the block', async () => {
+  it('finds with --twice state that a process keeps in memory, although its first run equals the block', async () => {
     const path = changed(['Size: 5', 'Size: (globalThis.size = (globalThis.size ?? 4) + 1)']);
     const { stdout } = await onLedger('--path', path, '--tx', idIn(9), '--twice');
     expect(stdout).toContain('`Size` is not deterministic in a write  a1: 5 → 6');

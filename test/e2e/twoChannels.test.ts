@@ -4,7 +4,7 @@ import type { Trace } from '#trace/trace.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type Measured, traceRecording } from '../truth/measure.ts';
 
-/** A network that FTL was not built on: two channels with other peers each, names of every kind. */
+/** A network that was not used to develop FTL. It has two channels with different peers, and unusual names. */
 const FOLDER = join(import.meta.dirname, '../vectors/field-two-channels');
 
 interface Sent {
@@ -92,7 +92,7 @@ describe.each(CHANNELS)('channel %s', (channel) => {
     expect(traced.toSorted(byId)).toEqual(truth.toSorted(byId));
   });
 
-  test('its peers have committed everything, and no others are spoken of', () => {
+  test("the channel's peers have committed everything, and no other peers are named", () => {
     for (const { number, commits } of blocks) {
       expect(Object.keys(commits).toSorted(), `block ${number}`).toEqual(scenario.channels[channel]);
     }
@@ -122,7 +122,7 @@ test('the traces match what the clients saw', () => {
   }
 });
 
-test('the gateway that was asked, and an orderer for what it submitted', () => {
+test('names the gateway that was called, and an orderer for each submitted transaction', () => {
   for (const sent of scenario.transactions.filter(({ via, kind }) => via === 'gateway' && kind === undefined)) {
     const { edges, block } = traceOf(sent);
     const from = edges.filter(({ point, to }) => (point === 'endorse' || point === 'gateway') && to === sent.gateway);
@@ -157,7 +157,7 @@ test('each block’s path is known, except for the genesis block, with which pee
   }
 });
 
-/** Step → what may be found in its transactions. All others are healthy, and nothing may be found in them. */
+/** The findings that each step's transactions may have. The transactions of all other steps must have none. */
 const FINDINGS: Readonly<Record<string, readonly string[]>> = {
   mvcc: ['mvcc_conflict'],
   phantom: ['phantom_read'],
@@ -170,7 +170,7 @@ const FINDINGS: Readonly<Record<string, readonly string[]>> = {
   'peer down': ['late_commit'],
 };
 
-test('nothing is found in healthy transactions, and what is wrong is found', () => {
+test('healthy transactions have no findings, and faulty transactions have the right findings', () => {
   for (const sent of scenario.transactions) {
     const found = traceOf(sent).findings.map(({ code }) => code);
     const allowed = FINDINGS[sent.step] ?? [];

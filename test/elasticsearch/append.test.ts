@@ -71,7 +71,7 @@ it('writes checkpoints last, and counts the records of a failed attempt as new',
   const store = await openElasticsearchStore(connection);
   const records: readonly StoredRecord[] = exampleRecords();
   const checkpoints = new Map([['file:a', '7']]);
-  // Records, facts, what follows from them, checkpoints.
+  // Fail each of the four requests in turn: records, facts, data derived from them, and checkpoints.
   for (let request = 0; request < 4; request++) {
     connection.failAfter = request;
     await expect(store.append(records, checkpoints)).rejects.toMatchObject({ code: 'busy' });

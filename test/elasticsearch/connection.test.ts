@@ -29,7 +29,7 @@ async function passOn(request: IncomingMessage, response: ServerResponse): Promi
   response.end(await passed.text());
 }
 
-/** A gateway before the cluster: answers by itself, or passes the request on; its URL. */
+/** Starts a proxy in front of the cluster that either answers a request itself or passes it on. Returns its URL. */
 async function gateway(answer: (request: IncomingMessage, response: ServerResponse) => boolean): Promise<string> {
   const server = createServer((request, response) => {
     if (!answer(request, response)) {

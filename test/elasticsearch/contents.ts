@@ -52,7 +52,7 @@ function hashOf(lines: readonly string[]): string {
   return hash.digest('hex');
 }
 
-/** Keys in one order: a store need not keep it. */
+/** Sorts the keys of all objects, because a store need not preserve their order. */
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) {
     return value.map(sorted);

@@ -96,7 +96,7 @@ it('gives shares to a process that joins, and summarises each transaction once',
   const follower = new ChangesFollower(joiner);
   const records = fewRecords(10);
   await leader.append(records);
-  // Shares end with a block.
+  // A share of the work always ends at a block's boundary, so 200 traces are refreshed instead of 250.
   expect(await leader.refresh({ limit: 250 })).toEqual({ refreshed: 200, remaining: 800 });
   expect((await joiner.backlog()).transactions).toBeGreaterThanOrEqual(800);
   expect((await joiner.refresh({ limit: 500 })).refreshed).toBe(400);

@@ -32,7 +32,7 @@ test('ftl store copy resumes after interruptions, and copies to Elasticsearch an
     await expect.poll(written).toBeGreaterThan(0);
     expect(await written()).toBeLessThan(expected.records);
 
-    // Ctrl-C, between two pages.
+    // Press Ctrl-C between two pages of the copy.
     const interrupted = spawnFtl(watched);
     cluster.afterBulks(8, () => interrupted.kill('SIGINT'));
     const stopped = await finished(interrupted);

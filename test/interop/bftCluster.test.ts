@@ -59,7 +59,7 @@ describe.each(cases)('%s', { timeout: 240_000, ...bft.options }, (_, tools, mix)
   });
   afterAll(() => stack.disposeAsync());
 
-  it("lets each lead in turn, and counts each one's votes", async () => {
+  it("lets each orderer lead in turn, and counts each orderer's votes", async () => {
     const waiting = async (): Promise<readonly string[]> => {
       const proposers = new Set((await decisions(FIRST)).map(({ proposer }) => proposer));
       return HOSTS.filter((host) => !proposers.has(host));
@@ -79,7 +79,7 @@ describe.each(cases)('%s', { timeout: 240_000, ...bft.options }, (_, tools, mix)
     expect(new Set((await decisions(OTHER)).map(({ proposer }) => proposer))).toEqual(new Set(HOSTS));
   });
 
-  it('changes the view from a killed leader of each kind to one of the other, and takes the killed one back', async () => {
+  it('changes the view from a killed Go leader to an FTL leader and vice versa, and readmits the killed orderer', async () => {
     const changes: string[] = [];
     while (!changes.includes('go to ours') || !changes.includes('ours to go')) {
       expect(changes.length, changes.join(', ')).toBeLessThan(8);

@@ -26,7 +26,7 @@ async function smartBftSeries(network: InteropNetwork, host: string): Promise<Re
 const bft = await bftReleases();
 
 describe.each(bft.cases)("SmartBFT's metrics (%s)", { ...bft.options, timeout: 240_000 }, (_, tools) => {
-  it('are those of a Go follower in the same cluster, before and after a view change', async () => {
+  it("FTL's metrics equal those of a Go follower in the same cluster, before and after a view change", async () => {
     await using network = await InteropNetwork.start(tools, {
       material: 'ours',
       nodes: { [LEADER]: 'go', [NEXT_LEADER]: 'go', [GO]: 'go', 'peer0.org1.example.com': 'go' },

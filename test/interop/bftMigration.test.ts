@@ -126,7 +126,7 @@ describe.each(bft.cases)(
         .toBe(orderers.members.length);
     });
 
-    it('deliver the chain to peers of both kinds, at last only from ours, and to our removed orderer', async () => {
+    it("deliver the chain to Go's and FTL's peers, finally only from FTL's orderers, and to FTL's removed orderer", async () => {
       // Once removed, it keeps its streams open without blocks. A Go peer that has joined the channel as one of Raft would wait there.
       await network.stopNode(GO_2);
       await orderers.update(OURS_1, orderers.endpoints([OURS_1, OURS_3]));

@@ -108,7 +108,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
       : 'refused';
   }
 
-  it('endorse generated values alike: from CouchDB, from the cache and in ranges', async () => {
+  it('both peers endorse generated values alike: from CouchDB, from the cache and in ranges', async () => {
     const first = await forAll((key, value) => submit(['put', '', key, hex(value)]));
     expect(new Set(first)).toEqual(new Set(['VALID', 'refused']));
     const read = await forAll(async (key, value) => (await propose(['get', '', key])).result !== hex(value));
@@ -130,12 +130,12 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     ['{"selector":{}}', 200],
     ['{"selector":{},"fields":["a"]}', 200],
     ['{"selector":{},"sort":["a"]}', 500],
-  ])('answer the rich query %s alike', async (query, status) => {
+  ])('both peers answer the rich query %s alike', async (query, status) => {
     expect((await propose(['query', query, '40'])).status).toBe(status);
   });
 
   // Before any key has a policy. After that, Go looks for the policy of an invalid key, fails, and stops the channel.
-  it('give the same codes to writes that no peer with CouchDB endorses', async () => {
+  it('both peers give the same codes to writes that no peer with CouchDB endorses', async () => {
     const endorsers = sides().map(({ organization, peer }) =>
       readSigner(network.folder.organization(organization).node(peer.host).msp, organization.mspId),
     );
@@ -152,7 +152,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     expect(new Set(codes)).toEqual(new Set(['VALID', 'INVALID_WRITESET']));
   });
 
-  it('endorse private values, key policies and invalid keys alike', async () => {
+  it('both peers endorse private values, key policies and invalid keys alike', async () => {
     const written = hex(Buffer.from('{"b": 1.0, "a": "<"}'));
     expect(await Promise.all(['', 'Kept'].map((name) => submit(['put', name, 'own', written])))).toEqual([
       'VALID',
@@ -167,7 +167,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     expect((await propose(['put', '', '', written])).status).toBe(500);
   });
 
-  it('have the same codes and commit hashes in all blocks', async () => {
+  it('both peers have the same codes and commit hashes in all blocks', async () => {
     const [ours, go] = await Promise.all(
       sides().map(({ organization, client }) => {
         const signer = connections.signer(organization, 'Admin');
@@ -187,7 +187,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     expect(ours).toEqual(go);
   });
 
-  it('write the same snapshot, and join that of the other', async () => {
+  it("both peers write the same snapshot, and can join from the other's snapshot", async () => {
     const { height } = await chainInfo(network.peerOf(GO));
     const snapshotOf = async (host: string): Promise<{ folder: string; hashes: string }> => {
       await reaches(network.peerOf(host), height);

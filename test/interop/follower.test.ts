@@ -153,7 +153,7 @@ describe.each(cases)("FTL's orderer in a channel that a Go orderer started (%s)"
     await orderTransaction(OURS);
   });
 
-  it('lets a Go orderer onboard from it alone', async () => {
+  it("lets a Go orderer onboard with FTL's orderer as its only source", async () => {
     await remove(THEIRS);
     const block = await update((config) => (batchSize(config)['max_message_count'] = 9));
     await reaches(OURS, 'consenter active');

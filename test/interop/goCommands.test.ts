@@ -187,7 +187,7 @@ describe.each(cases)("Go's commands drive FTL's network (%s)", (_, tools, materi
     await expect.poll(async () => batchSize(await currentConfig(network, peer1))['max_message_count']).toBe(7);
   });
 
-  it('peer channel signconfigtx, update: an organisation more, whose peer joins and reads', async () => {
+  it('peer channel signconfigtx, update: adds an organisation, whose peer joins and reads', async () => {
     const org3 = network.organization('Org3');
     const print = ['-configPath', network.folder.path, '-printOrg', org3.mspId];
     const { stdout } = await tools.run('configtxgen', print);

@@ -60,7 +60,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       });
       afterAll(() => network[Symbol.asyncDispose]());
 
-      it('all others get them, also one that was away', async () => {
+      it('all other peers get the blocks, including a peer that was down', async () => {
         await order(network, leader, 3);
         expect(await lastBlocks(network, PEERS, 4)).toHaveLength(1);
         for (const away of [OURS2, GO2]) {

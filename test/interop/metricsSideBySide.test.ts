@@ -33,7 +33,7 @@ const FAILED_WRITE = /^chaincode_shim_requests_completed.*chaincode="assets".*su
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
-describe.each(cases)('After the same has happened to them (%s)', (_, tools) => {
+describe.each(cases)("the metrics of FTL's and Go's nodes after the same workload (%s)", (_, tools) => {
   let told: Record<Maker, Record<(typeof KINDS)[number], Map<string, string>>>;
 
   beforeAll(async () => {

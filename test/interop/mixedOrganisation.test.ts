@@ -59,7 +59,7 @@ describe.each(await GoTools.all())("an organisation of FTL's and Go's peers ($re
   });
   afterAll(() => stack.disposeAsync());
 
-  it('commits the same through both gateways while peers stop and start, and one trace shows them all', async () => {
+  it('commits the same transactions through both gateways while peers stop and start, and one trace shows all peers', async () => {
     const loads: ApplicationLoad[] = [];
     {
       await using running = new AsyncDisposableStack();

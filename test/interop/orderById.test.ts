@@ -14,7 +14,7 @@ const RAFT = { TickInterval: '100ms', ElectionTick: 20, HeartbeatTick: 1, MaxInf
 const releases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
 describe.each(releases)('a channel that orders by ID (%s)', { timeout: 240_000 }, (_, tools) => {
-  it("is written by configtxgen, committed by Go's peer, and refused by Go's orderer", async () => {
+  it("configtxgen writes the channel, Go's peer commits its blocks, and Go's orderer refuses it", async () => {
     await using network = await InteropNetwork.start(tools, {
       material: 'ours',
       nodes: { [OF_GO]: 'go', [PEER]: 'go' },

@@ -12,7 +12,7 @@ const ORDERER = 'orderer.example.com';
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
-describe.each(cases)("FTL's orderer refuses in Go's words (%s)", (_, tools) => {
+describe.each(cases)("FTL's orderer refuses requests with the same messages as Go's (%s)", (_, tools) => {
   const networks: InteropNetwork[] = [];
 
   beforeAll(async () => {

@@ -118,7 +118,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       expect(await orderers.leader()).toBe(leader);
     });
 
-    it('elects another leader when the leader stops, and takes it back', async () => {
+    it('elects another leader when the leader stops, and readmits the stopped orderer', async () => {
       const leader = await orderers.leader();
       await network.stopNode(leader);
       await orderers.grows(await orderers.leader(orderers.members.filter((host) => host !== leader)), 3);

@@ -19,7 +19,7 @@ const RAFT = {
 
 const releases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
-describe.each(releases)('a single consenter without a log of ours (%s)', { timeout: 240_000 }, (_, tools) => {
+describe.each(releases)('a single consenter without an FTL Raft log (%s)', { timeout: 240_000 }, (_, tools) => {
   it("takes over from Go, grows by two Go orderers, and loses nothing when it is removed under Go's lead", async () => {
     const nodes: Record<string, Maker> = {
       [FOUNDER]: 'go',

@@ -12,7 +12,7 @@ const [OURS, GO, OTHER] = ['peer0.org1.example.com', 'peer1.org1.example.com', '
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
-describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
+describe.each(cases)("FTL's peer refuses requests with the same messages as Go's (%s)", (_, tools) => {
   let network: InteropNetwork;
   const stack = new AsyncDisposableStack();
 
@@ -82,7 +82,7 @@ describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
     expect(go?.said).not.toBe('');
   });
 
-  it('a rich query, followed by the settings that allow it', async () => {
+  it('refuses a rich query, and adds the settings that would allow it', async () => {
     const args = query('every', ['query', '{"selector":{}}']);
     const [ours, go] = await Promise.all([answer(OURS, args), answer(GO, args)]);
     const remedy = /\. Set ledger\.state\.stateDatabase .*? ftl\.state\.richQueries to true/;
@@ -90,7 +90,7 @@ describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
     expect({ ...ours, said: ours.said.replace(remedy, '') }).toEqual(go);
   });
 
-  it('members, not administrators, in administration', async () => {
+  it('refuses administrative commands from members who are not administrators', async () => {
     for (const args of [
       lifecycle('queryinstalled'),
       lifecycle('install', network.file('every.tgz')),

@@ -65,7 +65,7 @@ describe.each(cases)('the metrics that nodes send to a StatsD server (%s)', (_, 
         .map((line) => line.slice(prefix.length + 1).replace(/:[^:]*\|/, '|')),
     );
 
-  it("has Fabric's names, kinds and form", async () => {
+  it("sends metrics with Fabric's names, types and format", async () => {
     for (const host of [OURS, GO]) {
       await network.peerOf(host).run('channel', 'getinfo', '-c', CHANNEL);
       await network.peerOf(host).run('channel', 'fetch', 'newest', network.file('newest.block'), '-c', CHANNEL);

@@ -16,7 +16,7 @@ export async function fillOnce(folder: string, key: string, fill: (folder: strin
     try {
       renameSync(work, filled);
     } catch {
-      // Another test file was first.
+      // Another test file has filled the folder first.
       rmSync(work, { recursive: true });
     }
   }

@@ -29,7 +29,7 @@ async function check(values: string, expr: string, course: Readonly<Record<strin
 }
 
 describe('the queries of the panels', () => {
-  it('sees the first event of a counter, for an hour, and those that follow', async () => {
+  it('shows the first increase of a counter for an hour, and later increases too', async () => {
     const sum = `sum(${grown('x{code="c"}')}) or vector(0)`;
     const course = { '8m': 0, '15m': 1, '65m': 1, '80m': 0 };
     expect(await check('_x9 1x100', sum, course)).toContain('SUCCESS');

@@ -10,7 +10,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 const run = promisify(execFile);
 
 describe(`promtool`, () => {
-  it.each(['prometheus.yml', 'local.yml'])('takes %s and the rules that it names', async (file) => {
+  it.each(['prometheus.yml', 'local.yml'])('accepts %s and the rules that it names', async (file) => {
     using folder = temporaryFolder();
     cpSync(`${GRAFANA}prometheus`, folder.path, { recursive: true });
     writeFileSync(join(folder.path, 'secrets/ftl-token'), 'a token');
@@ -21,7 +21,7 @@ describe(`promtool`, () => {
   });
 
   it.each(yamlFiles('prometheus/tests').map((file) => [basename(file), file]))(
-    'finds every rule as tests/%s says',
+    'passes the rule tests in tests/%s',
     async (_, file) => {
       const { stdout } = await run(requireProgram('promtool'), ['test', 'rules', file]);
       expect(stdout).toContain('SUCCESS');
@@ -30,7 +30,7 @@ describe(`promtool`, () => {
 });
 
 describe(`amtool`, () => {
-  it('takes the example of a configuration', async () => {
+  it('accepts the example configuration', async () => {
     const { stdout } = await run(requireProgram('amtool'), ['check-config', `${GRAFANA}alertmanager/alertmanager.yml`]);
     expect(stdout).toContain('SUCCESS');
     expect(stdout).toContain('2 receivers');

@@ -122,7 +122,7 @@ const network = (fate: Fate): Node[] => [
 /** Until `EVENT`, each of these is also a network in which all nodes stay. */
 const CHANGES = ['misses a scrape', 'is restarted', 'is no target any more'] as const;
 
-describe(`a network of Go’s nodes that has nothing to do`, () => {
+describe('an idle network of Go’s nodes', () => {
   it.each<Fate>(IS_LONG ? ['stays', ...CHANGES] : CHANGES)('gives no alarm when one of them %s', async (fate) => {
     expect(await nothingFires(network(fate))).toContain('SUCCESS');
   });

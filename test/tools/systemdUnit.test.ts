@@ -11,14 +11,14 @@ import { requireProgram } from '#test/kit/setup/needs.ts';
 const FOLDER = fileURLToPath(new URL('../../deploy/systemd/', import.meta.url));
 const unit = readFileSync(join(FOLDER, 'ftl.service'), 'utf8');
 
-it('the service stores in the folder that systemd gives it', () => {
+it('the service keeps its store in the folder that systemd gives it', () => {
   const configFile = join(FOLDER, 'ftl.yaml');
   const { options } = loadOptions({ flags: {}, environment: {}, configFile });
   expect(options).toMatchObject({ store: 'sqlite:/var/lib/ftl/ftl.db', host: '127.0.0.1', signIn: 'required' });
   expect(unit).toMatch(/^StateDirectory=ftl$/m);
 });
 
-it('systemd takes the unit', async () => {
+it('systemd accepts the unit file', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-systemd-'));
   try {
     const file = join(folder, 'ftl.service');

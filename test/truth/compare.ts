@@ -211,9 +211,8 @@ function compareOne(tally: Tally, truth: Truth, tx: TruthTransaction, trace: Tra
 }
 
 /**
- * Checks traces against the truth. Each aspect counts facts: the outcome, the block with the place in it, the creator; each
- * endorser of the block; each orderer that took the transaction in; each peer's commit (at its time); each hand-over.
- * A transaction without a trace counts with all its facts as missing.
+ * Compares traces with the truth, fact by fact: the outcome, the block and position, the creator, each endorser, each orderer that accepted
+ * the transaction, each peer's commit with its time, and each call. All facts of a transaction without a trace count as missing.
  */
 export function compareWithTruth(truth: Truth, traces: readonly Trace[], options: CompareOptions = {}): Report {
   const tally = new Tally();
@@ -242,7 +241,7 @@ function line(name: string, { true: all, found, wrong }: AspectCount): string {
   return `${name.padEnd(18)} ${found}/${all}${share}, wrong ${wrong}`;
 }
 
-/** The report as a table for people: one line an aspect and an edge's point, then the first differences. */
+/** Formats the report as a table, with one line for each aspect and each kind of edge, followed by the first differences. */
 export function describeReport(report: Report, differences = 20): string {
   return [
     ...ASPECTS.map((aspect) => line(aspect, report.aspects[aspect])),

@@ -37,7 +37,7 @@ export async function measureRow(row: Row): Promise<Report> {
   return compareWithTruth(readTruth(row.recording), traces);
 }
 
-/** `docs/reference/evidence-levels.md`: what each kind of evidence finds of the truth, measured over the recorded networks. */
+/** Generates `docs/reference/evidence-levels.md`, which shows how much of the recorded networks' truth each kind of evidence finds. */
 export async function evidencePage(): Promise<string> {
   const rows: { row: Row; report: Report }[] = [];
   for (const row of EVIDENCE_ROWS) {

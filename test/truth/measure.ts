@@ -32,7 +32,7 @@ export function recordingFolder(recording: RecordingName): string {
 
 const measured = new Map<string, Promise<Measured>>();
 
-/** Imports that much of a recording into a store of its own, once for all callers, and reads every trace back. */
+/** Imports the given evidence of a recording into a separate store, once for all callers, and returns every trace. */
 export function traceRecording(folder: string, evidence: EvidenceSet): Promise<Measured> {
   const key = `${folder} ${evidence.logs} ${evidence.blocks}`;
   const result = measured.get(key) ?? measure(folder, evidence);

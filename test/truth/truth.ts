@@ -8,9 +8,9 @@ import { readFileSync } from 'node:fs';
 export type TruthPoint = 'gateway' | 'endorse' | 'broadcast' | 'deliver' | 'gossip' | 'commit';
 
 /**
- * How a hand-over is known: `log`: a line names it; `derived`: it follows from several lines (which orderer a peer was
- * subscribed to when it committed); `attempt`: it was tried and failed, nothing arrived; `unseen`: it must have happened,
- * yet no line can be tied to this transaction. Only `log` and `derived` may be demanded of FTL; none of the four is wrong.
+ * How a call is known. `log`: a line names it. `derived`: it follows from several lines, such as the orderer to which a peer was
+ * subscribed. `attempt`: it was tried and failed. `unseen`: it must have happened, but no line can be matched with this transaction. FTL
+ * must find only `log` and `derived` calls, but may state any of the four.
  */
 export type Evidence = 'log' | 'derived' | 'attempt' | 'unseen';
 
@@ -37,13 +37,13 @@ export interface TruthBlock {
   readonly txIds: readonly string[];
   /** Peer ID → time of the `kvledger` commit line. */
   readonly commits: Readonly<Record<string, string>>;
-  /** Hand-overs of the block: deliver, gossip, commit. They belong to each of its transactions. */
+  /** The block's deliver, gossip and commit edges, which belong to each of its transactions. */
   readonly edges: readonly TruthEdge[];
 }
 
 export interface TruthTransaction {
   readonly channel: string;
-  /** `block:<number>:<index>` where the channel header carries none. */
+  /** The transaction's ID, or `block:<number>:<index>` if its channel header has none. */
   readonly txId: string;
   /** `full`: some log line or block has the whole ID; `prefix`: only its first 8 digits are in the evidence. */
   readonly known: 'full' | 'prefix';
@@ -66,7 +66,7 @@ export interface TruthTransaction {
   /** Orderers that took it in, in order of time. */
   readonly orderers: readonly string[];
   readonly gateway: string | null;
-  /** Hand-overs of this transaction alone: gateway, endorse, broadcast. */
+  /** The edges of this transaction alone: gateway, endorse and broadcast. */
   readonly edges: readonly TruthEdge[];
 }
 

@@ -48,7 +48,7 @@ describe('real networks', () => {
     expect(wrongAspects(aspects)).toEqual([]);
   });
 
-  test('logs without blocks say nothing that is not true', async () => {
+  test('logs without blocks give no false statement', async () => {
     for (const level of ['info', 'all'] as const) {
       const told = traceAll(recordsOf(vectorPath('fabric-v3.1.5'), level, false));
       expect(wrongAspects(report('fabric-v3.1.5', told).aspects)).toEqual([]);
@@ -59,7 +59,7 @@ describe('real networks', () => {
     }
   });
 
-  test('logs and blocks give the traces that are written down', async () => {
+  test('logs and blocks give the traces in the snapshot', async () => {
     await expect(writtenOf('fabric-v3.1.5', debug)).toMatchFileSnapshot(fileOf('fabric-v3.1.5', 'all-logs-and-blocks'));
     await expect(writtenOf('fabric-v2.5.9', console25)).toMatchFileSnapshot(
       fileOf('fabric-v2.5.9', 'info-logs-and-blocks'),

@@ -90,7 +90,7 @@ async function failuresWith(chain: readonly Uint8Array[], changed: Uint8Array): 
 }
 
 describe('an SM3 chain with SM2 certificates', () => {
-  it('is imported with its own hashes and IDs, and without a claim about signatures', async () => {
+  it('imports an SM3 chain with its own hashes and IDs, and claims nothing about signatures', async () => {
     const { errors, blockReports, records, states } = await imported(SM3);
     expect(errors).toEqual([]);
     expect(blockReports).toEqual([expect.stringMatching(/^blocks 0 to 4 .*SM3.*does not check their signatures/)]);
@@ -110,7 +110,7 @@ describe('an SM3 chain with SM2 certificates', () => {
     }
   });
 
-  it('is verified and shown by the ledger commands, but not committed', async () => {
+  it('the ledger commands verify and show an SM3 chain, but do not commit it', async () => {
     const blocks = SM3.slice(0, 4);
     const lastHash = sm3HashOf(3);
     const ledger = ledgerOf(blocks);
@@ -172,7 +172,7 @@ it('names SM2 as the reason why a CA certificate cannot be trusted', () => {
 describe('Fabric-X', () => {
   const REFUSED = { code: 'fabric_x', message: expect.stringContaining('Fabric-X') };
 
-  it("is refused by name in each single block, also in an orderer's copy", () => {
+  it("refuses each block of Fabric-X by that name, also in an orderer's copy", () => {
     for (const bytes of [...FABRIC_X, ...FABRIC_X.map(ordererCopy), asJson(FABRIC_X[1]!)]) {
       expect(() => decodeBlock(bytes)).toThrow(expect.objectContaining(REFUSED));
     }
@@ -193,7 +193,7 @@ describe('Fabric-X', () => {
     },
   );
 
-  it('is refused by name in a ledger, in evidence and as a trusted block', async () => {
+  it('refuses Fabric-X by name in a ledger, in evidence and as a trusted block', async () => {
     expect(await imported(FABRIC_X)).toMatchObject({ errors: ['fabric_x'], records: [] });
     await expect(verified(FABRIC_X)).rejects.toMatchObject(REFUSED);
     await expect(committed(FABRIC_X)).rejects.toMatchObject(REFUSED);
@@ -206,7 +206,7 @@ describe('Fabric-X', () => {
 describe.each(['sm3', 'fabric_x'] as const)('a block with the hash of %s in a chain of Fabric', (dialect) => {
   const forged = rehashed(FABRIC[2]!, dialect);
 
-  it('is a hash mismatch, and the blocks after it are still checked', async () => {
+  it("reports a block with another dialect's hash as a hash mismatch, and still checks the later blocks", async () => {
     const chain = FABRIC.with(2, forged);
     expect(await imported(chain)).toMatchObject({
       errors: ['data_hash_mismatch'],
@@ -218,7 +218,7 @@ describe.each(['sm3', 'fabric_x'] as const)('a block with the hash of %s in a ch
     expect(await failuresWith(FABRIC, forged)).toContain('data_hash');
   });
 
-  it('does not switch off the checks by coming first', async () => {
+  it("a first block with another dialect's hash does not switch off the checks", async () => {
     const genesis = rehashed(FABRIC[0]!, dialect);
     const { errors, states } = await imported([genesis, ...FABRIC, forged]);
     expect(states.slice(-3)).toEqual(['verified', 'verified', 'verified']);
@@ -226,7 +226,7 @@ describe.each(['sm3', 'fabric_x'] as const)('a block with the hash of %s in a ch
     await expect(verified(FABRIC.with(0, genesis))).rejects.toMatchObject({ name: 'CommitError' });
   });
 
-  it('is rejected by the check that nodes apply', () => {
+  it("the nodes' own check rejects a block with another dialect's hash", () => {
     expect(() => verifyChain(view(forged), { height: 2, hash: null }, channel)).toThrow('the data hash is');
   });
 });

@@ -57,7 +57,7 @@ export interface TestLedger extends AsyncDisposable {
 export type TestLedgerOptions = BlockPipelineOptions &
   Pick<BlockPipelineModules, 'validationPlugins'> & { readonly state?: 'leveldb' | 'memory' };
 
-/** A ledger in a folder of its own, which goes with it. */
+/** Creates a ledger in a temporary folder, which is deleted with it. */
 export async function testLedger(
   options: TestLedgerOptions & { readonly channelId?: string } = {},
 ): Promise<TestLedger> {
@@ -83,7 +83,7 @@ export async function commitAll(pipeline: BlockPipeline, blocks: readonly Uint8A
   return committed;
 }
 
-/** Everything that the state holds, as text: two ledgers with the same are in the same state. */
+/** Returns the whole state as text, so that two ledgers can be compared. */
 export async function stateOf(ledger: PeerLedger): Promise<readonly string[]> {
   const lines: string[] = [];
   for await (const { namespace, key, value, metadata, version } of ledger.state.scan()) {

@@ -151,7 +151,7 @@ describe('compareWithTruth', () => {
     expect(unknown).toEqual(['cccc']);
   });
 
-  it('takes a failed attempt, an unnamed client and a commit of unknown origin as less than the truth, not as wrong', () => {
+  it('counts a failed attempt, an unnamed client and a commit of unknown origin as missing facts, not as wrong facts', () => {
     const vague = {
       ...perfect,
       creator: 'client',
@@ -174,7 +174,7 @@ describe('compareWithTruth', () => {
     expect(edgesByPoint.gossip).toBeUndefined();
   });
 
-  it('is described in lines for people', () => {
+  it('describes the differences in readable lines', () => {
     const text = describeReport(compareWithTruth(truth, [perfect]));
     expect(text).toContain('outcome            1/2 50.0 %, wrong 0');
     expect(text).toContain('bbbbbbbb22 outcome missing: not ordered');

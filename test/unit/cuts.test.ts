@@ -21,7 +21,7 @@ const LONG_AFTER = Date.parse('2030-01-01T00:00:00Z') * 1000;
 
 const pure: Tracing = (records) => Promise.resolve(traceAll(records, LONG_AFTER).traces);
 
-/** Shortened IDs, heights and the network as a store joins them. */
+/** Traces through a real store, which joins shortened IDs, heights and the network itself. */
 const stored: Tracing = async (records) => {
   const store = await openStore('sqlite::memory:');
   try {

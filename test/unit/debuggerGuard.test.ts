@@ -32,7 +32,7 @@ describe('SIGUSR1', needs('posix'), () => {
     expect(await isOpenAfter(`${SIGNAL} ${until('url()')} ${GUARD}`)).toBe(false);
   });
 
-  it('leaves no debugger open if Node opens it only after the first module', async () => {
+  it('leaves no debugger open if Node opens it only after the first module has loaded', async () => {
     expect(await isOpenAfter(`${GUARD} open(0); await new Promise(setImmediate);`)).toBe(false);
   });
 
@@ -84,7 +84,7 @@ describe('SIGUSR1', needs('posix'), () => {
     },
   );
 
-  it('reaches the process that the launcher has started under another Node', async () => {
+  it('forwards the signal to the process that the launcher has started under another Node', async () => {
     const script = join(folder.path, 'launcher.mjs');
     writeFileSync(
       script,

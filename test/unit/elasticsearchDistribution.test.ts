@@ -23,13 +23,13 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-it('refuses a cached archive that is another one', async () => {
+it('refuses a cached archive with the wrong checksum', async () => {
   mkdirSync(cache);
   writeFileSync(join(cache, ZIP), 'other');
   await expect(elasticsearchHome('/no/jdk')).rejects.toThrow(WRONG);
 });
 
-it('refuses a downloaded archive that is another one, and keeps nothing of it', async () => {
+it('refuses and deletes a downloaded archive with the wrong checksum', async () => {
   const script = [
     '#!/usr/bin/env bash',
     'for argument; do case $argument in -DoutputDirectory=*) folder=${argument#*=} ;; esac; done',

@@ -19,7 +19,7 @@ describe('what happened', () => {
     expect(messagesOf(found.trace('7e0fee16'))).toMatch(/from a peer/);
   });
 
-  it('compose-policy-failure: how many organisations the policy asks for and how many there were', async () => {
+  it('compose-policy-failure: shows how many organisations the policy requires and how many endorsed', async () => {
     const found = await importCase(['compose-policy-failure']);
     const trace = found.trace('998ee91d');
     expect(trace).toMatchObject({ state: 'invalid', code: 'ENDORSEMENT_POLICY_FAILURE' });
@@ -27,9 +27,9 @@ describe('what happened', () => {
     expect(trace.policy.satisfied).toBe(false);
   });
 
-  it('chaincode-timeout: the reason that the endorser logged', async () => {
+  it('chaincode-timeout: shows the reason that the endorser logged', async () => {
     const found = await importCase(['chaincode-timeout']);
-    // Whether other peers endorsed it, the client's SDK knows alone.
+    // Only the client's SDK knows whether other peers endorsed the transaction.
     expect(found.trace('3bb5700d').state).toBe('unknown');
     expect(messagesOf(found.trace('3bb5700d'))).toContain('timeout expired while executing transaction');
     expect(codesOf(found.trace('1da5783e'))).toEqual(['endorsement_failed', 'outcome_unknown', 'slow_stage']);
@@ -43,7 +43,7 @@ describe('what happened', () => {
     expect(messagesOf(trace)).toMatch(/may have rejected/);
   });
 
-  it('responses-do-not-match: the key and both values', async () => {
+  it('responses-do-not-match: shows the key and both values', async () => {
     const trace = (await importCase(['responses-do-not-match'])).trace('938229d7');
     expect(trace.state).toBe('rejected');
     expect(codesOf(trace)).toContain('endorsements_differ');
@@ -52,7 +52,7 @@ describe('what happened', () => {
     expect(trace.policy.satisfied).not.toBe(true);
   });
 
-  it('which-transaction-conflicted: the one that won', async () => {
+  it('which-transaction-conflicted: names the transaction that won', async () => {
     const found = await importCase(['which-transaction-conflicted'], ['quay-4']);
     expect(messagesOf(found.trace('d4e59a8b'))).toMatch(/quay-4/);
     expect(messagesOf(found.trace('d4e59a8b'))).toMatch(/block 70/);
@@ -60,7 +60,7 @@ describe('what happened', () => {
     expect(found.byText.get('quay-4')?.map(({ txId }) => txId.slice(0, 8))).toContain('d4e59a8b');
   });
 
-  it('private-data-missing: one peer that lacks the data of a collection', async () => {
+  it('private-data-missing: names the peer that lacks the data of a collection', async () => {
     const found = await importCase(['private-data-missing']);
     const written = found.trace('71b38b40');
     expect(codesOf(written)).toContain('private_data_missing');
@@ -71,21 +71,21 @@ describe('what happened', () => {
     expect(read.participants.filter(({ kind }) => kind === 'peer')).toHaveLength(1);
   });
 
-  it('commit-timeout: unknown without blocks, with what to fetch', async () => {
+  it('commit-timeout: reports an unknown outcome without blocks, and says what to fetch', async () => {
     const trace = (await importCase(['commit-timeout'])).trace('bfd60cef');
     expect(trace).toMatchObject({ state: 'unknown', code: null });
     expect(messagesOf(trace)).toMatch(/from a peer/);
     expect(messagesOf(trace)).toMatch(/nordfracht committed block 501 1 min 59 s after peer0-kaiser/);
   });
 
-  it('peer-stuck-behind: that it is behind, and its own reason', async () => {
+  it('peer-stuck-behind: reports that the peer is behind, with the reason that it logged', async () => {
     const found = await importCase(['peer-stuck-behind']);
     const trace = found.trace('b3a2a0f4');
     expect(trace.missing).toEqual([expect.stringContaining('peer1')]);
     expect(messagesOf(trace)).toMatch(/peer1-kaiser could not reach orderer0\.port\.example/);
   });
 
-  it('no-raft-leader: refused, and from when to when there was no leader', async () => {
+  it('no-raft-leader: reports the refusal, and the period without a leader', async () => {
     const found = await importCase(['no-raft-leader']);
     const gateway = found.trace('1a5eefdc');
     // The log ends before the gateway's next attempt.
@@ -96,7 +96,7 @@ describe('what happened', () => {
     }
   });
 
-  it('expired-certificates: which one has expired', async () => {
+  it('expired-certificates: names the certificate that has expired', async () => {
     const found = await importCase(['expired-certificates']);
     expect(found.drawing('4ad481f2')).toMatch(/identity expired.*Cause: A certificate/);
     expect(nodeEvents(found)).toContainEqual(
@@ -131,7 +131,7 @@ describe('what happened', () => {
     expect(codesOf(trace)).toContain('codes_diverge');
   });
 
-  it('chaincode-not-installed: the reason by gateway and by SDK', async () => {
+  it('chaincode-not-installed: shows the reason for both gateway and SDK clients', async () => {
     const gateway = await importCase(['chaincode-not-installed/gateway']);
     const sdk = await importCase(['chaincode-not-installed/sdk']);
     expect(states(gateway)).toEqual(['rejected']);
@@ -146,7 +146,7 @@ describe('what happened', () => {
     expect(found.trace('232a6e00').commits).toHaveLength(2);
   });
 
-  it('late-peer: what a peer fetches later does not make the transaction long', async () => {
+  it('late-peer: a peer that fetches a block later does not lengthen the transaction', async () => {
     const found = await importCase(['late-peer']);
     expect(found.summaries.length).toBeGreaterThan(0);
     for (const { txId } of found.summaries) {
@@ -157,7 +157,7 @@ describe('what happened', () => {
     }
   });
 
-  it('hostile-text: nothing that a terminal would obey', async () => {
+  it('hostile-text: prints no control sequence that a terminal would obey', async () => {
     const found = await importCase(['hostile-text']);
     expect(found.summaries).toHaveLength(8);
     for (const { txId, function: name } of found.summaries) {
@@ -167,7 +167,7 @@ describe('what happened', () => {
     }
   });
 
-  it('bft-gateway: four hand-overs, none refused', async () => {
+  it('bft-gateway: shows four broadcasts, none of them refused', async () => {
     const trace = (await importCase(['bft-gateway'])).trace('aa11bb22');
     const broadcasts = trace.edges.filter(({ point }) => point === 'broadcast');
     expect(broadcasts).toHaveLength(4);
@@ -175,7 +175,7 @@ describe('what happened', () => {
     expect(codesOf(trace)).not.toContain('rejected_by_orderer');
   });
 
-  it('older-releases: the line of the static leader', async () => {
+  it("older-releases: recognises the static leader's log line", async () => {
     for (const file of ['retrieve-blocks-2.2.log', 'retrieve-blocks-2.4.log']) {
       expect((await importCase([`older-releases/${file}`])).result).toMatchObject({ added: 1, deadLetters: 0 });
     }
@@ -213,7 +213,7 @@ describe('the forms in which logs were saved', () => {
   });
 
   it.each(['as-written', 'jq-pretty', 'jq-sorted', 'with-spaces'])(
-    'json-rewritten/%s is known by its fields',
+    'json-rewritten/%s is recognised by its fields',
     async (name) => {
       const written = await importCase(['json-rewritten/as-written.json.log']);
       const found = await importCase([`json-rewritten/${name}.json.log`]);
@@ -228,7 +228,7 @@ describe('the forms in which logs were saved', () => {
     expect((await importCase(['logfmt'])).summaries.length).toBeGreaterThan(0);
   });
 
-  it('log-without-id: the same with and without the number of the line', async () => {
+  it('log-without-id: gives the same result with and without entry numbers', async () => {
     const [withId, without] = [
       await importCase(['log-without-id/with-id.log']),
       await importCase(['log-without-id/without-id.log']),
@@ -252,7 +252,7 @@ describe('the forms in which logs were saved', () => {
     },
   );
 
-  it('blocks: from an orderer the outcome is unknown, with the way out; from a peer it is known', async () => {
+  it("blocks: an orderer's block gives an unknown outcome with the remedy, and a peer's block gives the outcome", async () => {
     const orderers = await importCase(['blocks/from-orderer']);
     const last = orderers.summaries.filter(({ block }) => block?.number === 8);
     expect(last.length).toBeGreaterThan(0);

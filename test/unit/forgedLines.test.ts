@@ -130,7 +130,7 @@ it('reports a crash that ends a followed log after a second', () => {
 const clockOf = (line: string) => /\d\d:\d\d:\d\d\.\d+/.exec(line)?.[0] ?? '';
 const byTime = (lines: readonly string[]) => lines.toSorted((a, b) => clockOf(a).localeCompare(clockOf(b)));
 
-describe('true lines are not taken as forged', () => {
+describe('genuine lines are not mistaken for forged lines', () => {
   const logs = ['orderer1', 'orderer2', 'orderer3'].map((node) =>
     gunzipSync(readFileSync(`test/vectors/fabric-incidents-v2.5/logs/${node}.log.gz`))
       .toString()

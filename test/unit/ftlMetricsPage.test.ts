@@ -10,7 +10,7 @@ const page = readFileSync('docs/reference/ftl-metrics.md', 'utf8');
 const named = new Set([...page.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name!));
 
 describe('the page of FTL’s own metrics', () => {
-  it('is the one that is in docs', () => {
+  it('the generated page equals the page in docs', () => {
     expect(page).toBe(ftlMetricsPage());
   });
 
@@ -25,13 +25,13 @@ describe('the page of FTL’s own metrics', () => {
     }
   });
 
-  it('has no two that are one family in OpenMetrics, where a counter’s name ends before `_total`', () => {
+  it('no two metrics form one family in OpenMetrics, which drops `_total` from a counter’s name', () => {
     const rows = [...page.matchAll(/^\| `(\w+)` \| (\w+)/gm)];
     const families = rows.map(([, name, type]) => (type === 'counter' ? name!.replace(/_total$/, '') : name!));
     expect(families.filter((name, index) => families.indexOf(name) !== index)).toEqual([]);
   });
 
-  it('and that of nodes name all of ours that rules ask for', () => {
+  it('this page and the nodes’ page together list every FTL metric that the rules use', () => {
     const nodes = readFileSync('docs/reference/metrics.md', 'utf8');
     const asked = RULES.flatMap(({ expr }) => selectorsOf(expr)).map(({ name }) => name);
     const ours = asked.filter((name) => name.startsWith('ftl_'));

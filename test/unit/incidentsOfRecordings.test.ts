@@ -150,7 +150,7 @@ describe('fabric-incidents', () => {
     const costs = inOrder(await imported('fabric-incidents')).map(({ transactions }) =>
       Object.values(transactions).join(' '),
     );
-    // Lost, rejected, invalid, delayed.
+    // Each line counts the lost, rejected, invalid and delayed transactions of one incident.
     expect(costs).toEqual([
       '0 0 4 0',
       '0 0 20 0',

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { endProcessesWith, processesWith } from '../kit/processes/leftProcesses.ts';
 import { needs } from '#test/kit/setup/needs.ts';
 
-it('finds what was left running by its environment, and ends it', needs('linux'), async () => {
+it('finds a leftover process by its environment, and ends it', needs('linux'), async () => {
   const mark = randomUUID();
   const child = spawn('sleep', ['600'], { env: { PATH: process.env['PATH'], MARK: mark }, stdio: 'ignore' });
   const ended = once(child, 'exit');

@@ -61,7 +61,7 @@ it('lets connections to this machine pass unchanged', () => {
   expect(refused).toEqual([]);
 });
 
-it('refuses another address by name, and hands none of it on', () => {
+it('refuses a connection to another address, names it, and does not pass it on', () => {
   const { connect, reached, refused } = guarded();
   connect(7051, '192.0.2.1');
   expect(refused).toEqual(['192.0.2.1:7051']);
@@ -69,7 +69,7 @@ it('refuses another address by name, and hands none of it on', () => {
   expect(JSON.stringify(reached)).not.toContain('192.0.2.1');
 });
 
-it('refuses datagrams to others, and hands on those to this machine', async () => {
+it('refuses datagrams to other hosts, and passes on datagrams to this machine', async () => {
   const reached: unknown[][] = [];
   const refused: string[] = [];
   const socket: Record<string, (...args: unknown[]) => unknown> = {
@@ -84,7 +84,7 @@ it('refuses datagrams to others, and hands on those to this machine', async () =
   expect(refused).toEqual(['192.0.2.1']);
 });
 
-it('refuses look-ups, but for localhost and what is an address already', async () => {
+it('refuses name look-ups, except for localhost and IP addresses', async () => {
   const reached: unknown[] = [];
   const refused: string[] = [];
   const resolver: Record<string, (...args: unknown[]) => unknown> = {
@@ -100,7 +100,7 @@ it('refuses look-ups, but for localhost and what is an address already', async (
   expect(refused).toEqual(['peer0.example (lookup)', 'localhost (resolveTxt)']);
 });
 
-it('goes with programs that are started, beside their own options', () => {
+it('passes the guard to child processes, in addition to their own options', () => {
   const started: unknown[] = [];
   const child: Record<string, (...args: unknown[]) => unknown> = { spawn: (options) => started.push(options) };
   guardChildren(child, '--import=guard');

@@ -13,13 +13,13 @@ const ENTRIES = [
   ['nodeCmd', 'Started peer with ID=[peer0], network ID=[dev], address=[127.0.0.1:7051]'],
 ].map(([logger, msg]) => JSON.stringify({ level: 30, time: TIME, logger, msg }));
 
-describe("log entries of FTL's nodes that have Go's words", () => {
+describe("log entries of FTL's nodes that are worded like Go's", () => {
   it.each<[string, (line: string) => string]>([
     ['as JSON', (line) => line],
     ['on a terminal', (line) => formatLogLine(line) as string],
     ['with the prefix of Compose', (line) => `orderer1  | ${line}`],
     ["in Docker's log file", (line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: TIME })],
-  ])('become neither records nor dead letters %s', (_, written) => {
+  ])('such entries become neither records nor dead letters %s', (_, written) => {
     const decoder = createStreamDecoder('auto', { fallbackName: 'node' });
     const decoded = [...ENTRIES.map((line) => decoder.line(written(line))), decoder.flush()];
     expect(decoded.filter(({ records, dead }) => records.length > 0 || dead !== undefined)).toEqual([]);

@@ -27,7 +27,7 @@ it.each([
   'A store that an earlier release filled',
   '由早期版本写入的存储',
   'as in commit 1a2b3c4',
-])('takes “%s” for history', (text) => {
+])('recognises “%s” as history', (text) => {
   expect(hasHistory(text)).toBe(true);
 });
 

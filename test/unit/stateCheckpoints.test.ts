@@ -65,7 +65,7 @@ async function running(blockToLive = 0) {
 }
 
 describe('checkpoints of a state in memory', () => {
-  it('let a killed process replay only the blocks after the last one, to the same state', async () => {
+  it('a killed process replays only the blocks after the last checkpoint, and reaches the same state', async () => {
     using folder = temporaryFolder();
     const child = spawn(process.execPath, [CHILD, folder.path], { stdio: ['ignore', 'pipe', 'inherit'] });
     const ended = once(child, 'close');
@@ -90,7 +90,7 @@ describe('checkpoints of a state in memory', () => {
     expect(await stateOf(ledger)).toEqual(await stateOf(undisturbed.ledger));
   }, 120_000);
 
-  it('are written a minute after a change, and not while nothing changes', async () => {
+  it('writes a checkpoint a minute after a change, and none while nothing changes', async () => {
     await using peer = await running();
     expect(peer.clock.pending).toBe(0);
     await peer.put('a');
@@ -103,7 +103,7 @@ describe('checkpoints of a state in memory', () => {
     expect(await stateOf(again)).toEqual(await stateOf(peer.ledger));
   });
 
-  it('are tried again after a failed write, while commits continue', async () => {
+  it('retries a failed checkpoint while commits continue', async () => {
     await using peer = await running();
     const obstacle = join(peer.checkpoints, `${CHANNEL}.new`);
     mkdirSync(obstacle);
@@ -114,7 +114,7 @@ describe('checkpoints of a state in memory', () => {
     expect(await peer.checkpoint()).toMatchObject({ block: 3 });
   });
 
-  it('lose no private data that arrived after the checkpoint for a block before it', async () => {
+  it('loses no private data that arrived after the checkpoint for an earlier block', async () => {
     await using peer = await running();
     const { transactions } = await peer.putSecret(SECRET.map(({ collections }) => ({ tx: 1, collections })));
     expect(transactions.map(({ codeName }) => codeName)).toEqual(['VALID', 'MVCC_READ_CONFLICT']);
@@ -127,7 +127,7 @@ describe('checkpoints of a state in memory', () => {
     expect(readdirSync(peer.checkpoints)).toEqual([CHANNEL]);
   });
 
-  it('do not bring back private data that has expired and left the private data store since', async () => {
+  it('does not restore private data that has expired since the checkpoint', async () => {
     await using peer = await running(1);
     await peer.putSecret(SECRET);
     await peer.checkpoint();

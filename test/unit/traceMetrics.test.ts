@@ -188,7 +188,7 @@ describe('on the recorded network', () => {
       expect(labels).toEqual({ trace_id: traceIds.get(labels['tx_id']!), tx_id: labels['tx_id'] });
     }
 
-    // Names and values may have 128 characters together: of a transaction's ID there is room for 83.
+    // An exemplar's names and values may have 128 characters in all, which leaves 83 for a transaction's ID.
     const long = await watch();
     const renamed = JSON.stringify(records).replaceAll(/[\da-f]{64}/g, (id) =>
       traceIds.has(id) ? id.padEnd(84, 'x') : id,
@@ -208,7 +208,7 @@ describe('on the recorded network', () => {
     const traces = (await allTraces(store)).filter(({ code }) => code !== null);
     const told = await read('ftl_stage_duration_seconds');
 
-    // Worked out here from the traces' edges, a different way than the server does: in milliseconds, by dates.
+    // Compute the expected values from the traces' edges, independently of the server's method.
     const endorsements = traces.flatMap(({ edges }) =>
       edges.filter(
         ({ point, status, durationUs }) => point === 'endorse' && Number(status) < 400 && status !== null && durationUs,
@@ -310,7 +310,7 @@ describe('on the recorded network', () => {
     const lacking = await store.block(CHANNEL, 21);
     const seconds = (Date.parse('2026-11-21T01:00:10Z') - Date.parse(lacking?.firstSeenAt ?? '')) / 1000;
     expect((await read('ftl_peer_behind_seconds')).get(`${CHANNEL} ${lost} Org3MSP`)).toBeCloseTo(seconds, 3);
-    // It catches up.
+    // Now the peer catches up.
     await feed(records, 1, 6 * SECOND);
     expect((await read('ftl_peer_behind_blocks')).get(`${CHANNEL} ${lost} Org3MSP`)).toBe(0);
     expect((await read('ftl_peer_behind_seconds')).get(`${CHANNEL} ${lost} Org3MSP`)).toBe(0);

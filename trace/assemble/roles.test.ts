@@ -26,7 +26,7 @@ const traceWith = (other: Partial<FtlFields>) =>
     { channel: CHANNEL, txId: TX_ID },
   );
 
-test('shows the roles and the way of a block from the committer to its endorsers, without a finding', () => {
+test('shows the roles and the path of a block from the committer to its endorsers, without a finding', () => {
   const { edges, commits, findings } = traceWith({});
   expect(commits.map(({ role }) => role)).toEqual(['committer', 'endorser', 'endorser', undefined]);
   expect(edges.filter(({ point }) => point === 'gossip')).toMatchObject([

@@ -57,7 +57,7 @@ test('raises no finding that ended before the rule begins, but counts earlier ma
   expect(minutesOf(findingsOf({ id: 'r1', from }, matchesAt([99, 101, 102])))).toEqual([[102], [101]]);
 });
 
-test('shows a rule only to those who see all that it looks at', () => {
+test('shows a rule only to viewers who may see everything that it searches', () => {
   const rule = { scope: { organizations: ['A', 'B'], channels: null }, usesContents: true };
   const sees = (organizations: string[] | null, channels: string[] | null, contents = true) =>
     maySeeRule({ visibility: { organizations, channels }, contents }, rule);

@@ -96,7 +96,7 @@ test('keeps a peer whose address another one takes over', () => {
   expect(network.resolve({ kind: 'peer', address: second }).id).toBe('Org/p0');
 });
 
-test('makes no further node of an ID under which FTL has reported a peer as unreachable', () => {
+test('creates no extra node for an ID under which FTL has reported a peer as unreachable', () => {
   const logs = [...peer('p0@Org', 0, 'a'), ...peer('p1@Org', 2, 'b'), fact(certificate('a')), fact(certificate('b'))];
   const network = buildNetwork([...logs, ...['Org/p0', 'Org/p1@Org', 'Org/peer'].map(silent)]);
   expect(network.nodes.map(({ id }) => id)).toEqual(['Org/p0', 'Org/p1']);
@@ -115,11 +115,14 @@ test('does not assign a caller with a shared TLS name to the only such peer of a
   expect(network.resolve({ kind: 'peer', name: 'peer', msp: 'Other' }).id).toBe('Other/peer');
 });
 
-test.for(['orderer', 'org1-orderer'])('makes no fourth orderer of the Raft signer %s if TLS names differ', (name) => {
-  const network = buildNetwork([...config((node) => `host${node}`), fact(signer(1, name))]);
-  expect(network.nodes.map(({ id }) => id)).toEqual(['Org/host1', 'Org/host2', 'Org/host3']);
-  expect(network.resolve(signer(1, name)).id).toBe(unknown('o1', 'orderer'));
-});
+test.for(['orderer', 'org1-orderer'])(
+  'creates no fourth orderer for the Raft signer %s if TLS names differ',
+  (name) => {
+    const network = buildNetwork([...config((node) => `host${node}`), fact(signer(1, name))]);
+    expect(network.nodes.map(({ id }) => id)).toEqual(['Org/host1', 'Org/host2', 'Org/host3']);
+    expect(network.resolve(signer(1, name)).id).toBe(unknown('o1', 'orderer'));
+  },
+);
 
 test('knows a Raft signer by the certificate in its container', () => {
   const containers = [1, 2, 3].map((node) => fact({ ...signer(node), name: `ord${node}` }));

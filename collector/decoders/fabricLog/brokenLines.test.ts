@@ -126,7 +126,7 @@ describe('a hostile line', () => {
   ];
 
   it.each(messages)('decodes a line of %s in linear time', (logger, message) => {
-    // No clock is asked: a pattern that takes the square of the length would run into the test's own limit.
+    // The test measures no time, because a quadratic pattern would run into the test's timeout.
     const first = '{"level":"info","ts":1,"name":"orderer.x","msg":""}';
     const json = JSON.stringify({ level: 'info', ts: 1, name: logger, caller: 'x', msg: message });
     const console = `2026-11-21 01:24:48.082 UTC 0001 INFO [${logger}] x -> ${message}`;

@@ -10,7 +10,7 @@ const entries = recordedLogs('fabric-v3.1.5')
   .slice(0, 420);
 const decode = (lines: readonly string[]) => decodeAll(lines, createStreamDecoder('auto', { fallbackName: 'peer0' }));
 
-/** All but what a format may leave out: the level with the warnings that only it shows, and less than a second. */
+/** Returns the records without what a format may omit: the level, the warnings that only the level reveals, and fractions of a second. */
 function told(lines: readonly string[]) {
   return decode(lines)
     .records.filter(({ ftl }) => ftl.event !== 'unrecognised')

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decodeFabric, type Network, recordedLogs } from '#test/kit/logs/recordedLogs.ts';
 
-/** Every log line that a hand-worked trace rests on is a record: at its time, of its logger. */
+/** Checks that every log line quoted by a golden trace gives a record with the same time and logger. */
 
 interface Golden {
   readonly recording: Network;

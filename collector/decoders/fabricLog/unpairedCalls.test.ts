@@ -9,7 +9,7 @@ const PROPOSALS: readonly OpenProposal[] = Array.from({ length: 8 }, (_, at) => 
   time: at >> 1,
 }));
 
-/** The rule without any shortcut. */
+/** A naive implementation of the rule, as the reference. */
 function firstGroup(calls: readonly UnpairedCall[]) {
   for (const call of calls) {
     const { method, candidates } = call;

@@ -8,6 +8,6 @@ const before = (length: number) => `${'some text '.repeat(50).slice(0, length - 
 test("a checkpoint keeps enough of a line's prefix to recognise it again", () => {
   const wrapper = prefixOf(`${before(400)}${ENTRY}`, isKnownLine);
   expect(prefixNamed(wrapper?.saved ?? '')?.open(`${before(400)}${ENTRY}`, isKnownLine)?.text).toBe(ENTRY);
-  // More would be cut off.
+  // A longer prefix would be truncated, so it is refused.
   expect(prefixOf(`${before(410)}${ENTRY}`, isKnownLine)).toBeUndefined();
 });

@@ -70,7 +70,7 @@ describe('a wrapped log gives the same records as the plain log', () => {
   });
 });
 
-/** Names that wrappers give, and the file's: which of two counts is another matter. */
+/** Removes the names that come from wrappers or from the file, because this test is not about their precedence. */
 const nameless = (all: readonly Told[]) =>
   all.map(([record, on]) => {
     const name = JSON.stringify(record['service.node.name']);

@@ -22,11 +22,11 @@ export const quorumSize = (size: number): number => Math.floor((size + tolerated
 export class BftInvariants {
   /** The blocks that any ledger has, from the genesis block. */
   readonly chain: Proposal[] = [blocks.GENESIS.proposal];
-  /** The IDs of their requests. */
+  /** The IDs of the ordered requests. */
   readonly ordered = new Set<string>();
   /** No consenter has begun a later view. */
   highestView = 0;
-  /** After each block. */
+  /** The configuration after each block. */
   readonly #configs: BftConfig[];
   readonly #liars: ReadonlySet<number>;
   /** By sequence and signed content, the honest consenters that have signed it. */
@@ -193,7 +193,7 @@ export class BftInvariants {
     return signers;
   }
 
-  /** The signature of an honest consenter has left it. */
+  /** Notes that an honest consenter has sent out a signature. */
   #published(signature: Signature): void {
     if (this.#seen.has(signature)) {
       return;

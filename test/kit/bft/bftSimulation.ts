@@ -68,7 +68,7 @@ export class BftSimulation {
   readonly #filter: PhaseFilter;
   /** Whether each view has its own blocked phases, and other faults are rare. */
   readonly #isStormy: boolean;
-  /** The next consenter that gets there crashes: amid sending such a message, before the task of such an event, or amid a save. */
+  /** The next consenter to reach this point crashes: while sending such a message, before handling such an event, or during a save. */
   #crashPoint: Message['type'] | BftEvent['type'] | 'save' | null = null;
   #muted: readonly number[] = [];
   #stormView = -1;
@@ -99,7 +99,7 @@ export class BftSimulation {
       nodes
         .slice(dice.pick([0, 0, 0, 0, 1]), toleratedFaults(nodes.length))
         .map(() => dice.pick([...FAULTS, 'equivocate'] as const));
-    // The first nodes lead first.
+    // Choose the liars among the first nodes, because they lead first.
     const ids = dice.shuffled(nodes.slice(0, faults.length + 2));
     this.faults = new Map(faults.map((fault, index) => [ids[index] as number, fault]));
     this.invariants = new BftInvariants(this.#genesis, new Set(this.faults.keys()));

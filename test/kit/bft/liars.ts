@@ -11,7 +11,7 @@ import { decodeViewData, encodeViewData } from '#node/orderer/consensus/bft/core
 import type { Dice } from '../simulation/dice.ts';
 import * as blocks from './modelBlocks.ts';
 
-/** A twin has no `Liar` of its own: two honest processes share its key. */
+/** A twin needs no `Liar`, because it consists of two honest processes that share one key. */
 export const FAULTS = ['silent', 'equivocate', 'censor', 'replay', 'twin'] as const;
 export type Fault = (typeof FAULTS)[number];
 
@@ -76,7 +76,7 @@ function censor({ dice, send }: LiarContext): Liar {
   };
 }
 
-/** Sends old messages of anybody as its own. */
+/** A liar that replays other consenters' old messages as its own. */
 function replay({ dice, heard, members, send }: LiarContext): Liar {
   return {
     round: () => {

@@ -1,11 +1,11 @@
-/** Requests, blocks and signatures as short texts. They bind what Fabric's bind: a header covers the data, but not the metadata. */
+/** Models requests, blocks and signatures as short texts. As in Fabric, a header covers the data, but not the metadata. */
 import { hash } from 'node:crypto';
 import type { Decision, Proposal, Signature, SignedViewData } from '#node/orderer/consensus/bft/core/messages.ts';
 import type { BftConfig, Request, SignedContent } from '#node/orderer/consensus/bft/core/nodeTypes.ts';
 import { decodeViewMetadata } from '#node/orderer/consensus/bft/core/wire.ts';
 
 export const NO_BYTES = new Uint8Array(0);
-/** No client has signed it. */
+/** A request that no client has signed. */
 export const FORGED_REQUEST = 'forged';
 
 export const GENESIS: Decision = {
@@ -77,7 +77,7 @@ export function refusalOf(proposal: Proposal, previous: Proposal, config: BftCon
 /** Equal for proposals with the same header and metadata, which is what a commit signature covers. */
 export const contentOf = ({ header, metadata }: Proposal): string => `${textOf(header)}|${textOf(metadata)}`;
 
-/** Anybody could compute it. The simulated liars do so only for their own IDs. */
+/** A model signature. Anybody could compute it, but the simulated liars do so only for their own IDs. */
 const seal = (signer: number, bytes: Uint8Array): string => shortHash(`${signer} ${textOf(bytes)}`);
 
 export function signProposal(signer: number, proposal: Proposal): Signature {

@@ -23,7 +23,7 @@ export interface Sent {
 /** Consenters on a network without delay, where a test says which messages are lost. */
 export class ScriptedCluster {
   readonly sent: Sent[] = [];
-  /** Consenters that do nothing. The test may speak for them. */
+  /** Consenters that do nothing. The test may send messages in their name. */
   readonly silent = new Set<number>();
   loses: (sent: Sent) => boolean = () => false;
   /** Consenters to which the first configuration gives a new key. Their view data is signed with the old one. */
@@ -76,7 +76,7 @@ export class ScriptedCluster {
     this.#settle();
   }
 
-  /** It restarts with a block as a liar has served it. */
+  /** Restarts a consenter with a block that a liar has served. */
   pulled(id: number, decision: Decision): void {
     this.#member(id).ledger.push(decision);
     this.restart(id);

@@ -34,7 +34,7 @@ export class SimulatedConsenter {
   /** Its place in the network. Twins have one ID and two addresses. */
   readonly address: number;
   readonly ledger: Decision[] = [blocks.GENESIS];
-  /** After the last block. */
+  /** The configuration after the last block. */
   config: BftConfig;
   readonly #surroundings: ConsenterSurroundings;
   readonly #unsynced = new UnsyncedWrites();

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { encodeBlock } from '#fabric/protos/blockEncoder.ts';
 import type { BlockParts, BlockView } from '#fabric/protos/blockView.ts';
 
-/** A block with other parts; a hash that goes with its data unless that is one of them. */
+/** Returns a block with some parts replaced. The data hash is recomputed unless `parts` sets it. */
 export function blockWith(block: BlockView, parts: Partial<BlockParts>): Uint8Array {
   const { number = block.number, data = block.data, metadata = block.metadata } = parts;
   const digest = createHash('sha256');

@@ -6,7 +6,7 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 /** The parameters of a generated chain. */
 export interface ChainShape {
   readonly transactions: number;
-  /** Bytes of each envelope, about. */
+  /** The approximate size of each envelope. */
   readonly envelopeBytes: number;
 }
 
@@ -31,7 +31,7 @@ function envelope(block: number, index: number, bytes: number): Uint8Array {
   return message.serializeBinary();
 }
 
-/** The block that follows `previousHash`: the same one for the same arguments. */
+/** Generates the block that follows `previousHash`. The same arguments give the same block. */
 export function generatedBlock(number: number, previousHash: Uint8Array, shape: ChainShape): BlockView {
   const data = Array.from({ length: shape.transactions }, (_, index) => envelope(number, index, shape.envelopeBytes));
   const dataHash = createHash('sha256').update(Buffer.concat(data)).digest();

@@ -40,7 +40,7 @@ const CHOSEN: Readonly<Record<(typeof VERSIONS)[number], readonly number[] | nul
   'v2.5.9': null,
 };
 
-/** Blocks of a recording that is kept with the code: enough of each kind, from block 0. */
+/** Returns the blocks of a recording in the repository, which begin at block 0 and include each kind of block. */
 export function vendoredBlocks(version: (typeof VERSIONS)[number]): RecordedSet {
   const set = vendoredRecording(version);
   const chosen = CHOSEN[version];

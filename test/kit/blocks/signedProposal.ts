@@ -18,7 +18,7 @@ export interface ProposalParts {
   readonly txId?: string;
   readonly type?: number;
   readonly epoch?: number;
-  /** Null: none. */
+  /** The proposal's timestamp. Null leaves it out. */
   readonly time?: Date | null;
   readonly identity?: Uint8Array;
   readonly signature?: Uint8Array;

@@ -10,9 +10,9 @@ export interface TestOrganization {
   readonly mspId: string;
   readonly config: Uint8Array;
   readonly client: Signer;
-  /** A peer of application organisations, an orderer of the others. */
+  /** The organisation's node: a peer for an application organisation, and otherwise an orderer. */
   readonly node: Signer;
-  /** A second one. */
+  /** A second node of the organisation. */
   readonly other: Signer;
   /** Enrols another member. An organisation that was read from files cannot. */
   readonly member?: (name: string, nodeUnit: string) => Signer;

@@ -13,7 +13,7 @@ import {
 } from '#collector/collector.ts';
 import { MemoryRecords } from './memoryRecords.ts';
 
-/** A collector over a folder of its own: quick polls, records in memory. */
+/** A collector for tests, with its own folder, short poll intervals and records in memory. */
 export class CollectorRig {
   readonly folder = mkdtempSync(join(tmpdir(), 'ftl-collector-'));
   readonly store = new MemoryRecords();
@@ -92,7 +92,7 @@ export function ownLines(from: number, to: number, padding = 0): string {
     .join('');
 }
 
-/** [from, to) */
+/** Returns the numbers from `from` up to, but not including, `to`. */
 export function range(from: number, to: number): number[] {
   return Array.from({ length: to - from }, (_, index) => from + index);
 }

@@ -10,7 +10,7 @@ import { temporaryFolder } from '../temporaryFolder.ts';
 
 const storeIn = (folder: string) => openSqliteStore(join(folder, 'ftl.db'));
 
-/** A store of the caller's own with the logs and blocks of a recording in the vectors. Closing it removes it. */
+/** Returns a private store with the logs and blocks of a recording. Closing the store removes it. */
 export async function importedRecording(name: string): Promise<TraceStore> {
   const folder = temporaryFolder();
   await fillOnce(folder.path, `recording ${name}`, async (work) => {

@@ -5,7 +5,7 @@ import { deflateSync } from 'node:zlib';
 export interface LumberjackTarget {
   readonly host?: string;
   readonly port: number;
-  /** Absent: plain text. */
+  /** Without it, the client uses plain text. */
   readonly tls?: ConnectionOptions;
 }
 

@@ -71,7 +71,7 @@ export class MemoryPlatform implements Platform {
     this.#changed();
   }
 
-  /** Two lines share each time. */
+  /** Appends lines to a container's log. Every two lines share a timestamp. */
   write({ log }: Entry, lines: string): void {
     for (const text of lines.replace(/\n$/, '').split('\n')) {
       log.push({ time: new Date(EPOCH + Math.floor(this.#lines++ / 2)).toISOString().replace('Z', '000000Z'), text });

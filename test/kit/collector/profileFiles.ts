@@ -5,7 +5,7 @@ import type { Holder } from '../organization/authority.ts';
 export const certificateOf = ({ certificate }: Holder): string => certificate.pem;
 export const keyOf = ({ privateKey }: Holder): string => privateKey.export({ format: 'pem', type: 'pkcs8' });
 
-/** `LABEL.id` of the SDKs 2. */
+/** Returns the content of a wallet file `LABEL.id`, as version 2 of the SDKs writes it. */
 export const walletEntry = (holder: Holder, mspId = 'Org1MSP') => ({
   credentials: { certificate: certificateOf(holder), privateKey: keyOf(holder) },
   mspId,

@@ -11,8 +11,8 @@ import { Podman } from './podman.ts';
 const script = (text: string): string => `#!/bin/sh\nset -e\n${text}\n`;
 
 /**
- * The scripts that the peer calls in Fabric's images, at their paths. Those of Node work, but take the versions of this checkout instead of
- * the locked ones. Those of Java and Go have no compiler: they show what they got.
+ * The scripts that the peer calls in Fabric's images, by path. The Node scripts work, but use this checkout's library versions instead of
+ * the locked ones. The Java and Go scripts have no compiler, and only print their input.
  */
 const scriptsWith = (registry: string) => ({
   '/chaincode/input/.keep': '',

@@ -98,7 +98,7 @@ export class ElasticsearchNode {
     const { JAVA_HOME: _javaHome, ...environment } = process.env;
     const child = spawn('bash', [join(this.#home, 'bin', 'elasticsearch')], {
       cwd: this.#folder,
-      // Its launcher starts the server as a process of its own: signals go to both.
+      // Its launcher starts the server as a child process, so use a process group that signals reach as a whole.
       detached: true,
       stdio: ['ignore', output, output],
       env: {
@@ -127,7 +127,7 @@ export class ElasticsearchNode {
     }
   }
 
-  /** `kill -9`; its data stay. */
+  /** Kills it with SIGKILL, and keeps its data. */
   async kill(): Promise<void> {
     this.#child = null;
     await this.#guard?.kill();
@@ -173,7 +173,7 @@ export class ElasticsearchNode {
     }
   }
 
-  /** The distribution's own, without those that choose a collector for large heaps and write a log of it. */
+  /** Returns the distribution's JVM options, without those that choose a garbage collector for large heaps and log its work. */
   async #jvmOptions(): Promise<string> {
     const shipped = (await readFile(join(this.#home, 'config', 'jvm.options'), 'utf8'))
       .split('\n')
@@ -243,7 +243,7 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
       process.kill(-pid, signal);
     }
   } catch {
-    // It has ended by itself.
+    // The process has already exited.
   }
 }
 

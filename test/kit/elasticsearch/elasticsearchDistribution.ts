@@ -23,7 +23,7 @@ export type ElasticsearchPlace =
   | { readonly javaHome: string }
   | { readonly notThere: string };
 
-/** Looks and starts nothing: ELASTICSEARCH_URL, else a JDK, and the distribution in the cache or Maven to get it with. */
+/** Finds a cluster without starting one: ELASTICSEARCH_URL, or else a JDK and either the cached distribution or Maven to download it. */
 export function elasticsearchPlace(): ElasticsearchPlace {
   const url = process.env['ELASTICSEARCH_URL'] ?? '';
   if (url !== '') {
@@ -78,6 +78,6 @@ async function checkArchive(path: string, advice: string): Promise<void> {
 }
 
 const zipIn = (folder: string) => join(folder, `elasticsearch-${ELASTICSEARCH_VERSION}.zip`);
-/** Named after the archive, so that what another archive was unpacked to is never taken for it. */
+/** The folder's name includes the archive's checksum, so that another archive's files are never mistaken for it. */
 const homeIn = (folder: string) =>
   join(folder, `elasticsearch-${ELASTICSEARCH_VERSION}-${ARCHIVE_SHA256.slice(0, 12)}`);

@@ -22,7 +22,7 @@ export class ScriptedMember {
   readonly address: string;
   /** All messages that it has received, except handshakes. */
   readonly received: GossipMessage[] = [];
-  /** Called for each of them. */
+  /** Called for each received message. */
   onMessage: (message: GossipMessage, respond: (bytes: Uint8Array) => void) => void = () => {};
   readonly #links: MemoryLinks;
   readonly #open = new Map<string, GossipLink>();
@@ -58,7 +58,7 @@ export class ScriptedMember {
     return encodeEnvelope({ payload, signature: testSignature(signer, payload), secret: null });
   }
 
-  /** An alive message; by default its own next one. */
+  /** Returns an alive message. By default, it is this member's next one. */
   alive(changes: Partial<ContentOf<'alive'>> = {}, signer: Uint8Array = this.identity.bytes): Uint8Array {
     const content: ContentOf<'alive'> = {
       kind: 'alive',

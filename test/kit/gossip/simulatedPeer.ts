@@ -95,7 +95,7 @@ export class SimulatedPeer {
     await this.gossip.start();
   }
 
-  /** Ends without a word to the others, as a crash does. */
+  /** Stops without notifying the other peers, as in a crash. */
   stop(): void {
     this.#ending?.abort();
     this.#ending = null;

@@ -19,7 +19,7 @@ export interface SimulationOptions {
   readonly settingsOf?: Readonly<Record<string, Partial<GossipSettings>>>;
 }
 
-/** Peers of several organisations in one channel, in one process and with a time of their own. */
+/** Simulates the peers of several organisations in one channel, in one process and with a virtual clock. */
 export class Simulation {
   readonly clock = new VirtualClock();
   readonly random: SeededRandom;

@@ -17,7 +17,7 @@ export function testBundle(organizations: Readonly<Record<string, readonly Ancho
   return { application: { organizations: list } } as unknown as ChannelBundle;
 }
 
-/** A peer's ledger in one channel. It takes blocks from gossip like the real one, and notes what gossip has promised and not kept. */
+/** A fake ledger of one channel. It takes blocks from gossip like the real ledger, and records each violation of gossip's contract. */
 export class TestChain implements GossipChain {
   readonly channelId: string;
   readonly blocks: BlockView[];

@@ -43,7 +43,7 @@ export function testTrust(
   };
 }
 
-/** Signs and checks with hashes. */
+/** Fake cryptography that uses hashes as signatures. */
 export class TestCrypto implements GossipCrypto {
   readonly self: KnownIdentity;
   readonly #trust: TestTrust;

@@ -46,7 +46,7 @@ const SETTINGS = {
   'controller.listener.names': 'CONTROLLER',
   'inter.broker.listener.name': 'PLAIN',
   'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAIN:PLAINTEXT,MUTUAL:SSL,SASL:SASL_SSL',
-  // A start takes several heartbeats.
+  // Use a short interval, because a start takes several heartbeats.
   'broker.heartbeat.interval.ms': 250,
   'num.network.threads': 1,
   'num.io.threads': 4,
@@ -153,7 +153,7 @@ export class KafkaBroker {
     }
   }
 
-  /** `kill -9`; its data stay. */
+  /** Kills it with SIGKILL, and keeps its data. */
   async kill(): Promise<void> {
     await this.#guard?.kill();
     this.#guard = null;

@@ -22,7 +22,7 @@ export interface MemoryTopic {
 /** Hooks with which a test disturbs one orderer's calls. Each may throw a `PartitionError`, or delay the call. */
 export interface PartitionFaults {
   readonly before?: (call: 'describe' | 'produce' | 'fetch') => void | Promise<void>;
-  /** The values are written. */
+  /** Called after the values are written. */
   readonly afterProduce?: () => void;
   /** The most records of one fetch. */
   readonly fetchLimit?: () => number;

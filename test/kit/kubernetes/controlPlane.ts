@@ -74,7 +74,7 @@ export class ControlPlane implements AsyncDisposable {
     return JSON.parse(await this.#text(method, path, body)) as Answer;
   }
 
-  /** Returns its path. */
+  /** Writes a kubeconfig, and returns its path. */
   kubeconfig(token = this.adminToken, name: string = randomUUID()): string {
     const cluster = { server: this.url, 'certificate-authority-data': btoa(this.authority.certificatePem) };
     return this.write(

@@ -4,7 +4,7 @@ import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { Namespace, Pod } from './cluster.ts';
 import { bevelOperator, fabricOperator } from './podShapes.ts';
 
-/** Puts a pod before each node of a running network: with its ports, its keys in Secrets, and what it prints. */
+/** Creates a pod for each node of a running network, with the node's ports, its keys in Secrets, and its output as the log. */
 export async function livePods(
   namespace: Namespace,
   { folder, layout }: { readonly folder: NetworkFolder; readonly layout: Layout },

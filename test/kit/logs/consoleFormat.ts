@@ -1,4 +1,4 @@
-/** A JSON entry as the console format would have shown it: the same logger and fields through Fabric's other encoder. */
+/** Converts a JSON entry to the console format, with the same logger and fields. */
 
 export type ConsoleOrder = '2.2' | '2.5';
 

@@ -6,7 +6,7 @@ import { decodeFabric } from './recordedLogs.ts';
 /** A full transaction ID. */
 export const ID = `${'a'.repeat(63)}1`;
 
-/** JSON entries of one logger, a millisecond apart: for lines that the recordings lack, in the words of Fabric's sources. */
+/** Builds JSON entries of one logger, a millisecond apart. They cover lines that the recordings lack, worded as in Fabric's sources. */
 export function entries(
   name: string,
   list: readonly (readonly [message: string, fields?: Record<string, unknown>, caller?: string])[],

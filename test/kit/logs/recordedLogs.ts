@@ -63,7 +63,7 @@ export interface DecodedLog {
   readonly dead: DeadLetter[];
 }
 
-/** A record has no member without a value: JSON would lose it. */
+/** Checks that no field of a record is undefined, because JSON would drop it. */
 function requireValues(part: object): void {
   for (const [key, value] of Object.entries(part) as [string, unknown][]) {
     if (value === undefined) {
@@ -95,7 +95,7 @@ export function decodeAll(lines: Iterable<string>, decoder: StreamDecoder): Deco
   return { records, dead };
 }
 
-/** A stock log as the decoder of stock logs reads it. */
+/** Decodes the lines of a Go Fabric log. */
 export function decodeFabric(lines: Iterable<string>, fallbackName = 'node'): DecodedLog {
   return decodeAll(lines, fabricLog.create({ fallbackName }));
 }

@@ -6,7 +6,7 @@ export function wrap(wrapper: Wrapper, example: string, line: string): string {
     return line.replaceAll('\u001b[', () => `${example.slice(0, example.indexOf('[34m'))}[`);
   }
   const inside = written(wrapper.writing, line);
-  // A function: the line may hold what `replace` takes for a pattern.
+  // Pass a function, because the line may contain `$` patterns that `replace` would expand.
   return wrapper.writing === 'anew' ? inside : example.replace('…', () => inside);
 }
 

@@ -45,7 +45,7 @@ export class Logstash {
     this.#apiPort = apiPort;
   }
 
-  /** Does not start it. */
+  /** Creates a Logstash without starting it. */
   static async create(options: LogstashOptions): Promise<Logstash> {
     const logstash = new Logstash(options, await freePort(), await freePort());
     const folder = logstash.#folder;
@@ -126,7 +126,7 @@ export class Logstash {
     return stats?.pipelines?.[pipeline]?.events?.out ?? 0;
   }
 
-  /** `kill -9`. Its queue stays. */
+  /** Kills it with SIGKILL, and keeps its queue. */
   async kill(): Promise<void> {
     const guard = this.#running?.guard;
     this.#running = null;

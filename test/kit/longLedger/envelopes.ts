@@ -48,7 +48,7 @@ export function configUpdate(ms: number): Buffer {
 }
 
 export interface AssetCall {
-  /** 0 or 1. */
+  /** The index of the organisation, 0 or 1. */
   readonly organization: number;
   readonly ms: number;
   readonly key: string;

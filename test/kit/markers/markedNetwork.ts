@@ -95,7 +95,7 @@ function misconfigured(): StoredRecord[] {
   return all.report(40, O1, 'request_refused', refusal).records;
 }
 
-/** Gives an episode a time, nodes and a channel of its own, so that it does not explain another one, and marks what its nodes log. */
+/** Gives an episode its own time, nodes and channel, so that it does not explain another episode, and adds markers to its log lines. */
 function marked(records: readonly StoredRecord[], n: number, channel = `${MARKERS.channel}${n}`): StoredRecord[] {
   const isOpen = channel === OPEN_CHANNEL;
   // Join the peers to the open channel, so that an account that sees only that channel sees them too.

@@ -16,7 +16,7 @@ interface Target {
   readonly columns?: readonly { readonly selector: string; readonly text: string }[];
 }
 
-/** A dashboard as Grafana reads it, as far as what it asks goes. */
+/** The parts of a Grafana dashboard that contain queries. */
 export interface Dashboard {
   readonly title: string;
   readonly panels: readonly {
@@ -72,7 +72,7 @@ export function isOfFtl({ expr }: Expression): boolean {
   return /\bftl_|job="ftl"|nodejs_/.test(expr);
 }
 
-/** Whether the answer has a number in it. */
+/** Whether a query's result contains a number. */
 export async function answers(prometheus: RunningPrometheus, expr: string): Promise<boolean> {
   return (await prometheus.query(expr)).some(({ value }) => Number.isFinite(value));
 }

@@ -12,7 +12,7 @@ import type { TlsMaterial } from '../organization/tlsMaterial.ts';
 
 const READY_MS = 30_000;
 const TURN_MS = 100;
-/** Scrapes and evaluations of the tests' own Prometheus: a node on a busy machine has as long to answer. */
+/** The interval of scrapes and evaluations. It is also the scrape timeout, so it must be enough for a busy machine. */
 const INTERVAL = '2s';
 /** All durations in the project's rules are divided by this, so a minute becomes three seconds. */
 const DIVISOR = 20;
@@ -56,7 +56,7 @@ function shortened(count: string, unit: keyof typeof SECONDS, divisor: number): 
   return `${Math.ceil((Number(count) * SECONDS[unit]) / divisor)}s`;
 }
 
-/** A program that serves HTTP, with a folder of its own that goes with it. */
+/** A program that serves HTTP, with its own folder, which is deleted when it stops. */
 class Server implements AsyncDisposable {
   readonly url: string;
   readonly #folder: string;
@@ -108,7 +108,7 @@ class Server implements AsyncDisposable {
 export interface PrometheusOptions {
   /** Targets of the jobs that `grafana/prometheus/prometheus.yml` has. */
   readonly jobs: { readonly fabric?: readonly Target[]; readonly ftl?: readonly Target[] };
-  /** YAML; default: the project's, of which a minute is three seconds. */
+  /** The rules as YAML. The default is the project's rules, sped up so that a minute takes three seconds. */
   readonly rules?: string;
   readonly alertmanager?: string;
   /** Set if the nodes' operations services use TLS. */
@@ -138,7 +138,7 @@ function configOf({ jobs: { ftl = [] }, alertmanager, tls }: PrometheusOptions):
   };
 }
 
-/** Its lines about TLS count. */
+/** Uncomments the configuration's TLS settings. */
 function withTls(text: string): string {
   return text.replaceAll(/^ {4}# (?=scheme:|tls_config:| {2})/gm, '    ');
 }

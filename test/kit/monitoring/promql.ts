@@ -12,10 +12,10 @@ const NUMBERS = /\b\d+(?:\.\d+)?(?:e[+-]?\d+|ms|[smhdwy])?\b/g;
 /** Quoted text; a name with the bracket that follows it; a range; matchers without a name. */
 const PARTS = /"(?:[^"\\]|\\.)*"|([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(\(|\{(?:[^}"]|"(?:[^"\\]|\\.)*")*\})?|\[[^\]]*\]|\{/g;
 
-/** Every selector of a PromQL expression. @throws where one has no name: it would select whatever there is */
+/** Returns every selector of a PromQL expression. @throws if a selector has no name, because it would select every metric */
 export function selectorsOf(expr: string): readonly Selector[] {
   const found: Selector[] = [];
-  // Within quotes nothing is replaced: matchers stay as they are.
+  // Leave quoted text unchanged, so that matchers keep their values.
   const plain = expr.replaceAll(/"(?:[^"\\]|\\.)*"|[^"]+/g, (part) =>
     part.startsWith('"') ? part : part.replaceAll(GROUPING, ' ').replaceAll(NUMBERS, '0'),
   );

@@ -37,7 +37,7 @@ export class ClusterNode {
   tls: TestConsenter;
   /** Replace it before a start, to give a BFT consenter another key. */
   signer: Signer;
-  /** New at each start. */
+  /** The metrics registry, which is replaced at each start. */
   registry = new Registry();
   readonly warnings: string[] = [];
   readonly #network: OrdererNetwork;

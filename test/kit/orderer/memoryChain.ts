@@ -76,7 +76,7 @@ export async function* requestsOf(...requests: readonly Uint8Array[]): AsyncGene
   yield* requests;
 }
 
-/** Numbers of the blocks that were sent, and the status behind them. */
+/** Returns the numbers of the blocks that were sent, followed by the final status. */
 export async function outcome(answers: AsyncIterable<Uint8Array>): Promise<readonly (number | string)[]> {
   const told: (number | string)[] = [];
   for await (const bytes of answers) {

@@ -81,7 +81,7 @@ export function txIdsOf(blocks: readonly BlockView[]): string[] {
   return blocks.flatMap(({ envelopes }) => envelopes.map(({ channelHeader }) => channelHeader.txId)).filter(Boolean);
 }
 
-/** IDs of all transactions, in order, once this one is among them. */
+/** Waits until this transaction is ordered, and returns the IDs of all transactions in order. */
 export async function orderedUpTo(orderer: Orderer, txId: string, channelId?: string): Promise<string[]> {
   const chain = chainOf(orderer, channelId);
   const signal = AbortSignal.timeout(20_000);

@@ -76,7 +76,7 @@ export class OrdererNetwork {
     this.ordererOrg = { ...organization, config: withTlsRoot(organization.config, this.tlsAuthority.pem) };
   }
 
-  /** The orderer's own. */
+  /** The orderer's own signer. */
   get signer(): Signer {
     return this.ordererOrg.node;
   }

@@ -23,7 +23,7 @@ export interface Keys {
   readonly certificatePem: string;
 }
 
-/** Orders transactions of its own until it is killed, and says which ones were acknowledged. Arguments: folder, durability. */
+/** Orders its own transactions until it is killed, and prints those that were acknowledged. Arguments: folder, durability. */
 const [folder, pending] = process.argv.slice(2) as [string, PendingDurability];
 const material = JSON.parse(readFileSync(join(folder, 'material.json'), 'utf8')) as ChildMaterial;
 const client = new Signer(material.client);

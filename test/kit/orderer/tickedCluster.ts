@@ -11,7 +11,7 @@ const TICK_MS = 20;
 const POLL_MS = 3;
 /** A leader steps down after ten ticks without an answer, and answers take real time. So it ticks only at every so many polls. */
 const LEADER_POLLS = 15;
-/** Ends a wait in which a leader has stepped down all the same: its followers vote again only once their own time passes. */
+/** Ends a wait during which a leader has stepped down, because its followers vote again only when their own clocks advance. */
 const STALLED_POLLS = 2000;
 
 /**

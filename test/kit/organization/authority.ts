@@ -30,9 +30,9 @@ export interface HolderOptions {
   readonly notBefore?: Date;
   readonly notAfter?: Date;
   readonly key?: KeyObject;
-  /** Beside the usual ones. */
+  /** Extensions in addition to the usual ones. */
   readonly more?: readonly CertificateExtension[];
-  /** Instead of the usual ones. */
+  /** Extensions that replace the usual ones. */
   readonly extensions?: readonly CertificateExtension[];
 }
 

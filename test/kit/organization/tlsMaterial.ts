@@ -12,7 +12,7 @@ export interface TlsMaterial {
   readonly client: PemPair;
 }
 
-/** An authority with a server on this machine and a client. Two calls give two that do not know each other. */
+/** Creates a CA with a server certificate for this machine and a client certificate. Each call creates an unrelated CA. */
 export function tlsMaterial(now = new Date()): TlsMaterial {
   const authority = issueAuthority('tlsca', 'test', now);
   const issue = (name: string, names: readonly string[]): PemPair => {

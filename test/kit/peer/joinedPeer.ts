@@ -25,7 +25,7 @@ export class ListSource implements BlockSource {
     this.#wake();
   }
 
-  /** Takes another block's place. */
+  /** Replaces the block with this number. */
   put(number: number, block: Uint8Array): void {
     this.#blocks[number] = block;
   }
@@ -64,7 +64,7 @@ export interface JoinedPeer extends AsyncDisposable {
   restart(): Promise<JoinedChannels>;
 }
 
-/** A peer without services: its channels, in a folder that goes with it. */
+/** Creates a peer's channels without its services, in a temporary folder that is deleted with them. */
 export async function joinedPeer(
   blocks: readonly Uint8Array[],
   options: Partial<Omit<JoinedChannelsOptions, 'folders'>> & { readonly tracer?: Partial<Tracer> } = {},

@@ -2,7 +2,7 @@ import { ledger } from '@hyperledger/fabric-protos';
 
 const { KVRWSet, KVWrite } = ledger.rwset.kvrwset;
 
-/** Private data of one collection as endorsers hand it round: a `kvrwset.KVRWSet` that writes these values. */
+/** Encodes one collection's private data as endorsers distribute it: a `kvrwset.KVRWSet` that writes these values. */
 export function privateWrites(values: Readonly<Record<string, string>>): Uint8Array {
   const set = new KVRWSet();
   for (const [key, value] of Object.entries(values)) {

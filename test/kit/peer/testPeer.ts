@@ -48,12 +48,12 @@ export interface TestPeerOptions extends Partial<EndorserOptions> {
   readonly localMsp: X509Msp;
   readonly tracer?: Tracer;
   readonly validationPlugins?: ValidationPlugins;
-  /** Instead of the real one. */
+  /** Replaces the real access checks. */
   readonly access?: AccessChecks;
   readonly modules?: Partial<EndorserModules>;
 }
 
-/** An endorser with channels, in a folder that goes with it. */
+/** An endorser with channels, in a temporary folder that is deleted with it. */
 export class TestPeer implements PeerChannels, AsyncDisposable {
   readonly joiningFromSnapshot = null;
   readonly chaincodes = new InProcessChaincodes();

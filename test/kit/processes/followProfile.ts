@@ -44,7 +44,7 @@ export async function followProfile(
 
     // The log has been read beyond the first requests.
     await expect.poll(() => ask('blocks/second/0'), PATIENTLY).toMatchObject({ commits: [expect.anything()] });
-    // Summaries follow their records.
+    // Poll, because summaries appear some time after their records.
     const outside = () => ask<Traces>('traces?channel=-');
     await expect.poll(async () => (await outside()).items.length, PATIENTLY).toBeGreaterThanOrEqual(awaited);
     const { items } = await outside();

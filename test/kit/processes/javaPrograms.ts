@@ -31,7 +31,7 @@ export async function cached(home: string, make: (work: string) => Promise<strin
   const work = await mkdtemp(join(dirname(home), 'making-'));
   try {
     await rename(await make(work), home).catch((error: NodeJS.ErrnoException) => {
-      // Another process was first.
+      // Another process may have filled the cache first.
       if (!existsSync(home)) {
         throw error;
       }

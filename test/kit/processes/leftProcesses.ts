@@ -23,7 +23,7 @@ export function processesWith(text: string): readonly LeftProcess[] {
   });
 }
 
-/** Gives them some time to end, then ends them. @returns those that had to be ended */
+/** Waits `graceMs` for these processes to exit, and then kills them. @returns the processes that had to be killed */
 export async function endProcessesWith(text: string, graceMs: number): Promise<readonly LeftProcess[]> {
   const end = performance.now() + graceMs;
   let left = processesWith(text);
@@ -35,7 +35,7 @@ export async function endProcessesWith(text: string, graceMs: number): Promise<r
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // It was quicker.
+      // The process has exited meanwhile.
     }
   }
   return left;

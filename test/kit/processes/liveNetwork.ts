@@ -108,7 +108,7 @@ export class LiveNetwork implements AsyncDisposable {
     return network;
   }
 
-  /** Starts what does not run; resolves when clients may use it. */
+  /** Starts the nodes that are not running, and resolves when clients can use the network. */
   async up(): Promise<void> {
     const { folder } = this;
     await upNetwork({ folder, commands: FTL }, { connect, onProgress: () => {} }, AbortSignal.timeout(2 * WAIT_MS));

@@ -102,8 +102,8 @@ export interface ManualShellOptions {
 export const PASSWORD = 'correct horse battery staple\n';
 
 /**
- * A folder in which the commands of the manual run as they are typed: programs for other machines are replaced, paths such as
- * /var/log/fabric lie in the folder, and ports are free ones of 127.0.0.1.
+ * A shell that runs the manual's commands as written. Programs for other machines are stubs, paths such as /var/log/fabric lie in its
+ * folder, and ports are replaced by free ports on 127.0.0.1.
  */
 export class ManualShell {
   readonly folder: string;
@@ -160,7 +160,7 @@ export class ManualShell {
       },
       stdio: ['pipe', 'pipe', 'pipe'],
     });
-    // Most commands end without reading it.
+    // Ignore write errors, because most commands exit without reading their input.
     shell.stdin.on('error', () => {});
     shell.stdin.end(PASSWORD);
     return finished(shell);

@@ -6,7 +6,7 @@ export interface Npm {
   (cwd: string, ...args: readonly string[]): Promise<string>;
 }
 
-/** The environment of a shell of its own, in which npm has another registry and a cache that holds nothing of others. */
+/** Returns a clean shell environment in which npm uses the given registry and an empty cache. */
 export function npmEnvironment(registry: string, cache: string): Readonly<NodeJS.ProcessEnv> {
   // Run by `npm test`, this has settings in its environment that are about the checkout.
   const environment = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'));
@@ -16,7 +16,7 @@ export function npmEnvironment(registry: string, cache: string): Readonly<NodeJS
   return { ...Object.fromEntries(environment), ...settings, ...others };
 }
 
-/** npm in such an environment. */
+/** Returns an npm that runs in that environment. */
 export function npmWith(registry: string, cache: string): Npm {
   const env = npmEnvironment(registry, cache);
   return async (cwd, ...args) => {

@@ -140,7 +140,7 @@ export class RolesUnderLoad {
     }
   }
 
-  /** Waits until all peers have the same height, and at least this one. */
+  /** Waits until all peers have the same height, which is at least `least`. */
   level(least = 0): Promise<number> {
     return this.#eventually('the peers', async () => {
       const heights = await Promise.all(

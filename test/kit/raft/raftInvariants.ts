@@ -7,7 +7,7 @@ import type { SimulatedNode } from './simulatedNode.ts';
 export class RaftInvariants {
   /** The committed entries, from index 1. */
   readonly history: Entry[] = [];
-  /** After the last of them. */
+  /** The voters after the last committed entry. */
   voters: readonly number[] = [];
   /** By term. */
   readonly leaders = new Map<number, { readonly id: number; commit: number }>();

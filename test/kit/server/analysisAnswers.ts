@@ -15,7 +15,7 @@ const SEARCHES = [
   'not.field=AppraisedValue>120',
   'key=m*',
 ];
-/** IDs and times of saved rules, and cursors, are each server's own. */
+/** Matches the values that differ between servers: the IDs and times of saved rules, and cursors. */
 const OWN = /"[\da-f]{12}(-[\da-f]{16})?"|"saved":\{.*?\}|"next":"[^"]*"/g;
 
 /**

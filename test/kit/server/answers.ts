@@ -9,7 +9,7 @@ export async function expectAnswer<T extends z.ZodType>(response: Response, sche
   expect({ status: response.status, body }).toMatchObject({ status: 200 });
   expect(response.headers.get('content-type')).toBe('application/json; charset=utf-8');
   const parsed = schema.parse(body);
-  // Objects drop what their schema does not name: a field that is missing here was never promised.
+  // Parsing drops the fields that the schema does not name, so equality shows that the response has no undocumented field.
   expect(parsed).toEqual(body);
   return parsed;
 }

@@ -125,7 +125,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     content: [word],
     records: ['true'],
   };
-  // Rules need names of their own, and should raise findings.
+  // Give each rule a unique name, and make it raise findings.
   const bodyFor = (n: number) => ({ name: `${user} ${n}`, threshold: undefined, includesPast: true });
   const decisions = [
     { subject: { type: 'finding', channel: CHANNEL, txId: txIdAt(PLANTED_BLOCK + 1), code: 'mvcc_conflict' } },
@@ -236,7 +236,7 @@ export async function sweptServers(storeOfTrade = () => openStore('sqlite::memor
   };
 }
 
-/** Returns their tokens. */
+/** Adds the users, and returns their tokens. */
 async function addUsers(path: string): Promise<ReadonlyMap<string, string>> {
   const file = new AccountsFile(path);
   const tokens = new Map<string, string>();

@@ -3,11 +3,11 @@ import type { MonitoringOptions } from '#server/monitoring/monitoring.ts';
 import { PEERS } from './sampleRecords.ts';
 import { type TestServer, testServer } from './runningServer.ts';
 
-/** A node of the sample records, and what the API calls it. */
+/** A node of the sample records, and its path in the API. */
 export const [NODE] = PEERS;
 export const NODE_PATH = `/api/v1/nodes/Org1MSP/${NODE}`;
 
-/** Servers that watch nodes, and operations services of nodes; all of them end with it. */
+/** Creates servers that monitor nodes, and the nodes' operations services. Disposing of it stops them all. */
 export class MonitoredServers implements AsyncDisposable {
   readonly #stack = new AsyncDisposableStack();
 
@@ -30,7 +30,7 @@ export class MonitoredServers implements AsyncDisposable {
   }
 }
 
-/** Asks until it is so. */
+/** Repeats a request until its result meets the condition. */
 export async function until<T>(ask: () => Promise<T>, so: (answer: T) => boolean): Promise<T> {
   for (;;) {
     const answer = await ask();

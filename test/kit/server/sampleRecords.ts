@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { FtlFields, StoredRecord, TraceRecord } from '#trace/record/record.ts';
 
-/** Records as instrumented nodes and a block source write them, of a small network: what the tests of the API ask for. */
+/** The records of a small network, as FTL's own nodes and a block source write them, for the tests of the API. */
 export const CHANNEL = 'mychannel';
 export const OTHER_CHANNEL = 'otherchannel';
 const hex = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -10,7 +10,7 @@ const hex = (text: string): string => createHash('sha256').update(text).digest('
 export const COMPLETE = hex('complete');
 /** Endorsed, never ordered. */
 export const PENDING = hex('pending');
-/** Two transactions that begin alike. */
+/** Two transaction IDs with the same first 8 characters. */
 export const TWINS = [`abcdef12${hex('one').slice(8)}`, `abcdef12${hex('two').slice(8)}`] as const;
 /** An ID that occurs in two channels. */
 export const IN_BOTH = hex('both');

@@ -1,6 +1,6 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Short files that take long. */
+/** Test files that are short but take long to run. */
 const LONG_NAMES = [
   'collectors|conformance\\w*|contentsSweep|disturbedCluster|recordedNetworks|sameAnswers|severalWriters|sqliteStore',
   '\\w+Compliance|installPackage|javaChaincode|manual|raftChaos|roles|traceOfChanges',

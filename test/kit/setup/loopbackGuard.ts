@@ -47,7 +47,7 @@ export function guardConnections(socket: Methods, report: Report): void {
       return connect.call(this, { ...options, lookup: judged(lookup, report) }, done);
     }
     const error = refuse(report, 'connect', path || `${host}:${String(port)}`);
-    // Fails where a look-up fails: as late, and with the same events.
+    // Fail through the look-up, so that the error has the same timing and events as a real failure.
     const failing: LookUp = (_host, _options, found) => process.nextTick(found, error);
     return connect.call(
       this,
@@ -60,7 +60,7 @@ export function guardConnections(socket: Methods, report: Report): void {
 type Found = (error: Error | null, address?: string | readonly { readonly address: string }[], family?: number) => void;
 type LookUp = (host: string, options: object, found: Found) => void;
 
-/** A look-up of the caller's own, or a stub of the system's, may name any address. */
+/** Checks a look-up's result too, because a custom or stubbed look-up may return any address. */
 function judged(lookUp: LookUp | undefined, report: Report): LookUp {
   return (host, options, found) => {
     const look: LookUp = lookUp ?? dns.lookup;
@@ -116,7 +116,7 @@ export function guardLookUps(resolver: Methods, report: Report): void {
   }
 }
 
-/** Also those that are started with an environment of their own. */
+/** Extends the guard to child processes, even if they get their own environment. */
 export function guardChildren(child: Methods, nodeOptions: string): void {
   const spawn = child['spawn'] as Any;
   child['spawn'] = function guarded(this: unknown, options: unknown) {

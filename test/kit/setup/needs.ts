@@ -42,7 +42,7 @@ declare module 'vitest' {
   }
 }
 
-/** Null where the machine has all of them. */
+/** Returns the reason to skip a test, or null if the machine meets all these needs. */
 export function skipReason(...wanted: readonly Need[]): string | null {
   const unmet = wanted.find((need) => !NEEDS[need].isMet());
   return unmet === undefined ? null : NEEDS[unmet].reason;

@@ -22,7 +22,7 @@ export function takeRefused(): readonly string[] {
     children = readFileSync(REPORT, 'utf8').split('\n').slice(0, -1);
     rmSync(REPORT, { force: true });
   } catch {
-    // None was refused anything.
+    // There is no report file, so no child process was refused anything.
   }
   return [...new Set([...here.splice(0), ...children])];
 }

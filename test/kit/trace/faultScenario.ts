@@ -31,10 +31,10 @@ export interface Effects {
   /** Until an endorser reads the proposal. */
   readonly reach?: Seconds;
   readonly simulate?: Seconds;
-  /** Until the client submits. */
+  /** The client's pause before it submits. */
   readonly pause?: number;
   readonly accept?: number;
-  /** The orderer's. Default: success. */
+  /** The orderer's response. The default is success. */
   readonly response?: { readonly status: number | undefined; readonly error: string };
   /** The delay of ordering. With Infinity, the transaction never reaches a block. */
   readonly order?: number;
@@ -51,7 +51,7 @@ export interface Effects {
 export interface FaultScenario {
   /** Applies to the calls from second 60 to second 92. */
   readonly fault: (call: PlannedCall) => Effects;
-  /** Applies to the other calls. */
+  /** The effects on the calls that the fault does not affect. */
   readonly otherwise?: (call: PlannedCall) => Effects;
   /** Calls a second. Default: 1. */
   readonly rate?: (second: number) => number;

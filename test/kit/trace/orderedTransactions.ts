@@ -11,7 +11,7 @@ export interface Sketch {
   readonly writes?: readonly string[];
   readonly hasRange?: boolean;
   readonly truncated?: boolean;
-  /** Milliseconds: its start, its wait for the block, and the commit. The endorsement takes 10. Without a wait, only its block is known. */
+  /** The start, the wait for the block and the commit, in milliseconds. Endorsement takes 10. Without a wait, only the block is known. */
   readonly startMs?: number;
   readonly waitMs?: number;
   readonly commitMs?: number;

@@ -70,6 +70,6 @@ export class Scenario {
   }
 }
 
-/** The second of a scenario. */
+/** Converts a time to the second of the scenario. */
 export const secondOf = (time: string | null): number | null =>
   time === null ? null : Math.round(Date.parse(time) / 1000 - T0 / 1e6);

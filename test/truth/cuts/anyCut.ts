@@ -36,7 +36,7 @@ export function anyCut({ name, logs }: Recording): fc.Arbitrary<Cut> {
     });
   return fc
     .record({
-      // Logs are mostly fetched together: the same time of all nodes.
+      // Users mostly fetch the same time range from all nodes, so usually one range applies to all logs.
       common: fc.option(anyRange, { freq: 2 }),
       logs: fc
         .subarray(

@@ -20,7 +20,7 @@ const QUOTED = /^(?!block \d+$).*[a-z]/;
 /** A peer this much behind the first one has committed late. */
 const LATE_US = 5_000_000;
 
-/** The true trace of a cut's one, which may know only the beginning of the ID. */
+/** Finds the true trace for a cut's trace, which may have only a prefix of the ID. */
 export function trueTraceOf(truth: RecordedTruth, { channel, txId, txIdPrefix }: Trace): Trace | undefined {
   return truth.traces.find(
     (one) =>

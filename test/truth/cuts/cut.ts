@@ -26,7 +26,7 @@ export interface Cut {
   readonly blocks: Readonly<Record<'peer' | 'orderer', Range | null>>;
 }
 
-/** Everything. */
+/** The cut that keeps the whole recording. */
 export const wholeCut = ({ name, logs }: Recording): Cut => ({
   recording: name,
   logs: logs.map(({ name: log }) => ({ log, level: 'all', range: [0, END], hole: null })),
@@ -85,7 +85,7 @@ export function blocksIn({ blocks }: Recording, [from, to]: Range): Recording['b
   });
 }
 
-/** Decoded whole logs, by name and level: most cuts hold some. */
+/** A cache of decoded whole logs, by name and level, because most cuts contain some. */
 const decoded = new WeakMap<RecordedLog, Map<CutLevel, readonly StoredRecord[]>>();
 
 function logRecords(recording: Recording, { log, level, range, hole }: LogCut): readonly StoredRecord[] {

@@ -13,7 +13,7 @@ export interface FalseStatement extends Contradiction {
   readonly evidence: readonly StoredRecord[];
 }
 
-/** A false statement for people: what was left of the recording, what was said, what is true, what was behind it. */
+/** Describes a false statement: the cut, the statement, the truth, and the records behind the statement. */
 export function describeContradiction(cut: Cut, statement: FalseStatement): string {
   const { kind, said, truth, trace, records, evidence } = statement;
   const named = evidence.filter(({ id }) => records.includes(id));

@@ -46,7 +46,7 @@ export interface Recording {
   readonly name: CutRecording;
   readonly logs: readonly RecordedLog[];
   readonly blocks: readonly RecordedBlock[];
-  /** Times of all entries at info level, ascending: what cuts count in, so that a cut is as likely where much happens. */
+  /** The times of all entries at info level, ascending. Cuts are placed among these, so that busy periods are cut more often. */
   readonly moments: readonly number[];
 }
 
@@ -118,7 +118,7 @@ function readBlock(path: string): RecordedBlock {
   return { number: block!.number, channel: channel!, records };
 }
 
-/** The block as an orderer has it: validation codes and commit hash are what a peer adds. */
+/** Returns the block as an orderer stores it, without the validation codes and commit hash that a peer adds. */
 function asOrdered(bytes: Uint8Array): Uint8Array {
   const block = common.Block.deserializeBinary(bytes);
   const metadata = block.getMetadata()!;

@@ -8,7 +8,7 @@ import { type CutRecording, readRecording, type Recording } from './recording.ts
 /** The traces of the whole recording, which other tests verify (assembleRecorded.test.ts, twoChannels.test.ts). */
 export interface RecordedTruth {
   readonly traces: readonly Trace[];
-  /** Any trace of a block, by `channel/number`: for what all its transactions share. */
+  /** One trace of each block, by `channel/number`, for the facts that all its transactions share. */
   readonly blocks: ReadonlyMap<string, Trace>;
   /** Peers of each channel. */
   readonly peers: ReadonlyMap<string, ReadonlySet<string>>;

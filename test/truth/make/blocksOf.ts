@@ -3,7 +3,7 @@ import type { TruthBlock, TruthEdge } from '../truth.ts';
 import { type Evidence, by, nodeAt } from './evidence.ts';
 import type { RawBlock } from './readBlocks.ts';
 
-/** Peer to peer, each pair once: the first hand-over counts. */
+/** Returns the edges from peer to peer. Only the first transfer between each pair counts. */
 function gossipEdges(evidence: Evidence, block: number): TruthEdge[] {
   const byPki = new Map([...evidence.peers].map(([id, { pkiId }]) => [pkiId, id]));
   const found: TruthEdge[] = [];

@@ -19,7 +19,7 @@ export function consensusLeaders({ lines, recording }: Evidence): TruthLeader[] 
       continue;
     }
     const last = terms.at(-1);
-    // A killed leader says nothing: its last line before its next start is the last sign of life.
+    // A killed leader logs no end, so its term ends at its last line before its next start.
     if (last !== undefined) {
       Object.assign(last, { until: lastLineOfFirstRun(lines.get(last.node) ?? []), ended: 'killed' });
     }

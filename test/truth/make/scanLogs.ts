@@ -8,7 +8,7 @@ export interface PeerScan {
   readonly handled: ReadonlyMap<number, { at: string; orderer: string }>;
   readonly sent: readonly { block: number; to: string; at: string }[];
   readonly received: readonly { block: number; pkiId: string; at: string }[];
-  /** Blocks asked for and got: by digest (`pull`) or as missing range (`transfer`). */
+  /** The blocks that were requested and received, by digest (`pull`) or as a missing range (`transfer`). */
   readonly fetched: readonly {
     block: number;
     way: 'pull' | 'transfer';

@@ -58,7 +58,7 @@ function endorseEdges(endorsed: ReadonlyMap<string, number>, client: string, gat
   return edges;
 }
 
-/** A transaction's own way, up to the ordering service, and what became of it. */
+/** Works out a transaction's path up to the ordering service, and its outcome. */
 export function transactionOf(evidence: Evidence, txId: string, step: string): TruthTransaction {
   const copies = evidence.blocks.flatMap(({ number, transactions }) =>
     transactions.flatMap((tx, index) =>

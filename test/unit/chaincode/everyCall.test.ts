@@ -60,7 +60,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(await json('range', 'x', 'y')).toEqual([]);
   });
 
-  test('notes a range that was left as far as a Go peer reads ahead', async () => {
+  test('records an abandoned range query as far as a Go peer would have read ahead', async () => {
     const { response, payload } = await bed.invoke('leaveRange', ['r', 's']);
     expect(payload).toBe('r0000');
     const [query] = readWrites(response)?.getRangeQueriesInfoList() ?? [];
@@ -85,7 +85,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     );
   });
 
-  test('keeps composite keys', async () => {
+  test('supports composite keys', async () => {
     await bed.submit('putComposite', ['owner', 'ann car']);
     await bed.submit('putComposite', ['owner', 'ann house']);
     await bed.submit('putComposite', ['owner', 'bob car']);
@@ -132,7 +132,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect((await bed.invoke('getPrivate', ['secrets', 'p'])).payload).toBe('');
   });
 
-  test('lets members alone into a collection that is for members', async () => {
+  test('gives only members access to a member-only collection', async () => {
     const outsider = { creator: org2.client, transient: { value: 'x' } };
     expect((await bed.invoke('putPrivate', ['members', 'm'], { transient: { value: 'x' } })).status).toBe(200);
     expect((await bed.invoke('putPrivate', ['members', 'm'], outsider)).message).toContain(
@@ -158,7 +158,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     ]);
   });
 
-  test('gives keys a policy of their own', async () => {
+  test('sets key-level endorsement policies', async () => {
     const policy = Buffer.from(signaturePolicyBytes("OR('Org1MSP.peer')")).toString('hex');
     await bed.submit('put', ['k', 'v']);
     await bed.submit('setPolicy', ['k', policy]);
@@ -179,7 +179,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(missing.message).toMatch(
       /INVOKE_CHAINCODE failed: transaction ID: [0-9a-f]{64}: execute failed: invalid invocation: \[channel trade\] failed to get/,
     );
-    // Before anything is executed.
+    // A call into an unknown channel fails before anything is executed.
     const nowhere = await bed.invoke('call', ['second', 'nowhere', 'put theirs 1']);
     expect(nowhere.message).toMatch(
       /INVOKE_CHAINCODE failed: transaction ID: [0-9a-f]{64}: Failed to get policy manager for channel \[nowhere\]/,
@@ -197,7 +197,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(message).not.toContain('execute failed');
   });
 
-  test('sets an event, which the peer puts its name to', async () => {
+  test("sets an event, to which the peer adds the chaincode's name", async () => {
     const { response } = await bed.invoke('event', ['sold', 'for 3']);
     const action = peer.ChaincodeAction.deserializeBinary(
       peer.ProposalResponsePayload.deserializeBinary(response.getPayload_asU8()).getExtension_asU8(),
@@ -223,13 +223,13 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect((await bed.invoke('transient', ['a'], { transient: { a: 'b' } })).payload).toBe('b');
   });
 
-  test('fails with its own words', async () => {
+  test("returns the chaincode's own error message", async () => {
     const { status, message } = await bed.invoke('fail', ['no such asset']);
     expect(status).toBe(500);
     expect(message).toContain('no such asset');
   });
 
-  test('may forget to wait for a write', async () => {
+  test('applies a write that the chaincode did not await', async () => {
     const { response } = await bed.invoke('putWithoutWaiting', ['forgotten', '1']);
     expect(readWrites(response)?.getWritesList()[0]?.getKey()).toBe('forgotten');
   });

@@ -54,7 +54,7 @@ describe('a chaincode that the peer started', () => {
   beforeEach(() => start({ runtime: SHORT }));
   afterEach(() => bed[Symbol.asyncDispose]());
 
-  test('is stopped after its running transaction once no definition uses it, and not before', async () => {
+  test('stops a chaincode that no definition uses, but only after its running transaction', async () => {
     const before = await pid();
     await bed.runtime.stopUnreferenced(async () => true);
     const running = bed.invoke('never', []);
@@ -65,7 +65,7 @@ describe('a chaincode that the peer started', () => {
     expect(bed.lines.join()).not.toContain('exited unexpectedly');
   });
 
-  test('dies in the middle: its transactions fail at once, the next one starts it again', async () => {
+  test('fails running transactions at once if the chaincode crashes, and restarts it for the next one', async () => {
     await bed.submit('put', ['key', 'value']);
     const before = await pid();
     const [crashed, other] = await Promise.all([bed.invoke('crash', []), bed.invoke('never', [])]);
@@ -78,7 +78,7 @@ describe('a chaincode that the peer started', () => {
     await gone(before);
   });
 
-  test('hangs: its process is ended, the next transaction gets a new one', async () => {
+  test("ends a hanging chaincode's process, and starts a new one for the next transaction", async () => {
     const before = await pid();
     const { status, message } = await bed.invoke('hang', []);
     expect(status).toBe(500);
@@ -95,7 +95,7 @@ describe('a chaincode that the peer started', () => {
     expect(await pid()).toBe(before);
   });
 
-  test('runs the same transaction once at a time', async () => {
+  test('does not run the same transaction twice at the same time', async () => {
     await pid();
     const { bytes } = signedProposal({ channelId: CHANNEL, creator: org1.client, chaincode: 'every', args: ['never'] });
     const answers = await Promise.all([bed.peer.propose(bytes), bed.peer.propose(bytes)]);
@@ -104,7 +104,7 @@ describe('a chaincode that the peer started', () => {
     expect(messages).toMatch(/txid: [0-9a-f]{64}\(trade\) exists/);
   });
 
-  test('is given up by the client: nothing is left waiting', async () => {
+  test('leaves nothing waiting when the client cancels', async () => {
     await pid();
     const abort = new AbortController();
     const { bytes } = signedProposal({ channelId: CHANNEL, creator: org1.client, chaincode: 'every', args: ['never'] });
@@ -156,7 +156,7 @@ describe('a chaincode that fails to start', () => {
     expect(message).toContain('this contract cannot be loaded');
   });
 
-  test('is waited for no longer than it may take', async () => {
+  test('stops waiting for a chaincode at the start-up timeout', async () => {
     await start({ runtime: { user: null, startupTimeoutMs: 1500 } });
     const packageId = await bed.install({ label: 'silent', type: 'node', path: `${CONTRACT}/../silent` });
     expect((await bed.invoke('get', ['a'])).message).toContain(
@@ -164,7 +164,7 @@ describe('a chaincode that fails to start', () => {
     );
   });
 
-  test('is reported with its last output if it does not register in time', async () => {
+  test("reports a chaincode's last output if it does not register in time", async () => {
     await start();
     await bed.install({ label: 'silent', type: 'node', path: `${CONTRACT}/../silent` });
     const limit = new AbortController();
@@ -176,7 +176,7 @@ describe('a chaincode that fails to start', () => {
     expect((await answer).message).toMatch(/timeout expired while starting .* Last output:\nwaiting for nothing$/);
   });
 
-  test('is not there at all', async () => {
+  test('reports a chaincode whose package is missing', async () => {
     await start();
     bed.runBy('every', `none:${'0'.repeat(64)}`);
     expect((await bed.invoke('get', ['a'])).message).toContain(
@@ -184,7 +184,7 @@ describe('a chaincode that fails to start', () => {
     );
   });
 
-  test('is of a kind that nothing here builds', async () => {
+  test('reports a chaincode of a type that no builder supports', async () => {
     await start();
     const packageId = await bed.install({ label: 'rust', type: 'rust', path: CONTRACT });
     await expect(bed.runtime.builder.build(packageId)).rejects.toMatchObject({
@@ -193,7 +193,7 @@ describe('a chaincode that fails to start', () => {
     });
   });
 
-  test('needs what npm cannot find', async () => {
+  test('reports a chaincode with a dependency that npm cannot find', async () => {
     await start({ runtime: { user: null, environment: { ...process.env, npm_config_offline: 'true' } } });
     const packageId = await bed.install({ label: 'needy', type: 'node', path: `${CONTRACT}/../needy` });
     await expect(bed.runtime.builder.build(packageId)).rejects.toMatchObject({
@@ -248,7 +248,7 @@ describe('a chaincode that runs as a service', () => {
     expect((await bed.invoke('get', ['a'])).message).toContain('could not launch chaincode');
   });
 
-  test('is another one than it should be', async () => {
+  test('refuses a service that registers under another ID', async () => {
     const address = `127.0.0.1:${await freePort()}`;
     const packageId = await bed.install({ label: 'every_1', type: 'ccaas', connection: { address } });
     services.push(await ChaincodeService.start(CONTRACT, address, 'somebody:else'));
@@ -262,7 +262,7 @@ describe('an initialisation', () => {
   beforeEach(() => start({ initRequired: true }));
   afterEach(() => bed[Symbol.asyncDispose]());
 
-  test('is a message of its own, without private data', async () => {
+  test('sends an initialisation as a separate message type, which cannot use private data', async () => {
     expect((await bed.invoke('get', ['a'])).message).toContain('has not been initialized');
     expect((await bed.invoke('initPrivate', [], { isInit: true })).message).toContain(
       'private data APIs are not allowed in chaincode Init()',

@@ -54,7 +54,7 @@ describe('a service behind TLS', () => {
     return packageId;
   }
 
-  test('is reached with a client certificate', async () => {
+  test('connects to a TLS service with a client certificate', async () => {
     await start();
     const { certificate, key } = certificates.client('peer').pair;
     await serve(certificates.server(['localhost']), {
@@ -140,7 +140,7 @@ describe('a program', () => {
     expect(told).toEqual(kept ? 'kept out' : uid);
   });
 
-  test('is built once, and again where what it was linked to is gone', async () => {
+  test('builds a package once, and again if the libraries that it was linked to are gone', async () => {
     await start();
     const packageId = await bed.install({ label: 'every_1', type: 'node', path: CONTRACT });
     await Promise.all([bed.runtime.builder.build(packageId), bed.runtime.builder.build(packageId)]);
@@ -183,7 +183,7 @@ describe('external builders', () => {
     ],
   };
 
-  test('build and run what they take; the build outlives the peer', async () => {
+  test('an external builder builds and runs the packages that it detects, and the build survives a restart of the peer', async () => {
     await start(builders);
     const packageId = await bed.install({ label: 'ext', type: 'test-node', path: CONTRACT });
     const { payload } = await bed.invoke('environment', []);
@@ -197,7 +197,7 @@ describe('external builders', () => {
     ]);
   });
 
-  test('may release a service', async () => {
+  test('an external builder can release a package as a service', async () => {
     await start(builders);
     const address = `127.0.0.1:${await freePort()}`;
     const path = join(bed.folder, 'service');
@@ -219,7 +219,7 @@ describe('external builders', () => {
     );
   });
 
-  test('pass over what is not theirs', async () => {
+  test('external builders skip packages that they do not detect', async () => {
     await start(builders);
     await bed.install({ label: 'every_1', type: 'node', path: CONTRACT });
     expect(await bed.invoke('get', ['a'])).toMatchObject({ status: 200, message: '' });

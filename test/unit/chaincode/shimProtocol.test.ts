@@ -47,7 +47,7 @@ function record(type: number, key: string, more: { value?: string; collection?: 
 }
 
 describe('in development mode', () => {
-  test('a chaincode that was not started yet is asked for', async () => {
+  test('reports a call to a chaincode that has not been started yet', async () => {
     expect((await bed.invoke('x', [])).message).toContain(
       `could not launch chaincode ${ID}: chaincode has not registered. In development mode, start it manually`,
     );
@@ -70,7 +70,7 @@ describe('in development mode', () => {
 describe('newer shims', () => {
   beforeEach(() => registered());
 
-  test('write and read in batches', async () => {
+  test('newer shims write and read in batches', async () => {
     const { Type: Write } = peer.WriteRecord;
     const batch = new peer.WriteBatchState();
     const policy = record(Write.PUT_STATE_METADATA, 'b1');
@@ -120,14 +120,14 @@ describe('newer shims', () => {
 });
 
 describe('a chaincode that breaks the rules', () => {
-  test('cannot speak before it registered', async () => {
+  test('refuses messages from a chaincode that has not registered', async () => {
     await shim.send(Type.GET_STATE, new peer.GetState());
     await expect(shim.next()).rejects.toThrow(
       'Fabric side handler cannot handle message (GET_STATE) while in created state',
     );
   });
 
-  test('cannot register without a name, or under a name that is taken', async () => {
+  test('refuses a registration without a name, or with a name that is taken', async () => {
     await shim.send(Type.REGISTER, new peer.ChaincodeID());
     await expect(shim.next()).rejects.toThrow('chaincodeID name is empty');
     shim.close();
@@ -174,7 +174,7 @@ describe('a chaincode that breaks the rules', () => {
     expect((await answer).status).toBe(200);
   });
 
-  test('cannot keep more iterators than it may', async () => {
+  test("limits a chaincode's open iterators", async () => {
     await registered();
     const answer = bed.invoke('x', []);
     const transaction = await shim.expect(Type.TRANSACTION);

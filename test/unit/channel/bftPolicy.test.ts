@@ -33,7 +33,7 @@ function bftChannel(edit: (orderer: Tree) => void = () => {}): OwnChannel {
 }
 
 describe('the block validation policy of a BFT channel', () => {
-  it('wants a quorum', () => {
+  it('requires a quorum of consenters', () => {
     expect([1, 2, 3, 4, 5, 6, 7, 10, 13].map(bftQuorum)).toEqual([1, 2, 2, 3, 4, 4, 5, 7, 9]);
   });
 
@@ -57,7 +57,7 @@ describe('the block validation policy of a BFT channel', () => {
     );
   });
 
-  it('is demanded of a configuration, with a leader that stays', () => {
+  it('a configuration must have this policy, and leader rotation switched off', () => {
     const { bundle } = bftChannel();
     expect(bundle.isBft).toBe(true);
     expect(bundle.orderer?.consenters.map(({ id }) => id)).toEqual([1, 2, 3, 4]);

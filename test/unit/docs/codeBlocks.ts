@@ -25,8 +25,8 @@ export function inlineCode(page: string): readonly string[] {
 }
 
 /**
- * Commands of a shell script as lists of words: split at pipes, `&&`, `;` and line ends, without redirections and variables set in
- * front. Enough for what a manual shows; quotes are taken off, nothing is expanded.
+ * Splits a shell script into commands, each a list of words, at pipes, `&&`, `;` and line ends. It drops redirections, leading variables
+ * and quotes, and expands nothing, which is enough for the manual's scripts.
  */
 export function commandsOf(script: string): readonly (readonly string[])[] {
   const commands: string[][] = [[]];

@@ -53,7 +53,7 @@ it.each(['README', 'docs/tutorial'])('%s has the same commands in Chinese as in 
 });
 
 describe('commands of the manual', () => {
-  it.each(PAGES)('%s names only commands and options of ftl that there are', (page) => {
+  it.each(PAGES)('%s names only commands and options of ftl that exist', (page) => {
     // test/e2e/manual.test.ts runs the `sh` blocks. The `shell` blocks need the live network of test/browser/pictures.ts.
     const blocks = codeBlocks(page).filter(({ language }) => language === 'sh' || language === 'shell');
     expect(blocks.flatMap(({ text }) => refusals(text, false))).toEqual([]);

@@ -20,7 +20,7 @@ describe('links of the manual', () => {
     expect(brokenLinks(page)).toEqual([]);
   });
 
-  it('lead from docs/README.md to every page', () => {
+  it('every page can be reached from docs/README.md', () => {
     const reached = new Set(['docs/README.md']);
     for (const page of reached) {
       for (const [, path = ''] of withoutCode(readPage(page)).matchAll(/\]\((?!https?:)([^)#\s]+\.md)/g)) {

@@ -35,15 +35,15 @@ function readersOf(path: string): string[] {
 }
 
 describe('filebeat.yml', () => {
-  it('reads files, containers of Docker, and pods that ask for it', () => {
+  it('reads files, Docker containers, and pods that have the annotation', () => {
     expect(inputs.map(({ id }) => id)).toEqual(['ftl-records', 'fabric-logs', 'containers', POD_INPUT]);
     expect(provider).toMatchObject({ type: 'kubernetes', 'hints.enabled': true });
     expect(mapOf(provider['hints.default_config'])['enabled']).toBe(false);
   });
 
-  it.each(inputs)('$id hands on the line as it was written, however long', (input) => {
+  it.each(inputs)('$id passes on each line unchanged, however long it is', (input) => {
     expect(input['type']).toBe('filestream');
-    // Nothing but what a runtime put around a line is taken off: JSON that was taken apart can not be put together to the same octets.
+    // Only the container runtime's wrapper may be removed, because parsed JSON cannot be restored to the same bytes.
     const parsers = listOf(input['parsers']).flatMap((parser) => Object.keys(mapOf(parser)));
     expect(parsers.filter((parser) => parser !== 'container')).toEqual([]);
     expect(input['message_max_bytes']).toBe(16 * 1024 * 1024);
@@ -74,7 +74,7 @@ describe('filebeat.yml', () => {
     expect(cluster['name']).toBe('${NODE_NAME}');
   });
 
-  it('sends over one connection, which it trusts and is trusted by', () => {
+  it('sends over a single connection with mutual TLS', () => {
     const output = mapOf(host['output.logstash']);
     expect(output).toMatchObject({
       hosts: ['${SHIP_TO:logstash:5044}'],
@@ -84,7 +84,7 @@ describe('filebeat.yml', () => {
     });
   });
 
-  it('sends from pods as from hosts', () => {
+  it('uses the same output settings in pods as on hosts', () => {
     for (const key of ['output.logstash', 'queue.mem', 'processors', 'filebeat.shutdown_timeout']) {
       expect(cluster[key]).toEqual(host[key]);
     }

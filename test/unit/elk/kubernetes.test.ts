@@ -192,7 +192,7 @@ describe('the manifests for Kubernetes', () => {
   );
 
   it.each(['kubernetes/ftl.yaml', '../deploy/helm/ftl/templates/statefulset.yaml'])(
-    'lets a slow FTL start and live in %s',
+    'gives a slow FTL enough time for its start-up and liveness probes in %s',
     (file) => {
       const probe = (kind: string) => {
         const line = new RegExp(`${kind}Probe: .*`).exec(read(file))?.[0] ?? '';
@@ -244,7 +244,7 @@ describe('the manifests for Kubernetes', () => {
     expect(accounts).toEqual(listOf(binding!['subjects']).map((subject) => mapOf(subject)['name']));
     const users = workloads.filter(({ pod }) => pod['serviceAccountName'] !== undefined);
     expect(users.map(({ pod }) => pod['serviceAccountName'])).toEqual(accounts);
-    // The others ask nothing of the API and get no token for it.
+    // The other workloads do not use the API, and get no token for it.
     for (const { name, pod } of workloads.filter((one) => !users.includes(one))) {
       expect(pod['automountServiceAccountToken'], name).toBe(false);
     }

@@ -4,7 +4,7 @@ import { GrammarError, parsePipeline, pluginsIn } from './pipelineGrammar.ts';
 const filter = (body: string) => parsePipeline(`filter { ${body} }`)[0]!.body[0]!;
 
 describe("Logstash's pipeline language", () => {
-  it('has sections of plugins with options of every kind', () => {
+  it('parses sections of plugins with options of every kind', () => {
     const text = `# what comes in
 input { beats { port => 5044 ssl_enabled => true } stdin {} } # two
 filter {
@@ -62,7 +62,7 @@ output { elasticsearch { hosts => ["\${URL}"] codec => json { charset => "UTF-8"
     ]);
   });
 
-  it('has branches with conditions', () => {
+  it('parses branches with conditions', () => {
     const branch = filter(`if [a][b] == "x" and ("t" in [tags] or !([n] > 5)) { drop {} }
       else if [m] =~ /\\A\\{"a\\/b/ or [k] not in ["1", "2"] { mutate {} prune {} } else if ![z] { x {} } else { y {} }`);
     expect(branch).toMatchObject({

@@ -1,6 +1,6 @@
 /**
- * A reader of Logstash's pipeline language, for tests: sections, plugins with their options, branches with their conditions. It knows the
- * whole of the grammar that Logstash publishes (`lscl_grammar.treetop`) and refuses what that refuses; comments are passed over.
+ * A parser for Logstash's pipeline language: sections, plugins with their options, and branches with their conditions. It implements the
+ * whole published grammar (`lscl_grammar.treetop`), and skips comments.
  */
 export type Value =
   | { readonly kind: 'string'; readonly text: string }

@@ -62,7 +62,7 @@ describe('certificates', () => {
     expect(makeCertificates({ folder, now, names })).toEqual([]);
   });
 
-  it('are replaced one by one if they are missing or do not match their key, and all if the CA is missing', () => {
+  it('replaces a certificate that is missing or does not match its key, and all certificates if the CA is missing', () => {
     makeCertificates({ folder, now });
     rmSync(join(folder, 'kibana'), { recursive: true });
     copyFileSync(join(folder, 'logstash/tls.key'), join(folder, 'ftl/tls.key'));
@@ -81,7 +81,7 @@ describe('certificates', () => {
     expect([file('ftl', 'metrics-token'), file('prometheus', 'ftl-token')]).toEqual([token, token]);
   });
 
-  it('serve for a connection on which both sides show theirs', async () => {
+  it('the certificates work for a connection with mutual TLS', async () => {
     makeCertificates({ folder, now });
     const server = createTlsServer({ ...pem('logstash'), requestCert: true, rejectUnauthorized: true }, (socket) => {
       socket.end(new X509Certificate(socket.getPeerCertificate().raw).subject);
@@ -154,7 +154,7 @@ describe('the setup of Elasticsearch and Kibana', () => {
   let listener: Listener;
   afterEach(() => listener.stop());
 
-  it('sets roles, users and passwords, and waits until Elasticsearch can', async () => {
+  it('sets roles, users and passwords, and waits until Elasticsearch is ready', async () => {
     listener = new Listener([
       [503, 'starting'],
       [401, 'no users yet'],
@@ -195,13 +195,13 @@ describe('the setup of Elasticsearch and Kibana', () => {
     expect(bodyOf('/_security/role/ftl_grafana')).toEqual(GRAFANA_ROLE);
   });
 
-  it('leaves the password of Kibana to others where none is given', async () => {
+  it("leaves Kibana's password unchanged if none is given", async () => {
     listener = new Listener([[200, '{}']]);
     await secureCluster(await listener.start(), { kibana: undefined, ftl: 'f', logstash: 'l' }, waiting);
     expect(listener.requests.map(({ path }) => path).join()).not.toContain('kibana_system');
   });
 
-  it('says what is refused, and does not try that again', async () => {
+  it('reports a refused request, and does not retry it', async () => {
     listener = new Listener([[400, '{"error":"no such privilege"}']]);
     const endpoint = await listener.start();
     await expect(secureCluster(endpoint, { kibana: 'k', ftl: 'f', logstash: 'l' }, waiting)).rejects.toMatchObject({
@@ -211,7 +211,7 @@ describe('the setup of Elasticsearch and Kibana', () => {
     expect(listener.requests).toHaveLength(1);
   });
 
-  it('gives up what does not answer', async () => {
+  it('gives up on a server that does not respond', async () => {
     listener = new Listener([[503, 'starting']]);
     const endpoint = await listener.start();
     const impatient = { ...waiting, patienceMs: 0 };

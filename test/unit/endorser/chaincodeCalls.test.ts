@@ -51,7 +51,7 @@ describe('a chaincode that calls another one', () => {
     expect(codesOf(await network.block([endorsedTransaction(sent, responses)]))).toEqual(['VALID']);
   });
 
-  it('may name a version, which plays no part', async () => {
+  it("ignores a version in the called chaincode's name", async () => {
     expect(textOf((await ask('basic:7.0', 'put', 'k', '1')).getResponse())).toBe('200 put k');
   });
 
@@ -74,7 +74,7 @@ describe('a chaincode that calls another one', () => {
     expect((await ask('basic/nowhere', 'put')).hasEndorsement()).toBe(false);
   });
 
-  it('is turned away by system chaincodes that speak with clients alone', async () => {
+  it('refuses a call to a system chaincode that serves only clients', async () => {
     expect(textOf((await ask('qscc', 'GetChainInfo', CHANNEL)).getResponse())).toContain(
       "500 Rejecting invoke of QSCC from another chaincode because of potential for deadlocks, original invocation for 'caller'",
     );
@@ -84,8 +84,8 @@ describe('a chaincode that calls another one', () => {
   });
 });
 
-describe('the one initialisation that a definition may demand', () => {
-  it('is asked for first, and once', async () => {
+describe('the initialisation that a definition may require', () => {
+  it('requires the initialisation before any other call, and allows it only once', async () => {
     await using network = await EndorserNetwork.start([{ name: 'basic', policy: MAJORITY, initRequired: true }]);
     const kinds: string[] = [];
     network.install('basic', async ({ invocation }) => {

@@ -45,7 +45,7 @@ describe('an endorsement', () => {
   });
   afterAll(() => network[Symbol.asyncDispose]());
 
-  it('is signed by the peer over the payload and its identity; the payload ties it to the proposal', async () => {
+  it("the peer signs the payload and its own identity, and the payload contains the proposal's hash", async () => {
     const sent = proposal({ args: ['put', 'a', '1'] });
     const response = await network.peer.propose(sent.bytes);
 
@@ -98,7 +98,7 @@ describe('an endorsement', () => {
     ]);
   });
 
-  it('is not given where the chaincode refuses', async () => {
+  it('gives no endorsement if the chaincode refuses the proposal', async () => {
     const refusals = await EndorserNetwork.start();
     await using _ = refusals;
     refusals.install('basic', refuse);
@@ -151,7 +151,7 @@ describe('an endorsement', () => {
 });
 
 describe('a chaincode that cannot run', () => {
-  it('is named in an answer with status 500, in the words of a Go peer', async () => {
+  it("names the chaincode in a response with status 500, worded like a Go peer's", async () => {
     await using network = await EndorserNetwork.start([
       { name: 'basic', policy: MAJORITY },
       { name: 'missing', policy: MAJORITY },
@@ -174,7 +174,7 @@ describe('a chaincode that cannot run', () => {
     expect(await messageFor({ isInit: true })).toContain(
       "invalid invocation: chaincode 'basic' does not require initialization but called as init",
     );
-    // The lifecycle of 1.x ended: no peer of 3.x starts its chaincode.
+    // Fabric 3 has removed the lifecycle of 1.x, so its peers do not run `lscc`.
     expect(await messageFor({ chaincode: 'lscc', args: ['getchaincodes'] })).toContain(
       'could not launch chaincode lscc.syscc',
     );

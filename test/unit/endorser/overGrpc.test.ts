@@ -75,7 +75,7 @@ describe('protos.Endorser', () => {
     expect(records.at(-1)?.caller.address).toMatch(/^127\.0\.0\.1:\d+$/);
   });
 
-  it('ends the call of a proposal that it turns down, as a Go peer does', async () => {
+  it('ends the call with an error for a refused proposal, as a Go peer does', async () => {
     const error = await failure(propose(proposal({ creator: stranger.client }).bytes));
     expect(error.code).toBe(status.UNKNOWN);
     expect(error.details).toContain('creator org unknown, creator is malformed');

@@ -13,7 +13,7 @@ import { basic, codesOf, EndorserNetwork, proposal } from './endorserNetwork.ts'
 const EITHER = policyText("OR('Org1MSP.peer','Org2MSP.peer')");
 
 describe('an endorsement plugin', () => {
-  it('is the one that the definition names, one for each channel', async () => {
+  it('uses the plugin that the definition names, with one instance for each channel', async () => {
     let made = 0;
     const shy: EndorsementPluginFactory = async (context) => {
       made++;
@@ -59,7 +59,7 @@ describe('a validation plugin', () => {
         : evaluatePolicy(parameter),
   };
 
-  it('decides in place of the policies', async () => {
+  it('lets a validation plugin decide instead of the policies', async () => {
     await using network = await EndorserNetwork.start(definitions, { validationPlugins: { 'four-eyes': fourEyes } });
     network.install('basic', basic);
     const [one, two] = [proposal({ args: ['put', 'a'] }), proposal({ args: ['put', 'b'] })];
@@ -103,7 +103,7 @@ describe('libraries of plugins', () => {
   });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
-  it('are modules: the examples of the documentation', async () => {
+  it("loads the manual's example plugins as modules", async () => {
     const endorsers = await loadEndorsementPlugins({ 'own-clients': 'ownClients.ts' }, folder);
     expect(Object.keys(endorsers)).toEqual(['own-clients']);
     const validators = await loadValidationPlugins({ 'four-eyes': join(folder, 'fourEyes.ts') }, '/');

@@ -28,7 +28,7 @@ function resultsOf(response: peer.ProposalResponse): ReadWriteSetView {
 }
 
 describe('private data', () => {
-  it('is kept for the commit with the configurations of its collections; the endorsement holds hashes alone', async () => {
+  it('keeps private data and its collection configurations for the commit, and endorses only the hashes', async () => {
     await using network = await EndorserNetwork.start(DEFINITIONS);
     network.install('basic', secret);
     const sent = proposal({ args: ['put', '1200 EUR'] });
@@ -68,7 +68,7 @@ describe('private data', () => {
     ]);
   });
 
-  it('reaches the other peers first, and is not endorsed where too few take it', async () => {
+  it('distributes private data before it endorses, and refuses if too few peers accept it', async () => {
     const given: EndorsedPrivateData[] = [];
     const distributor = {
       async distribute(data: EndorsedPrivateData) {

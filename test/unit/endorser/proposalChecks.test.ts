@@ -51,7 +51,7 @@ const denied = (mspId: string) =>
   `error validating proposal: access denied: channel [${CHANNEL}] creator org [${mspId}]`;
 const YEAR_MS = 365 * 24 * 3600 * 1000;
 
-describe('a proposal is turned down, and no chaincode runs', () => {
+describe('a refused proposal, for which no chaincode runs', () => {
   it("refuses a missing signature, or a signature that is not the creator's", async () => {
     expect(await refusedFor({ signature: org2.client.signSync(Buffer.from('something else')) })).toBe(
       denied('Org1MSP'),
@@ -82,7 +82,7 @@ describe('a proposal is turned down, and no chaincode runs', () => {
     expect(await refusedFor({ creator: org1.member('odd', 'gardener') })).toBe(denied('Org1MSP'));
   });
 
-  it('whose transaction ID is not the one that nonce and creator make', async () => {
+  it('refuses a transaction ID that is not the hash of nonce and creator', async () => {
     const message = await refusedFor({ txId: 'f'.repeat(64) });
     expect(message).toMatch(
       /^error validating proposal: incorrectly computed txid 'f{64}' -- expected '[0-9a-f]{64}'$/,
@@ -143,7 +143,7 @@ describe('the channel', () => {
   });
 });
 
-describe('a channel that takes no more blocks', () => {
+describe('a channel that has stopped committing', () => {
   it('endorses nothing while the state is behind, but still answers queries about the ledger', async () => {
     const { channel } = network;
     channel.failure = 'ENOSPC: no space left on device, write';
@@ -166,7 +166,7 @@ describe('a channel that takes no more blocks', () => {
 });
 
 describe('filters', () => {
-  it('can be switched off, and then a late or expired client is heard', async () => {
+  it('accepts a late or expired client if the checks are switched off', async () => {
     const expired = org1.member('late', 'client', { notAfter: new Date(Date.now() - YEAR_MS) });
     await using open = await EndorserNetwork.start(undefined, {
       authFilters: { expirationCheck: false, timeWindowMs: null },
@@ -194,7 +194,7 @@ describe('hostile bytes', () => {
     expect(message).toContain('error unmarshalling ChaincodeProposalPayload');
   });
 
-  it('end in an answer or a typed error, and the next proposal is endorsed', async () => {
+  it('answers hostile bytes with a response or a typed error, and endorses the next proposal', async () => {
     const whole = proposal().bytes;
     const inner = peer.SignedProposal.deserializeBinary(whole).getProposalBytes_asU8();
     const change = fc.record({

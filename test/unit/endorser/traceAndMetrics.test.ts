@@ -78,12 +78,12 @@ describe('the records of a proposal', () => {
       '',
       expect.stringContaining('chaincode nowhere not found'),
     ]);
-    // Nothing to file it under.
+    // A proposal that cannot be decoded has no ID, so it gives no record.
     await expect(network.peer.propose(Buffer.from('garbage'))).rejects.toThrow('unmarshalling');
     expect(written.take()).toEqual([]);
   });
 
-  it('do not take up IDs of any length that a client cares to send', async () => {
+  it('does not record an overlong transaction ID from a client', async () => {
     const written = new Written();
     await using network = await EndorserNetwork.start(undefined, { tracer: written.tracer });
     const outcome = network.peer.propose(proposal({ txId: 'x'.repeat(1_000_000) }).bytes);
@@ -96,7 +96,7 @@ describe('the records of a proposal', () => {
 });
 
 describe('metrics', () => {
-  it('have the names, labels and meaning that a Go peer gives them', async () => {
+  it("the metrics have the same names, labels and meaning as a Go peer's", async () => {
     const registry = new Registry();
     const metrics = createEndorserMetrics(registry);
     await using network = await EndorserNetwork.start(undefined, { modules: { metrics } });
@@ -123,7 +123,7 @@ describe('metrics', () => {
     );
   });
 
-  it('have as many chaincodes as a peer may have, whatever clients name', async () => {
+  it('the metrics have a limited number of chaincode labels, whatever names clients send', async () => {
     const registry = new Registry();
     const metrics = createEndorserMetrics(registry);
     await using network = await EndorserNetwork.start(undefined, { modules: { metrics } });

@@ -27,7 +27,7 @@ describe('dashboards', () => {
     expect(new Set(specs.map(({ title }) => title)).size).toBe(specs.length);
   });
 
-  it('have their links in sight, not in a menu', () => {
+  it('the dashboards show their links directly, not in a menu', () => {
     for (const name of Object.keys(DASHBOARDS)) {
       const text = readFileSync(join(GRAFANA, 'dashboards', `${name}.json`), 'utf8');
       expect((JSON.parse(text) as { links: unknown[] }).links.length).toBeGreaterThan(1);
@@ -35,7 +35,7 @@ describe('dashboards', () => {
     }
   });
 
-  it('have panels that say what they show, do not overlap, and ask the chosen data source', () => {
+  it('the panels have descriptions, do not overlap, and query the selected data source', () => {
     for (const name of Object.keys(DASHBOARDS)) {
       const { panels } = JSON.parse(readFileSync(join(GRAFANA, 'dashboards', `${name}.json`), 'utf8')) as {
         panels: {
@@ -70,7 +70,7 @@ describe('dashboards', () => {
 });
 
 /** Checks that each metric in a panel or rule is defined somewhere. An end-to-end test checks that it is exported. */
-describe('metrics that are asked for', () => {
+describe('the metrics that panels and rules query', () => {
   const known = new Set([
     'up',
     'ALERTS',
@@ -115,13 +115,13 @@ describe('alert rules of Grafana', () => {
     annotations: Record<string, string>;
   }[];
 
-  it('are those of Prometheus, one for one', () => {
+  it("Grafana's rules equal Prometheus's rules", () => {
     expect(rules.map(({ title }) => title)).toEqual(ALERTS.map(({ alert }) => alert));
     expect(rules.map(({ data }) => data[0]?.model.expr)).toEqual(ALERTS.map(({ expr }) => expr.trim()));
     expect(new Set(rules.map(({ uid }) => uid)).size).toBe(rules.length);
   });
 
-  it('ask the data source that is provisioned', () => {
+  it("Grafana's rules query the provisioned data source", () => {
     const [{ uid }] = provisioned('datasources/prometheus.yaml').datasources;
     expect(uid).toBe(PROMETHEUS_UID);
     expect(new Set(rules.flatMap(({ data }) => data.map((one) => one.datasourceUid)))).toEqual(
@@ -129,7 +129,7 @@ describe('alert rules of Grafana', () => {
     );
   });
 
-  it('name no value as Prometheus alone understands it', () => {
+  it("Grafana's rules use no template syntax that only Prometheus understands", () => {
     for (const { annotations } of rules) {
       expect(JSON.stringify(annotations)).not.toMatch(/\$value\b/);
     }

@@ -36,7 +36,7 @@ it("a peer counts the recorded blocks' transactions as the Go peer did", async (
   expect(steps).toHaveLength(8);
 });
 
-/** Go writes labels by name. */
+/** Sorts a line's labels by name, as Go writes them. */
 function inOrder(line: string): string {
   return line.replace(/\{(.*)\}/, (_, labels: string) => `{${labels.split(',').toSorted().join(',')}}`);
 }

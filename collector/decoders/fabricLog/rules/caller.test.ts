@@ -47,10 +47,10 @@ describe('the caller of an endorsement', () => {
     for (const lines of [
       // A gateway peer without TLS has a deadline alone.
       [...ran('aaaa0001'), ...ended('ProcessProposal', 0.012, { 'grpc.request_deadline': 1795220463.5 })],
-      // Either may have ended.
+      // The call could belong to either proposal.
       [...ran('aaaa0001'), ...ran('aaaa0002'), ...ended('ProcessProposal', 0.012)],
       [...ran('aaaa0001'), ...ran('bbbb0001', ''), ...ended('ProcessProposal', 0.012)],
-      // It began after the chaincode did: turned down before it ran any.
+      // The call began after the chaincode started, so it is a different call, which was refused early.
       [...ran('aaaa0001'), ...ended('ProcessProposal', 0.001)],
       // The gateway's own endorsement, and then one of another channel's call.
       [...ran('aaaa0001'), ...ended('Endorse', 0.05), ...ended('ProcessProposal', 0.012)],

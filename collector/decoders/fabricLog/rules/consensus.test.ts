@@ -19,7 +19,7 @@ describe('consensus', () => {
     ];
     const sender = { name: 'node', kind: 'orderer' };
     expect(ftlOf(lines)).toEqual([
-      // Once: which consenter the writer is.
+      // The writer's consenter number is recorded once.
       { point: 'node.identity', channel: 'c', sender, consensus: { node: 4 } },
       {
         point: 'order.block',

@@ -35,7 +35,7 @@ describe('endorser', () => {
         ]),
       ),
     ).toEqual(['1.1.1.1:1', '2.2.2.2:2']);
-    // Two at once from two addresses: either may be either.
+    // Two concurrent proposals from two addresses cannot be matched with their senders.
     expect(
       addresses(
         entries('endorser', [

@@ -35,7 +35,7 @@ function toldBy(line: Line, snapshot: unknown): string {
   return dead?.code ?? records.map(({ ftl }) => JSON.stringify(ftl, shown)).join(' ');
 }
 
-/** A sign for each word: `=` the same without it, `~` another record, `x` a dead letter, `-` nothing. */
+/** Returns a symbol for the effect of removing each word: `=` no change, `~` another record, `x` a dead letter, `-` no record. */
 function withoutWords(line: Line, snapshot: unknown, whole: string): string {
   const words = line.msg.split(' ').slice(0, 60);
   return words
@@ -74,7 +74,7 @@ function changeOf(whole: string, told: string): string {
   return [...lacks, ...[...after.difference(before)].map((member) => `+${member}`)].join(' ') || '=';
 }
 
-/** A line for each field that matters: without it, and with an empty one. */
+/** Returns a line for each field that matters, with the effects of removing it and of emptying it. */
 function withoutFields(line: Line, snapshot: unknown, whole: string): string {
   const { name: _name, msg: _msg, caller: _caller, ...fields } = line;
   return Object.keys(fields)
