@@ -24,9 +24,12 @@ export const PROBLEMS = {
   log_spec_refused: { status: 400, title: ['The node rejected the log specification', '节点拒绝了日志规范'] },
   method_not_allowed: { status: 405, title: ['Method not allowed', '不允许的方法'] },
   request_timeout: { status: 408, title: ['Request timeout', '请求超时'] },
-  decided_meanwhile: { status: 409, title: ['Somebody else has decided meanwhile', '其他人已在此期间作出决定'] },
+  decided_meanwhile: {
+    status: 409,
+    title: ['Someone else has made a decision in the meantime', '其他人已在此期间作出决定'],
+  },
   nothing_acknowledged: { status: 409, title: ['The finding is not acknowledged', '没有可撤回的确认'] },
-  account_exists: { status: 409, title: ['The account exists already', '该账户已存在'] },
+  account_exists: { status: 409, title: ['The account already exists', '该账户已存在'] },
   last_administrator: { status: 409, title: ['This is the only administrator', '这是唯一的管理员'] },
   ambiguous_trace: { status: 409, title: ['Several transactions match', '有多笔交易匹配'] },
   body_not_allowed: {
@@ -41,7 +44,7 @@ export const PROBLEMS = {
   uri_too_long: { status: 414, title: ['The URL is too long', 'URL 过长'] },
   body_not_json: { status: 415, title: ['The request body is not JSON', '请求正文不是 JSON'] },
   host_not_served: { status: 421, title: ['Unknown host name', '未知主机名'] },
-  too_many_requests: { status: 429, title: ['Too many requests of this client', '该客户端的请求过多'] },
+  too_many_requests: { status: 429, title: ['Too many requests from this client', '该客户端的请求过多'] },
   too_many_attempts: { status: 429, title: ['Too many failed attempts', '失败次数过多'] },
   headers_too_large: { status: 431, title: ['The request headers are too large', '请求头过大'] },
   internal: { status: 500, title: ['Internal server error', '服务器内部错误'] },

@@ -17,7 +17,7 @@ type Writer = (values: Values) => Text;
 
 const TEXTS = defineTexts('cause', {
   backUp: [
-    'Before you delete or replace data of a node, stop it and back that data up.',
+    'Before you delete or replace data of a node, stop it and back up that data.',
     '删除或替换节点的数据之前，请先停止节点并备份这些数据。',
   ],
 });

@@ -31,7 +31,7 @@ const TEXTS = defineTexts('cause.defect', {
     '这是 Fabric {release}（节点日志所示版本）的已知缺陷。',
   ],
   conditional: [
-    'If the node’s release is among Fabric {affected}, this is a known defect.',
+    'If the node runs Fabric {affected}, this is a known defect.',
     '若节点的版本属于 Fabric {affected}，则这是一个已知缺陷。',
   ],
   possible: [

@@ -7,7 +7,7 @@ import { type NetworkFinding, networkFindingId } from './networkFinding.ts';
 
 const TEXTS = defineTexts('addressShared', {
   shared: [
-    '{nodes} used the address {address} at the same time or by turns. They have different certificates.',
+    '{nodes} used the address {address} at the same time or alternately. They have different certificates.',
     '{nodes} 同时或交替使用了地址 {address}。它们的证书不同。',
   ],
 });

@@ -13,10 +13,10 @@ const TEXTS = defineTexts('approvals', {
     '{organizations} 已批准通道 {channel} 上链码 {chaincode} 的序号 {sequence}，已收集的区块均未提交该定义。',
   ],
   notApproved: [
-    'No collected block contains an approval of {organizations}.',
+    'No collected block contains an approval by {organizations}.',
     '已收集的区块均不包含 {organizations} 的批准。',
   ],
-  repeat: ['Further approvals and the commit must name {fields}.', '后续的批准和提交必须指定 {fields}。'],
+  repeat: ['Further approvals and the commit must specify {fields}.', '后续的批准和提交必须指定 {fields}。'],
   field: ['{field} {value}', '{field} {value}'],
   differs: ['The approvals differ in {field}: {sides}.', '各批准的 {field} 不同：{sides}。'],
   side: ['{value} ({organizations})', '{value}（{organizations}）'],
@@ -25,7 +25,7 @@ const TEXTS = defineTexts('approvals', {
     '各批准的 {field} 在细节或编码上不同：{sides}。',
   ],
   approveAgain: [
-    'Only equal approvals count together. Agree on one definition, and repeat `peer lifecycle chaincode approveformyorg` with it.',
+    'Only identical approvals are counted together. Agree on one definition, and repeat `peer lifecycle chaincode approveformyorg` with it.',
     '只有完全相同的批准才能合并计数。请商定同一个定义，并用它重新执行 `peer lifecycle chaincode approveformyorg`。',
   ],
   version: ['the version', '版本'],

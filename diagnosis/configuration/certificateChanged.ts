@@ -15,7 +15,7 @@ const TEXTS = defineTexts('certificateChanged', {
   ],
   ca: ['the CA {name} of {msp}', '{msp} 的 CA {name}'],
   previousValid: [
-    'The previous one is valid until {day}, unless it was revoked.',
+    'The previous certificate is valid until {day}, unless it was revoked.',
     '除非已被吊销，否则前一个证书在 {day} 之前有效。',
   ],
   renewed: [
@@ -28,7 +28,7 @@ const TEXTS = defineTexts('certificateChanged', {
   new: ['a new {certificate}', '新 {certificate}'],
   selfSigned: ['It is self-signed.', '它是自签名证书。'],
   sameIssuer: ['The issuer is the same: {issuer}.', '颁发者相同：{issuer}。'],
-  otherIssuer: ['The issuer is another one: {issuer} instead of {former}.', '颁发者不同：由 {former} 变为 {issuer}。'],
+  otherIssuer: ['The issuer is different: {issuer} instead of {former}.', '颁发者不同：由 {former} 变为 {issuer}。'],
 });
 
 /** One finding for each remarkable change, and one for all plain renewals of a certificate. */

@@ -9,7 +9,7 @@ import { type NetworkFinding, networkFindingId } from './networkFinding.ts';
 
 const TEXTS = defineTexts('configCheck', {
   basis: [
-    'This follows from block {block}, the newest configuration that FTL has collected.',
+    'This is based on block {block}, the newest configuration that FTL has collected.',
     '依据是区块 {block}，即 FTL 收集到的最新配置。',
   ],
 });

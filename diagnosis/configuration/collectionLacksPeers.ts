@@ -11,7 +11,7 @@ const TEXTS = defineTexts('collectionLacksPeers', {
   knowsOnly: ['FTL knows only {peers}.', 'FTL 只知道 {peers}。'],
   knowsNone: ['FTL knows none of these peers.', 'FTL 不知道其中任何一个节点。'],
   consequence: [
-    'If there are no others, members cannot endorse writes to the collection. Add a member peer, or commit a definition with a lower requiredPeerCount.',
+    'If there are no other peers, members cannot endorse writes to the collection. Add a member peer, or commit a definition with a lower requiredPeerCount.',
     '如果没有其他节点，成员将无法为写入该集合的交易背书。请添加成员节点，或提交 requiredPeerCount 更低的链码定义。',
   ],
 });

@@ -17,7 +17,7 @@ const TEXTS = defineTexts('consenterCertificate', {
     '通道 {channel} 列出了共识节点 {address}，但其 TLS 证书没有主体备用名称。',
   ],
   reissue: [
-    'Other orderers cannot connect to it with this certificate. Issue one that contains the host name (--csr.hosts of Fabric CA, SANS of cryptogen), and update the consenter in the configuration.',
+    'Other orderers cannot connect to it with this certificate. Issue a certificate that contains the host name (--csr.hosts of Fabric CA, SANS of cryptogen), and update the consenter in the configuration.',
     '其他排序节点无法通过该证书与它建立连接。请签发包含该主机名的证书（Fabric CA 的 --csr.hosts，cryptogen 的 SANS），并更新配置中的该共识节点。',
   ],
   expires: [
@@ -29,7 +29,7 @@ const TEXTS = defineTexts('consenterCertificate', {
     '通道 {channel} 为共识节点 {address} 列出的一个证书已于 {day} 过期。',
   ],
   renew: [
-    'Unless the orderer already has a newer one with the same key, renew it. With a new key, also update the configuration, one consenter at a time.',
+    'Unless the orderer already has a newer certificate with the same key, renew the certificate. With a new key, also update the configuration, one consenter at a time.',
     '除非该排序节点已有使用相同密钥的新证书，否则请更新证书。如果使用新密钥，还需更新配置，每次只更新一个共识节点。',
   ],
 });

@@ -9,7 +9,7 @@ const TEXTS = defineTexts('noAnchorPeers', {
     '通道 {channel} 的所有组织都没有锚节点，因此节点无法发现其他组织的节点。网关无法收集它们的背书，私有数据也无法送达它们。',
   ],
   some: [
-    'Channel {channel} has no anchor peer of {lacking}. Its peers find other organisations only while an anchor peer of {others} is running.',
+    'Channel {channel} has no anchor peer for {lacking}. Its peers find other organisations only while an anchor peer of {others} is running.',
     '通道 {channel} 中没有 {lacking} 的锚节点。只有在 {others} 的锚节点运行时，其节点才能发现其他组织。',
   ],
   remedy: [

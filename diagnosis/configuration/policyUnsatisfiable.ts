@@ -17,9 +17,9 @@ const TEXTS = defineTexts('policyUnsatisfiable', {
     'MSP {msp} 未启用 NodeOUs，因此它的任何身份都不具有 {role} 角色。',
   ],
   noSubPolicy: ['{msp} has no policy named Endorsement.', '{msp} 没有名为 Endorsement 的策略。'],
-  tooFewParts: ['It requires more signatures than it lists.', '它要求的签名数多于所列出的数量。'],
+  tooFewParts: ['The policy requires more signatures than it lists signers.', '它要求的签名数多于所列出的数量。'],
   remedy: [
-    'Commit a definition with another policy (--signature-policy), or correct the channel’s configuration.',
+    'Commit a definition with a different policy (--signature-policy), or correct the channel’s configuration.',
     '请提交使用其他策略的链码定义（--signature-policy），或更正通道配置。',
   ],
 });

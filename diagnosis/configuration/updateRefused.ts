@@ -14,14 +14,14 @@ const TEXTS = defineTexts('updateRefused', {
     '{orderer} 于 {day} {time} 拒绝了对通道 {channel} 中 {element} 的更新，因为缺少签名。',
   ],
   counted: [
-    'It satisfied {signed} of the {needed} required {policy} policies.',
+    'The update satisfied {signed} of the {needed} required {policy} policies.',
     '它满足了所需 {needed} 个 {policy} 策略中的 {signed} 个。',
   ],
   signed: ['Signed by {organizations}.', '已签名：{organizations}。'],
   missing: ['Not signed by {principals}.', '未签名：{principals}。'],
-  eligible: ['Signatures of {organizations} count.', '{organizations} 的签名可计入。'],
+  eligible: ['Signatures from {organizations} count towards the policy.', '{organizations} 的签名可计入。'],
   ofOrganization: [
-    'This part belongs to {organization}, and by default its administrator must sign.',
+    'This part of the configuration belongs to {organization}, and by default its administrator must sign.',
     '这一部分属于 {organization}，默认必须由其管理员签名。',
   ],
   signersUnknown: [

@@ -23,8 +23,8 @@ const TEXTS = defineTexts('incident.remedy', {
 
 const SUSPICION = defineTexts('incident.suspicion', {
   title: ['Suspected: {title}', '疑似：{title}'],
-  cause: ['This is a suspicion.', '这只是推测。'],
-  against: ['Against it: {text}', '相反的证据：{text}'],
+  cause: ['This cause is suspected, not confirmed.', '这一原因只是推测，尚未确认。'],
+  against: ['Evidence against it: {text}', '相反的证据：{text}'],
 });
 
 /** Finds the causes of what went wrong. Pure: the order in which the records arrived does not matter. */

@@ -4,7 +4,7 @@ import type { Incident, IncidentReport } from './incident.ts';
 const TEXTS = defineTexts('incident.withdrawn', {
   title: ['Withdrawn: {title}', '已撤回：{title}'],
   cause: [
-    'With the evidence that it has now, FTL no longer counts this as an incident. Its earlier diagnosis was: {cause}',
+    'Based on the current evidence, FTL no longer counts this as an incident. Its earlier diagnosis was: {cause}',
     '根据现有证据，FTL 不再将其视为故障。此前的诊断是：{cause}',
   ],
   remedy: ['Do not act on this diagnosis. Check the current incidents.', '请勿依据此诊断采取行动。请查看当前的故障。'],

@@ -16,7 +16,7 @@ import { withoutConsequences } from './consequences.ts';
 import { joinIncidents } from './joinIncidents.ts';
 
 const TEXTS = defineTexts('incident.weigh', {
-  rival: ['The evidence fits this just as well: {title}.', '证据同样符合：{title}。'],
+  rival: ['The evidence fits another explanation equally well: {title}.', '证据同样符合：{title}。'],
 });
 
 const supportOf = (hypothesis: Hypothesis): number =>

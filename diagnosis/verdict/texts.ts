@@ -5,7 +5,7 @@ export const HEADLINES = defineTexts('verdict', {
   inOrderAtEnd: ['No open incident at the end of the logs', '日志结束时没有未结束的故障'],
   starting: ['The demonstration network is starting', '演示网络正在启动'],
   startingDetail: [
-    'FTL starts its nodes and deploys a chaincode. The first transactions follow by themselves.',
+    'FTL starts its nodes and deploys a chaincode. The first transactions follow automatically.',
     'FTL 正在启动各节点并部署链码。随后会自动出现第一批交易。',
   ],
   nothingRead: ['No logs or blocks have been read', '尚未读取任何日志或区块'],
@@ -14,7 +14,7 @@ export const HEADLINES = defineTexts('verdict', {
     '请用 ftl import 导入文件，或在启动 FTL 时指定 --logs、--blocks 或 --deliver。',
   ],
   nothingReadYet: [
-    'FTL is collecting, but its sources have given nothing yet. Start the network, or check the sources with ftl doctor.',
+    'FTL is collecting, but its sources have delivered no data yet. Start the network, or check the sources with ftl doctor.',
     'FTL 正在采集，但数据源尚未提供任何内容。请启动网络，或用 ftl doctor 检查数据源。',
   ],
   allLeftOut: ['All blocks are older than --since', '所有区块都早于 --since 指定的时间'],
@@ -27,7 +27,7 @@ export const HEADLINES = defineTexts('verdict', {
     'FTL 未在读取最新日志，因此当前状态未知',
   ],
   stoppedDetail: [
-    'The collector has read until {day} {time} UTC. It has stopped, or it is behind. Start it, or look at its log.',
+    'The collector has read the logs up to {day} {time} UTC. It has stopped, or it is behind. Start it, or look at its log.',
     '收集器读取到 {day} {time} UTC。它已停止，或进度落后。请启动收集器，或查看其日志。',
   ],
   behind: ['FTL is behind, so the current state is unknown', 'FTL 进度落后，因此当前状态未知'],
@@ -35,13 +35,13 @@ export const HEADLINES = defineTexts('verdict', {
   behindSummarising: ['FTL has not evaluated all stored transactions yet.', 'FTL 尚未分析完所有已存储的交易。'],
   incomplete: ['The diagnosis is incomplete', '诊断不完整'],
   failedChecks: [
-    'Checks of FTL failed ({checks}), so incidents may be missing or out of date. Report this defect with the error that ftl incidents prints.',
+    'Some of FTL’s checks failed ({checks}), so incidents may be missing or out of date. Report this defect with the error that ftl incidents prints.',
     'FTL 的检查（{checks}）执行失败，因此故障可能有遗漏或已过时。请附上 ftl incidents 输出的错误报告此缺陷。',
   ],
   noneOpenThen: ['No incident was open then.', '当时没有未结束的故障。'],
   silent: ['Nothing has been logged for {duration}', '已有 {duration} 没有任何日志'],
   silentDetail: [
-    'The network is idle or stopped, or its logs no longer arrive. With --operations, FTL asks the nodes.',
+    'The network is idle or stopped, or its logs no longer arrive. With --operations, FTL checks the health of the nodes.',
     '网络处于空闲或已停止，或者其日志不再送达。指定 --operations 后，FTL 会主动询问各节点。',
   ],
   idle: [
@@ -57,12 +57,12 @@ export const HEADLINES = defineTexts('verdict', {
   reports: ['{node} reports an error: {title}', '{node} 报告了错误：{title}'],
   wrote: ['It wrote at {time}: “{message}”.', '该节点于 {time} 写道：“{message}”。'],
   reported: ['{node} reported at {time}: {title}.', '{node} 于 {time} 报告：{title}。'],
-  moreErrors: ['The pages of the nodes show more errors.', '各节点的页面显示了更多错误。'],
+  moreErrors: ['The node pages show more errors.', '各节点的页面显示了更多错误。'],
   unrecognizedDetail: [
     'It wrote at {time}: “{message}”. Read its log around that time.',
     '该节点于 {time} 写道：“{message}”。请查看该时间前后的日志。',
   ],
-  hasWarnings: ['The checks of the configuration have warnings.', '配置检查存在警告。'],
+  hasWarnings: ['The configuration checks found warnings.', '配置检查存在警告。'],
   misconfigured: ['No open incident, but the configuration has errors', '没有未结束的故障，但配置存在错误'],
   tooLittle: ['The records do not show whether the network is in order', '现有记录不足以判断网络是否正常'],
   tooLittleDetail: [
@@ -70,7 +70,7 @@ export const HEADLINES = defineTexts('verdict', {
     '没有任何节点的日志表明有区块被排序或提交。',
   ],
   onlyBlocks: [
-    'The blocks prove that ordering worked until the last of them. They do not show rejected or lost transactions, or whether all peers commit.',
+    'The blocks prove that ordering worked up to the last block. They do not show rejected or lost transactions, or whether all peers commit.',
     '区块证明排序服务在最后一个区块之前工作正常，但无法反映被拒绝或丢失的交易，也无法表明是否所有节点都在提交。',
   ],
   doubt: ['No open incident, but {summary}', '没有未结束的故障，但 {summary}'],
@@ -80,11 +80,11 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   noOrdererLogs: ['no logs of orderers', '没有排序节点的日志'],
   addOrdererLogs: ['Add the logs of the orderers.', '请添加排序节点的日志。'],
   blocksProve: [
-    'The blocks prove it. Only the logs of the orderers show whether each of them works.',
+    'The blocks prove that ordering works. Only the logs of the orderers show whether each orderer works.',
     '区块可以证明这一点。只有排序节点的日志才能表明每个排序节点是否正常。',
   ],
   commitsProve: [
-    'The peers’ commits prove it. Add the blocks to see delays, and the logs of the orderers to see whether each of them works.',
+    'The peers’ commits prove that ordering works. Add the blocks to see delays, and the logs of the orderers to see whether each orderer works.',
     '节点的提交可以证明这一点。添加区块可查看延迟，添加排序节点的日志可查看每个排序节点是否正常。',
   ],
   noOrderingYet: ['no leader or block seen', '未见领导者或区块'],
@@ -96,9 +96,9 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   noPeerLogs: ['no logs of peers', '没有节点的日志'],
   addPeerLogs: ['Add the logs of the peers.', '请添加节点的日志。'],
   peers: ['{count} of {total}', '{count}/{total}'],
-  ownPeers: ['{count} of {total} of your organisation', '本组织 {count}/{total}'],
+  ownPeers: ['{count} of {total} in your organisation', '本组织 {count}/{total}'],
   peersHidden: ['all belong to other organisations', '均属于其他组织'],
-  askOthers: ['Only their organisations see their state.', '只有其所属组织可以查看其状态。'],
+  askOthers: ['Only their own organisations can see their state.', '只有其所属组织可以查看其状态。'],
   peersRead: ['logs of {count} of {total}', '已读取 {count}/{total} 的日志'],
   addLogsOf: ['Add the logs of {nodes}.', '请添加 {nodes} 的日志。'],
   behind: ['{node} is behind by {count} blocks', '{node} 落后 {count} 个区块'],
@@ -111,7 +111,7 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   ],
   reportedOffline: ['{by} cannot reach {node}', '{by} 无法访问 {node}'],
   reportedOfflineHint: [
-    'Check that both peers run, and the network between them.',
+    'Check that both peers are running, and check the network between them.',
     '请确认两个节点都在运行，并检查它们之间的网络。',
   ],
   noCommits: ['no commits seen', '未见任何提交'],
@@ -124,10 +124,10 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   ],
   notCompared: ['not compared on {channel}', '{channel} 上未作比较'],
   needTwoPeers: [
-    'Comparing needs the logs of two peers that committed the same block.',
+    'A comparison requires the logs of two peers that committed the same block.',
     '比较需要两个已提交同一区块的节点的日志。',
   ],
-  differ: ['The ledgers of {channel} differ from block {block} on', '{channel} 的账本自区块 {block} 起不一致'],
+  differ: ['The ledgers of {channel} differ, starting at block {block}', '{channel} 的账本自区块 {block} 起不一致'],
   severalNetworks: ['several networks have a channel {channel}', '多个网络都有通道 {channel}'],
   separateStores: ['Use one store for each network.', '请为每个网络使用单独的存储。'],
   noCalls: ['no recent successful call seen', '近期未见成功的调用'],
@@ -154,7 +154,7 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
     '{chaincode} 最近 {total} 个提案中有 {count} 个失败',
   ],
   proposalsFailHint: [
-    'The peers’ metrics count them, once for each peer that was asked. Look for the errors in the output of the client or the chaincode.',
+    'These figures come from the peers’ metrics, which count a proposal once for each peer that received it. Look for the errors in the output of the client or the chaincode.',
     '该数字来自节点的指标，每个被请求的节点各计一次。请在客户端或链码的输出中查找错误。',
   ],
   failedInIncident: ['Failures during an incident do not count here.', '故障期间的失败不计入此项。'],
@@ -172,11 +172,11 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
     'Certificates are in blocks. If a channel exists, add its blocks with --blocks or --deliver.',
     '证书位于区块中。如果已有通道，请用 --blocks 或 --deliver 添加其区块。',
   ],
-  noPeerRuns: ['no peer is running to call it', '没有正在运行的节点可以调用链码'],
+  noPeerRuns: ['no peer is running to call the chaincode', '没有正在运行的节点可以调用链码'],
   validUntil: ['valid until {day} or longer', '有效期至少到 {day}'],
   expired: ['the last known certificate of {owner} expired on {day}', '{owner} 最新的已知证书已于 {day} 过期'],
   expiredHint: [
-    'No collected block has a newer one. Look at the certificate that is installed.',
+    'No collected block has a newer certificate. Check the certificate that is installed.',
     '已收集的区块均不包含更新的证书。请检查实际安装的证书。',
   ],
   unrecognized: ['{node} reports an error', '{node} 报告了错误'],

@@ -30,25 +30,25 @@ export const CHANGE_TEXTS = defineTexts('ruleChanges', {
     '{policy}被收紧：现在需要 {after} 个组织，此前需要 {before} 个。',
   ],
   strengthened: [
-    '{policy} was strengthened: some signers that were enough no longer are.',
+    '{policy} was strengthened: some sets of signers that satisfied it no longer do.',
     '{policy}被收紧：部分原本足够的签名者不再足够。',
   ],
   same: [
-    '{policy} was rewritten, and accepts the same signers among the members of that time.',
+    '{policy} was rewritten, and accepts the same signers among the members at that time.',
     '{policy}被改写，就当时的成员而言，接受的签名者不变。',
   ],
-  different: ['{policy} changed: it accepts other signers.', '{policy}已变更：接受的签名者不同。'],
+  different: ['{policy} changed: it accepts different signers.', '{policy}已变更：接受的签名者不同。'],
   unknown: ['{policy} changed. FTL cannot tell whether it is weaker.', '{policy}已变更。FTL 无法判断是否被放宽。'],
   policyAdded: ['{policy} was added.', '新增了{policy}。'],
   policyRemoved: ['{policy} was removed.', '删除了{policy}。'],
   policyRewritten: [
-    '{policy} was written again. The policy that governs changes of it may have changed.',
-    '{policy}被重新写入。管理其修改的策略可能已变更。',
+    '{policy} was rewritten. Its modification policy may have changed.',
+    '{policy}被重新写入。其修改策略可能已变更。',
   ],
   acls: ['The access control lists changed.', '访问控制列表已变更。'],
   group: [
-    'The policy that governs changes of {path} changed, or parts of it were removed.',
-    '管理 {path} 修改的策略已变更，或其中部分内容被删除。',
+    'The modification policy of {path} changed, or parts of this group were removed.',
+    '{path} 的修改策略已变更，或其中部分内容被删除。',
   ],
 
   // Members and consenters
@@ -67,10 +67,7 @@ export const CHANGE_TEXTS = defineTexts('ruleChanges', {
   ],
   consenterAdded: ['{address} became a consenter.', '{address} 成为共识节点。'],
   consenterRemoved: ['{address} is no longer a consenter.', '{address} 不再是共识节点。'],
-  consenterDetails: [
-    'Certificates of consenters or options of the consensus changed.',
-    '共识节点的证书或共识选项已变更。',
-  ],
+  consenterDetails: ['Consenter certificates or consensus options changed.', '共识节点的证书或共识选项已变更。'],
   revoked: ['{msp} revoked certificates: {names}.', '{msp} 吊销了证书：{names}。'],
   unrevoked: [
     '{msp} no longer lists these certificates as revoked: {names}.',
@@ -99,7 +96,7 @@ export const CHANGE_TEXTS = defineTexts('ruleChanges', {
     'The chaincode {name} has the private data collection {collection}, for {members}.',
     '链码 {name} 有了私有数据集合 {collection}，成员为 {members}。',
   ],
-  unknownMembers: ['members that are not given by their roles', '未按角色指定的成员'],
+  unknownMembers: ['members that are not specified by role', '未按角色指定的成员'],
   collectionOpened: [
     'The private data collection {collection} of {name} was opened to {members}.',
     '链码 {name} 的私有数据集合 {collection} 向 {members} 开放。',
@@ -151,7 +148,7 @@ export const CHANGE_TEXTS = defineTexts('ruleChanges', {
     '未收集到上一个配置，因此此列表可能不完整。请收集更早的配置区块。',
   ],
   noUpdate: [
-    'The transaction of this update is not in the store, so only members, consenters, revocations, endorsement policies and some settings are compared. To see the rest, import its block without --since.',
+    'The transaction of this update is not in the store, so only members, consenters, revocations, endorsement policies and some settings are compared. To see the rest, import the update’s block without --since.',
     '存储中没有此次更新的交易，因此只比较了成员、共识节点、吊销、背书策略和部分设置。如需查看其余内容，请导入该区块，且不要使用 --since。',
   ],
   truncated: [

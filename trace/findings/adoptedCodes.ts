@@ -5,7 +5,7 @@ import { listOf } from './wording.ts';
 
 const TEXTS = defineTexts('adoptedCodes', {
   adopted: [
-    'Not validated independently on {peers}: an endorser takes the validation codes from its committer.',
+    'Not validated independently on {peers}, because an endorser takes the validation codes from its committer.',
     '{peers} 未独立验证：背书节点的验证码取自其提交节点。',
   ],
 });

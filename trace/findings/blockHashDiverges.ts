@@ -19,7 +19,7 @@ const TEXTS = defineTexts('blockHashDiverges', {
     '存储中包含 {count} 个网络的记录，每个网络都有通道 {channel}。',
   ],
   committedAgain: [
-    'Most peers committed block {block} again, and agree on its new commit hash. The network was probably created again. If not, its history was rewritten.',
+    'Most peers committed block {block} again, and agree on its new commit hash. The network was probably created again. If not, the ledger’s history was rewritten.',
     '多数节点再次提交了区块 {block}，且新的提交哈希一致。网络很可能已重新创建；否则，其历史已被改写。',
   ],
   created: ['Their genesis blocks were created {times}.', '它们的创世区块分别创建于 {times}。'],

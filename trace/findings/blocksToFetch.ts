@@ -25,7 +25,7 @@ const TEXTS = defineTexts('blocksToFetch', {
     '已收集的区块止于区块 {block}。其后的区块将表明其结果。',
   ],
   noneSince: [
-    'The channel has made no block since. Its next blocks will show the outcome.',
+    'The channel has produced no block since then. Its next blocks will show the outcome.',
     '该通道此后未生成区块。其后续区块将表明结果。',
   ],
   lateCommit: [

@@ -8,15 +8,15 @@ const TEXTS = defineTexts('forward', {
     '{orderer} 将该交易保留了 {duration}，直到出现领导者。',
   ],
   leader_changed: [
-    'The leader changed, and {orderer} handed it over again after {duration}.',
+    'The leader changed, and {orderer} forwarded it again after {duration}.',
     '领导者发生更换，{orderer} 在 {duration} 之后再次转交该交易。',
   ],
   retry: [
-    'It had not reached a block after {duration}, so {orderer} handed it to the leader again.',
+    'It had not reached a block after {duration}, so {orderer} sent it to the leader again.',
     '{duration} 之后该交易仍未进入区块，因此 {orderer} 再次将它转交给领导者。',
   ],
   restart: [
-    '{orderer} restarted, read it from its disk and handed it to the leader.',
+    '{orderer} restarted, read it from its disk and sent it to the leader.',
     '{orderer} 重启后从磁盘读出该交易，并将它转交给领导者。',
   ],
   overdue: [

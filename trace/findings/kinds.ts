@@ -40,7 +40,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'warning',
     title: ['A key that the transaction read was changed before its commit', '交易读取的键在提交前已被更改'],
     explanation: [
-      'Between endorsement and commit, another transaction changed a key that this one had read (MVCC_READ_CONFLICT). The client can retry with a new transaction.',
+      'Between endorsement and commit, another transaction changed a key that this transaction had read (MVCC_READ_CONFLICT). The client can retry with a new transaction.',
       '在背书与提交之间，另一笔交易更改了这笔交易读取过的键（MVCC_READ_CONFLICT）。客户端可以用新的交易重试。',
     ],
   },
@@ -56,7 +56,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'warning',
     title: ['The transaction was ordered more than once', '交易被多次排序'],
     explanation: [
-      'The transaction ID appears in the blockchain more than once. Only the first copy counts, and the peers mark the others DUPLICATE_TXID. Common causes are a client that resubmits after a timeout, and a replay. FTL’s own orderers make a copy in rare cases, when they hand a transaction to the leader again. The severity is then `info`.',
+      'The transaction ID appears in the blockchain more than once. Only the first copy counts, and the peers mark the others DUPLICATE_TXID. Common causes are a client that resubmits after a timeout, and a replay. FTL’s own orderers make a copy in rare cases, when they send a transaction to the leader again. The severity is then `info`.',
       '该交易 ID 在区块链中出现多次。只有第一份有效，节点将其余的标记为 DUPLICATE_TXID。常见原因是客户端在超时后重新提交，或者重放。',
     ],
   },
@@ -72,7 +72,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'warning',
     title: ['Endorsed but never ordered', '已背书但从未排序'],
     explanation: [
-      'The transaction was endorsed, but no block contains it, although all later blocks were collected. The client did not submit it, or the ordering service rejected or lost it. If an orderer had accepted it, this is an error and the state is `lost`. FTL does not report this for queries, for a proposal to a single Go peer that may have been one, or while one of its own orderers keeps the transaction for the next leader. If blocks are missing, it reports `outcome_unknown` instead.',
+      'The transaction was endorsed, but no block contains it, although all later blocks were collected. The client did not submit it, or the ordering service rejected or lost it. If an orderer had accepted it, this is an error and the state is `lost`. FTL does not report this for queries, for a proposal to a single Go peer that may have been a query, or while one of its own orderers keeps the transaction for the next leader. If blocks are missing, it reports `outcome_unknown` instead.',
       '交易已背书，但没有任何区块包含它，而其后的区块均已收集。客户端没有提交它，或者排序服务拒绝或丢失了它。如果排序节点已接受该交易，则这是错误，状态为 lost。FTL 不对查询报告此项，也不对发给单个 Go 节点、可能是查询的提案报告此项。如果缺少区块，则改为报告 outcome_unknown。',
     ],
   },
@@ -80,7 +80,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'info',
     title: ['The outcome is unknown', '结果未知'],
     explanation: [
-      'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect. It is a warning if a gateway failed to submit it to one orderer and no other is known to have accepted it, or if one of FTL’s own orderers still keeps the transaction, for example because it is down, while the channel makes blocks without it.',
+      'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect. This is a warning if a gateway failed to submit the transaction to one orderer and no other orderer is known to have accepted it. It is also a warning if one of FTL’s own orderers still holds the transaction, for example because that orderer is down, while the channel produces blocks without it.',
       '已收集的日志和区块不能表明交易是否已提交，或者其验证码是什么。消息说明需要收集什么。',
     ],
   },
@@ -88,7 +88,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'error',
     title: ['An orderer did not accept the transaction', '排序节点未接受交易'],
     explanation: [
-      'An orderer rejected the transaction or was unreachable, or the gateway peer gave up. FTL does not report this if another orderer accepted it, or if it is unknown how the gateway’s next attempt ended. If the client received an error but the transaction was ordered, or may still be, this is only a warning.',
+      'An orderer rejected the transaction or was unreachable, or the gateway peer gave up. FTL does not report this if another orderer accepted the transaction, or if it is unknown how the gateway’s next attempt ended. If the client received an error but the transaction was ordered, or may still be, this is only a warning.',
       '排序节点拒绝了交易或无法访问，或者网关节点已放弃。如果另一个排序节点接受了交易，或者网关下一次尝试的结果未知，FTL 不报告此项。如果客户端收到了错误，但交易已被排序或仍可能被排序，则这只是警告。',
     ],
   },
@@ -144,7 +144,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'warning',
     title: ['A node’s clock is off', '节点的时钟有偏差'],
     explanation: [
-      'According to the nodes’ timestamps, an effect came before its cause. The trace shows corrected times and keeps the original ones. FTL reports a skew of 10 ms or more, as a warning from 1 s. Synchronise the node’s clock (NTP).',
+      'According to the nodes’ timestamps, an effect came before its cause. The trace shows corrected times and keeps the original ones. FTL reports a skew of 10 ms or more. A skew of 1 s or more is a warning. Synchronise the node’s clock (NTP).',
       '根据各节点的时间戳，结果早于原因。追踪显示校正后的时间，并保留原始时间。FTL 从 10 ms 起报告偏差，从 1 s 起视为警告。请同步该节点的时钟（NTP）。',
     ],
   },
@@ -166,7 +166,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
   },
   ambiguous_tx_id: {
     severity: 'info',
-    title: ['Log lines fit more than one transaction', '日志行与多笔交易匹配'],
+    title: ['Log lines match more than one transaction', '日志行与多笔交易匹配'],
     explanation: [
       'Some log lines show only the first characters of a transaction ID, and several transactions on the channel match. FTL assigns these lines to none of them, so steps may be missing.',
       '一些日志行只有交易 ID 的前几个字符，而通道中有多笔交易与之匹配。FTL 不将这些行归入任何一笔交易，因此可能缺少步骤。',
@@ -200,7 +200,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'critical',
     title: ['A node’s records contradict the ledger', '节点的记录与账本矛盾'],
     explanation: [
-      'An orderer denies a transaction that is in a block, or a peer reports another validation code than its own ledger has. Hashes protect the ledger, so the records are wrong, incomplete or forged. Keep the records and the blocks as evidence, and compare the records with the original files of the node.',
+      'An orderer’s records deny a transaction that is in a block, or a peer’s records give a different validation code than its own ledger. Hashes protect the ledger, so the records are wrong, incomplete or forged. Keep the records and the blocks as evidence, and compare the records with the original files of the node.',
       '某个排序节点否认区块中的一笔交易，或者某个节点报告的验证码与其自己的账本不同。账本受哈希保护，因此这些记录有误、不完整或是伪造的。请将记录和区块保留为证据，并将记录与该节点的原始文件进行比较。',
     ],
   },
@@ -216,7 +216,7 @@ export const FINDINGS: Readonly<Record<FindingCode, FindingKind>> = {
     severity: 'info',
     title: ['A rich query had no index', '富查询没有索引'],
     explanation: [
-      "No index fits a rich query of the chaincode. CouchDB then reads all its documents, which gets slower as the state grows, and refuses to sort. Add the index file that the finding names, and upgrade the chaincode. Only FTL's own peers record rich queries.",
+      'No index matches a rich query of the chaincode. CouchDB then reads all its documents, which gets slower as the state grows, and it refuses to sort the results. Add the index file that the finding names, and upgrade the chaincode. Only FTL’s own peers record rich queries.',
       '没有适合链码某个富查询的索引。此时 CouchDB 会读取其全部文档，状态数据越多越慢，并且拒绝排序。请添加此发现所给出的索引文件，然后升级链码。只有 FTL 自己的节点会记录富查询。',
     ],
   },

@@ -11,10 +11,10 @@ const TEXTS = defineTexts('neverOrdered', {
     '{peers} 已为该交易背书，{sent} 已收集的区块均不包含它。',
   ],
   lost: [
-    '{orderers} accepted it, but no block contains it, although the channel has made blocks since.',
+    '{orderers} accepted it, but no block contains it, although the channel has produced blocks since then.',
     '{orderers} 已接受该交易，但没有任何区块包含它，尽管该通道此后已生成区块。',
   ],
-  dropped: ['{orderer} gave it up: “{error}”.', '{orderer} 放弃了该交易：“{error}”。'],
+  dropped: ['{orderer} dropped it: “{error}”.', '{orderer} 放弃了该交易：“{error}”。'],
   orderingService: ['The ordering service', '排序服务'],
   submitAgain: ['Nothing was written. The client must submit it again.', '未写入任何内容。客户端必须重新提交。'],
   sent: ['and it was sent to {orderers}, but', '它也已发送给 {orderers}，但'],

@@ -35,7 +35,7 @@ const TEXTS = defineTexts('outcomeUnknown', {
   ],
   responseLost: ['The orderer’s response was lost: “{error}”.', '排序节点的响应已丢失：“{error}”。'],
   alreadyOnLedger: [
-    '{peers} already had it on its ledger when it received the proposal again.',
+    '{peers} already had the transaction on the ledger when the proposal arrived again.',
     '{peers} 再次收到提案时，其账本中已有该交易。',
   ],
   endorsed: [
@@ -50,7 +50,7 @@ const TEXTS = defineTexts('outcomeUnknown', {
   ],
   ran: ['{peers} ran it, but the log does not contain the response.', '{peers} 执行了该交易，但日志中没有响应。'],
   concurrent: [
-    '{peer} ran it at the same time as other proposals, and its log does not show which call belongs to which.',
+    '{peer} ran it at the same time as other proposals, and its log does not show which call belongs to which proposal.',
     '{peer} 同时执行了该提案和其他提案，其日志未表明各调用分别属于哪个提案。',
   ],
   oneWasQuery: ['At least one of them was a query.', '其中至少有一个是查询。'],
@@ -72,10 +72,10 @@ const TEXTS = defineTexts('outcomeUnknown', {
     '排序服务仍可能对其排序，因此暂时不要将其作为新交易再次发送。',
   ],
   kept: [
-    '{orderers} keeps it on disk and hands it to the leader until a block contains it, also after a restart. Do not send it again as a new transaction, unless that orderer has lost its data.',
+    '{orderers} keeps the transaction on disk and resends it to the leader until a block contains it, even after a restart. Do not send it again as a new transaction, unless that orderer has lost its data.',
     '{orderers} 将该交易保存在磁盘上并转交给领导者，直到某个区块包含它，重启之后也是如此。除非该排序节点丢失了数据，否则不要将其作为新交易再次发送。',
   ],
-  loggedMeanwhile: ['While it ran, {peers} logged: “{error}”.', '执行期间，{peers} 记录了：“{error}”。'],
+  loggedMeanwhile: ['While the proposal ran, {peers} logged: “{error}”.', '执行期间，{peers} 记录了：“{error}”。'],
   seeOrderers: ['The orderers’ logs may show why.', '排序节点的日志可能会说明原因。'],
   fetchEarlier: ['To see its outcome, fetch the earlier blocks from a peer.', '要查看其结果，请从节点获取较早的区块。'],
   collectDebug: [

@@ -15,7 +15,7 @@ const TEXTS = defineTexts('recordsContradictLedger', {
     '根据记录，{orderers} 拒绝了该交易，而网络中没有其他排序节点。区块 {block} 包含该交易。',
   ],
   otherCode: [
-    'According to its records, {peer} found the transaction {code}. The block with the peer’s commit hash {hash}… has {stored}.',
+    'According to its records, {peer} validated the transaction as {code}. The block with the peer’s commit hash {hash}… has the code {stored}.',
     '根据其记录，{peer} 判定该交易为 {code}。提交哈希与该节点相同（{hash}…）的区块中为 {stored}。',
   ],
 });

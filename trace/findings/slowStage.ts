@@ -15,7 +15,7 @@ const TEXTS = defineTexts('slowStage', {
   ],
   on: [' on {node}', '{node} 上的'],
   receivedLate: [
-    '{node} received the proposal only {delay} after the endorser before it had responded.',
+    '{node} did not receive the proposal until {delay} after the previous endorser had responded.',
     '前一个背书节点响应 {delay} 之后，{node} 才收到提案。',
   ],
   own: ['{node} took {duration}', '{node} 用时 {duration}'],
@@ -43,16 +43,16 @@ const POINTS_OF = {
 } as const;
 
 const NAMES = defineTexts('stage', {
-  endorse: ['endorse', '背书'],
-  order: ['order', '排序'],
-  deliver: ['deliver', '分发'],
+  endorse: ['endorsement', '背书'],
+  order: ['ordering', '排序'],
+  deliver: ['delivery', '分发'],
   commit: ['commit', '提交'],
 });
 /** At the beginning of a sentence. */
 const FIRST_NAMES = defineTexts('firstStage', {
-  endorse: ['Endorse', '背书'],
-  order: ['Order', '排序'],
-  deliver: ['Deliver', '分发'],
+  endorse: ['Endorsement', '背书'],
+  order: ['Ordering', '排序'],
+  deliver: ['Delivery', '分发'],
   commit: ['Commit', '提交'],
 });
 

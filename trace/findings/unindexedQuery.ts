@@ -14,7 +14,7 @@ const TEXTS = defineTexts('unindexedQuery', {
   ],
   add: ['Add the file {path} to the chaincode: {content}.', '请向链码添加文件 {path}：{content}。'],
   noFields: [
-    'An index helps only if all results must have a field with a certain value or in a range.',
+    'An index helps only if the query requires a field of every result to have a certain value or to be in a range.',
     '只有当所有结果的某个字段都必须等于某个值或处于某个范围时，索引才有帮助。',
   ],
 });

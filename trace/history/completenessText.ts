@@ -10,11 +10,11 @@ const TEXTS = defineTexts('completeness', {
   ],
   unread: ['FTL has read {percent} % of the earlier blocks.', 'FTL 已读取更早区块的 {percent}%。'],
   derivedLater: [
-    'Incidents and findings of rules in these blocks appear at the end.',
+    'Incidents and rule findings in these blocks appear when reading is complete.',
     '这些区块中的故障和规则发现的问题将在读取结束后显示。',
   ],
   summarising: [
-    'Earlier transactions wait to be summarised. Until then, lists and figures may lack them or be out of date.',
+    'Earlier transactions are waiting to be summarised. Until then, lists and figures may lack them or be out of date.',
     '更早的交易正在等待生成摘要。在此之前，列表和统计可能缺少这些交易或尚未更新。',
   ],
   since: ['The option --since leaves older blocks out.', '选项 --since 排除了更早的区块。'],

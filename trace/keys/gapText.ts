@@ -4,7 +4,7 @@ import type { KeyGap } from './keyHistory.ts';
 
 const TEXTS = defineTexts('keyGap', {
   version: [
-    'A version is missing: transaction {tx} read one from block {block}.',
+    'A version is missing: transaction {tx} read a version from block {block}.',
     '缺少一个版本：交易 {tx} 读取了区块 {block} 写入的版本。',
   ],
   deletion: [
@@ -28,7 +28,7 @@ const TEXTS = defineTexts('keyGap', {
     '存储中没有区块 {last} 及之前的区块，因为保留策略不保留 {time} 之前的数据。如有更早的版本，可在节点的账本中找到。',
   ],
   unread: [
-    'FTL has not read all of the blocks {first} to {last} yet. Changes of the key in them appear when it has.',
+    'FTL has not read all of the blocks {first} to {last} yet. Changes of the key in these blocks will appear once they are read.',
     'FTL 尚未读完区块 {first} 至 {last}。读完后将显示其中对该键的修改。',
   ],
   left_out: [
@@ -36,11 +36,11 @@ const TEXTS = defineTexts('keyGap', {
     '选项 --since 排除了区块 {first} 至 {last}，其中可能有对该键的修改。选择更早的时间即可读取这些区块。',
   ],
   truncated: [
-    'Transaction {tx} wrote more keys than FTL records, and may have changed this one. Its block has them all.',
+    'Transaction {tx} wrote more keys than FTL records, and may have changed this key. Its block lists all keys.',
     '交易 {tx} 写入的键多于 FTL 记录的数量，可能修改了该键。其区块中有全部的键。',
   ],
   truncatedSeveral: [
-    'Several transactions, the last being {tx}, wrote more keys than FTL records, and may have changed this one. Their blocks have them all.',
+    'Several transactions, the last being {tx}, wrote more keys than FTL records, and may have changed this key. Their blocks list all keys.',
     '多笔交易（最后一笔为 {tx}）写入的键多于 FTL 记录的数量，可能修改了该键。其区块中有全部的键。',
   ],
   unvalidated: [
@@ -52,11 +52,11 @@ const TEXTS = defineTexts('keyGap', {
     '多笔交易（最后一笔为 {tx}）写入了该键，但其验证码未知。请从节点而非排序节点收集区块。',
   ],
   attempts: [
-    'The invalid transaction {tx} used more keys than FTL records, and may be missing as a failed attempt on this one. Its block has them all.',
+    'The invalid transaction {tx} used more keys than FTL records, and may be missing as a failed attempt on this key. Its block lists all keys.',
     '无效交易 {tx} 使用的键多于 FTL 记录的数量，可能是对该键的一次未列出的失败尝试。其区块中有全部的键。',
   ],
   attemptsSeveral: [
-    'Several invalid transactions, the last being {tx}, used more keys than FTL records, and may be missing as failed attempts on this one. Their blocks have them all.',
+    'Several invalid transactions, the last being {tx}, used more keys than FTL records, and may be missing as failed attempts on this key. Their blocks list all keys.',
     '多笔无效交易（最后一笔为 {tx}）使用的键多于 FTL 记录的数量，可能是对该键的未列出的失败尝试。其区块中有全部的键。',
   ],
   hidden: [

@@ -10,7 +10,7 @@ const TEXTS = defineTexts('searchDoubts', {
     '“{word}”被当作普通词搜索。如需组合条件，请使用大写的 AND、OR 和 NOT，例如 state:valid AND NOT (org:Org2 OR org:Org3)',
   ],
   comparison: [
-    '“{word}” was not read as a comparison. Write each one without spaces, as in Owner=Zoe, Owner!=Zoe, Value>=1000 or Value:10..20',
+    '“{word}” was not read as a comparison. Write each comparison without spaces, as in Owner=Zoe, Owner!=Zoe, Value>=1000 or Value:10..20',
     '“{word}”未被识别为比较。每个比较条件中请勿加空格，例如 Owner=Zoe、Owner!=Zoe、Value>=1000 或 Value:10..20',
   ],
   noNumber: [
@@ -22,7 +22,7 @@ const TEXTS = defineTexts('searchDoubts', {
     '“{word}”按原样搜索，未排除任何内容。如需排除，请在其前面写 NOT 和一个空格',
   ],
   number: [
-    'in “{word}”, the space, comma or dot was not read as a separator of thousands. If you mean one large number, write only its digits',
+    'in “{word}”, the space, comma or dot was not read as a thousands separator. If you mean one large number, write only its digits',
     '“{word}”中的空格、逗号或点号未被当作千位分隔符。如果这是一个较大的数，请只写数字',
   ],
   filter: [

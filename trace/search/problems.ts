@@ -39,11 +39,11 @@ const GENERAL: Readonly<Record<string, Template>> = {
     `AND、OR 和 NOT 最多可组合 ${MAX_OPERANDS} 个词和值。请拆分搜索。`,
   ],
   notCombinable: [
-    '{token} applies to the whole search. Write it once, outside OR and NOT. In the API, it is a parameter of its own.',
+    '{token} applies to the whole search. Write it once, outside OR and NOT. In the API, it is a separate parameter.',
     '{token} 作用于整个搜索。请只写一次，并放在 OR 和 NOT 之外。在 API 中它是单独的参数。',
   ],
   ambiguousDate: [
-    '{token} can have the day or the month first. Write the date as YYYY-MM-DD.',
+    '{token} is ambiguous, because either the day or the month could come first. Write the date as YYYY-MM-DD.',
     '{token} 无法区分日和月。请将日期写成 YYYY-MM-DD。',
   ],
   notCalled: [

@@ -12,7 +12,7 @@ export const CALIPER: Subject = {
       example: 'Error: Unable to detect required Fabric binding packages',
       title: ['Caliper has no Fabric SDK', 'Caliper 没有 Fabric SDK'],
       cause: [
-        'Caliper is not bound: no Fabric SDK is installed where it looks for modules.',
+        'Caliper is not bound to an SDK: no Fabric SDK is installed in its module path.',
         'Caliper 尚未绑定：在它查找模块的位置没有安装 Fabric SDK。',
       ],
       remedy: [
@@ -35,7 +35,7 @@ export const CALIPER: Subject = {
         '绑定了多个 SDK，或此 Caliper 不认识该绑定，或该绑定缺少基准测试所用的功能。',
       ],
       remedy: [
-        'Run `caliper unbind`, then `caliper bind` with one binding that this release documents. It names the SDK’s version, not the network’s.',
+        'Run `caliper unbind`, then `caliper bind` with one binding that this release documents. The binding names the SDK’s version, not the network’s.',
         '请运行 `caliper unbind`，再用此版本文档列出的一个绑定运行 `caliper bind`。绑定指的是 SDK 的版本，而不是网络的版本。',
       ],
     },
@@ -54,7 +54,7 @@ export const CALIPER: Subject = {
         '某个配置、工作负载、私钥或证书在其路径上缺失或无法读取。',
       ],
       remedy: [
-        'Relative paths start at `--caliper-workspace`. A key from Fabric CA has a new file name after each enrolment, while cryptogen’s is `priv_sk`.',
+        'Relative paths are resolved from `--caliper-workspace`. A key from Fabric CA has a new file name after each enrolment, while cryptogen’s is `priv_sk`.',
         '相对路径以 `--caliper-workspace` 为起点。Fabric CA 生成的私钥每次登记后文件名都会改变，而 cryptogen 的私钥名为 `priv_sk`。',
       ],
     },
@@ -68,7 +68,7 @@ export const CALIPER: Subject = {
       example: 'Error: Could not find details for contract ID basic',
       title: ['The workload does not match Caliper’s network configuration', '工作负载与 Caliper 的网络配置不匹配'],
       cause: [
-        'A request names no contract, or a contract or identity that the network configuration lacks. It was not sent.',
+        'A request names no contract, or a contract or identity that the network configuration lacks. The request was not sent.',
         '请求没有指定合约，或指定了网络配置中没有的合约或身份。该请求未被发送。',
       ],
       remedy: [
@@ -95,7 +95,7 @@ export const CALIPER: Subject = {
         '某项设置缺失或有误。常见原因是这些文件是为其他版本的 Caliper 编写的。',
       ],
       remedy: [
-        'Correct what the message names. Current releases need `version: "2.0.0"` in the network configuration, and `workload.module` in each round.',
+        'Correct the setting that the message names. Current releases need `version: "2.0.0"` in the network configuration, and `workload.module` in each round.',
         '请修正消息指出的内容。当前版本要求网络配置中有 `version: "2.0.0"`，且每一轮都有 `workload.module`。',
       ],
     },

@@ -2,7 +2,7 @@ import type { Subject } from '../entry.ts';
 
 const OUT_OF_MEMORY = [
   /container exited with \d+ \(out of memory\)/,
-  'The engine reports that its container ran out of memory. The limit is `vm.docker.hostConfig.Memory`.',
+  'The container engine reports that the chaincode’s container ran out of memory. The limit is `vm.docker.hostConfig.Memory`.',
   '容器引擎报告其容器内存耗尽。内存上限为 `vm.docker.hostConfig.Memory`。',
 ] as const;
 const KILLED = [
@@ -12,7 +12,7 @@ const KILLED = [
 ] as const;
 const LAST_OUTPUT = [
   /container exited with \w+(?: \(out of memory\))?: \S/,
-  'The message ends with its last output.',
+  'The message ends with the chaincode’s last output.',
   '消息末尾是它最后的输出。',
 ] as const;
 
@@ -26,11 +26,11 @@ export const CHAINCODE: Subject = {
         'could not build chaincode: docker build failed: docker image build failed: write unix @->/run/docker.sock: write: broken pipe',
       title: ['Docker refused the peer’s build request', 'Docker 拒绝了节点的构建请求'],
       cause: [
-        'Docker ended the peer’s request to build the chaincode. Such a peer cannot build with Docker Engine 29 or newer.',
-        'Docker 终止了节点构建链码的请求。此类节点无法使用 Docker Engine 29 或更高版本进行构建。',
+        'Docker aborted the peer’s request to build the chaincode. A peer with this defect cannot build with Docker Engine 29 or newer.',
+        'Docker 终止了节点构建链码的请求。有此缺陷的节点无法使用 Docker Engine 29 或更高版本进行构建。',
       ],
       remedy: [
-        '`docker version` shows the engine. You can also use Docker Engine 28, or run the chaincode as a service.',
+        '`docker version` shows the engine’s version. You can also use Docker Engine 28, or run the chaincode as a service.',
         '`docker version` 可显示引擎版本。也可以使用 Docker Engine 28，或以服务方式运行链码。',
       ],
       defect: {
@@ -46,14 +46,14 @@ export const CHAINCODE: Subject = {
       unless: /stream terminated: container exited/,
       incident: 'chaincode_unavailable',
       example: 'could not launch chaincode lots_1:e0ce1a7f: chaincode registration failed: container exited with 0',
-      title: ['The chaincode ended before it registered', '链码在注册之前已退出'],
+      title: ['The chaincode exited before it registered', '链码在注册之前已退出'],
       cause: [
-        'The chaincode’s process ended with status {status} before it registered with the peer. Only its own output tells why.',
+        'The chaincode’s process exited with status {status} before it registered with the peer. Only its own output shows why.',
         '链码进程在向节点注册之前以状态 {status} 退出。只有它自己的输出能说明原因。',
       ],
       details: [OUT_OF_MEMORY, KILLED, LAST_OUTPUT],
       remedy: [
-        'Set `vm.docker.attachStdout` (`CORE_VM_DOCKER_ATTACHSTDOUT=true`) and call it again, so that the peer logs the output. Check that the program starts the chaincode, and that it can reach `peer.chaincodeAddress` in the network `vm.docker.hostConfig.NetworkMode`.',
+        'Set `vm.docker.attachStdout` (`CORE_VM_DOCKER_ATTACHSTDOUT=true`) and call the chaincode again, so that the peer logs the output. Check that the program starts the chaincode, and that it can reach `peer.chaincodeAddress` in the network `vm.docker.hostConfig.NetworkMode`.',
         '请设置 `vm.docker.attachStdout`（`CORE_VM_DOCKER_ATTACHSTDOUT=true`）并再次调用，使节点记录其输出。检查程序是否启动了链码，以及它能否在 `vm.docker.hostConfig.NetworkMode` 网络中访问 `peer.chaincodeAddress`。',
       ],
     },
@@ -148,10 +148,7 @@ export const CHAINCODE: Subject = {
       rank: 'general',
       example: 'chaincode response 500, the asset asset7 does not exist',
       title: ['The chaincode returned an error', '链码返回了错误'],
-      cause: [
-        'The chaincode ran and returned an error with a text of its own.',
-        '链码已运行并返回错误，错误文本出自链码本身。',
-      ],
+      cause: ['The chaincode ran and returned its own error message.', '链码已运行并返回错误，错误文本出自链码本身。'],
       remedy: [
         'Look for that text in the chaincode’s source, and check the function’s arguments.',
         '请在链码源代码中查找该文本，并检查函数的参数。',
@@ -169,11 +166,11 @@ export const CHAINCODE: Subject = {
         'could not build chaincode: docker build failed: docker image inspection failed: cannot connect to Docker endpoint',
       title: ['Docker cannot be reached', '无法连接 Docker'],
       cause: [
-        'Docker is not running, its socket is not mounted where `vm.endpoint` says, or the process may not use it.',
+        'Docker is not running, its socket is not mounted at the path in `vm.endpoint`, or the process has no permission to use it.',
         'Docker 未运行、其套接字未挂载到 `vm.endpoint` 指定的位置，或进程无权使用它。',
       ],
       remedy: [
-        'Start Docker, mount its socket into the peer’s container, and check `CORE_VM_ENDPOINT`. Without Docker, as in Kubernetes, run the chaincode as a service. If the package is one already, no external builder accepted it.',
+        'Start Docker, mount its socket into the peer’s container, and check `CORE_VM_ENDPOINT`. Without Docker, as in Kubernetes, run the chaincode as a service. If the package is already for a chaincode service, no external builder accepted it.',
         '请启动 Docker，将其套接字挂载到节点容器中，并检查 `CORE_VM_ENDPOINT`。没有 Docker 时（例如在 Kubernetes 中），请以服务方式运行链码。若链码包已是服务类型，则说明没有外部构建器接受它。',
       ],
     },
@@ -184,7 +181,7 @@ export const CHAINCODE: Subject = {
       example: 'error starting container: API error (404): network fabric_test not found',
       title: ['The Docker network does not exist', 'Docker 网络不存在'],
       cause: [
-        'A container is to start in the Docker network {network}, which does not exist. Compose prefixes networks with the project’s name.',
+        'A container is configured to start in the Docker network {network}, which does not exist. Compose prefixes networks with the project’s name.',
         '容器要在 Docker 网络 {network} 中启动，但该网络不存在。Compose 会在网络名前加上项目名。',
       ],
       remedy: [
@@ -209,7 +206,7 @@ export const CHAINCODE: Subject = {
         'Docker 没有该镜像且无法拉取。名称或标签有误、没有适用于此处理器的版本，或镜像仓库无法访问。',
       ],
       remedy: [
-        'Pull it manually with a release’s tag. The peer’s images are `chaincode.builder` and the `runtime` of each language in `core.yaml`. Images for ARM exist from 2.5 on.',
+        'Pull the image manually with the tag of a release. The peer’s images are `chaincode.builder` and the `runtime` of each language in `core.yaml`. ARM images exist for 2.5 and newer.',
         '请使用具体版本的标签手动拉取。节点使用的镜像由 `core.yaml` 中的 `chaincode.builder` 和各语言的 `runtime` 指定。ARM 镜像从 2.5 起提供。',
       ],
     },
@@ -221,7 +218,7 @@ export const CHAINCODE: Subject = {
       example: 'could not build chaincode: Maven (mvn) not found for user 65534, but this chaincode needs it',
       title: ['The peer lacks a tool that the chaincode needs', '节点缺少链码所需的工具'],
       cause: [
-        'FTL’s peer builds and runs this chaincode as a process, and did not find {tool} or may not run it.',
+        'FTL’s peer builds and runs this chaincode as a process, and did not find {tool} or has no permission to run it.',
         'FTL 节点以进程方式构建并运行该链码，但未找到 {tool} 或无权运行它。',
       ],
       remedy: [
@@ -240,9 +237,9 @@ export const CHAINCODE: Subject = {
       ],
       example:
         'Error returned from build: 1 "go: errors parsing go.mod: invalid go version \'1.21.0\': must match format 1.23"',
-      title: ['The Go that builds the chaincode is too old', '构建链码的 Go 版本过旧'],
+      title: ['The Go version that builds the chaincode is too old', '构建链码的 Go 版本过旧'],
       cause: [
-        'The chaincode or a dependency probably needs a newer Go than the one that builds it. The peer builds with the Go of its `fabric-ccenv` image.',
+        'The chaincode or a dependency probably needs a newer Go version than the build uses. The peer builds with the Go version in its `fabric-ccenv` image.',
         '链码或其依赖很可能需要比构建所用版本更新的 Go。节点使用其 `fabric-ccenv` 镜像中的 Go 进行构建。',
       ],
       remedy: [
@@ -309,7 +306,7 @@ export const CHAINCODE: Subject = {
       title: ['An external builder failed', '外部构建器失败'],
       cause: ['A script of the builder {builder} ended with an error.', '构建器 {builder} 的某个脚本以错误结束。'],
       remedy: [
-        'The peer logs the script’s output under `chaincode.externalbuilder`. For a chaincode service, check that `code.tar.gz` has a valid `connection.json` at its top.',
+        'The peer logs the script’s output under `chaincode.externalbuilder`. For a chaincode service, check that `code.tar.gz` has a valid `connection.json` at its top level.',
         '节点在 `chaincode.externalbuilder` 下记录脚本的输出。对于链码服务，请检查 `code.tar.gz` 的顶层是否有有效的 `connection.json`。',
       ],
     },
@@ -336,11 +333,11 @@ export const CHAINCODE: Subject = {
         'could not launch chaincode basic_1.0:e27b8b3a: timeout expired while starting chaincode basic_1.0:e27b8b3a for transaction',
       title: ['The chaincode did not register in time', '链码未及时注册'],
       cause: [
-        'The chaincode did not register within `chaincode.startuptimeout`. It cannot reach the peer, starts slowly, or registers with another package ID.',
+        'The chaincode did not register within `chaincode.startuptimeout`. It cannot reach the peer, starts slowly, or registers with a different package ID.',
         '链码未在 `chaincode.startuptimeout` 内注册。它无法连接节点、启动缓慢，或以其他链码包 ID 注册。',
       ],
       remedy: [
-        'Read its output. Check `peer.chaincodeAddress` and the Docker network. A chaincode service’s `CHAINCODE_ID` must be the package ID that `peer lifecycle chaincode queryinstalled` shows.',
+        'Read the chaincode’s output. Check `peer.chaincodeAddress` and the Docker network. A chaincode service’s `CHAINCODE_ID` must be the package ID that `peer lifecycle chaincode queryinstalled` shows.',
         '请查看其输出，并检查 `peer.chaincodeAddress` 和 Docker 网络。链码服务的 `CHAINCODE_ID` 必须是 `peer lifecycle chaincode queryinstalled` 显示的链码包 ID。',
       ],
     },
@@ -354,7 +351,7 @@ export const CHAINCODE: Subject = {
       example: 'claimed to start chaincode container for basic_1.0:e27b8b3a but could not find handler',
       title: ['The chaincode did not register under the expected ID', '链码未以预期的 ID 注册'],
       cause: [
-        'The chaincode registered with another package ID than the peer expected, registered twice, or disconnected at once.',
+        'The chaincode registered with a different package ID than the peer expected, registered twice, or disconnected at once.',
         '链码注册时使用的链码包 ID 与节点预期的不同、重复注册，或立即断开了连接。',
       ],
       remedy: [
@@ -386,13 +383,13 @@ export const CHAINCODE: Subject = {
         /Error managing parameter param\d+/,
       ],
       example: 'chaincode response 500, Incorrect number of params. Expected 5, received 4',
-      title: ['The arguments do not fit the function', '参数与函数不匹配'],
+      title: ['The arguments do not match the function', '参数与函数不匹配'],
       cause: [
-        'The call has another number or type of arguments than the chaincode’s function.',
+        'The number or the types of the call’s arguments do not match the chaincode’s function.',
         '调用的参数数量或类型与链码函数不符。',
       ],
       remedy: [
-        'Pass each argument as a string of its own, and objects as JSON.',
+        'Pass each argument as a separate string, and objects as JSON.',
         '请将每个参数作为单独的字符串传递，对象请使用 JSON。',
       ],
     },
@@ -433,11 +430,11 @@ export const CHAINCODE: Subject = {
       example: 'PUT_STATE failed: transaction ID: 5e0cf7bd: no ledger context',
       title: ['The chaincode used the ledger outside a transaction', '链码在交易之外访问了账本'],
       cause: [
-        'The chaincode called the peer after the transaction had ended, because it timed out or the function returned without waiting for the call.',
+        'The chaincode called the peer after the transaction had ended, because the transaction timed out or the function returned without waiting for the call.',
         '链码在交易结束后调用了节点：交易已超时，或函数未等待该调用就已返回。',
       ],
       remedy: [
-        'Await every call of the stub, also in loops. If a timeout precedes it in the log, make the function faster.',
+        'Await every call of the stub, also in loops. If the log shows a timeout before this error, make the function faster.',
         '请等待 stub 的每次调用，循环中也是如此。若日志中此前有超时，请加快该函数。',
       ],
     },

@@ -20,7 +20,7 @@ export const CHANNELS: Subject = {
         ],
       ],
       remedy: [
-        'Let the missing administrators run `peer channel signconfigtx`, with `CORE_PEER_MSPCONFIGPATH` set to their MSP folder. Changes under `/Channel/Orderer` need the orderer organisations’ administrators.',
+        'Ask the administrators who have not signed to run `peer channel signconfigtx`, with `CORE_PEER_MSPCONFIGPATH` set to their MSP folder. Changes under `/Channel/Orderer` need the orderer organisations’ administrators.',
         '请让缺少的管理员将 `CORE_PEER_MSPCONFIGPATH` 设为其 MSP 目录并运行 `peer channel signconfigtx`。`/Channel/Orderer` 下的变更需要排序组织的管理员签名。',
       ],
     },
@@ -32,9 +32,9 @@ export const CHANNELS: Subject = {
       ],
       example:
         'error validating ReadSet: proposed update requires that key [Group]  /Channel/Application be at version 0, but it is currently at version 1',
-      title: ['The update is based on another configuration', '该更新基于另一份配置'],
+      title: ['The update is based on a different configuration', '该更新基于另一份配置'],
       cause: [
-        'The update does not fit the channel’s current configuration. It was already applied, or the configuration has changed. For `peer channel create`, the channel already exists.',
+        'The update does not match the channel’s current configuration. It was already applied, or the configuration has changed. For `peer channel create`, the channel already exists.',
         '该更新与通道的当前配置不符。它已被应用过，或配置已发生变化。对于 `peer channel create`，则表示通道已存在。',
       ],
       remedy: [
@@ -63,7 +63,7 @@ export const CHANNELS: Subject = {
         '该更新添加、移除或替换了多个共识节点。',
       ],
       remedy: [
-        'Send one update for each, and wait for the consenter to catch up in between.',
+        'Send one update for each consenter, and wait for that consenter to catch up before the next update.',
         '请为每个节点单独发送更新，并在两次更新之间等待该共识节点完成同步。',
       ],
     },
@@ -94,7 +94,7 @@ export const CHANNELS: Subject = {
         '该证书不是由通道中排序组织的 TLS CA 签发的、不是 PEM 格式，或被重复使用。',
       ],
       remedy: [
-        'Add the organisation with its `tlscacerts` to the orderer group first. Give each consenter its own TLS certificate, in JSON as Base64 of the PEM file.',
+        'Add the organisation with its `tlscacerts` to the orderer group first. Give each consenter its own TLS certificate. In JSON, write it as the Base64 encoding of the PEM file.',
         '请先将该组织及其 `tlscacerts` 加入排序组。为每个共识节点使用独立的 TLS 证书，在 JSON 中写为 PEM 文件的 Base64。',
       ],
       possibleDefects: [
@@ -112,7 +112,7 @@ export const CHANNELS: Subject = {
     bft_validation_policy: {
       patterns: [/block validation policy should be a signature policy/],
       example: 'SERVICE_UNAVAILABLE -- block validation policy should be a signature policy: type:1',
-      title: ['The block validation policy does not fit the BFT consenters', '区块验证策略与 BFT 共识节点不符'],
+      title: ['The block validation policy does not match the BFT consenters', '区块验证策略与 BFT 共识节点不符'],
       cause: [
         '`BlockValidation` must list exactly the consenters’ identities and require their quorum.',
         '`BlockValidation` 必须恰好列出各共识节点的身份，并要求达到其法定人数。',
@@ -129,7 +129,7 @@ export const CHANNELS: Subject = {
         '[channel trade] config requires unsupported channel capabilities: Channel capability V3_0 is required but not supported',
       title: ['The node is too old for the channel', '节点版本对该通道而言过旧'],
       cause: [
-        'The channel requires the capability {capability}, which this release does not have in that section.',
+        'The channel requires the capability {capability}, which this release does not support in that section of the configuration.',
         '通道要求能力 {capability}，而此版本在该部分不具备此能力。',
       ],
       remedy: [
@@ -237,7 +237,7 @@ export const CHANNELS: Subject = {
         /block number should have been 0 but was \d+/,
       ],
       example: 'cannot create ledger from genesis block: expected block number=0, received block number=7',
-      title: ['A peer joins with block 0', '节点须使用 0 号区块加入'],
+      title: ['A peer must join with block 0', '节点须使用 0 号区块加入'],
       cause: ['The block is not the channel’s genesis block.', '该区块不是通道的创世区块。'],
       remedy: [
         'Fetch it with `peer channel fetch 0`, or use `peer channel joinbysnapshot`.',
@@ -266,7 +266,7 @@ export const CHANNELS: Subject = {
         'A channel’s name begins with a lower-case letter and has only lower-case letters, digits, `.` and `-`.',
         '通道名称必须以小写字母开头，且只能包含小写字母、数字、`.` 和 `-`。',
       ],
-      remedy: ['Choose such a name, and create the block again.', '请选用符合要求的名称并重新创建区块。'],
+      remedy: ['Choose a valid name, and create the block again.', '请选用符合要求的名称并重新创建区块。'],
     },
     block_not_found: {
       patterns: [/(?:can't read the block: &\{|got status: &\{|deliver completed with status \(|cause was: )NOT_FOUND/],
@@ -305,7 +305,7 @@ export const CHANNELS: Subject = {
       example: 'error adding policies to channel group: no policies defined',
       title: ['configtx.yaml lacks policies', 'configtx.yaml 缺少策略'],
       cause: [
-        'From Fabric 2 on, each group and organisation needs the policies `Readers`, `Writers` and `Admins`.',
+        'In Fabric 2 and newer, each group and organisation needs the policies `Readers`, `Writers` and `Admins`.',
         '从 Fabric 2 起，每个组和组织都需要 `Readers`、`Writers` 和 `Admins` 策略。',
       ],
       remedy: [

@@ -17,9 +17,9 @@ export const CLIENTS: Subject = {
       ],
       rank: 'general',
       example: 'Error: timed out waiting for txid on all peers',
-      title: ['The client did not learn the outcome', '客户端未得知交易结果'],
+      title: ['The client did not receive the commit status', '客户端未得知交易结果'],
       cause: [
-        'The transaction was submitted, but no peer reported its commit to the client in time. It may be committed or lost: ordering has stopped, or the peer gets no blocks or became unreachable.',
+        'The transaction was submitted, but no peer reported its commit to the client in time. The transaction may be committed or lost. Either ordering has stopped, or the peer receives no blocks or became unreachable.',
         '交易已提交排序，但没有节点及时向客户端报告其提交结果。它可能已写入账本，也可能已丢失：排序已停止，或节点收不到区块或无法访问。',
       ],
       remedy: [
@@ -39,7 +39,7 @@ export const CLIENTS: Subject = {
       example: 'DiscoveryService: trade error: access denied',
       title: ['The discovery service refused the client', '服务发现拒绝了客户端'],
       cause: [
-        'The peer has not joined this channel, or the identity does not satisfy its `Writers` policy. Often the wallet still holds an identity of an earlier network.',
+        'The peer has not joined this channel, or the identity does not satisfy its `Writers` policy. Often the wallet still holds an identity from an earlier network.',
         '节点未加入此通道，或该身份不满足通道的 `Writers` 策略。常见情况是钱包中仍是早期网络的身份。',
       ],
       remedy: [
@@ -62,7 +62,7 @@ export const CLIENTS: Subject = {
       example: 'Error: DiscoveryService has failed to return results',
       title: ['The SDK reached no peer', 'SDK 未能连接任何节点'],
       cause: [
-        'No peer of the connection profile, or none that discovery returned, gave an answer.',
+        'No peer responded, whether it came from the connection profile or from discovery.',
         '连接配置文件中的节点或服务发现返回的节点均未响应。',
       ],
       remedy: [
@@ -115,7 +115,7 @@ export const CLIENTS: Subject = {
       ],
       example: 'scripts/createChannel.sh: line 40: osnadmin: command not found',
       title: ['A program is not installed', '某个程序未安装'],
-      cause: ['{command} is not in a folder of `PATH`.', '{command} 不在 `PATH` 的任何目录中。'],
+      cause: ['{command} was not found in `PATH`.', '{command} 不在 `PATH` 的任何目录中。'],
       remedy: [
         'Install it, and add its folder to `PATH`. Fabric’s programs come with `install-fabric.sh binary`, in `fabric-samples/bin`.',
         '请安装它，并将其目录加入 `PATH`。Fabric 的程序可通过 `install-fabric.sh binary` 获得，位于 `fabric-samples/bin`。',
@@ -132,7 +132,7 @@ export const CLIENTS: Subject = {
     binary_incompatible: {
       patterns: [/exec format error/, /cannot execute binary file/, /version GLIBC_[\d.]+ not found/],
       example: "peer: /lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.34' not found",
-      title: ['The program does not fit this system', '程序不适用于此系统'],
+      title: ['The program is not compatible with this system', '程序不适用于此系统'],
       cause: [
         'The program or image was built for another processor, or for a newer C library.',
         '该程序或镜像是为其他处理器或更新的 C 库构建的。',
@@ -148,7 +148,7 @@ export const CLIENTS: Subject = {
       example: 'Error: error:1E08010C:DECODER routines::unsupported',
       title: ['A key or certificate cannot be read', '无法读取私钥或证书'],
       cause: [
-        'The data is not PEM of the expected kind. It may be a path, Base64, a certificate instead of a key, or have lost its line breaks.',
+        'The data is not the expected kind of PEM. It may be a path, Base64 or a certificate instead of a key, or it may have lost its line breaks.',
         '数据不是预期类型的 PEM。它可能是路径、Base64、被误用为私钥的证书，或丢失了换行符。',
       ],
       remedy: [

@@ -9,7 +9,7 @@ export const CONNECTIONS: Subject = {
       example: 'too many requests for /gateway.Gateway, exceeding concurrency limit (500)',
       title: ['The gateway’s concurrency limit is reached', '已达到网关的并发上限'],
       cause: [
-        'The peer refused the call because {limit} other gateway calls held all places of `peer.limits.concurrency.gatewayService`. Slow chaincode, waits for the commit status and event streams each hold a place.',
+        'The peer refused the call because {limit} other gateway calls used all slots of `peer.limits.concurrency.gatewayService`. Each slow chaincode call, wait for a commit status and event stream occupies a slot.',
         '节点拒绝了该调用，因为另外 {limit} 个网关调用占满了 `peer.limits.concurrency.gatewayService` 的全部名额。缓慢的链码、等待提交状态的调用和事件流都会各占一个名额。',
       ],
       remedy: [
@@ -21,7 +21,7 @@ export const CONNECTIONS: Subject = {
           affected: [['2.4.1', '2.4.8']],
           fixedIn: ['2.4.9'],
           words: [
-            'calls hold their places while the gateway waits for a connection to an unreachable node',
+            'calls keep their slots while the gateway waits for a connection to an unreachable node',
             '网关等待连接不可达的节点时，调用会一直占用名额',
           ],
         },
@@ -59,7 +59,7 @@ export const CONNECTIONS: Subject = {
         ],
       ],
       remedy: [
-        'Check that the node runs (`docker ps -a`, `kubectl get pods`). If it has exited, the last lines of its log tell why. Compare the address with its listen address and published port.',
+        'Check that the node runs (`docker ps -a`, `kubectl get pods`). If it has exited, the last lines of its log show why. Compare the address with its listen address and published port.',
         '请检查节点是否在运行（`docker ps -a`、`kubectl get pods`）。若已退出，其日志的最后几行会说明原因。请将该地址与其监听地址和发布的端口进行比较。',
       ],
     },
@@ -69,7 +69,7 @@ export const CONNECTIONS: Subject = {
       example: 'Failed obtaining connection for peer1.mill.example:7051, PKIid:5e0c reason: context deadline exceeded',
       title: ['A peer cannot connect to another peer', '节点无法连接另一个节点'],
       cause: [
-        'Gossip got no connection to {address} in time. That peer is down, the address is wrong or blocked, or the TLS handshake failed.',
+        'Gossip could not connect to {address} in time. That peer is down, the address is wrong or blocked, or the TLS handshake failed.',
         'Gossip 未能及时连接到 {address}。该节点已停止、地址有误或被阻止，或 TLS 握手失败。',
       ],
       remedy: [
@@ -157,7 +157,7 @@ export const CONNECTIONS: Subject = {
       example: '1 CANCELLED: Call cancelled',
       title: ['The call was cancelled', '调用已被取消'],
       cause: [
-        'The call ended before its answer: its deadline passed, or a side closed it. In a node’s log this is normal when a client disconnects.',
+        'The call ended before the response arrived, because its deadline passed or one side closed it. In a node’s log this is normal when a client disconnects.',
         '调用在得到响应前结束：截止时间已过，或某一方关闭了它。客户端断开连接时，节点日志中出现此消息属正常现象。',
       ],
       remedy: [
@@ -225,11 +225,11 @@ export const CONNECTIONS: Subject = {
       example: '14 UNAVAILABLE: No connection established',
       title: ['The client could not connect', '客户端无法连接'],
       cause: [
-        'The node is down, the address is wrong, or the TLS handshake failed. This text does not say which.',
+        'The node is down, the address is wrong, or the TLS handshake failed. The message does not say which.',
         '节点已停止、地址有误，或 TLS 握手失败。此文本未说明具体原因。',
       ],
       remedy: [
-        'Look for “TLS handshake failed” in the node’s log. `GRPC_TRACE=all GRPC_VERBOSITY=DEBUG` makes a Node.js client print the reason, and `FABRIC_LOGGING_SPEC=grpc=debug` the `peer` command.',
+        'Look for “TLS handshake failed” in the node’s log. `GRPC_TRACE=all GRPC_VERBOSITY=DEBUG` makes a Node.js client print the reason, and `FABRIC_LOGGING_SPEC=grpc=debug` does the same for the `peer` command.',
         '请在节点日志中查找“TLS handshake failed”。`GRPC_TRACE=all GRPC_VERBOSITY=DEBUG` 可让 Node.js 客户端输出原因，`FABRIC_LOGGING_SPEC=grpc=debug` 则适用于 `peer` 命令。',
       ],
     },

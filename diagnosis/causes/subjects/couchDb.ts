@@ -16,7 +16,7 @@ export const COUCHDB: Subject = {
         'Attempt 3 of 4 returned error: Post "http://couchdb0:5984/trade_basic/_all_docs": dial tcp 172.20.0.5:5984: connect: connection refused. Retrying couchdb request in 500ms',
       title: ['The peer cannot reach CouchDB', '节点无法连接 CouchDB'],
       cause: [
-        'CouchDB did not answer the peer. It is down, frozen or overloaded, or its address is wrong. If it cannot commit a block for this reason, Go’s peer exits and FTL’s waits.',
+        'CouchDB did not answer the peer. It is down, frozen or overloaded, or its address is wrong. If this prevents the commit of a block, a Go peer exits, while FTL’s peer waits.',
         'CouchDB 未响应节点。它已停止、卡住或过载，或者地址有误。若因此无法提交区块，Go 节点会退出，FTL 节点会等待。',
       ],
       remedy: [
@@ -59,7 +59,7 @@ export const COUCHDB: Subject = {
         'The query [{"selector":{"owner":"mill"}}] caused the following warning: [No matching index found, create an index to optimize query time.]',
       title: ['A rich query has no index', '富查询没有索引'],
       cause: [
-        'No index fits the query, so CouchDB reads many more documents than it returns. The query gets slower as the state grows.',
+        'No index matches the query, so CouchDB reads many more documents than it returns. The query gets slower as the state grows.',
         '没有适合该查询的索引，因此 CouchDB 读取的文档远多于返回的文档。状态数据越多，查询越慢。',
       ],
       remedy: [
@@ -98,16 +98,16 @@ export const COUCHDB: Subject = {
       ],
       destroysData: true,
       remedy: [
-        'Check first that the address names the right CouchDB and that its volume `/opt/couchdb/data` is mounted. Only if the data is lost, rebuild the state. `peer node rebuild-dbs` drops all databases of the peer’s CouchDB, and does not work after a join from a snapshot.',
+        'Check first that the address points to the right CouchDB and that its volume `/opt/couchdb/data` is mounted. Only if the data is lost, rebuild the state. `peer node rebuild-dbs` drops all databases of the peer’s CouchDB, and does not work after a join from a snapshot.',
         '请先确认地址指向正确的 CouchDB，且其卷 `/opt/couchdb/data` 已挂载。仅当数据确已丢失时才重建状态。`peer node rebuild-dbs` 会删除该节点所用 CouchDB 的全部数据库，且不适用于通过快照加入的节点。',
       ],
     },
     couchdb_conflict: {
       patterns: [/Document update conflict/, /CouchDB document revision conflict detected/],
       example: 'error handling CouchDB request. Error:conflict,  Status Code:409,  Reason:Document update conflict.',
-      title: ['A CouchDB document has another revision', 'CouchDB 文档的修订版本不同'],
+      title: ['A CouchDB document has an unexpected revision', 'CouchDB 文档的修订版本不同'],
       cause: [
-        'A document’s revision was not the one that the peer knew. A write was repeated after a timeout, or something else writes to this CouchDB.',
+        'A document did not have the revision that the peer expected. A write was repeated after a timeout, or something else writes to this CouchDB.',
         '文档的修订版本与节点所知的不同。某次写入在超时后被重试，或有其他程序在写入此 CouchDB。',
       ],
       destroysData: true,
@@ -122,11 +122,11 @@ export const COUCHDB: Subject = {
         'error handling CouchDB request. Error:no_usable_index,  Status Code:400,  Reason:No index exists for this sort, try indexing by the sort fields.',
       title: ['A sorted query has no index', '排序查询没有索引'],
       cause: [
-        'CouchDB sorts only by an index, and none has the query’s sort fields.',
+        'CouchDB sorts only by an index, and no index has the query’s sort fields.',
         'CouchDB 只能按索引排序，而没有索引包含该查询的排序字段。',
       ],
       remedy: [
-        'Add an index with these fields in `META-INF/statedb/couchdb/indexes` of the chaincode package, and name the fields in the selector too.',
+        'Add an index with these fields in `META-INF/statedb/couchdb/indexes` of the chaincode package, and use the fields in the selector too.',
         '请在链码包的 `META-INF/statedb/couchdb/indexes` 中添加包含这些字段的索引，并在选择器中也列出这些字段。',
       ],
     },
@@ -152,7 +152,7 @@ export const COUCHDB: Subject = {
       example: 'error handling CouchDB request. Error:document_too_large,  Status Code:413,  Reason:asset7',
       title: ['A value is too large for CouchDB', '值对 CouchDB 而言过大'],
       cause: [
-        'A document or request exceeds CouchDB’s limit, which in CouchDB 3 is 8 MB for a document.',
+        'A document or request exceeds CouchDB’s limit. In CouchDB 3, the limit for a document is 8 MB.',
         '文档或请求超过了 CouchDB 的上限；CouchDB 3 中单个文档的上限为 8 MB。',
       ],
       remedy: [

@@ -29,7 +29,7 @@ export const DEFECTS: Subject = {
       example: 'failed to create or read WAL: failed to read WAL and cannot repair: wal: max entry size limit exceeded',
       title: ['The orderer cannot read a Raft entry above 10 MB', '排序节点无法读取超过 10 MB 的 Raft 条目'],
       cause: [
-        'Its Raft library writes entries above 10 MB, such as a large block, but refuses to read them at the next start. The data is then intact.',
+        'The orderer’s Raft library writes entries above 10 MB, such as a large block, but refuses to read them at the next start. In that case, the data is intact.',
         '其 Raft 库会写入超过 10 MB 的条目（例如大区块），但在下次启动时拒绝读取。此时数据是完好的。',
       ],
       remedy: [
@@ -48,12 +48,15 @@ export const DEFECTS: Subject = {
         fixedIn: ['2.5.12', '3.1.0'],
       },
       example: 'panic: runtime error: index out of range [-1], in gossip/util.RandomUInt64',
-      title: ['The peer crashed in gossip’s random numbers', '节点在 gossip 生成随机数时崩溃'],
+      title: ['The peer crashed in gossip’s random number generator', '节点在 gossip 生成随机数时崩溃'],
       cause: [
-        'Gossip uses one generator of random numbers from several goroutines without a lock.',
+        'Gossip uses one random number generator from several goroutines without a lock.',
         'gossip 在多个 goroutine 中未加锁地使用同一个随机数生成器。',
       ],
-      remedy: ['Until then, start the node again. The crash can recur.', '在此之前请重新启动节点。崩溃可能再次发生。'],
+      remedy: [
+        'Until you upgrade, start the node again. The crash can recur.',
+        '升级之前，请重新启动节点。崩溃可能再次发生。',
+      ],
     },
     gossip_subscription_panic: {
       patterns: [crashIn(/gossip\/util\.\(\*?(?:Set\)\.Remove|PubSub\)\.unSubscribe)/)],
@@ -67,19 +70,22 @@ export const DEFECTS: Subject = {
       example: 'panic: runtime error: invalid memory address or nil pointer dereference, in gossip/util.(*Set).Remove',
       title: ['The peer crashed in gossip’s subscriptions', '节点在 gossip 的订阅处理中崩溃'],
       cause: [
-        'One subscription of gossip expired while another to the same topic was added. This happens in busy networks with many peers and channels.',
+        'A gossip subscription expired while another subscription to the same topic was being added. This happens in busy networks with many peers and channels.',
         'gossip 的一个订阅过期时，同一主题的另一个订阅正在加入。节点和通道较多的繁忙网络中会出现这种情况。',
       ],
-      remedy: ['Until then, start the node again. The crash can recur.', '在此之前请重新启动节点。崩溃可能再次发生。'],
+      remedy: [
+        'Until you upgrade, start the node again. The crash can recur.',
+        '升级之前，请重新启动节点。崩溃可能再次发生。',
+      ],
     },
     gossip_shutdown_panic: {
       patterns: [crashIn(/gossip\/state\.\(\*?GossipStateProviderImpl\)\.directMessage/)],
       context: /send on closed channel/,
       defect: { affected: [['2.2.0', '3.1.3']], fixedIn: ['3.1.4'] },
       example: 'panic: send on closed channel, in gossip/state.(*GossipStateProviderImpl).directMessage',
-      title: ['The peer crashed while gossip stopped', '节点在 gossip 停止时崩溃'],
+      title: ['The peer crashed while gossip was stopping', '节点在 gossip 停止时崩溃'],
       cause: [
-        'A message of gossip’s state transfer arrived while the peer was closing the channel.',
+        'A gossip state transfer message arrived while the peer was closing the channel.',
         '节点关闭通道时收到了 gossip 状态传输的消息。',
       ],
       remedy: ['The peer was already stopping. Start it again.', '节点当时已在停止。重新启动即可。'],
@@ -101,8 +107,8 @@ export const DEFECTS: Subject = {
         '交易在范围查询期间超时时，节点会关闭仍在读取的 LevelDB 迭代器。',
       ],
       remedy: [
-        'Until then, use pagination or narrower ranges, so that queries end within `chaincode.executetimeout`.',
-        '在此之前请使用分页或更小的范围，使查询在 `chaincode.executetimeout` 内结束。',
+        'Until you upgrade, use pagination or narrower ranges, so that queries end within `chaincode.executetimeout`.',
+        '升级之前请使用分页或更小的范围，使查询在 `chaincode.executetimeout` 内结束。',
       ],
     },
     certificate_chain_panic: {
@@ -118,7 +124,7 @@ export const DEFECTS: Subject = {
       example: 'panic: runtime error: index out of range [1] with length 1, in msp.(*bccspmsp).sanitizeCert',
       title: ['The node crashed on a misplaced certificate', '节点因证书放置错误而崩溃'],
       cause: [
-        'An MSP lists a certificate as a root that is not a root CA’s. The node crashes instead of naming it.',
+        'An MSP lists a root certificate that does not belong to a root CA. The node crashes instead of reporting that certificate.',
         '某个 MSP 将非根 CA 的证书列为根证书。节点没有指出该证书，而是直接崩溃。',
       ],
       remedy: [
@@ -133,10 +139,13 @@ export const DEFECTS: Subject = {
         'panic: runtime error: invalid memory address or nil pointer dereference, in internal/pkg/gateway.rwsetDifference',
       title: ['The gateway crashed while it compared endorsements', '网关在比较背书时崩溃'],
       cause: [
-        'Endorsers returned different results, and the gateway crashed while it listed the difference, as it does after a read of an absent key.',
+        'Endorsers returned different results, and the gateway crashed while it listed the differences. This happens, for example, after a read of a key that does not exist.',
         '背书节点返回了不同的结果，网关在列出差异时崩溃，例如交易读取了不存在的键。',
       ],
-      remedy: ['Until then, start the node again. The crash can recur.', '在此之前请重新启动节点。崩溃可能再次发生。'],
+      remedy: [
+        'Until you upgrade, start the node again. The crash can recur.',
+        '升级之前，请重新启动节点。崩溃可能再次发生。',
+      ],
     },
     collection_index_panic: {
       patterns: [crashIn(/core\/ledger\/kvledger\/txmgmt\/privacyenabledstate\.getIndexInfo/)],
@@ -151,7 +160,7 @@ export const DEFECTS: Subject = {
         'panic: runtime error: index out of range [5] with length 5, in core/ledger/kvledger/txmgmt/privacyenabledstate.getIndexInfo',
       title: ['The peer crashed on the path of a collection’s index', '节点因集合索引的路径而崩溃'],
       cause: [
-        'A chaincode package has an index of a collection in the wrong folder.',
+        'A chaincode package has a collection’s index in the wrong folder.',
         '链码包中某个集合的索引位于错误的目录。',
       ],
       remedy: [
@@ -176,8 +185,8 @@ export const DEFECTS: Subject = {
         '集群服务的某个调用方发送了没有内容的请求。',
       ],
       remedy: [
-        'Until then, let only the other orderers reach the cluster port.',
-        '在此之前，请只允许其他排序节点访问集群端口。',
+        'Until you upgrade, let only the other orderers reach the cluster port.',
+        '升级之前，请只允许其他排序节点访问集群端口。',
       ],
     },
     forwarded_envelope_panic: {
@@ -206,7 +215,7 @@ export const DEFECTS: Subject = {
       example: "Failed importing key with opts: Certificate's public key type not recognized. Supported keys: [ECDSA]",
       title: ['The node refuses a certificate without an ECDSA key', '节点拒绝不含 ECDSA 密钥的证书'],
       cause: [
-        'It refuses an MSP whose CA has an RSA key, which Fabric 1.4 accepted. From 2.2.2 on, this concerns only nodes with an HSM.',
+        'The node refuses an MSP whose CA has an RSA key, although Fabric 1.4 accepted such an MSP. In 2.2.2 and newer, this affects only nodes with an HSM.',
         '它拒绝 CA 使用 RSA 密钥的 MSP，而 Fabric 1.4 可以接受。自 2.2.2 起，这只影响使用 HSM 的节点。',
       ],
       remedy: [
@@ -224,13 +233,13 @@ export const DEFECTS: Subject = {
         fixedIn: ['2.5.15', '3.1.4'],
       },
       example: "could not unmarshal peer.deliveryclient.addressOverrides: '[0]' expected a map, got 'string'",
-      title: ['The peer cannot read address overrides from a variable', '节点无法从环境变量读取地址覆盖'],
+      title: ['The peer cannot read address overrides from an environment variable', '节点无法从环境变量读取地址覆盖'],
       cause: [
         'The peer does not parse the list in `CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES`.',
         '节点无法解析 `CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES` 中的列表。',
       ],
       remedy: [
-        'Or write the list into `core.yaml`, with `from`, `to` and `caCertsFile` for each orderer.',
+        'Alternatively, write the list into `core.yaml`, with `from`, `to` and `caCertsFile` for each orderer.',
         '也可以将列表写入 `core.yaml`，为每个排序节点给出 `from`、`to` 和 `caCertsFile`。',
       ],
     },

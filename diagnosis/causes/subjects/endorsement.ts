@@ -67,7 +67,7 @@ export const ENDORSEMENT: Subject = {
         '背书节点读到了某个键的不同版本，因为其中一个尚未提交最新区块。或者链码不是确定性的，或在各节点上不同。',
       ],
       remedy: [
-        `Try again. If it always fails, remove clocks, random numbers and the order of maps from the chaincode’s results. The gateway peer logs the difference under \`gateway.responsechecker\`. ${REPLAY_TWICE.en}`,
+        `Try again. If it always fails, remove clocks, random numbers and map iteration order from the chaincode’s results. The gateway peer logs the difference under \`gateway.responsechecker\`. ${REPLAY_TWICE.en}`,
         `请重试。若总是失败，请使链码的结果不依赖时钟、随机数和映射的顺序。网关节点会在 \`gateway.responsechecker\` 下记录差异。${REPLAY_TWICE.zh}`,
       ],
     },
@@ -82,7 +82,7 @@ export const ENDORSEMENT: Subject = {
       example: '10 ABORTED: failed to endorse transaction, see attached details for more info',
       title: ['A peer did not endorse the proposal', '节点未为提案背书'],
       cause: [
-        'A peer returned an error or could not be reached, so this call submitted nothing. The reason is in that peer’s own message, which is often the chaincode’s.',
+        'A peer returned an error or could not be reached, so this call submitted nothing. The reason is in that peer’s own message, which often comes from the chaincode.',
         '某个节点返回了错误或无法访问，因此本次调用未提交任何内容。原因在该节点自己的消息中，通常来自链码。',
       ],
       remedy: [
@@ -128,7 +128,7 @@ export const ENDORSEMENT: Subject = {
         '链码未以此名称提交，或已知装有它的节点无法满足其策略。常见原因是缺少锚节点或外部端点。',
       ],
       remedy: [
-        'The same line in the peer’s log ends with the reason. Check `peer lifecycle chaincode querycommitted` and `discover peers --channel CHANNEL`.',
+        'The matching line in the peer’s log ends with the reason. Check `peer lifecycle chaincode querycommitted` and `discover peers --channel CHANNEL`.',
         '节点日志中同一行的末尾给出了原因。请检查 `peer lifecycle chaincode querycommitted` 和 `discover peers --channel CHANNEL`。',
       ],
     },
@@ -144,7 +144,7 @@ export const ENDORSEMENT: Subject = {
       example: "error validating proposal: channel 'trade' not found",
       title: ['The peer has not joined the channel', '节点未加入该通道'],
       cause: [
-        'The peer does not have the channel {channel}. It has not joined it, lost or could not open its ledger, or the name is wrong.',
+        'The peer does not have the channel {channel}. It has not joined the channel, it has lost the ledger or could not open it, or the channel’s name is wrong.',
         '节点没有通道 {channel}。它尚未加入、账本已丢失或无法打开，或者名称有误。',
       ],
       remedy: [
@@ -178,7 +178,7 @@ export const ENDORSEMENT: Subject = {
       example: '12 UNIMPLEMENTED: unknown service gateway.Gateway',
       title: ['The node has no gateway', '该节点没有网关'],
       cause: [
-        'The address is that of a peer older than 2.4, of a peer whose gateway is disabled, or of an orderer.',
+        'The address belongs to a peer older than 2.4, to a peer whose gateway is disabled, or to an orderer.',
         '该地址属于低于 2.4 的节点、已禁用网关的节点，或排序节点。',
       ],
       remedy: [
@@ -189,7 +189,7 @@ export const ENDORSEMENT: Subject = {
     service_unknown: {
       patterns: [/unknown service (?<service>(?:protos|orderer|discovery|gossip)\.\w+)/],
       example: 'rpc error: code = Unimplemented desc = unknown service protos.Endorser',
-      title: ['The address is that of another kind of node', '该地址属于另一类节点'],
+      title: ['The address belongs to a different kind of node', '该地址属于另一类节点'],
       cause: [
         'The server does not offer {service}. A peer’s and an orderer’s address or port are probably mixed up.',
         '该服务器不提供 {service}。很可能混淆了节点与排序节点的地址或端口。',
@@ -216,7 +216,7 @@ export const ENDORSEMENT: Subject = {
     transaction_id_wrong: {
       patterns: [/incorrectly computed txid/, /invalid txid\. got/],
       example: "error validating proposal: incorrectly computed txid '5e0c' -- expected 'a8b7'",
-      title: ['The transaction ID is computed wrongly', '交易 ID 计算有误'],
+      title: ['The transaction ID is computed incorrectly', '交易 ID 计算有误'],
       cause: [
         'The ID must be the SHA-256 hash of the nonce and the creator, and this one is not.',
         '交易 ID 必须是随机数与创建者的 SHA-256 哈希，而此 ID 不是。',
@@ -230,9 +230,9 @@ export const ENDORSEMENT: Subject = {
       patterns: [/due to unavailability of peers: \[(?<peers>[^\]]+)\]/],
       example:
         'failed to select a set of endorsers that satisfy the endorsement policy due to unavailability of peers: [peer0.org2.example.com:9051]',
-      title: ['The gateway cannot reach needed endorsers', '网关无法连接所需的背书节点'],
+      title: ['The gateway cannot reach required endorsers', '网关无法连接所需的背书节点'],
       cause: [
-        'The policy needs peers that the gateway knows, but has no connection to: {peers}.',
+        'The policy requires these peers, which the gateway knows but is not connected to: {peers}.',
         '策略需要一些网关已知但无法连接的节点：{peers}。',
       ],
       remedy: [
@@ -246,7 +246,7 @@ export const ENDORSEMENT: Subject = {
       example: 'endorsement failure during query. response: status:500 message:"the asset asset7 does not exist"',
       title: ['The peer answered with an error', '节点返回了错误'],
       cause: [
-        'The peer answered with status 500. FTL does not know the text after it, so it is probably the chaincode’s own.',
+        'The peer answered with status 500. FTL does not recognise the rest of the message, so it probably comes from the chaincode.',
         '节点返回了状态 500。FTL 不认识其后的文本，因此它很可能来自链码自身。',
       ],
       remedy: [
@@ -259,7 +259,7 @@ export const ENDORSEMENT: Subject = {
       example: 'failed to execute transaction 5e0cf7bd: error sending: txid: 5e0cf7bd(trade) exists',
       title: ['The chaincode is already executing this transaction', '链码已在执行此交易'],
       cause: [
-        'The same proposal reached the peer twice at once, or a chaincode calls itself, directly or through another.',
+        'The same proposal reached the peer twice at once, or a chaincode calls itself, directly or through another chaincode.',
         '同一提案同时两次到达节点，或链码直接或经由其他链码调用了自身。',
       ],
       remedy: [

@@ -9,7 +9,7 @@ export const FABRIC_CA: Subject = {
       example: 'Error: Response from server: Error Code: 20 - Authentication failure',
       title: ['The CA did not authenticate the caller', 'CA 未能认证调用者'],
       cause: [
-        'For an enrolment, the name or secret is wrong, not registered or used up. For other requests, the caller’s certificate is expired, revoked or unknown to this CA, often because the CA was created again.',
+        'For an enrolment, the name or secret is wrong, the name is not registered, or its enrolments are used up. For other requests, the caller’s certificate is expired, revoked or unknown to this CA, often because the CA was created again.',
         '登记时：名称或密码有误、未注册或已用尽次数。其他请求时：调用者的证书已过期、被吊销或不为此 CA 所知，通常是因为 CA 被重新创建。',
       ],
       remedy: [
@@ -21,7 +21,7 @@ export const FABRIC_CA: Subject = {
       patterns: [/Code:? ?71\b.{0,20}?Authorization failure/],
       rank: 'general',
       example: "fabric-ca request register failed with errors [[ { code: 71, message: 'Authorization failure' } ]]",
-      title: ['The caller lacks a right at the CA', '调用者在 CA 上缺少权限'],
+      title: ['The caller lacks a permission at the CA', '调用者在 CA 上缺少权限'],
       cause: [
         'The caller may not register or change this type, affiliation or attribute, or the affiliation does not exist.',
         '调用者无权注册或修改此类型、隶属关系或属性，或该隶属关系不存在。',
@@ -37,7 +37,7 @@ export const FABRIC_CA: Subject = {
       title: ['The identity is already registered', '该身份已注册'],
       cause: ['The CA already has {name}, even if the wallet no longer does.', 'CA 中已有 {name}，即使钱包中已没有。'],
       remedy: [
-        'Enrol it with its secret. If that is lost, set a new one with `fabric-ca-client identity modify NAME --secret SECRET`.',
+        'Enrol the identity with its secret. If the secret is lost, set a new one with `fabric-ca-client identity modify NAME --secret SECRET`.',
         '请使用其密码登记。若密码已丢失，请用 `fabric-ca-client identity modify NAME --secret SECRET` 设置新密码。',
       ],
     },
@@ -71,7 +71,7 @@ export const FABRIC_CA: Subject = {
       title: ['The server has no CA of this name', '服务器上没有此名称的 CA'],
       cause: ['The server does not run a CA named {name}.', '服务器没有运行名为 {name} 的 CA。'],
       remedy: [
-        'Use its `FABRIC_CA_SERVER_CA_NAME` in `--caname` or in the profile’s `caName`, and check the port.',
+        'Use the server’s `FABRIC_CA_SERVER_CA_NAME` in `--caname` or in the profile’s `caName`, and check the port.',
         '请在 `--caname` 或连接配置文件的 `caName` 中使用其 `FABRIC_CA_SERVER_CA_NAME`，并检查端口。',
       ],
     },
@@ -93,7 +93,7 @@ export const FABRIC_CA: Subject = {
       example: 'The identity appUser has already enrolled 1 times, it has reached its maximum enrollment allowance',
       title: ['The identity may not enrol again', '该身份不能再次登记'],
       cause: [
-        'It has used up its enrolments, or is locked after too many wrong secrets.',
+        'The identity has used up its enrolments, or is locked after too many wrong secrets.',
         '它的登记次数已用尽，或因多次输错密码而被锁定。',
       ],
       remedy: [

@@ -18,7 +18,7 @@ export const IDENTITIES: Subject = {
       ],
       details: [[/certificate subject=CN=(?<subject>[^,\s]+)/, 'It belongs to {subject}.', '该证书属于 {subject}。']],
       remedy: [
-        'If the identity should still have access, enrol it for a new certificate. Otherwise find out who still uses the revoked one.',
+        'If the identity should still have access, enrol it again to get a new certificate. Otherwise find out who still uses the revoked certificate.',
         '若该身份仍应有访问权限，请为其登记新证书。否则请查明谁仍在使用已吊销的证书。',
       ],
     },
@@ -51,7 +51,7 @@ export const IDENTITIES: Subject = {
         'x509: certificate has expired or is not yet valid: current time 2026-03-01T08:00:00Z is after 2026-02-01T00:00:00Z',
       title: ['A certificate has expired', '证书已过期'],
       cause: [
-        'A certificate is outside its period of validity, by the clock of the machine that checked it.',
+        'A certificate is outside its validity period, according to the clock of the machine that checked it.',
         '按检查方机器的时钟，某个证书已不在有效期内。',
       ],
       details: [
@@ -94,7 +94,7 @@ export const IDENTITIES: Subject = {
         ],
       ],
       remedy: [
-        'Find it with `openssl x509 -noout -dates -in FILE`, renew it and restart the program that uses it. For an orderer’s TLS certificate keep the key (`fabric-ca-client reenroll --csr.keyrequest.reusekey`); with a new key the channel configuration must be updated too, and the orderers need `TLSHandshakeTimeShift` until then. Fabric CA re-enrols with an expired enrolment certificate only if `ca.reenrollIgnoreCertExpiry` is true (1.5.1 and newer). Otherwise enrol again with the secret.',
+        'Find the certificate with `openssl x509 -noout -dates -in FILE`, renew it and restart the program that uses it. For an orderer’s TLS certificate, keep the key (`fabric-ca-client reenroll --csr.keyrequest.reusekey`). With a new key, the channel configuration must be updated too, and the orderers need `TLSHandshakeTimeShift` until then. Fabric CA re-enrols with an expired enrolment certificate only if `ca.reenrollIgnoreCertExpiry` is true (1.5.1 and newer). Otherwise enrol again with the secret.',
         '请用 `openssl x509 -noout -dates -in FILE` 找到该证书，续期后重启使用它的程序。续期排序节点的 TLS 证书时请保留私钥（`fabric-ca-client reenroll --csr.keyrequest.reusekey`）；若使用新私钥，还必须更新通道配置，在此之前排序节点需要设置 `TLSHandshakeTimeShift`。只有在 `ca.reenrollIgnoreCertExpiry` 为 true 时（1.5.1 及更高版本），Fabric CA 才允许使用已过期的登记证书重新登记；否则请使用密码再次登记。',
       ],
       possibleDefects: [
@@ -119,7 +119,7 @@ export const IDENTITIES: Subject = {
       example: 'error validating proposal: access denied: channel [trade] creator org [Org1MSP]',
       title: ['The peer did not accept the caller’s identity', '节点未接受调用者的身份'],
       cause: [
-        'The peer did not accept the caller as a member of {msp}. The certificate is revoked, expired, from another CA or without a role, or the signature is from another key. The peer does not tell the caller which.',
+        'The peer did not accept the caller as a member of {msp}. The certificate is revoked, expired, from another CA or without a role, or the signature was made with a different key. The peer does not tell the caller which.',
         '节点未将调用者认可为 {msp} 的成员。证书已被吊销、已过期、来自其他 CA 或没有角色，或者签名来自其他私钥。节点不会告知调用者具体原因。',
       ],
       remedy: [
@@ -132,9 +132,9 @@ export const IDENTITIES: Subject = {
       incident: 'clock_skew',
       example:
         'envelope timestamp 2026-03-01 08:00:00 +0000 UTC is more than 15m0s apart from current server time 2026-03-01 09:00:00 +0000 UTC',
-      title: ['The clocks of caller and node differ', '调用方与节点的时钟不一致'],
+      title: ['The clocks of the caller and the node differ', '调用方与节点的时钟不一致'],
       cause: [
-        'The request’s timestamp is further from the node’s clock than it allows, by default 15 minutes.',
+        'The request’s timestamp differs from the node’s clock by more than the node allows, by default 15 minutes.',
         '请求的时间戳与节点时钟的差距超过允许值（默认 15 分钟）。',
       ],
       remedy: [
@@ -163,7 +163,7 @@ export const IDENTITIES: Subject = {
       ],
       example: 'The server TLS certificate will expire within one week',
       title: ['A certificate expires soon', '证书即将过期'],
-      cause: ['Once it has expired, other nodes refuse it.', '证书过期后，其他节点将拒绝它。'],
+      cause: ['Once the certificate has expired, other nodes refuse it.', '证书过期后，其他节点将拒绝它。'],
       remedy: [
         'Renew it now. Keep the key of an orderer’s TLS certificate (`fabric-ca-client reenroll --csr.keyrequest.reusekey`), so that the channel configuration need not change.',
         '请立即续期。续期排序节点的 TLS 证书时请保留私钥（`fabric-ca-client reenroll --csr.keyrequest.reusekey`），这样无需更改通道配置。',
@@ -173,7 +173,7 @@ export const IDENTITIES: Subject = {
       patterns: [/certificate signed by unknown authority/],
       context: /supplied identity is not valid|could not obtain certification chain|MSP of type|local msp/,
       example: 'the supplied identity is not valid: x509: certificate signed by unknown authority',
-      title: ['An identity is not from its MSP’s CA', '身份不是由其 MSP 的 CA 签发的'],
+      title: ['An identity was not issued by its MSP’s CA', '身份不是由其 MSP 的 CA 签发的'],
       cause: [
         'The certificate was not issued by a CA of the MSP that it claims. The MSP ID is wrong, or the certificates were generated again while a wallet, a ledger or a genesis block still has the old ones.',
         '该证书不是由其声称的 MSP 的 CA 签发的。MSP ID 有误，或证书已重新生成而钱包、账本或创世区块中仍是旧证书。',
@@ -189,7 +189,7 @@ export const IDENTITIES: Subject = {
       example: 'error validating proposal: access denied: channel [trade] creator org unknown, creator is malformed',
       title: ['The peer does not recognise the caller’s identity', '节点无法识别调用者的身份'],
       cause: [
-        'The peer could not match the caller to an MSP. The MSP ID is wrong, the certificate is from another CA, for example of an earlier network, or the peer has not joined the channel.',
+        'The peer could not match the caller to an MSP. The MSP ID is wrong, the certificate is from another CA, for example from an earlier network, or the peer has not joined the channel.',
         '节点无法将调用者对应到某个 MSP。MSP ID 有误、证书来自其他 CA（例如早期网络的 CA），或节点未加入该通道。',
       ],
       details: [
@@ -315,12 +315,12 @@ export const IDENTITIES: Subject = {
         ],
         [
           /Client authorization revoked/,
-          'Fabric writes “authorization revoked” for every such refusal, also if nothing was revoked.',
+          'Fabric writes “authorization revoked” for every such refusal, even if nothing was revoked.',
           'Fabric 对每次此类拒绝都会写“authorization revoked”，即使没有任何证书被吊销。',
         ],
       ],
       remedy: [
-        'The log of the node that refused tells which. If the caller is a peer, its organisation’s `Readers` policy must include the role `peer`.',
+        'The log of the node that refused the call gives the reason. If the caller is a peer, its organisation’s `Readers` policy must include the role `peer`.',
         '拒绝请求的节点的日志会说明具体原因。若调用者是节点，其组织的 `Readers` 策略必须包含 `peer` 角色。',
       ],
     },

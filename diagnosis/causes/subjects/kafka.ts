@@ -72,7 +72,7 @@ export const KAFKA: Subject = {
         'The topic that the channel was ordered on was deleted, or the brokers’ addresses lead to another cluster.',
         '通道用于排序的主题已被删除，或代理地址指向了另一个集群。',
       ],
-      remedy: thenAdopt('Bring the cluster with the topic back.', '请恢复包含该主题的集群。'),
+      remedy: thenAdopt('Restore the cluster that has the topic.', '请恢复包含该主题的集群。'),
     },
     kafka_topic_not_created: {
       patterns: [/Kafka topic \S+ does not exist, and Kafka\.Topic\.Create is false/],
@@ -93,7 +93,7 @@ export const KAFKA: Subject = {
       example: 'Kafka topic trade belongs to a channel with another genesis block',
       title: ['Another network uses the Kafka topic', '另一个网络正在使用该 Kafka 主题'],
       cause: [
-        'A topic has the name of its channel, and another or an earlier network has a channel of this name on the same cluster.',
+        'A topic is named after its channel. Another network, or an earlier one, has a channel of this name on the same cluster.',
         '主题以其通道命名，而另一个或较早的网络在同一集群上有同名通道。',
       ],
       destroysData: true,
@@ -107,7 +107,7 @@ export const KAFKA: Subject = {
       example: 'offset 40 of Kafka topic trade has expired, and no orderer that answers has the blocks after it',
       title: ['Kafka has deleted records that the orderer needs', 'Kafka 已删除排序节点所需的记录'],
       cause: [
-        'The records after the orderer’s last block were deleted, and no other orderer gave it their blocks.',
+        'The records after the orderer’s last block were deleted, and no other orderer supplied the blocks that were cut from them.',
         '该排序节点最后一个区块之后的记录已被删除，且没有其他排序节点向它提供相应的区块。',
       ],
       remedy: thenAdopt('Start an orderer that has the blocks.', '请启动一个拥有这些区块的排序节点。'),
@@ -121,7 +121,7 @@ export const KAFKA: Subject = {
         '该主题已不再包含生成区块所用的记录，例如在其唯一副本断电或从备份恢复之后。',
       ],
       remedy: thenAdopt(
-        'Stop the orderers, and check that their last blocks are of one chain.',
+        'Stop the orderers, and check that their last blocks belong to the same chain.',
         '请停止各排序节点，并检查它们的最后区块是否属于同一条链。',
       ),
     },

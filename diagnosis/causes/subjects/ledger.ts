@@ -39,14 +39,14 @@ export const LEDGER: Subject = {
       patterns: [/peer node upgrade-dbs/, /unexpected format\. db info = /, /contains data in unexpected format/],
       example:
         'Error in instantiating ledger provider: unexpected format. db info = [leveldb for channel-IDs], data format = [], expected format = [2.0]',
-      title: ['A database has the format of another release', '数据库的格式属于其他版本'],
+      title: ['A database has the format of a different release', '数据库的格式属于其他版本'],
       cause: [
-        'A database of the peer was written by another release of Fabric, or CouchDB has data without the format’s mark.',
+        'A database of the peer was written by another release of Fabric, or CouchDB has data without a format marker.',
         '节点的某个数据库由其他版本的 Fabric 写入，或 CouchDB 中的数据缺少格式标记。',
       ],
       destroysData: true,
       remedy: [
-        'Check that the peer runs the intended release with its own volume and CouchDB. Only after an upgrade from 1.4, run `peer node upgrade-dbs`. If the message names CouchDB, give the peer an empty one, which it fills from its blocks.',
+        'Check that the peer runs the intended release with its own volume and CouchDB. Only after an upgrade from 1.4, run `peer node upgrade-dbs`. If the message names CouchDB, give the peer an empty CouchDB, which it fills from its blocks.',
         '请确认节点运行的是预期版本，并使用自己的卷和 CouchDB。仅在从 1.4 升级后才运行 `peer node upgrade-dbs`。若消息提到 CouchDB，请为节点提供一个空的 CouchDB，节点会根据区块重建其内容。',
       ],
     },
@@ -56,7 +56,7 @@ export const LEDGER: Subject = {
         'the state database [height=12] is ahead of the block store [height=1]. This is possible when the state database is not dropped after a ledger reset/rollback.',
       title: ['A database is ahead of the peer’s blocks', '数据库领先于节点的区块'],
       cause: [
-        'The database is at height {state}, and the blocks at height {blocks}. The peer’s volume was lost or reset while the database was kept, or two peers share one CouchDB.',
+        'The database is at height {state}, and the block store is at height {blocks}. The peer’s volume was lost or reset while the database was kept, or two peers share one CouchDB.',
         '数据库高度为 {state}，区块高度为 {blocks}。节点的卷已丢失或被重置而数据库被保留，或两个节点共用一个 CouchDB。',
       ],
       destroysData: true,
@@ -111,7 +111,7 @@ export const LEDGER: Subject = {
         'Cannot commit block to the ledger due to unexpected Previous block hash. Expected PreviousHash = [8f1a], PreviousHash referred in the latest block= [77c0]',
       title: ['A block does not continue the node’s chain', '区块与节点的链不衔接'],
       cause: [
-        'The block’s previous hash is not the hash of the node’s last block. The channel was created again while this node kept its ledger, or the orderers lost blocks and wrote others.',
+        'The block’s previous hash is not the hash of the node’s last block. The channel was created again while this node kept its ledger, or the orderers lost blocks and wrote different ones.',
         '该区块的前序哈希不是节点最后一个区块的哈希。通道被重新创建而此节点保留了旧账本，或排序节点丢失区块后写入了不同的区块。',
       ],
       remedy: [
@@ -127,7 +127,7 @@ export const LEDGER: Subject = {
         "block from orderer could not be verified: implicit policy evaluation failed - 0 sub-policies were satisfied, but this policy requires 1 of the 'Writers' sub-policies to be satisfied",
       title: ['A block’s signatures do not satisfy the policy', '区块的签名不满足策略'],
       cause: [
-        'The block’s signers do not satisfy the channel’s `BlockValidation` policy. The orderer’s MSP ID or certificate does not fit the channel configuration that this node has.',
+        'The block’s signers do not satisfy the channel’s `BlockValidation` policy. The orderer’s MSP ID or certificate does not match the channel configuration that this node has.',
         '区块的签名者不满足通道的 `BlockValidation` 策略。排序节点的 MSP ID 或证书与此节点所持有的通道配置不符。',
       ],
       details: [
@@ -138,7 +138,7 @@ export const LEDGER: Subject = {
         ],
       ],
       remedy: [
-        'Compare each orderer’s `General.LocalMSPID` and signing certificate with the orderer organisation in the channel configuration, and with BFT also with `consenter_mapping` and the `BlockValidation` policy. Keep the node’s ledger, unless it is left from an earlier network: the node would reject the same block again.',
+        'Compare each orderer’s `General.LocalMSPID` and signing certificate with the orderer organisation in the channel configuration, and with BFT also with `consenter_mapping` and the `BlockValidation` policy. Do not reset the node’s ledger unless it is left over from an earlier network, because the node would reject the same block again.',
         '请将各排序节点的 `General.LocalMSPID` 和签名证书与通道配置中的排序组织进行比较；使用 BFT 时还要与 `consenter_mapping` 和 `BlockValidation` 策略比较。除非账本是早期网络遗留的，否则请保留它：节点会再次拒绝同一区块。',
       ],
     },
@@ -159,9 +159,9 @@ export const LEDGER: Subject = {
     not_in_ledger: {
       patterns: [/no such (?:transaction ID|block (?:number|hash)) \[[^\]]*\] in index/, /Entry not found in index/],
       example: 'Failed to get transaction with id 5e0cf7bd, error no such transaction ID [5e0cf7bd] in index',
-      title: ['The peer’s ledger does not have it', '节点的账本中没有该内容'],
+      title: ['The peer’s ledger lacks the transaction or block', '节点的账本中没有该内容'],
       cause: [
-        'This peer has no such transaction or block in this channel. It was only evaluated, was never ordered, or the peer has not committed it yet.',
+        'This peer has no such transaction or block in this channel. The transaction was only evaluated or was never ordered, or the peer has not committed it yet.',
         '此节点在该通道中没有这笔交易或这个区块。它只是被查询执行过、从未被排序，或节点尚未提交它。',
       ],
       remedy: [

@@ -13,7 +13,7 @@ export const LIFECYCLE: Subject = {
         "failed to invoke backing implementation of 'CommitChaincodeDefinition': chaincode definition not agreed to by this org (MillMSP)",
       title: ['The chaincode definition differs from the approved one', '链码定义与已批准的定义不同'],
       cause: [
-        '{msp} has not approved exactly this definition. The commit names another endorsement policy, version, sequence, collection configuration or `--init-required` than the approval, or the approval is missing.',
+        '{msp} has not approved exactly this definition. The commit specifies a different endorsement policy, version, sequence, collection configuration or `--init-required` than the approval, or the approval is missing.',
         '{msp} 未批准与此完全一致的定义。提交时的背书策略、版本、序号、集合配置或 `--init-required` 与批准时不同，或者缺少批准。',
       ],
       details: [
@@ -57,7 +57,7 @@ export const LIFECYCLE: Subject = {
       example: "chaincode definition for 'basic' exists, but chaincode is not installed",
       title: ['The chaincode is not installed on the peer', '节点上未安装该链码'],
       cause: [
-        'The peer does not have the package that its organisation approved for {chaincode}. It was not installed here, or the approval has another or no package ID.',
+        'The peer does not have the package that its organisation approved for {chaincode}. It was not installed here, or the approval has a different package ID or none.',
         '节点没有其组织为 {chaincode} 批准的链码包。该包未在此安装，或批准时使用了其他链码包 ID 或未提供 ID。',
       ],
       remedy: [
@@ -96,7 +96,7 @@ export const LIFECYCLE: Subject = {
         '此链码的下一个定义必须使用序号 {next}。',
       ],
       remedy: [
-        '`peer lifecycle chaincode querycommitted` shows whether your definition is committed already. If not, approve and commit with `--sequence {next}`.',
+        '`peer lifecycle chaincode querycommitted` shows whether your definition is already committed. If not, approve and commit with `--sequence {next}`.',
         '`peer lifecycle chaincode querycommitted` 可显示您的定义是否已提交。若尚未提交，请使用 `--sequence {next}` 批准并提交。',
       ],
     },
@@ -113,7 +113,7 @@ export const LIFECYCLE: Subject = {
         '链码已以序号 {sequence} 提交，已提交的定义不能更改。',
       ],
       remedy: [
-        'To change it, approve and commit the next sequence. To approve the committed one, use exactly its parameters.',
+        'To change the definition, approve and commit the next sequence. To approve the committed definition, use exactly its parameters.',
         '要更改定义，请批准并提交下一个序号。要批准已提交的定义，请使用与其完全相同的参数。',
       ],
     },
@@ -142,7 +142,7 @@ export const LIFECYCLE: Subject = {
         '节点没有其组织对此名称和序号的批准。',
       ],
       remedy: [
-        'Run `peer lifecycle chaincode approveformyorg`. If another peer of the organisation has it, check the gossip between them, because approvals are private data.',
+        'Run `peer lifecycle chaincode approveformyorg`. If another peer of the organisation has the approval, check the gossip between them, because approvals are private data.',
         '请运行 `peer lifecycle chaincode approveformyorg`。若该组织的其他节点有此批准，请检查它们之间的 gossip，因为批准属于私有数据。',
       ],
     },
@@ -165,7 +165,7 @@ export const LIFECYCLE: Subject = {
       example: "chaincode 'basic' is already initialized but called as init",
       title: ['The chaincode needs no initialisation', '链码无需初始化'],
       cause: [
-        'The call was marked as the initialisation, which is done already or not required.',
+        'The call was marked as the initialisation, but the chaincode is already initialised or does not require it.',
         '该调用被标记为初始化，但初始化已完成或不需要。',
       ],
       remedy: ['Call it without `--isInit`.', '调用时请不要使用 `--isInit`。'],
@@ -176,7 +176,7 @@ export const LIFECYCLE: Subject = {
         'could not parse as a chaincode install package: did not find any package metadata (missing metadata.json)',
       title: ['The chaincode package is invalid', '链码包无效'],
       cause: [
-        'The file is not a tar.gz with `metadata.json` and `code.tar.gz` at its top, or its label is invalid.',
+        'The file is not a tar.gz with `metadata.json` and `code.tar.gz` at its top level, or its label is invalid.',
         '该文件不是顶层含有 `metadata.json` 和 `code.tar.gz` 的 tar.gz，或其标签无效。',
       ],
       remedy: [
@@ -234,7 +234,7 @@ export const LIFECYCLE: Subject = {
         "policy '/Channel/Application/Endorsement' must be defined for channel 'trade' before chaincode operations can be attempted",
       title: ['The channel lacks the default endorsement policy', '通道缺少默认背书策略'],
       cause: [
-        'The definition names no policy, and the channel has no {policy}.',
+        'The definition specifies no policy, and the channel has no {policy}.',
         '该定义未指定策略，而通道中没有 {policy}。',
       ],
       remedy: [

@@ -9,11 +9,11 @@ export const OLD_RELEASES: Subject = {
       example: 'Failed obtaining connection: could not connect to any of the endpoints: [orderer.example.com:7050]',
       title: ['The peer cannot reach the orderers', '节点无法连接排序节点'],
       cause: [
-        'The peer could not connect to the orderers at the addresses in the channel configuration. While it reaches none, it gets no blocks from them. They are down, the addresses do not work from the peer, or TLS fails.',
+        'The peer could not connect to the orderers at the addresses in the channel configuration. While it reaches no orderer, it receives no blocks from the ordering service. The orderers are down, the addresses do not work from the peer, or TLS fails.',
         '节点无法通过通道配置中的地址连接排序节点。在全部无法连接期间，它收不到它们的区块。排序节点已停止、这些地址从节点无法访问，或 TLS 失败。',
       ],
       remedy: [
-        'Test the addresses from the peer’s container, and look for “TLS handshake failed” in the orderers’ logs. Correct them in the channel configuration, or map them with `peer.deliveryclient.addressOverrides`.',
+        'Test the addresses from the peer’s container, and look for “TLS handshake failed” in the orderers’ logs. Correct the addresses in the channel configuration, or map them with `peer.deliveryclient.addressOverrides`.',
         '请在节点的容器中测试这些地址，并在排序节点日志中查找“TLS handshake failed”。可在通道配置中修正地址，或用 `peer.deliveryclient.addressOverrides` 映射。',
       ],
     },
@@ -35,7 +35,7 @@ export const OLD_RELEASES: Subject = {
       example: 'could not get chaincode code: chaincode fingerprint mismatch: data mismatch',
       title: ['The installed chaincode is not the instantiated one', '已安装的链码不是已实例化的链码'],
       cause: [
-        'This peer’s package has the instantiated name and version, but another hash. It was packaged from other files or by another tool.',
+        'This peer’s package has the instantiated name and version, but a different hash. It was packaged from other files or by another tool.',
         '此节点的包与已实例化的链码名称和版本相同，但哈希不同。它是用其他文件或其他工具打包的。',
       ],
       remedy: [
@@ -66,7 +66,7 @@ export const OLD_RELEASES: Subject = {
       example: 'instantiation policy violation: signature set did not satisfy policy',
       title: ['The caller may not instantiate the chaincode', '调用者无权实例化链码'],
       cause: [
-        'The signer does not satisfy the instantiation policy, which by default needs an administrator of an organisation that was in the channel at the instantiation.',
+        'The signer does not satisfy the instantiation policy, which by default needs an administrator of an organisation that was in the channel when the chaincode was instantiated.',
         '签名者不满足实例化策略；该策略默认要求实例化时已在通道中的某个组织的管理员。',
       ],
       remedy: [
@@ -84,7 +84,7 @@ export const OLD_RELEASES: Subject = {
       ],
       rank: 'general',
       example: 'SERVICE_UNAVAILABLE -- backing Kafka cluster has not completed booting; try again later',
-      title: ['Go’s orderer cannot use its Kafka cluster', 'Go 排序节点无法使用其 Kafka 集群'],
+      title: ['A Go orderer cannot use its Kafka cluster', 'Go 排序节点无法使用其 Kafka 集群'],
       cause: [
         'The orderer cannot write or read the channel’s topic. Kafka is starting or unreachable, or too few replicas are in sync.',
         '排序节点无法读写该通道的主题。Kafka 正在启动或不可达，或同步的副本太少。',
@@ -100,7 +100,7 @@ export const OLD_RELEASES: Subject = {
         'Cannot set up channel consumer = kafka server: The requested offset is outside the range of offsets maintained by the server',
       title: ['Kafka lacks the records after the orderer’s last block', 'Kafka 缺少排序节点最后一个区块之后的记录'],
       cause: [
-        'Kafka’s retention has deleted them, or the brokers started without their volumes.',
+        'Kafka’s retention has deleted the records, or the brokers started without their volumes.',
         '它们已被 Kafka 的保留策略删除，或代理启动时没有挂载卷。',
       ],
       remedy: [

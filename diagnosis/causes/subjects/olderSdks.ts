@@ -62,7 +62,7 @@ export const OLDER_SDKS: Subject = {
         '客户端指定的组织在连接配置文件的 `organizations` 下缺失或不完整。',
       ],
       remedy: [
-        'Use the entry’s key in `client.organization` and in the code, and give the entry its `mspid` and `peers`.',
+        'Use the key of the organisation’s entry in `client.organization` and in the code, and give the entry its `mspid` and `peers`.',
         '请在 `client.organization` 和代码中使用该条目的键名，并为条目设置 `mspid` 和 `peers`。',
       ],
     },
@@ -83,7 +83,7 @@ export const OLDER_SDKS: Subject = {
         '连接配置文件的 `channels` 下没有该通道，或其中没有节点。',
       ],
       remedy: [
-        'Check the channel’s name. List it with its peers in the profile, and without discovery also with its orderers.',
+        'Check the channel’s name. List the channel and its peers in the profile. If you do not use discovery, list its orderers too.',
         '请检查通道名称。在配置文件中列出该通道及其节点；不使用服务发现时还要列出排序节点。',
       ],
     },
@@ -120,7 +120,7 @@ export const OLDER_SDKS: Subject = {
       example: 'Error: PEM encoded certificate is required.',
       title: ['The SDK lacks a TLS certificate for a node', 'SDK 缺少连接节点所需的 TLS 证书'],
       cause: [
-        'An address uses TLS, and the SDK has no CA certificate for it, or only half of its own key pair.',
+        'An address uses TLS, and the SDK has no CA certificate for it, or the SDK has only half of its own key pair.',
         '某个地址使用 TLS，而 SDK 没有对应的 CA 证书，或自身的密钥对不完整。',
       ],
       remedy: [
@@ -166,7 +166,7 @@ export const OLDER_SDKS: Subject = {
         '配置文件未被加载，或某个字段缺失或格式错误。',
       ],
       remedy: [
-        'Correct what the message names. A profile needs `name` and `version`, and addresses with `grpc://` or `grpcs://`. `fabric-network` 2 takes the parsed object, not a path.',
+        'Correct the field that the message names. A profile needs `name` and `version`, and addresses with `grpc://` or `grpcs://`. `fabric-network` 2 takes the parsed object, not a path.',
         '请修正消息指出的内容。配置文件需要 `name` 和 `version`，地址需以 `grpc://` 或 `grpcs://` 开头。`fabric-network` 2 接受解析后的对象，而不是路径。',
       ],
     },
@@ -220,7 +220,7 @@ export const OLDER_SDKS: Subject = {
       example: 'ServiceDiscoveryException: Could not meet endorsement policy for chaincode lots',
       title: ['Too few peers endorsed the proposal', '为提案背书的节点太少'],
       cause: [
-        'The SDK did not get the endorsements that the policy needs. It also says this if the chaincode returned an error or peers were unreachable, so the policy may be right.',
+        'The SDK did not get the endorsements that the policy needs. It also reports this error if the chaincode returned an error or peers were unreachable, so the policy may be right.',
         'SDK 没有得到策略所需的背书。链码返回错误或节点不可达时它也会这样报告，因此策略未必有问题。',
       ],
       remedy: [
@@ -256,13 +256,13 @@ export const OLDER_SDKS: Subject = {
       ],
       rank: 'general',
       example: 'InvalidArgumentException: Channel trade has not been initialized.',
-      title: ['An object of the SDK is used in the wrong state', 'SDK 对象在错误的状态下被使用'],
+      title: ['An SDK object is used in the wrong state', 'SDK 对象在错误的状态下被使用'],
       cause: [
         'The application uses a gateway, channel or transaction before it is ready, after it was closed, or a second time.',
         '应用在网关、通道或交易对象就绪之前、关闭之后使用了它，或重复使用了它。',
       ],
       remedy: [
-        'Create gateway and channel once, wait for `connect()` or `initialize()`, and close them after the last call. Create a new transaction for each call.',
+        'Create the gateway and the channel once, wait for `connect()` or `initialize()`, and close them after the last call. Create a new transaction for each call.',
         '网关和通道只创建一次，等待 `connect()` 或 `initialize()` 完成，并在最后一次调用后再关闭。每次调用都创建新的交易。',
       ],
     },
@@ -292,7 +292,7 @@ export const OLDER_SDKS: Subject = {
       example: 'block events are not permitted',
       title: ['The event client receives only filtered blocks', '事件客户端只接收过滤后的区块'],
       cause: [
-        'The Go SDK’s event client was created without access to whole blocks.',
+        'The Go SDK’s event client was created without access to full blocks.',
         '创建 Go SDK 的事件客户端时未启用完整区块。',
       ],
       remedy: ['Pass `event.WithBlockEvents()` to `event.New`.', '请向 `event.New` 传入 `event.WithBlockEvents()`。'],
@@ -318,9 +318,9 @@ export const OLDER_SDKS: Subject = {
         /Cannot read propert.{0,40}(?:newFileSystemWallet|createIdentity)/,
       ],
       example: 'TypeError: FileSystemWallet is not a constructor',
-      title: ['The code does not fit the installed fabric-network', '代码与已安装的 fabric-network 不匹配'],
+      title: ['The code does not match the installed fabric-network', '代码与已安装的 fabric-network 不匹配'],
       cause: [
-        '`fabric-network` 1.4 and 2 have different wallets. The code is for the other one, or does not await the wallet.',
+        '`fabric-network` 1.4 and 2 have different wallet APIs. The code is written for the other version, or does not await the wallet.',
         '`fabric-network` 1.4 与 2 的钱包接口不同。代码是为另一个版本编写的，或没有等待钱包创建完成。',
       ],
       remedy: [
@@ -337,9 +337,9 @@ export const OLDER_SDKS: Subject = {
         /proto: file \S+ is already registered/,
       ],
       example: 'Error: Failed to load gRPC binary module because it was not installed for the current system',
-      title: ['A library does not fit the SDK', '某个库与 SDK 不匹配'],
+      title: ['A library is not compatible with the SDK', '某个库与 SDK 不匹配'],
       cause: [
-        'A dependency, such as gRPC or Protocol Buffers, has another version than the SDK needs, is there twice, or was built for another runtime.',
+        'A dependency, such as gRPC or Protocol Buffers, has a different version than the SDK needs, is installed twice, or was built for another runtime.',
         '某个依赖（如 gRPC 或 Protocol Buffers）的版本不是 SDK 所需的、被引入了两次，或是为其他运行时构建的。',
       ],
       remedy: [
@@ -354,7 +354,7 @@ export const OLDER_SDKS: Subject = {
         'load MSPs from config failed: configure MSP failed: sanitizeCert failed the supplied identity is not valid: x509: certificate signed by unknown authority',
       title: ['The Go SDK cannot load an MSP of the channel', 'Go SDK 无法加载通道的某个 MSP'],
       cause: [
-        'The SDK refused a certificate in the channel configuration, not the user’s. If the peers accept that configuration, the SDK’s old MSP code probably does not fit the Go that built it, 1.19 or newer.',
+        'The SDK refused a certificate in the channel configuration, not the user’s certificate. If the peers accept that configuration, the SDK’s old MSP code is probably not compatible with the Go version that built it (1.19 or newer).',
         'SDK 拒绝的是通道配置中的证书，而不是用户的证书。若节点接受该配置，则很可能是 SDK 中旧的 MSP 代码与构建它的 Go（1.19 或更高版本）不兼容。',
       ],
       remedy: [

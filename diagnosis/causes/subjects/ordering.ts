@@ -12,7 +12,7 @@ export const ORDERING: Subject = {
       example: 'tocommit(16) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?',
       title: ['An orderer lost its Raft log', '排序节点丢失了 Raft 日志'],
       cause: [
-        'The orderer lost its Raft log or a part of it, for example because it started with an empty volume. The leader remembers its old position, so the orderer crashes at every start.',
+        'The orderer lost its Raft log or a part of it, for example because it started with an empty volume. The leader remembers the orderer’s old position in the log, so the orderer crashes at every start.',
         '排序节点丢失了全部或部分 Raft 日志，例如因为它以空卷启动。领导者仍记得它原来的位置，因此该排序节点每次启动都会崩溃。',
       ],
       remedy: [
@@ -26,11 +26,11 @@ export const ORDERING: Subject = {
       example: 'got unexpected status: SERVICE_UNAVAILABLE -- no Raft leader',
       title: ['The orderer knows no Raft leader', '排序节点没有 Raft 领导者'],
       cause: [
-        'The orderer knew no leader of the channel. This lasts some seconds after a channel is created or a leader fails. If it lasts longer, the orderer cannot reach a majority of the consenters: they are down, have not joined the channel, or their addresses or TLS certificates are wrong.',
+        'The orderer knew no leader of the channel. This lasts a few seconds after a channel is created or a leader fails. If it lasts longer, the orderer cannot reach a majority of the consenters: they are down, have not joined the channel, or their addresses or TLS certificates are wrong.',
         '排序节点不知道该通道的领导者。通道刚创建或领导者故障后，这种情况会持续数秒。若持续更久，说明该排序节点无法连接多数共识节点：它们已停止、尚未加入通道，或者地址或 TLS 证书有误。',
       ],
       remedy: [
-        'Try again after some seconds. If it persists, look for “Failed to send StepRequest” in the logs of Go orderers, or run `ftl incidents`, to see the reason, and run `osnadmin channel list --channelID CHANNEL` on each orderer.',
+        'Try again after a few seconds. If the error persists, find the reason with `ftl incidents`, or look for “Failed to send StepRequest” in the logs of Go orderers. Also run `osnadmin channel list --channelID CHANNEL` on each orderer.',
         '请在数秒后重试。若问题持续，请在 Go 排序节点的日志中查找“Failed to send StepRequest”或运行 `ftl incidents` 以了解原因，并对每个排序节点运行 `osnadmin channel list --channelID CHANNEL`。',
       ],
     },
@@ -57,11 +57,11 @@ export const ORDERING: Subject = {
       example: 'rejected by Order: timed out (7s) waiting on forwarding to 3',
       title: ['An orderer could not forward a transaction to the leader', '排序节点无法将交易转发给领导者'],
       cause: [
-        'A follower received the transaction, but the Raft leader did not take it over. The leader is down, frozen or cut off.',
+        'A follower received the transaction, but the Raft leader did not accept it from the follower. The leader is down, frozen or cut off.',
         '跟随者收到了交易，但 Raft 领导者没有接收。领导者已停止、卡住或连接中断。',
       ],
       remedy: [
-        'Check the leader. The others elect a new one if they are a majority. Then submit the same signed transaction again.',
+        'Check the leader. The other orderers elect a new leader if they form a majority. Then submit the same signed transaction again.',
         '请检查领导者。若其他节点构成多数，它们会选出新的领导者。之后请重新提交同一笔已签名的交易。',
       ],
     },
@@ -79,7 +79,7 @@ export const ORDERING: Subject = {
         '排序节点无法向共识节点 {consenter} 发送共识消息。',
       ],
       remedy: [
-        'Check that this consenter runs, has joined the channel, and has the host, port and TLS certificates that the channel configuration lists. Its log tells why it closes a connection.',
+        'Check that this consenter runs, has joined the channel, and has the host, port and TLS certificates that the channel configuration lists. Its log shows why it closes a connection.',
         '请检查该共识节点是否在运行、是否已加入通道，以及其主机、端口和 TLS 证书是否与通道配置一致。其日志会说明关闭连接的原因。',
       ],
     },
@@ -92,9 +92,9 @@ export const ORDERING: Subject = {
       ],
       rank: 'general',
       example: 'received bad status SERVICE_UNAVAILABLE from orderer',
-      title: ['The orderer delivers no blocks at present', '排序节点目前不分发区块'],
+      title: ['The orderer is not delivering blocks', '排序节点目前不分发区块'],
       cause: [
-        'The orderer refuses to deliver blocks while the channel’s consensus is not running on it. With Raft it then has no leader, which is normal for some seconds after a channel is created or a leader fails.',
+        'The orderer refuses to deliver blocks while the channel’s consensus is not running on it. With Raft, this means that it has no leader, which is normal for a few seconds after a channel is created or a leader fails.',
         '当通道的共识未在该排序节点上运行时，它会拒绝分发区块。对 Raft 而言即没有领导者；通道刚创建或领导者故障后的数秒内属正常现象。',
       ],
       remedy: [
@@ -124,7 +124,7 @@ export const ORDERING: Subject = {
         ],
       ],
       remedy: [
-        'Do not send it again as a new transaction, or it may count twice. Start the orderers that the error’s details name, then ask for the commit status of the same transaction ID.',
+        'Do not send it again as a new transaction, or it may take effect twice. Start the orderers that the error’s details name, then ask for the commit status of the same transaction ID.',
         '不要将其作为新交易再次发送，否则可能被执行两次。请启动错误详情中列出的排序节点，然后用同一交易 ID 查询提交状态。',
       ],
       releases: ['3.0 and newer', '3.0 及更高版本'],
@@ -193,7 +193,7 @@ export const ORDERING: Subject = {
         '没有排序节点确认该交易。此行未说明原因。常见原因是排序节点正在选举领导者或无法访问。',
       ],
       remedy: [
-        'The rest of the exception, or “Rejecting broadcast” in the orderer’s log, gives the reason. After “no Raft leader”, try again in some seconds.',
+        'The rest of the exception, or “Rejecting broadcast” in the orderer’s log, gives the reason. After “no Raft leader”, try again in a few seconds.',
         '异常的其余部分或排序节点日志中的“Rejecting broadcast”给出了原因。若为“no Raft leader”，请几秒后重试。',
       ],
     },
@@ -234,7 +234,7 @@ export const ORDERING: Subject = {
       example: 'received unsuccessful response from orderer: status=BAD_REQUEST, info=channel does not exist',
       title: ['The orderer does not have the channel', '排序节点上没有该通道'],
       cause: [
-        'The orderer does not serve this channel. It has not joined it, was removed from it or lost its ledger, or the channel’s name is wrong. An orderer whose TLS certificate was renewed with a new key also answers so, because it is no longer a consenter.',
+        'The orderer does not serve this channel. It has not joined it, was removed from it or lost its ledger, or the channel’s name is wrong. An orderer whose TLS certificate was renewed with a new key also responds this way, because it is no longer a consenter.',
         '排序节点不为此通道提供服务。它未加入该通道、已被移出或丢失了账本，或通道名称有误。TLS 证书以新私钥续期的排序节点也会如此响应，因为它不再是共识节点。',
       ],
       details: [
@@ -308,7 +308,7 @@ export const ORDERING: Subject = {
         '签名者不满足通道的 `Writers` 策略。其证书已被吊销、已过期或来自通道不认识的 CA，MSP ID 有误，或者缺少策略要求的角色。',
       ],
       remedy: [
-        'The lines before it in the node’s log tell which, under the loggers `msp` and `policies`. Check `CORE_PEER_LOCALMSPID` and `CORE_PEER_MSPCONFIGPATH`, or the application’s identity.',
+        'The preceding lines in the node’s log give the reason, under the loggers `msp` and `policies`. Check `CORE_PEER_LOCALMSPID` and `CORE_PEER_MSPCONFIGPATH`, or the application’s identity.',
         '节点日志中此前的 `msp` 和 `policies` 日志行会说明具体原因。请检查 `CORE_PEER_LOCALMSPID` 和 `CORE_PEER_MSPCONFIGPATH`，或应用程序的身份。',
       ],
     },
@@ -323,7 +323,7 @@ export const ORDERING: Subject = {
         '节点期望区块 {expected}，却收到区块 {actual}。排序节点地址变更后，它可能会再次收到同一区块。',
       ],
       remedy: [
-        'Nothing, if the peer commits the next block. Otherwise restart the peer and compare the orderers’ heights with `osnadmin channel list --channelID CHANNEL`.',
+        'No action is needed if the peer commits the next block. Otherwise restart the peer and compare the orderers’ heights with `osnadmin channel list --channelID CHANNEL`.',
         '若节点提交了下一个区块，则无需处理。否则请重启节点，并用 `osnadmin channel list --channelID CHANNEL` 比较各排序节点的高度。',
       ],
     },
@@ -333,9 +333,9 @@ export const ORDERING: Subject = {
         /service authentication of \S+ failed with error/,
       ],
       example: "certificate extracted from TLS connection isn't authorized",
-      title: ['An orderer does not accept another as a consenter', '排序节点不认可另一个节点为共识节点'],
+      title: ['An orderer does not accept another orderer as a consenter', '排序节点不认可另一个节点为共识节点'],
       cause: [
-        'The calling orderer’s certificate is not that of a consenter in the channel configuration that the called one has. It was renewed with a new key, or the caller was removed or has just been added.',
+        'The called orderer does not find the caller’s certificate among the consenters in its channel configuration. The certificate was renewed with a new key, or the caller was removed or has just been added.',
         '发起调用的排序节点的证书不属于被调用方所持通道配置中的任何共识节点。证书已用新私钥续期，或调用方已被移除或刚被添加。',
       ],
       remedy: [
@@ -365,7 +365,7 @@ export const ORDERING: Subject = {
       example: 'SERVICE_UNAVAILABLE -- normal transactions are rejected: maintenance mode',
       title: ['The channel is in maintenance mode', '通道处于维护模式'],
       cause: [
-        'The channel’s consensus state is `STATE_MAINTENANCE`, in which orderers take no transactions.',
+        'The channel’s consensus state is `STATE_MAINTENANCE`, in which orderers accept no transactions.',
         '通道的共识状态为 `STATE_MAINTENANCE`，此时排序节点不接受交易。',
       ],
       remedy: [
@@ -403,7 +403,7 @@ export const ORDERING: Subject = {
       ],
       destroysData: true,
       remedy: [
-        'Check first that `Consensus.WALDir` and `Consensus.SnapDir` are mounted and writable, and try the latest patch release. If the error stays, restore both and the ledger from one backup. Only if the others have a quorum and all blocks, you can instead remove the orderer from the consenters and add it again with empty folders.',
+        'Check first that `Consensus.WALDir` and `Consensus.SnapDir` are mounted and writable, and try the latest patch release. If the error persists, restore both folders and the ledger from the same backup. Alternatively, and only if the other orderers have a quorum and all blocks, remove the orderer from the consenters and add it again with empty folders.',
         '请先确认 `Consensus.WALDir` 和 `Consensus.SnapDir` 已挂载且可写，并尝试最新的补丁版本。若错误依旧，请从同一份备份恢复这两个目录和账本。仅当其他节点达到法定人数且拥有全部区块时，才可改为将该排序节点移出共识节点，再以空目录重新加入。',
       ],
     },
@@ -417,7 +417,7 @@ export const ORDERING: Subject = {
       ],
       destroysData: true,
       remedy: [
-        'Check first that the right volume is mounted at `FileLedger.Location`. If it is, restore ledger and Raft data from one backup. Only if the others have a quorum and all blocks, you can instead remove the orderer from the consenters and add it again with empty folders.',
+        'Check first that the right volume is mounted at `FileLedger.Location`. If it is, restore the ledger and the Raft data from the same backup. Alternatively, and only if the other orderers have a quorum and all blocks, remove the orderer from the consenters and add it again with empty folders.',
         '请先确认 `FileLedger.Location` 挂载了正确的卷。若无误，请从同一份备份恢复账本和 Raft 数据。仅当其他节点达到法定人数且拥有全部区块时，才可改为将该排序节点移出共识节点，再以空目录重新加入。',
       ],
     },
@@ -431,7 +431,7 @@ export const ORDERING: Subject = {
         '请求到达的速度快于排序速度，或排序已停止。',
       ],
       remedy: [
-        'Check that blocks are still written. Then send less, or raise `RequestPoolSize` in the channel configuration.',
+        'Check that blocks are still written. Then send fewer transactions, or raise `RequestPoolSize` in the channel configuration.',
         '请检查是否仍在写入区块。然后减少发送量，或提高通道配置中的 `RequestPoolSize`。',
       ],
       releases: ['3.0 and newer', '3.0 及更高版本'],
@@ -456,11 +456,11 @@ export const ORDERING: Subject = {
         'attempted to retry block delivery for more than peer.deliveryclient.reconnectTotalTimeThreshold duration 1h0m0s, giving up',
       title: ['The peer gave up reaching the orderers', '节点已放弃连接排序节点'],
       cause: [
-        'The peer reached no orderer for so long that it stopped trying and gave up leading its organisation.',
+        'The peer reached no orderer for so long that it stopped trying and stepped down as the gossip leader of its organisation.',
         '节点长时间无法连接任何排序节点，因此停止尝试并放弃了组织领导者的角色。',
       ],
       remedy: [
-        'The lines before it give the reason. If the orderers’ addresses or CAs have changed since its last block, set `peer.deliveryclient.addressOverrides` and restart it.',
+        'The preceding log lines give the reason. If the orderers’ addresses or CAs have changed since its last block, set `peer.deliveryclient.addressOverrides` and restart it.',
         '此前的日志行给出了原因。若自其最后一个区块以来排序节点的地址或 CA 已变更，请设置 `peer.deliveryclient.addressOverrides` 并重启节点。',
       ],
     },
@@ -469,11 +469,11 @@ export const ORDERING: Subject = {
       example: 'Block censorship detected, block source endpoint: Address: orderer2:7050',
       title: ['An orderer did not deliver a block that others have', '排序节点未分发其他节点已有的区块'],
       cause: [
-        'Other orderers announced a block that the peer’s source did not deliver in time. That orderer is behind, frozen or withholds blocks.',
+        'Other orderers announced a block that the peer’s source did not deliver in time. That orderer is behind, is frozen or is withholding blocks.',
         '其他排序节点已宣告某个区块，而节点的区块来源未及时分发。该排序节点落后、卡住或扣留了区块。',
       ],
       remedy: [
-        'The peer changes to another orderer by itself. Check the height and the log of the orderer that the message names.',
+        'The peer switches to another orderer automatically. Check the height and the log of the orderer that the message names.',
         '节点会自动切换到其他排序节点。请检查消息所指排序节点的高度和日志。',
       ],
       releases: ['3.0 and newer', '3.0 及更高版本'],
@@ -486,11 +486,11 @@ export const ORDERING: Subject = {
       example: 'Syncing since the follower with seq 12 is behind the leader for the last 10 ticks',
       title: ['A BFT orderer is behind the others', 'BFT 排序节点落后于其他节点'],
       cause: [
-        'The orderer missed blocks or a change of the leader, and fetches what it lacks. This is normal after a restart or an interruption.',
+        'The orderer missed blocks or a change of the leader, and is fetching the missing data. This is normal after a restart or an interruption.',
         '排序节点错过了区块或领导者变更，正在获取缺失的内容。重启或中断之后属正常现象。',
       ],
       remedy: [
-        'Nothing, if its height catches up. Otherwise check that it can reach the others at their endpoints in the channel configuration.',
+        'No action is needed if its height catches up. Otherwise check that it can reach the others at their endpoints in the channel configuration.',
         '若其高度能追上，则无需处理。否则请检查它能否通过通道配置中的端点连接其他节点。',
       ],
       releases: ['3.0 and newer', '3.0 及更高版本'],
@@ -510,7 +510,7 @@ export const ORDERING: Subject = {
         '排序节点需要区块，但未能从其最新配置区块所列的端点获取到。',
       ],
       remedy: [
-        'The lines before it give the reason for each endpoint. Join with the latest configuration block, and add the orderer’s organisation to the channel first.',
+        'The preceding log lines give the reason for each endpoint. Join with the latest configuration block, and add the orderer’s organisation to the channel first.',
         '此前的日志行给出了每个端点的原因。请使用最新的配置区块加入，并先将该排序节点的组织加入通道。',
       ],
       possibleDefects: [

@@ -40,7 +40,7 @@ export const OWN_ORDERER: Subject = {
       ],
       destroysData: true,
       remedy: thenReplace(
-        'Mount the volumes of `Consensus.WALDir` and `Consensus.SnapDir`, and restart. If the files are lost, the only consenter of a channel rebuilds its log once you move its `*.raftlog` files away, and any other must be replaced.',
+        'Mount the volumes of `Consensus.WALDir` and `Consensus.SnapDir`, and restart. If the files are lost and this is the channel’s only consenter, move its `*.raftlog` files away, and it rebuilds its log. If the channel has other consenters, this one must be replaced.',
         '请挂载 `Consensus.WALDir` 和 `Consensus.SnapDir` 的卷并重启。若文件已丢失：通道唯一的共识节点会在移走其 `*.raftlog` 文件后重建日志，其他情况下必须替换该节点。',
       ),
     },
@@ -63,7 +63,7 @@ export const OWN_ORDERER: Subject = {
       example: 'block 43 waits: no reachable consenter has 2 of the ordered payloads',
       title: ['The orderer lacks a transaction whose ID is ordered', '排序节点缺少一笔 ID 已排序的交易'],
       cause: [
-        'The channel orders by ID, and no consenter that this orderer reaches has the transaction. Its next block waits for it.',
+        'The channel orders transactions by ID, and no consenter that this orderer reaches has the transaction. The orderer cannot write its next block without it.',
         '该通道按 ID 排序，而此排序节点能连接的共识节点都没有这笔交易。它的下一个区块在等待该交易。',
       ],
       destroysData: true,
@@ -77,12 +77,12 @@ export const OWN_ORDERER: Subject = {
       example: '/data/wal/trade/payloads/0000000000000001.payloads is corrupt from byte 300 on',
       title: ['A file of payloads is damaged', '保存交易内容的文件已损坏'],
       cause: [
-        'A file in `Consensus.WALDir` that holds transactions of a channel that orders by ID is corrupt.',
+        'A file in `Consensus.WALDir` is corrupt. It holds the transactions of a channel that orders them by ID.',
         '`Consensus.WALDir` 中某个文件已损坏，它保存着按 ID 排序的通道的交易。',
       ],
       destroysData: true,
       remedy: [
-        'If the other consenters run, delete the file and restart. The orderer fetches what it needs from them.',
+        'If the other consenters run, delete the file and restart. The orderer fetches the missing transactions from them.',
         '若其他共识节点正在运行，请删除该文件并重启。排序节点会从它们那里获取所需内容。',
       ],
     },
@@ -108,7 +108,7 @@ export const OWN_ORDERER: Subject = {
       ],
       destroysData: true,
       remedy: thenReplace(
-        'Restore `FileLedger.Location`, `Consensus.WALDir` and `Consensus.SnapDir` from one backup. In a running cluster, replace the consenter instead.',
+        'Restore `FileLedger.Location`, `Consensus.WALDir` and `Consensus.SnapDir` from the same backup. In a running cluster, replace the consenter instead.',
         '请从同一份备份恢复 `FileLedger.Location`、`Consensus.WALDir` 和 `Consensus.SnapDir`。在运行中的集群里，请改为替换该共识节点。',
       ),
     },
@@ -140,8 +140,8 @@ export const OWN_ORDERER: Subject = {
       ],
       destroysData: true,
       remedy: thenReplace(
-        'Restore the files and restart. If other orderers have the channel, join a follower to it again, or replace a consenter.',
-        '请恢复文件并重启。若其他排序节点拥有该通道，可让跟随者重新加入通道，或替换共识节点。',
+        'Restore the files and restart. If other orderers have the channel, you can instead join this orderer to it again if it is a follower, or replace it if it is a consenter.',
+        '请恢复文件并重启。若其他排序节点拥有该通道，也可以让本节点重新加入通道（若它是跟随者），或替换它（若它是共识节点）。',
       ),
     },
     pulled_block_not_appended: {

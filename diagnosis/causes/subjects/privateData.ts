@@ -11,7 +11,7 @@ export const PRIVATE_DATA: Subject = {
       incident: 'misconfiguration',
       example:
         'could not build private data dissemination plan for chaincode lots and collection quotes: required to disseminate to at least 1 peers, but know of only 0 eligible peers',
-      title: ['Too few peers can take the private data', '可接收私有数据的节点太少'],
+      title: ['Too few peers can receive the private data', '可接收私有数据的节点太少'],
       cause: [
         'The collection’s `requiredPeerCount` is {required}, but the number of other member peers that the endorser knows is {known}. The endorser itself does not count.',
         '该集合的 `requiredPeerCount` 为 {required}，而背书节点只知道 {known} 个属于集合成员的其他节点。背书节点自身不计在内。',
@@ -39,7 +39,7 @@ export const PRIVATE_DATA: Subject = {
       example: 'Do not know any peer in the channel( trade ) that matches the policies , aborting',
       title: ['A peer could not fetch private data', '节点无法获取私有数据'],
       cause: [
-        'The peer is a member of a collection, but reached no peer that has the data. It commits the block without it and asks again later.',
+        'The peer is a member of a collection, but reached no peer that has the data. It commits the block without the data and requests the data again later.',
         '该节点是集合的成员，但未能连接到持有该数据的节点。它会在缺少该数据的情况下提交区块，稍后再次请求。',
       ],
       remedy: [
@@ -90,11 +90,11 @@ export const PRIVATE_DATA: Subject = {
       example: "collection-name: prices -- collection member 'Org3MSP' is not part of the channel",
       title: ['The collection configuration is not allowed', '集合配置不合法'],
       cause: [
-        'A collection breaks a rule: its policy is an `OR` of organisations of the channel, `maxPeerCount` is at least `requiredPeerCount`, and an existing collection stays and keeps its `blockToLive`.',
+        'A collection breaks one of these rules. Its policy must be an `OR` of organisations of the channel. `maxPeerCount` must be at least `requiredPeerCount`. An existing collection must not be removed, and its `blockToLive` must not change.',
         '某个集合违反了规则：其策略必须是通道内组织的 `OR`，`maxPeerCount` 不得小于 `requiredPeerCount`，现有集合必须保留且 `blockToLive` 不变。',
       ],
       remedy: [
-        'Correct what the message names in the file of `--collections-config`, and approve again.',
+        'Correct the setting that the message names in the file of `--collections-config`, and approve again.',
         '请在 `--collections-config` 的文件中更正消息所指的内容，然后重新批准。',
       ],
     },
@@ -108,7 +108,7 @@ export const PRIVATE_DATA: Subject = {
         '节点没有当前值。其组织不是该集合的成员，或数据尚未到达该节点。',
       ],
       remedy: [
-        'Send the call to a member’s peer. If this is one, check its gossip (anchor peers, `peer.gossip.externalEndpoint`) and the collection’s `maxPeerCount`.',
+        'Send the call to a member’s peer. If this peer belongs to a member, check its gossip settings (anchor peers, `peer.gossip.externalEndpoint`) and the collection’s `maxPeerCount`.',
         '请将调用发送给成员的节点。若此节点就是成员，请检查其 gossip（锚节点、`peer.gossip.externalEndpoint`）和集合的 `maxPeerCount`。',
       ],
     },
@@ -136,8 +136,8 @@ export const PRIVATE_DATA: Subject = {
         'requires endorsement from organisation(s) that are not in the distribution policy of the private data collection(s): [prices]; retry specifying trusted endorsing organizations to protect transient data',
       title: ['The gateway protects the transient data', '网关在保护瞬态数据'],
       cause: [
-        'The policy needs endorsers outside the collection, and the gateway does not send them transient data on its own.',
-        '策略需要集合之外的背书节点，而网关不会自行向它们发送瞬态数据。',
+        'The policy needs endorsers outside the collection, and the gateway does not send them transient data unless the call names them.',
+        '策略需要集合之外的背书节点，而除非调用中指明它们，网关不会向它们发送瞬态数据。',
       ],
       remedy: [
         'Name the endorsing organisations in the call (`endorsingOrganizations`), or give the collection its own `endorsementPolicy`.',
@@ -168,13 +168,13 @@ export const PRIVATE_DATA: Subject = {
         'Authentication failed: failed classifying identity: Peer Identity {"CN":"peer0.org2"} cannot be validated. No MSP found able to do that.',
       title: ['A peer does not know the other peer’s organisation', '节点不认识对方节点的组织'],
       cause: [
-        'No channel of this peer, as far as it has the blocks, has an MSP that accepts the other peer’s identity. While peers are joining a channel, this passes within seconds.',
+        'No MSP in the channel configurations that this peer has received so far accepts the other peer’s identity. While peers are joining a channel, this resolves within seconds.',
         '就此节点已有的区块而言，它的任何通道中都没有接受对方节点身份的 MSP。节点正在加入通道时，此现象会在数秒内消失。',
       ],
       details: [
         [
           /\bCN:(?<name>[^,]+),Issuer-CN:(?<issuer>[^,]+),[^}]*\bMSP:(?<msp>[\w.-]+)/,
-          '{name} claims the MSP ID {msp} with a certificate of {issuer}.',
+          '{name} claims the MSP ID {msp} with a certificate issued by {issuer}.',
           '{name} 声称其 MSP ID 为 {msp}，其证书由 {issuer} 签发。',
         ],
       ],
@@ -192,9 +192,9 @@ export const PRIVATE_DATA: Subject = {
       ],
       rank: 'general',
       example: 'Remote endpoint claims to be a different peer, expected 4a119c7b… but got c83f60d1…',
-      title: ['Gossip lacks the certificate that it expects of a peer', 'gossip 缺少它所预期的某个节点的证书'],
+      title: ['Gossip lacks the certificate that it expects from a peer', 'gossip 缺少它所预期的某个节点的证书'],
       cause: [
-        'Gossip knows each peer by a PKI-ID, a hash of its certificate. It has no certificate for this PKI-ID, or another one answered at the peer’s address. This lasts if the certificate expired before gossip saw the renewed one, or if the address now leads to a peer of another organisation. While peers start, it passes by itself.',
+        'Gossip knows each peer by a PKI-ID, a hash of its certificate. It has no certificate for this PKI-ID, or a peer with a different PKI-ID answered at the address. The error persists if the certificate expired before gossip saw the renewed one, or if the address now leads to a peer of another organisation. While peers are starting, it resolves by itself.',
         'gossip 通过 PKI-ID（证书的哈希）识别各个节点。它没有此 PKI-ID 的证书，或者该节点的地址上出现了另一张证书。如果证书在 gossip 见到续期后的证书之前就已过期，或该地址现在指向另一个组织的节点，此现象会持续。节点启动期间，它会自行消失。',
       ],
       remedy: [
@@ -209,15 +209,15 @@ export const PRIVATE_DATA: Subject = {
       example: 'Bad configuration detected: Received AliveMessage from a peer with the same PKI-ID as myself',
       title: ['Two peers use the same certificate', '两个节点使用了同一证书'],
       cause: [
-        'The peer heard of a peer with its own certificate and another address. Two peers share an identity, or this peer’s address has just changed.',
+        'The peer learned of a peer that has the same certificate but a different address. Two peers share an identity, or this peer’s address has just changed.',
         '节点得知有一个节点使用它的证书但地址不同。两个节点共用一个身份，或此节点的地址刚刚变更。',
       ],
-      remedy: ['Enrol an identity of its own for each peer.', '请为每个节点登记独立的身份。'],
+      remedy: ['Enrol a separate identity for each peer.', '请为每个节点登记独立的身份。'],
     },
     gossip_bootstrap_foreign: {
       patterns: [/isn't in our organization, cannot be a bootstrap peer/],
       example: "peer0.org2.example.com:9051 isn't in our organization, cannot be a bootstrap peer",
-      title: ['The bootstrap peer is of another organisation', '引导节点属于其他组织'],
+      title: ['The bootstrap peer belongs to another organisation', '引导节点属于其他组织'],
       cause: [
         '`peer.gossip.bootstrap` names a peer of another organisation.',
         '`peer.gossip.bootstrap` 指定了其他组织的节点。',
@@ -264,11 +264,11 @@ export const PRIVATE_DATA: Subject = {
       example: "Haven't heard from [179 216 220 135] for 27.4s",
       title: ['A peer no longer hears from another', '节点不再收到另一个节点的消息'],
       cause: [
-        'No alive message of another peer arrived within `peer.gossip.aliveExpirationTimeout`. That peer is down, frozen or cut off, or this one was.',
+        'No alive message from another peer arrived within `peer.gossip.aliveExpirationTimeout`. That peer is down, frozen or cut off, or this peer was.',
         '在 `peer.gossip.aliveExpirationTimeout` 内未收到另一个节点的存活消息。对方已停止、卡住或连接中断，或者此节点曾经如此。',
       ],
       remedy: [
-        'The next line “Closing connection to” names the other peer. Check it.',
+        'The next line “Closing connection to” names the other peer. Check that peer.',
         '随后的“Closing connection to”一行给出了对方节点，请检查它。',
       ],
     },

@@ -43,7 +43,7 @@ export const ROLES: Subject = {
       example: "channel 'trade': the committer peer0.org1.example.com:7051 has not answered for 5 s",
       title: ['An endorser cannot reach its committer', '背书节点无法访问其提交节点'],
       cause: [
-        'The committer {address} did not tell its height. The endorser cannot know whether its state is current, so it refuses proposals.',
+        'The committer {address} did not report its height. The endorser cannot know whether its state is current, so it refuses proposals.',
         '提交节点 {address} 未告知其高度。背书节点无法确定自己的状态是否最新，因此拒绝提案。',
       ],
       remedy: [
@@ -61,7 +61,7 @@ export const ROLES: Subject = {
         '背书节点缺少提交节点 {address} 已有的区块，在获得这些区块之前会拒绝提案。',
       ],
       remedy: [
-        'If its height grows, wait. Otherwise read the lines of `ftl.committer` in its log.',
+        'If its height grows, wait. Otherwise read the lines of the logger `ftl.committer` in its log.',
         '若其高度在增长，请等待。否则请查看其日志中 `ftl.committer` 的行。',
       ],
     },

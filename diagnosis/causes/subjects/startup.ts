@@ -85,7 +85,7 @@ export const STARTUP: Subject = {
       example: "Error unmarshalling config into struct: 1 error(s) decoding: * '' has invalid keys: Kafka",
       title: ['The configuration has keys that this release does not know', '配置中有此版本不认识的键'],
       cause: [
-        'The program does not know {keys}. The file is from another release of Fabric, or a key is misspelt or wrongly indented.',
+        'The program does not know {keys}. The file is from a different release of Fabric, or a key is misspelt or wrongly indented.',
         '程序不认识 {keys}。该文件来自其他版本的 Fabric，或者键名拼写或缩进有误。',
       ],
       remedy: [
@@ -118,7 +118,7 @@ export const STARTUP: Subject = {
       title: ['The MSP folder does not exist', 'MSP 目录不存在'],
       cause: ['The MSP folder {folder} does not exist or cannot be read.', 'MSP 目录 {folder} 不存在或无法读取。'],
       remedy: [
-        'Set `CORE_PEER_MSPCONFIGPATH` to an absolute path, because a relative one starts at `FABRIC_CFG_PATH`. Check that the certificates were generated and that the volume is mounted.',
+        'Set `CORE_PEER_MSPCONFIGPATH` to an absolute path, because a relative path is resolved from `FABRIC_CFG_PATH`. Check that the certificates were generated and that the volume is mounted.',
         '请将 `CORE_PEER_MSPCONFIGPATH` 设为绝对路径，因为相对路径从 `FABRIC_CFG_PATH` 算起。请检查证书是否已生成、卷是否已挂载。',
       ],
     },
@@ -182,7 +182,7 @@ export const STARTUP: Subject = {
       example: 'setting up the MSP manager failed: CA Certificate did not have the CA attribute, (SN: 3f1a)',
       title: ['The MSP’s CA certificates are unsuitable', 'MSP 的 CA 证书不符合要求'],
       cause: [
-        '`cacerts` or `tlscacerts` is empty or holds a certificate that is not a proper CA’s, or the identity does not have exactly one chain that ends in the lowest CA.',
+        '`cacerts` or `tlscacerts` is empty or holds a certificate that is not a valid CA certificate, or the identity does not have exactly one chain that ends in the lowest CA.',
         '`cacerts` 或 `tlscacerts` 为空或含有不属于合格 CA 的证书，或者该身份的证书链不唯一或不是由最底层 CA 签发。',
       ],
       remedy: [
@@ -197,16 +197,16 @@ export const STARTUP: Subject = {
       cause: ['Another process or container already listens on the port.', '另一个进程或容器已在监听该端口。'],
       details: [[/listen tcp (?<address>\S*:\d+)/, 'The address is {address}.', '地址为 {address}。']],
       remedy: [
-        'Find it with `ss -ltnp` or `docker ps`, and stop it or choose another port. Nodes on one machine also need different operations, admin and chaincode ports.',
+        'Find the process with `ss -ltnp` or `docker ps`, and stop it or choose another port. Nodes on one machine also need different operations, admin and chaincode ports.',
         '请用 `ss -ltnp` 或 `docker ps` 找到它并将其停止，或改用其他端口。同一台机器上的节点还需要不同的运维、管理和链码端口。',
       ],
     },
     address_not_local: {
       patterns: [/listen tcp \S+ bind: cannot assign requested address/, /listen tcp: lookup \S+ .*?no such host/],
       example: 'listen tcp 203.0.113.5:7051: bind: cannot assign requested address',
-      title: ['The listen address is not this machine’s', '监听地址不属于本机'],
+      title: ['The listen address does not belong to this machine', '监听地址不属于本机'],
       cause: [
-        'The node is to listen on an address that its machine or container does not have.',
+        'The node is configured to listen on an address that its machine or container does not have.',
         '节点要监听的地址不属于其所在的机器或容器。',
       ],
       remedy: [
@@ -248,7 +248,7 @@ export const STARTUP: Subject = {
       example: "Bootstrap method: 'file' is forbidden, since system channel is no longer supported",
       title: ['Fabric 3 has no system channel', 'Fabric 3 没有系统通道'],
       cause: [
-        'The orderer’s settings, its ledger or the block that it should join belong to a system channel, which Fabric 3 does not support.',
+        'The orderer’s settings, its ledger or its join block belong to a system channel, which Fabric 3 does not support.',
         '排序节点的设置、账本或要加入的区块属于系统通道，而 Fabric 3 不支持系统通道。',
       ],
       destroysData: true,
@@ -272,7 +272,7 @@ export const STARTUP: Subject = {
         '引导文件不存在，或不是系统通道的创世区块。若主机上的文件不存在，Docker 会在该位置挂载一个目录。',
       ],
       remedy: [
-        'Create the block with `configtxgen` before the start, and check `General.BootstrapFile`. From 2.3 on, set `General.BootstrapMethod: none` and use `osnadmin channel join` instead.',
+        'Create the block with `configtxgen` before the start, and check `General.BootstrapFile`. In 2.3 and newer, set `General.BootstrapMethod: none` and use `osnadmin channel join` instead.',
         '请在启动前用 `configtxgen` 创建该区块，并检查 `General.BootstrapFile`。从 2.3 起，可设置 `General.BootstrapMethod: none` 并改用 `osnadmin channel join`。',
       ],
       releases: ['2.2 to 2.5', '2.2 至 2.5'],
@@ -320,7 +320,7 @@ export const STARTUP: Subject = {
       example: 'could not initialize BCCSP Factories: Could not find default `PKCS11` BCCSP',
       title: ['The HSM cannot be used', '无法使用 HSM'],
       cause: [
-        'The program was built without PKCS#11, as the published ones are, or the HSM’s library, token or session failed. A `CKR_` code names the HSM’s error.',
+        'The program was built without PKCS#11, like Fabric’s published binaries, or the HSM’s library, token or session failed. A `CKR_` code names the HSM’s error.',
         '程序构建时未包含 PKCS#11（官方发布的程序即如此），或 HSM 的库、令牌或会话出错。`CKR_` 代码表示 HSM 的错误。',
       ],
       remedy: [
@@ -340,7 +340,7 @@ export const STARTUP: Subject = {
       patterns: [/too many open files/],
       incident: 'limit_reached',
       example: 'accept tcp [::]:7051: accept4: too many open files',
-      title: ['The limit of open files is reached', '已达到打开文件数上限'],
+      title: ['The open file limit is reached', '已达到打开文件数上限'],
       cause: ['The process reached its limit of open files and connections.', '进程打开的文件和连接数已达上限。'],
       remedy: [
         'Raise the limit (`ulimit -n`, `LimitNOFILE`, `--ulimit nofile`). Let applications reuse one gRPC connection.',
@@ -371,9 +371,9 @@ export const STARTUP: Subject = {
       ],
       example: 'panic: error creating dir if missing: mkdir /var/hyperledger: permission denied',
       title: ['A file or folder is not accessible', '无法访问文件或目录'],
-      cause: ['The process may not read or write {path}.', '进程无权读取或写入 {path}。'],
+      cause: ['The process has no permission to read or write {path}.', '进程无权读取或写入 {path}。'],
       remedy: [
-        'Give its user access, or choose another folder (`peer.fileSystemPath`, `ledger.snapshots.rootDir`, `FileLedger.Location`, `Consensus.WALDir`). With SELinux, mount volumes with `:z`.',
+        'Give the process’s user access, or choose another folder (`peer.fileSystemPath`, `ledger.snapshots.rootDir`, `FileLedger.Location`, `Consensus.WALDir`). With SELinux, mount volumes with `:z`.',
         '请授予其用户访问权限，或改用其他目录（`peer.fileSystemPath`、`ledger.snapshots.rootDir`、`FileLedger.Location`、`Consensus.WALDir`）。使用 SELinux 时，请以 `:z` 挂载卷。',
       ],
     },
@@ -397,11 +397,11 @@ export const STARTUP: Subject = {
       example: 'panic: runtime error: invalid memory address or nil pointer dereference',
       title: ['A Go program crashed', 'Go 程序崩溃'],
       cause: [
-        'The program met a state that it does not handle. The message does not say why. The first functions of the stack trace show where.',
+        'The program reached a state that it does not handle. The message does not say why. The first functions of the stack trace show where it crashed.',
         '程序遇到了它无法处理的状态。消息未说明原因，堆栈跟踪的前几个函数指出了位置。',
       ],
       remedy: [
-        'If they are the chaincode’s, correct the chaincode. If they are Fabric’s, check the files and settings that they read, and try the latest patch release.',
+        'If the functions belong to the chaincode, correct the chaincode. If they belong to Fabric, check the files and settings that they read, and try the latest patch release.',
         '若这些函数属于链码，请修正链码。若属于 Fabric，请检查它们读取的文件和设置，并尝试最新的补丁版本。',
       ],
     },

@@ -16,7 +16,7 @@ export const TLS: Subject = {
         '该节点以 {host} 被调用，但其 TLS 证书仅对 {names} 有效。',
       ],
       remedy: [
-        'Call it by a name in the certificate, or issue a certificate that includes {host} (`--csr.hosts` of `fabric-ca-client enroll`, `SANS` of cryptogen). Nodes take each other’s host names from the channel configuration. If the orderers never elected a leader, they cannot update it, so correct it and create the channel again.',
+        'Call it by a name in the certificate, or issue a certificate that includes {host} (`--csr.hosts` of `fabric-ca-client enroll`, `SANS` of cryptogen). Nodes take each other’s host names from the channel configuration. If the orderers never elected a leader, they cannot update the configuration, so correct the host names and create the channel again.',
         '请使用证书中的名称调用它，或签发包含 {host} 的证书（`fabric-ca-client enroll` 的 `--csr.hosts`，cryptogen 的 `SANS`）。节点从通道配置获取彼此的主机名。若排序节点从未选出领导者，则无法更新该配置，请更正后重新创建通道。',
       ],
     },
@@ -60,7 +60,7 @@ export const TLS: Subject = {
         '对方的证书不是由本方信任的 CA 签发的。配置的 CA 文件有误、缺少中间证书，或证书已被重新生成。不同组织的节点在双方都加入通道之前也会报告此错误。',
       ],
       remedy: [
-        'Use the TLS CA certificate of the other side’s organisation: `--cafile` for an orderer, `--tlsRootCertFiles` or `CORE_PEER_TLS_ROOTCERT_FILE` for a peer. Nodes take it from `tls_root_certs` and `tls_intermediate_certs` in the channel configuration. Test with `openssl verify -CAfile ca.crt server.crt`.',
+        'Use the TLS CA certificate of the other side’s organisation: `--cafile` for an orderer, `--tlsRootCertFiles` or `CORE_PEER_TLS_ROOTCERT_FILE` for a peer. Nodes take the CA certificate from `tls_root_certs` and `tls_intermediate_certs` in the channel configuration. Test with `openssl verify -CAfile ca.crt server.crt`.',
         '请使用对方组织的 TLS CA 证书：排序节点用 `--cafile`，节点用 `--tlsRootCertFiles` 或 `CORE_PEER_TLS_ROOTCERT_FILE`。节点从通道配置的 `tls_root_certs` 和 `tls_intermediate_certs` 获取它。可用 `openssl verify -CAfile ca.crt server.crt` 测试。',
       ],
       possibleDefects: [
@@ -82,7 +82,7 @@ export const TLS: Subject = {
         '对方不信任本方 TLS 证书的 CA、调用了证书中没有的主机名，或发现证书已过期或缺失。',
       ],
       remedy: [
-        'The other side’s log tells which, in a line with “x509”. A client of a node with mutual TLS must send a certificate: `--clientauth --certfile --keyfile`.',
+        'The other side’s log gives the reason, in a line with “x509”. A client of a node with mutual TLS must send a certificate: `--clientauth --certfile --keyfile`.',
         '对方日志中含“x509”的行会说明具体原因。连接启用双向 TLS 的节点时，客户端必须发送证书：`--clientauth --certfile --keyfile`。',
       ],
       possibleDefects: [
@@ -139,7 +139,7 @@ export const TLS: Subject = {
       example: "Server TLS handshake failed in 2ms with error tls: client didn't provide a certificate",
       title: ['The server requires a client certificate', '服务器要求客户端证书'],
       cause: [
-        'The server uses mutual TLS. The client sent no certificate of a CA that the server accepts, or its request is not bound to that certificate.',
+        'The server uses mutual TLS. The client sent no certificate from a CA that the server accepts, or its request is not bound to that certificate.',
         '服务器使用双向 TLS。客户端未发送由服务器认可的 CA 签发的证书，或其请求未与该证书绑定。',
       ],
       remedy: [
@@ -196,7 +196,7 @@ export const TLS: Subject = {
       example: 'credentials: cannot check peer: missing selected ALPN property',
       title: ['The other side does not negotiate HTTP/2', '对方未协商 HTTP/2'],
       cause: [
-        'gRPC needs HTTP/2 in the TLS handshake (ALPN). A proxy in between probably ends TLS without it.',
+        'gRPC needs HTTP/2 in the TLS handshake (ALPN). A proxy in between probably terminates TLS without offering HTTP/2.',
         'gRPC 需要在 TLS 握手中协商 HTTP/2（ALPN）。很可能是中间的代理终止了 TLS 且未进行协商。',
       ],
       remedy: ['Let the proxy or ingress pass TLS through.', '请让代理或 Ingress 透传 TLS。'],

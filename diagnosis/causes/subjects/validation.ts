@@ -13,7 +13,7 @@ export const VALIDATION: Subject = {
       example: 'Transaction 2f72cee4 failed to commit with status code 11 (MVCC_READ_CONFLICT)',
       title: ['Another transaction changed a key first', '另一笔交易先修改了某个键'],
       cause: [
-        'A transaction read a key that another one changed before its commit. It is in a block, but changed nothing.',
+        'A transaction read a key that another transaction changed before its commit. The invalid transaction is in a block, but did not change the state.',
         '交易读取过的键在其提交前被另一笔交易修改。该交易已进入区块，但未改变任何状态。',
       ],
       remedy: [
@@ -30,7 +30,7 @@ export const VALIDATION: Subject = {
       example: 'transaction invalidated with status (PHANTOM_READ_CONFLICT)',
       title: ['Another transaction changed a range of keys first', '另一笔交易先修改了某个键范围'],
       cause: [
-        'A transaction queried a range of keys that another one changed before its commit. It is in a block, but changed nothing.',
+        'A transaction queried a range of keys that another transaction changed before its commit. The invalid transaction is in a block, but did not change the state.',
         '交易查询过的键范围在其提交前被另一笔交易修改。该交易已进入区块，但未改变任何状态。',
       ],
       remedy: [
@@ -54,7 +54,7 @@ export const VALIDATION: Subject = {
         '背书不满足提交时生效的策略。背书的组织太少、策略在此期间发生了变更、某个键或集合有自己的策略，或背书节点的证书缺少 `peer` 角色。',
       ],
       remedy: [
-        'Send it again with endorsements of all needed organisations. With the `peer` command, give `--peerAddresses` and `--tlsRootCertFiles` for each, also for `lifecycle chaincode commit`. The committing peers log the policy and the endorsers under `vscc`.',
+        'Send it again with endorsements of all needed organisations. With the `peer` command, give `--peerAddresses` and `--tlsRootCertFiles` for each organisation, including in `lifecycle chaincode commit`. The committing peers log the policy and the endorsers under `vscc`.',
         '请取得所有必需组织的背书后再次发送。使用 `peer` 命令时，请为每个组织给出 `--peerAddresses` 和 `--tlsRootCertFiles`，`lifecycle chaincode commit` 也是如此。提交节点会在 `vscc` 下记录策略和背书者。',
       ],
     },
@@ -63,7 +63,7 @@ export const VALIDATION: Subject = {
       example: 'marked as invalid by committer. Reason code [DUPLICATE_TXID]',
       title: ['The transaction ID was used before', '该交易 ID 已被使用'],
       cause: [
-        'The ledger already has a transaction with this ID. The first copy counts, with its own validation code. Later copies change nothing.',
+        'The ledger already has a transaction with this ID. Only the first copy counts, and its validation code is the outcome. Later copies change nothing.',
         '账本中已有使用此 ID 的交易。以第一份为准，其结果取决于它自己的验证码。之后的副本不会改变任何状态。',
       ],
       remedy: [
@@ -85,7 +85,7 @@ export const VALIDATION: Subject = {
       patterns: [/BAD_CREATOR_SIGNATURE/],
       rank: 'general',
       example: 'marked as invalid by committer. Reason code [BAD_CREATOR_SIGNATURE]',
-      title: ['The creator was not valid at the commit', '创建者在提交时无效'],
+      title: ['The creator was not valid at commit time', '创建者在提交时无效'],
       cause: [
         'The committing peer did not accept the creator’s certificate or signature. The certificate may have been revoked in between.',
         '提交节点未接受创建者的证书或签名。该证书可能在此期间被吊销。',
@@ -99,7 +99,7 @@ export const VALIDATION: Subject = {
       patterns: [/\bINVALID_CHAINCODE\b/],
       rank: 'general',
       example: 'transaction invalidated with status (INVALID_CHAINCODE)',
-      title: ['The chaincode was not valid at the commit', '链码在提交时无效'],
+      title: ['The chaincode was not valid at commit time', '链码在提交时无效'],
       cause: [
         'The committing peer found no usable definition of a chaincode that the transaction names or writes to.',
         '提交节点未找到该交易所指定或写入的某个链码的可用定义。',
@@ -115,7 +115,7 @@ export const VALIDATION: Subject = {
       example: 'transaction invalidated with status (ILLEGAL_WRITESET)',
       title: ['The transaction’s writes are not allowed', '交易的写入不被允许'],
       cause: [
-        'It writes to a namespace that it may not write to, lists one twice, or has a key or value that the state database does not accept.',
+        'The transaction writes to a namespace that it may not write to, lists a namespace twice, or has a key or value that the state database does not accept.',
         '它写入了无权写入的命名空间、重复列出某个命名空间，或含有状态数据库不接受的键或值。',
       ],
       remedy: [

@@ -27,10 +27,10 @@ export const TEXTS = defineTexts('incident.container', {
   ],
   repeated: ['{what}, {count} times in {minutes} minutes', '{what}，{minutes} 分钟内共 {count} 次'],
   at: ['{what} at {time}.', '{what}（{time}）。'],
-  since: ['{what}, from {time} on.', '{what}（自 {time} 起）。'],
+  since: ['{what}, starting at {time}.', '{what}（自 {time} 起）。'],
   reason: ['Kubernetes reported: “{quote}”.', 'Kubernetes 报告：“{quote}”。'],
   killed: [
-    'That code means SIGKILL. The platform did not report a lack of memory.',
+    'That code means SIGKILL. The platform did not report an out-of-memory kill.',
     '该退出码表示 SIGKILL。平台未报告内存不足。',
   ],
   image: ['{who} changed its image from {before} to {image}', '{who} 的镜像从 {before} 更换为 {image}'],
@@ -42,27 +42,24 @@ export const TEXTS = defineTexts('incident.container', {
     '{who} reached {percent} % of its memory limit of {limit}',
     '{who} 的内存用量达到限额 {limit} 的 {percent} %',
   ],
-  disk_pressure: [
-    '{who} reached {percent} % of its disk of {limit}',
-    '{who} 的磁盘用量达到容量 {limit} 的 {percent} %',
-  ],
+  disk_pressure: ['{who} used {percent} % of its {limit} disk', '{who} 的磁盘用量达到容量 {limit} 的 {percent} %'],
   unsure: [
-    'A higher CPU limit would tell whether throttling delays these calls.',
+    'Raising the CPU limit would show whether throttling delays these calls.',
     '提高 CPU 限额即可判断这些调用是否因此而延迟。',
   ],
   tornDown: ['The containers of the network are stopped or removed', '网络的容器已停止或删除'],
   wasTornDown: ['The containers of the network were stopped', '网络的容器曾被停止'],
-  together: ['{nodes} were stopped together from {time} on.', '{nodes} 自 {time} 起被一同停止。'],
+  together: ['{nodes} were stopped together, starting at {time}.', '{nodes} 自 {time} 起被一同停止。'],
 });
 declareFigures({ count: 'total', minutes: 'total' }, TEXTS.repeated);
 
 export const REMEDIES = defineTexts('incident.containerRemedy', {
   memory: [
-    'Raise the memory limit of the container, or free memory on its host. If its use grows steadily, look for a leak or for large queries.',
+    'Raise the memory limit of the container, or free memory on its host. If its memory use grows steadily, look for a leak or for large queries.',
     '请提高容器的内存限额，或释放其主机的内存。如果用量持续增长，请排查内存泄漏或大型查询。',
   ],
   evicted: [
-    'Read the events of the pod and its Kubernetes node, and set the pod’s resource requests to what it uses.',
+    'Read the events of the pod and its Kubernetes node, and set the pod’s resource requests to its actual usage.',
     '请查看该 Pod 及其 Kubernetes 节点的事件，并按实际用量设置 Pod 的资源请求。',
   ],
   log: ['Read the last lines of the container’s log.', '请查看容器日志的最后几行。'],
@@ -74,7 +71,7 @@ export const REMEDIES = defineTexts('incident.containerRemedy', {
   cpu: ['Raise or remove the CPU limit of the container.', '请提高或取消容器的 CPU 限额。'],
   disk: ['Enlarge the volume or free space on it before it is full.', '请在卷写满之前扩容或释放空间。'],
   start: [
-    'If this was not planned, bring the network up again, the orderers first.',
+    'If this was not planned, bring the network up again, starting with the orderers.',
     '如果这不是计划内的操作，请重新启动网络，先启动排序节点。',
   ],
 });

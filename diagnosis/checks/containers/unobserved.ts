@@ -11,7 +11,7 @@ const TEXTS = defineTexts('incident.unobserved', {
   title: ['Blind spot: FTL cannot see {nodes}', '盲区：FTL 无法观察 {nodes}'],
   ended: ['Blind spot: FTL could not see {nodes}', '盲区：FTL 曾无法观察 {nodes}'],
   cause: [
-    'Docker or Kubernetes stopped delivering the logs at about {time}. That does not show whether the nodes work.',
+    'Docker or Kubernetes stopped delivering the logs at about {time}. That does not show whether the nodes are running.',
     'Docker 或 Kubernetes 约自 {time} 起停止传送日志。这不能说明节点是否正常。',
   ],
   seen: ['The log of {node} stopped arriving', '{node} 的日志不再送达'],

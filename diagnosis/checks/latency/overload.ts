@@ -10,7 +10,7 @@ const TEXTS = defineTexts('incident.overload', {
     '延迟开始时，负载升至正常水平的约 {factor} 倍。',
   ],
   wouldTell: [
-    'The CPU use of the nodes would tell whether they are at their limit.',
+    'The CPU use of the nodes would show whether they are at their limit.',
     '各节点的 CPU 使用率可以说明它们是否已达到极限。',
   ],
   remedy: [

@@ -9,7 +9,7 @@ import { between, indexAfter, runsOf } from '../../signals/time.ts';
 
 const TEXTS = defineTexts('incident.peerPace', {
   wouldTell: [
-    'The peer’s CPU use and throttling would tell whether the whole peer was slow.',
+    'The peer’s CPU use and throttling would show whether the whole peer was slow.',
     '节点的 CPU 使用率和限流情况可以说明是否整个节点都很慢。',
   ],
 });

@@ -15,11 +15,11 @@ const TEXTS = defineTexts('incident.slowChaincode', {
     '在 {nodes} 上执行链码 {chaincode} 用时 {time}（含读取状态的时间）。',
   ],
   unseen: [
-    'The logs of {nodes} would tell whether it is slow there too.',
+    'The logs of {nodes} would show whether it is slow there too.',
     '{nodes} 的日志可以说明它在那里是否同样缓慢。',
   ],
   wouldTell: [
-    'The response times of the state database would tell whether the chaincode waits for it.',
+    'The response times of the state database would show whether the chaincode waits for it.',
     '状态数据库的响应时间可以说明链码是否在等待它。',
   ],
   remedy: [

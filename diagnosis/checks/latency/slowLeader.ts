@@ -15,7 +15,7 @@ const TEXTS = defineTexts('incident.slowLeader', {
     '领导者 {node} 排序缓慢，且没有选举将其替换。',
   ],
   wouldTell: [
-    'The CPU use and disk latency of the orderers, and the round-trip times between them, would tell.',
+    'The CPU use and disk latency of the orderers, and the round-trip times between them, would show the cause.',
     '各排序节点的 CPU 使用率、磁盘延迟以及它们之间的往返时间可以说明原因。',
   ],
   remedy: [

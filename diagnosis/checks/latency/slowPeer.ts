@@ -11,7 +11,7 @@ import { commitsOf, delaysOf, isSteady, keepsPausing, keptWorking } from './peer
 const TEXTS = defineTexts('incident.slowPeer', {
   title: ['Slow peer {nodes}', '节点 {nodes} 运行缓慢'],
   cause: [
-    '{nodes} ran slowly, and committed blocks {time} after other nodes had them.',
+    '{nodes} ran slowly, and committed blocks {time} after other nodes had received them.',
     '{nodes} 运行缓慢，在其他节点获得区块 {time} 之后才提交。',
   ],
   disk: ['Writing the blocks to the disk was slow.', '将区块写入磁盘很慢。'],

@@ -14,11 +14,11 @@ const TEXTS = defineTexts('incident.slowStateDatabase', {
     '{nodes} 将一个区块提交到账本和状态数据库用时 {time}。',
   ],
   measured: [
-    '{nodes} waited {time} for the state database in the commit of a block.',
+    '{nodes} waited {time} for the state database while committing a block.',
     '{nodes} 提交一个区块时等待状态数据库 {time}。',
   ],
   wouldTell: [
-    'The database’s own response times would tell it from a slow disk or chaincode.',
+    'The database’s own response times would distinguish this from a slow disk or slow chaincode.',
     '数据库自身的响应时间可以将其与磁盘或链码缓慢区分开。',
   ],
   remedy: [

@@ -3,7 +3,7 @@ import { declareFigures } from '../runningFigures.ts';
 
 export const TITLES = defineTexts('incident.misbehaviour.title', {
   proved: [
-    '{suspect} signed two different blocks for one number on {channel}',
+    '{suspect} signed two different blocks with the same number on {channel}',
     '{suspect} 在通道 {channel} 上为同一区块号签署了两个不同的区块',
   ],
   signatures: [
@@ -11,7 +11,7 @@ export const TITLES = defineTexts('incident.misbehaviour.title', {
     '据 {reporters} 报告，{suspect} 在通道 {channel} 上的签名相互冲突',
   ],
   refuted: [
-    'A proof of misbehaviour on {channel} from {reporters} is not valid',
+    'A proof of misbehaviour on {channel}, submitted by {reporters}, is not valid',
     '{reporters} 提供的通道 {channel} 上的违规证明无效',
   ],
   proposals: [
@@ -19,7 +19,7 @@ export const TITLES = defineTexts('incident.misbehaviour.title', {
     '据 {reporters} 报告，通道 {channel} 在领导者 {suspect} 任内同一区块出现两个提案',
   ],
   invalid: [
-    'Invalid proposal of leader {suspect} on {channel}, reported by {reporters}',
+    'Invalid proposal from leader {suspect} on {channel}, reported by {reporters}',
     '据 {reporters} 报告，领导者 {suspect} 在通道 {channel} 上提出了无效提案',
   ],
   censored: [
@@ -34,7 +34,7 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
     '{suspect}（共识节点 {consenter}）的密钥在视图 {view} 中签署了两个编号均为 {number} 的不同区块。协议禁止这种行为。FTL 已用通道配置中的证书验证了这两个签名，因此该结论不依赖任何节点的报告。',
   ],
   misled: [
-    'If it is an orderer of Go Fabric, a lying leader may have made it sign during a view change.',
+    'If it is a Go Fabric orderer, a malicious leader may have tricked it into signing during a view change.',
     '如果它是 Go Fabric 的排序节点，则可能是撒谎的领导者在视图切换期间诱使它签名。',
   ],
   again: ['FTL has {count} such proofs against it.', 'FTL 共有 {count} 份针对它的此类证明。'],
@@ -43,7 +43,7 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
     '据 {reporters} 报告，{suspect} 在视图 {view} 中签署了两个编号均为 {number} 的不同区块。FTL 缺少通道的配置区块或区块 {previous}，因此无法验证这些签名。',
   ],
   refuted: [
-    'A record of {reporters} offers signatures as proof that a consenter signed two blocks for one number. They are not two valid signatures of one consenter for different blocks of one view and number of this channel, so they accuse nobody.',
+    'A record from {reporters} presents signatures as proof that a consenter signed two blocks with the same number. They are not two valid signatures by the same consenter on different blocks of this channel with the same view and number, so they implicate nobody.',
     '{reporters} 的记录提供了签名，用以证明某共识节点为同一区块号签署了两个区块。它们并非同一共识节点针对本通道同一视图、同一编号的不同区块的两个有效签名，因此不构成对任何节点的指控。',
   ],
   second: [
@@ -51,7 +51,7 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
     '据 {reporters} 报告，领导者 {suspect} 在视图 {view} 中为区块 {number} 发送了两个不同的提案。',
   ],
   differing: [
-    'According to {reporters}, orderers voted for different proposals for block {number} in view {view}. Either the leader {suspect} sent two proposals, or an orderer voted for one that it had not received. Proposals are not signed, so nothing proves which.',
+    'According to {reporters}, orderers voted for different proposals for block {number} in view {view}. Either the leader {suspect} sent two proposals, or an orderer voted for a proposal that it had not received. Proposals are not signed, so nothing proves which.',
     '据 {reporters} 报告，排序节点在视图 {view} 中对区块 {number} 的不同提案投了票。可能是领导者 {suspect} 发送了两个提案，也可能是某个排序节点为其并未收到的提案投票。提案没有签名，因此无法证明是哪一种。',
   ],
   invalid: [
@@ -63,7 +63,7 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
     '据 {reporters} 报告，领导者 {suspect} 一直有响应，却未对已转发给它且已等待 {time} 的交易排序。',
   ],
   overtaken: [
-    'It ordered transactions that came later. A leader that censors does that, and so does one that has lost or refused the request.',
+    'It ordered transactions that came later. A censoring leader behaves this way, but so does a leader that has lost or refused the request.',
     '它对更晚到达的交易进行了排序。审查交易的领导者会如此，丢失或拒绝了该请求的领导者也会如此。',
   ],
   stalled: [
@@ -72,15 +72,15 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
   ],
   unsigned: ['No signature proves this.', '没有签名可以证明这一点。'],
   enough: [
-    'It is the report of {count} of {consenters} consenters. The channel tolerates {faulty} faulty, so within that limit at least one report is honest.',
+    '{count} of {consenters} consenters reported this. The channel tolerates at most {faulty} faulty, so within that limit at least one report is honest.',
     '这是 {consenters} 个共识节点中 {count} 个的报告。通道可容忍 {faulty} 个故障节点，因此在此限度内至少有一份报告是诚实的。',
   ],
   tooFew: [
-    'It is the report of {count} of {consenters} consenters. The channel tolerates {faulty} faulty, so the report itself may be false.',
+    '{count} of {consenters} consenters reported this. The channel tolerates at most {faulty} faulty, so the report itself may be false.',
     '这是 {consenters} 个共识节点中 {count} 个的报告。通道可容忍 {faulty} 个故障节点，因此报告本身可能不实。',
   ],
   unknownCount: [
-    'The channel’s configuration was not collected, so it is unknown whether more orderers report it than may be faulty.',
+    'The channel’s configuration was not collected, so it is unknown whether the reporting orderers outnumber the faulty orderers that the channel tolerates.',
     '未收集到通道配置，因此无法判断报告的排序节点数是否超过可能出现故障的节点数。',
   ],
 });
@@ -88,7 +88,7 @@ declareFigures({ count: 'total' }, CAUSES.again);
 
 export const REMEDIES = defineTexts('incident.misbehaviour.remedy', {
   proved: [
-    'Keep the proof, and give it to the organisation of {suspect} and to the other members. Find out whether the node is compromised, runs twice with one key, or has lost its write-ahead log. Remove it from the consenters or replace its certificate. Until then it counts as one of the faulty orderers that the channel tolerates.',
+    'Keep the proof, and give it to the organisation of {suspect} and to the other members. Find out whether the node is compromised, runs twice with the same key, or has lost its write-ahead log. Remove it from the consenters or replace its certificate. Until then it counts as one of the faulty orderers that the channel tolerates.',
     '请保存该证明，并交给 {suspect} 所属的组织及其他成员。请查明该节点是否已被攻破、以同一密钥运行了两份，或丢失了预写日志。请将其从共识节点中移除或更换其证书。在此之前，它会占用通道可容忍的故障排序节点名额。',
   ],
   signatures: [
@@ -96,7 +96,7 @@ export const REMEDIES = defineTexts('incident.misbehaviour.remedy', {
     '请收集该通道的区块（包括配置区块）。FTL 随后会验证这些签名。',
   ],
   refuted: [
-    'Check that FTL has the channel’s latest configuration block. If it has, ask the organisation of {reporters} where the record comes from.',
+    'Check that FTL has the channel’s latest configuration block. If it does, ask the organisation of {reporters} where the record comes from.',
     '请确认 FTL 已有该通道最新的配置区块。如果已有，请向 {reporters} 所属的组织询问该记录的来源。',
   ],
   proposal: [
@@ -116,15 +116,15 @@ export const OBSERVATIONS = defineTexts('incident.misbehaviour.seen', {
     '{reporter} 投诉 {suspect} 在视图 {view} 中经过 {time} 仍未对交易排序',
   ],
   invalid_proposal: [
-    '{reporter} refused the proposal of {suspect} for block {number} in view {view}: “{quote}”',
+    '{reporter} refused the proposal from {suspect} for block {number} in view {view}: “{quote}”',
     '{reporter} 拒绝了 {suspect} 在视图 {view} 中对区块 {number} 的提案：“{quote}”',
   ],
   second_proposal: [
-    '{reporter} reported a second proposal of {suspect} for block {number} in view {view}',
+    '{reporter} reported a second proposal from {suspect} for block {number} in view {view}',
     '{reporter} 报告 {suspect} 在视图 {view} 中对区块 {number} 发出了第二个提案',
   ],
   differing_digest: [
-    '{reporter} reported that {voter} voted for another proposal than the one it had from {suspect}, for block {number} in view {view}',
+    '{reporter} reported that {voter} voted for a different proposal than the one that {reporter} had received from {suspect}, for block {number} in view {view}',
     '{reporter} 报告：对于视图 {view} 中的区块 {number}，{voter} 投票的提案与它从 {suspect} 收到的不同',
   ],
   conflicting_commits: [

@@ -9,21 +9,21 @@ import { type Lag, lagsOf, workOutsideLog } from './lags.ts';
 import { faultOf, seenAt } from './faultOf.ts';
 
 const TEXTS = defineTexts('incident.blindSpot', {
-  title: ['Blind spot: the log of {node} does not arrive', '盲区：未收到 {node} 的日志'],
+  title: ['Blind spot: the log of {node} is not arriving', '盲区：未收到 {node} 的日志'],
   ended: ['Blind spot: the log of {node} has a gap', '盲区：{node} 的日志有缺失'],
-  missing: ['FTL has no record of {node} from about {time} on', 'FTL 约自 {time} 起没有 {node} 的记录'],
+  missing: ['FTL has no record of {node} after about {time}', 'FTL 约自 {time} 起没有 {node} 的记录'],
   cause: ['{missing}, while the other nodes made progress.', '{missing}，而其他节点仍在推进。'],
   continued: [
-    'Its log continues at {time} with later blocks and without a restart, so only lines are missing.',
+    'Its log continues at {time} with later blocks and without a restart, so only log lines are missing.',
     '其日志于 {time} 从更后面的区块继续，且没有重启，因此只是缺少日志行。',
   ],
   worked: ['It still endorsed or signed at {time}.', '它在 {time} 仍在背书或签名。'],
   notMissed: [
-    'No other node reports it as unreachable. Its operations port would tell whether it works.',
+    'No other node reports it as unreachable. Its operations port would show whether it is running.',
     '没有其他节点报告无法访问它。其运维端口可以说明它是否正常。',
   ],
   remedy: [
-    'Check what ships the log of {node}, the rotation of that log and its level. Traces of this period lack the node’s steps.',
+    'Check the log shipper, the log rotation and the log level of {node}. Traces of this period lack the node’s steps.',
     '检查 {node} 的日志传送、日志轮转和日志级别。此期间的追踪缺少该节点的步骤。',
   ],
 });

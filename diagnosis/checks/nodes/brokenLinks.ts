@@ -23,9 +23,9 @@ import type { Check } from '../check.ts';
 import { theOnly } from './faultOf.ts';
 
 const TEXTS = defineTexts('incident.link', {
-  bothRan: ['Both ends ran.', '两端都在运行。'],
+  bothRan: ['Both nodes were running.', '两端都在运行。'],
   noEndorsements: [
-    'It is a committer, and its endorsers refuse proposals without it.',
+    'It is a committer, and its endorsers refuse proposals while it is unavailable.',
     '它是提交节点，其背书节点在没有它时会拒绝提案。',
   ],
 });

@@ -10,11 +10,11 @@ const TEXTS = defineTexts('incident.censorship', {
   title: ['Blocks withheld by {orderer}, reported by {peers}', '据 {peers} 报告，{orderer} 扣留了区块'],
   someOrderer: ['an orderer', '某个排序节点'],
   cause: [
-    '{peers} saw that other orderers had blocks which {orderer} did not send. This is the report of the peer, and no signature proves it.',
+    '{peers} saw that other orderers had blocks which {orderer} did not send. Only the peer reports this, and no signature proves it.',
     '{peers} 发现其他排序节点已有区块，而 {orderer} 并未发送。这是节点的报告，没有签名可以证明。',
   ],
   remedy: [
-    'The peer changes to another orderer by itself. Check whether that orderer is behind or overloaded. If it is neither, ask its organisation why it withheld blocks.',
+    'The peer switches to another orderer automatically. Check whether the reported orderer is behind or overloaded. If it is neither, ask its organisation why it withheld blocks.',
     '节点会自行切换到另一个排序节点。请检查该排序节点是否落后或过载。如果都不是，请向其所属组织询问为何扣留区块。',
   ],
 });

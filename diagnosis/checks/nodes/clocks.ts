@@ -10,13 +10,13 @@ const TEXTS = defineTexts('incident.clock', {
   slow: ['The clock of {node} is {offset} slow', '{node} 的时钟慢了 {offset}'],
   differ: ['The clocks of {node} and {other} differ by {offset}', '{node} 与 {other} 的时钟相差 {offset}'],
   seen: [
-    'For the blocks {first} to {last} of {channel}, the times of {node} differ from those of the other nodes by the same {offset}',
+    'For blocks {first} to {last} of {channel}, the timestamps of {node} differ from those of the other nodes by a constant {offset}',
     '对于通道 {channel} 的区块 {first} 至 {last}，{node} 的时间与其他节点始终相差 {offset}',
   ],
   cause: ['{seen}.', '{seen}。'],
   orLate: [
-    'Blocks that reach it late by a steady time look the same. The time on its host would tell.',
-    '区块始终晚到相同的时间也会有同样的表现。其主机上的时间可以说明。',
+    'Blocks that reach the node with a constant delay would look the same. Check the time on its host to find out which.',
+    '区块始终晚到相同的时间也会有同样的表现。请检查其主机上的时间以确认。',
   ],
   remedy: [
     'Synchronise the clocks of the hosts with NTP. Nodes refuse requests whose time is off by more than 15 minutes (`authentication.timewindow`).',

@@ -13,13 +13,13 @@ const TEXTS = defineTexts('incident.common', {
   behind: ['{nodes} are behind', '{nodes} 落后'],
   fellBehind: ['{nodes} fell behind', '{nodes} 曾落后'],
   together: [
-    '{nodes} committed blocks late at the same time, as under more load than they can commit. FTL found no other reason in their logs.',
+    '{nodes} committed blocks late at the same time, as happens when the load exceeds their capacity. FTL found no other reason in their logs.',
     '{nodes} 在同一时间延迟提交区块，可能是负载超过了它们的提交能力。FTL 未在其日志中找到其他原因。',
   ],
   failed: ['{nodes} became unreachable at the same time', '{nodes} 同时变得无法访问'],
   wentDown: ['{nodes} went down at the same time', '{nodes} 同时宕机'],
   shared: [
-    'They failed within seconds of each other, as when a host or a network that they share fails.',
+    'They failed within seconds of each other, as happens when a shared host or network fails.',
     '它们在几秒之内相继故障，可能是共用的主机或网络发生了故障。',
   ],
   lookAtShared: [

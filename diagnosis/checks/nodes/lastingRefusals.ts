@@ -12,17 +12,17 @@ import { faultOf } from './faultOf.ts';
 import { reasonOf } from './outageCase.ts';
 
 const TEXTS = defineTexts('incident.refusal', {
-  blocks: ['{node} is refused the blocks of {channel}', '{node} 获取通道 {channel} 的区块被拒绝'],
-  hadNoBlocks: ['{node} was refused the blocks of {channel}', '{node} 获取通道 {channel} 的区块曾被拒绝'],
-  handshakes: ['TLS handshakes of {node} with {others} fail', '{node} 与 {others} 的 TLS 握手失败'],
-  hadNoHandshakes: ['TLS handshakes of {node} with {others} failed', '{node} 与 {others} 的 TLS 握手曾失败'],
-  since: ['{node} reports this from {time} on.', '{node} 自 {time} 起报告此问题。'],
+  blocks: ['{node} is denied the blocks of {channel}', '{node} 获取通道 {channel} 的区块被拒绝'],
+  hadNoBlocks: ['{node} was denied the blocks of {channel}', '{node} 获取通道 {channel} 的区块曾被拒绝'],
+  handshakes: ['TLS handshakes between {node} and {others} fail', '{node} 与 {others} 的 TLS 握手失败'],
+  hadNoHandshakes: ['TLS handshakes between {node} and {others} failed', '{node} 与 {others} 的 TLS 握手曾失败'],
+  since: ['{node} first reported this at {time}.', '{node} 自 {time} 起报告此问题。'],
   blocksRemedy: [
     'The orderer’s log says why it refuses. Check that it has joined the channel, and that the node satisfies the channel’s `Readers` policy.',
     '排序节点的日志会说明拒绝的原因。请检查它是否已加入该通道，以及该节点是否满足通道的 `Readers` 策略。',
   ],
   handshakesRemedy: [
-    'Compare the TLS certificates and trusted CAs of both sides. The log of the other side has its half of the error.',
+    'Compare the TLS certificates and trusted CAs of both sides. The log of the other side shows the error from that side.',
     '比较双方的 TLS 证书和信任的 CA。对方的日志中有该错误的另一半信息。',
   ],
 });

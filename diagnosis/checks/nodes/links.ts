@@ -12,7 +12,7 @@ const TEXTS = defineTexts('incident.links', {
     '{node} 约自 {time} 起与 {others} 没有连接。',
   ],
   had: [
-    '{node} had no connection with {others} from about {time} on.',
+    '{node} had no connection with {others}, starting at about {time}.',
     '{node} 约自 {time} 起曾与 {others} 没有连接。',
   ],
 });

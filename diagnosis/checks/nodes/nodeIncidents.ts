@@ -20,7 +20,7 @@ const TEXTS = defineTexts('incident.proof', {
   started: ['{node} started', '{node} 已启动'],
   wrote: ['{node} wrote block {block}', '{node} 写入了区块 {block}'],
   committed: ['{node} committed block {block}', '{node} 提交了区块 {block}'],
-  reached: ['{node} was reached again, and lacked no known block', '再次访问到 {node}，且它不缺少已知的区块'],
+  reached: ['{node} was reachable again, and had all known blocks', '再次访问到 {node}，且它不缺少已知的区块'],
 });
 
 /** An incident of one node, with the outage that it describes. */

@@ -40,14 +40,14 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} crashed {count} times between {first} and {last}, and did no work in between.',
     '{node} 在 {first} 至 {last} 之间崩溃了 {count} 次，其间未完成任何工作。',
   ],
-  notStarting: ['{node} exited while it started.', '{node} 在启动过程中退出。'],
-  containerDown: ['The container of {node} was down from {time} on.', '{node} 的容器自 {time} 起停止运行。'],
+  notStarting: ['{node} exited during startup.', '{node} 在启动过程中退出。'],
+  containerDown: ['The container of {node} was down, starting at {time}.', '{node} 的容器自 {time} 起停止运行。'],
   vanished: [
-    'The process of {node} ended without a message at about {time}, as after a kill or a failure of its host.',
+    'The process of {node} ended without a message at about {time}, as happens when a process is killed or its host fails.',
     '{node} 的进程约在 {time} 结束且未留下消息，可能是被强制终止或主机故障。',
   ],
   refuses: [
-    'Connections to {node} were refused from {time} on. It was down, or did not listen at the address that was called.',
+    'Connections to {node} were refused, starting at {time}. It was down, or did not listen at the address that was called.',
     '自 {time} 起，到 {node} 的连接被拒绝。它已宕机，或未在被调用的地址上监听。',
   ],
   startedAgain: ['It was started again at {time}.', '它于 {time} 再次启动。'],
@@ -56,10 +56,10 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '此后它尚未写入或提交区块，因此无法确认它是否正常。',
   ],
   lostChannel: [
-    '{node} runs, but since its restart it does not know a channel that it ordered before, as after a start with an empty volume.',
+    '{node} is running, but since its restart it no longer has a channel that it used to order, as happens after a start with an empty volume.',
     '{node} 在运行，但重启后不再识别它之前排序的通道，可能是使用空卷启动所致。',
   ],
-  wasAway: ['{node} had been away since {time}, and was restarted.', '{node} 自 {time} 起不可用，随后被重启。'],
+  wasAway: ['{node} had been unavailable since {time}, and was restarted.', '{node} 自 {time} 起不可用，随后被重启。'],
   channelStopped: [
     '{node} stopped the channel {channel} at {time}, while its process kept running.',
     '{node} 于 {time} 停止了通道 {channel}，其进程仍继续运行。',
@@ -68,10 +68,10 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} could not load the ledger of {channel} when it started at {time}. It runs without the channel, and does not try again.',
     '{node} 于 {time} 启动时无法加载通道 {channel} 的账本。它在没有该通道的情况下运行，且不会重试。',
   ],
-  also: ['From {time} on, it had also reported: {what}.', '自 {time} 起，它还报告过：{what}。'],
+  also: ['Starting at {time}, it had also reported: {what}.', '自 {time} 起，它还报告过：{what}。'],
   warned: ['At {time} it logged: “{quote}”.', '它于 {time} 记录了：“{quote}”。'],
   keptRunning: [
-    '{others} got no response from {node} from {time} on. Its log continues without a restart, so it was paused, slow or cut off.',
+    '{others} got no response from {node}, starting at {time}. Its log continues without a restart, so it was paused, slow or cut off.',
     '自 {time} 起，{others} 未收到 {node} 的响应。其日志在未重启的情况下继续，因此它曾暂停、过慢或连接中断。',
   ],
   recovered: ['It worked again at {time}.', '它于 {time} 恢复工作。'],
@@ -81,27 +81,27 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} 约在 {time} 停止响应，并于 {until} 在未重启的情况下继续运行。',
   ],
   timesOut: [
-    '{node} did not respond to health checks from {time} on. Its process was frozen, or the network dropped its packets.',
+    '{node} did not respond to health checks, starting at {time}. Its process was frozen, or the network dropped its packets.',
     '自 {time} 起，{node} 不响应健康检查。其进程已挂起，或网络丢弃了它的数据包。',
   ],
   unreachable: [
-    '{others} could not reach {node} from {time} on. It was down, frozen or cut off.',
+    '{others} could not reach {node}, starting at {time}. It was down, frozen or cut off.',
     '自 {time} 起，{others} 无法访问 {node}。它已宕机、挂起或连接中断。',
   ],
   unresolved: [
-    '{others} could not find {node} from {time} on: “{quote}”. Its container was stopped, or its name or the DNS was wrong.',
-    '自 {time} 起，{others} 找不到 {node}：“{quote}”。其容器已停止，或其名称或 DNS 有误。',
+    '{others} could not resolve the name of {node}, starting at {time}: “{quote}”. Its container was stopped, or its name or the DNS was wrong.',
+    '自 {time} 起，{others} 无法解析 {node} 的名称：“{quote}”。其容器已停止，或其名称或 DNS 有误。',
   ],
   mayBeBack: [
-    'Nothing has called it since {time}, so it may be back. Its own log or its operations port would tell.',
+    'Nothing has called it since {time}, so it may have recovered. Its own log or its operations port would show whether it has.',
     '自 {time} 起没有调用它的记录，因此它可能已恢复。它自己的日志或运维端口可以说明。',
   ],
-  ownLogWouldTell: ['Its own log would tell which.', '它自己的日志可以说明是哪种情况。'],
-  logEnds: ['FTL has no record of its work after {time}.', 'FTL 没有它在 {time} 之后的工作记录。'],
-  cutOff: ['{node} ran, but could not reach {others}.', '{node} 在运行，但无法访问 {others}。'],
-  orderingWentOn: ['They continued to make blocks.', '这些排序节点仍在继续出块。'],
+  ownLogWouldTell: ['Its own log would show which.', '它自己的日志可以说明是哪种情况。'],
+  logEnds: ['FTL has no record of its activity after {time}.', 'FTL 没有它在 {time} 之后的工作记录。'],
+  cutOff: ['{node} was running, but could not reach {others}.', '{node} 在运行，但无法访问 {others}。'],
+  orderingWentOn: ['They continued to produce blocks.', '这些排序节点仍在继续出块。'],
   lacks: [
-    '{node} lacks the blocks of {channel} from {block} on, which others have had since {time}.',
+    '{node} lacks block {block} and later blocks of {channel}, which other nodes have had since {time}.',
     '{node} 缺少通道 {channel} 中自 {block} 起的区块，其他节点自 {time} 起已有这些区块。',
   ],
   silent: [
@@ -109,11 +109,11 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '它自 {time} 起未写入任何记录：它已停止，或其日志不再被收集。',
   ],
   late: [
-    '{node} had the blocks {first} to {last} of {channel} up to {delay} late.',
+    '{node} received blocks {first} to {last} of {channel} up to {delay} late.',
     '{node} 获得通道 {channel} 的区块 {first} 至 {last} 最多晚了 {delay}。',
   ],
   oneLate: [
-    '{node} had block {first} of {channel} {delay} late.',
+    '{node} received block {first} of {channel} {delay} late.',
     '{node} 获得通道 {channel} 的区块 {first} 晚了 {delay}。',
   ],
   noReason: ['FTL found no reason in its log.', 'FTL 未在其日志中找到原因。'],
@@ -127,7 +127,7 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     '启动 {node}。如果它再次退出，请查看其日志的最后几行。',
   ],
   findWhy: [
-    'If this was not planned, look for the reason on the host of {node}, such as a kill for lack of memory.',
+    'If this was not planned, look for the reason on the host of {node}, such as an out-of-memory kill.',
     '如果这不是计划内的操作，请在 {node} 的主机上查找原因，例如因内存不足被终止。',
   ],
   findSender: [
@@ -144,11 +144,11 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     '检查 {node} 的进程或容器是否被暂停，或在等待 CPU、内存或磁盘。恢复或重启它。',
   ],
   lookAtHost: [
-    'Look at the host of {node} for this period: pauses, CPU, memory and disk.',
+    'Check the host of {node} for pauses and for CPU, memory and disk problems in this period.',
     '检查 {node} 的主机在此期间的情况：暂停、CPU、内存和磁盘。',
   ],
   reach: [
-    'Check that {node} runs and that its port can be reached. Start or restart it if not.',
+    'Check that {node} is running and that its port can be reached. Start or restart it if not.',
     '检查 {node} 是否在运行，其端口是否可访问。否则请启动或重启它。',
   ],
   resolve: [
@@ -168,7 +168,7 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     '启动 {node} 的 CouchDB，或查明它不响应的原因。如果节点已退出，再启动该节点。',
   ],
   joinAgain: [
-    'Give {node} its volume back. If the data is lost, restart the leader, then join {node} again with the latest configuration block (`osnadmin channel join`).',
+    'Restore the volume of {node}. If the data is lost, restart the leader, then join {node} again with the latest configuration block (`osnadmin channel join`).',
     '请恢复 {node} 的卷。如果数据已丢失，请先重启领导者，再用最新的配置区块让 {node} 重新加入（`osnadmin channel join`）。',
   ],
   repairChannel: [

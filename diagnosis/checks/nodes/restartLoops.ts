@@ -29,7 +29,7 @@ const TEXTS = defineTexts('incident.loop', {
   ],
   signalled: ['Each time, it had received a signal to stop.', '每次启动之前，它都收到了停止信号。'],
   remedy: [
-    'Find out what ends the process of {node}, such as a failing liveness probe, a memory limit or a supervisor. The events of its pod, container or service tell.',
+    'Find out what terminates the process of {node}, such as a failing liveness probe, a memory limit or a supervisor. The events of its pod, container or service show the reason.',
     '查明是什么结束了 {node} 的进程，例如存活探针失败、内存限制或进程管理器。其 Pod、容器或服务的事件可以说明原因。',
   ],
 });

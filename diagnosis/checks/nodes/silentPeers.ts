@@ -11,10 +11,13 @@ import { SETTLING_MS, STOPPING_MS } from '../durations.ts';
 const TEXTS = defineTexts('incident.silentPeers', {
   title: ['Outage of {nodes}', '{nodes} 停止工作'],
   cause: [
-    'FTL has no record of {nodes} after {time}. The blocks continue without transactions or endorsements of their organisation, as when a host has failed.',
+    'FTL has no record of {nodes} after {time}. Later blocks contain no transactions or endorsements from their organisation, as happens when a host has failed.',
     '{time} 之后，FTL 没有 {nodes} 的记录。区块仍在产生，但其中没有其组织的交易或背书，可能是主机发生了故障。',
   ],
-  wouldTell: ['A health check of the operations port would tell.', '对运维端口的健康检查可以说明。'],
+  wouldTell: [
+    'A health check of the operations port would confirm or rule out the outage.',
+    '对运维端口的健康检查可以说明。',
+  ],
 });
 
 /** All logs stop as their organisation drops out of the blocks. No node is left that could report it. */

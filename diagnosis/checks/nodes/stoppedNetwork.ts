@@ -8,10 +8,10 @@ import { faultOf } from './faultOf.ts';
 const TEXTS = defineTexts('incident.stopped', {
   title: ['All nodes whose logs FTL reads are stopped', 'FTL 读取其日志的所有节点均已停止'],
   cause: [
-    '{nodes} received a signal to stop from {time} on, and none has started again.',
+    '{nodes} received a signal to stop, starting at {time}, and none has started again.',
     '{nodes} 自 {time} 起收到停止信号，且均未再次启动。',
   ],
-  remedy: ['Start the network, the orderers first.', '请启动网络，先启动排序节点。'],
+  remedy: ['Start the network, beginning with the orderers.', '请启动网络，先启动排序节点。'],
 });
 
 /**

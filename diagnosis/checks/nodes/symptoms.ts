@@ -22,7 +22,7 @@ import { seenAt } from './faultOf.ts';
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],
   late: [
-    'Block {block} was ordered, and {node} did not have it in time',
+    'Block {block} was ordered, and {node} did not receive it in time',
     '区块 {block} 已排序，但 {node} 未及时获得该区块',
   ],
 });

@@ -28,13 +28,16 @@ import { theOnly } from '../nodes/faultOf.ts';
 const TEXTS = defineTexts('incident.cut', {
   title: ['Connections among {nodes} are broken', '{nodes} 之间有连接中断'],
   ended: ['Connections among {nodes} were broken', '{nodes} 之间曾有连接中断'],
-  bothEnds: ['Both ends ran, and each reported the other.', '两端都在运行，并且都报告了对方无响应。'],
+  bothEnds: [
+    'Both nodes were running, and each reported that the other did not respond.',
+    '两端都在运行，并且都报告了对方无响应。',
+  ],
   noQuorum: [
-    '{needed} of the {count} orderers must all reach each other, and no {needed} did.',
+    '{needed} of the {count} orderers must all be able to reach each other, and no group of {needed} could.',
     '{count} 个排序节点中必须有 {needed} 个彼此都能访问，而当时没有。',
   ],
   remedy: [
-    'Check the network, firewall and DNS among {nodes}. Their logs give the error of a refused connection at once, but that of dropped packets only after a minute or more.',
+    'Check the network, firewall and DNS among {nodes}. Their logs show a refused connection at once, but an error caused by dropped packets appears only after a minute or more.',
     '检查 {nodes} 之间的网络、防火墙和 DNS。连接被拒绝时，它们的日志会立即给出错误；数据包被丢弃时，则要一分钟或更久之后才会给出。',
   ],
 });

@@ -18,11 +18,11 @@ const TEXTS = defineTexts('incident.flapping', {
   ],
   ended: ['The leader of {channel} changed {count} times', '通道 {channel} 的领导者曾更换 {count} 次'],
   cause: [
-    'The orderers elected a leader {count} times from {time} on, about every {every}. No collected log shows that {nodes} stopped. Raft replaces a leader that stalls or is not heard for longer than the election timeout.',
+    'The orderers elected a leader {count} times, about every {every}, starting at {time}. No collected log shows that {nodes} stopped. Raft replaces a leader that stalls or is silent for longer than the election timeout.',
     '自 {time} 起，排序节点选举了 {count} 次领导者，约每 {every} 一次。没有已采集的日志表明 {nodes} 曾停止。领导者停顿或失联超过选举超时后，Raft 会更换它。',
   ],
   remedy: [
-    'Check the CPU, the disk and the network of {nodes}. If they cannot be faster, raise `TickInterval` in the channel’s configuration.',
+    'Check the CPU, the disk and the network of {nodes}. If you cannot make them faster, raise `TickInterval` in the channel’s configuration.',
     '检查 {nodes} 的 CPU、磁盘和网络。如果无法加快，请调高通道配置中的 `TickInterval`。',
   ],
   orderers: ['the orderers', '排序节点'],

@@ -9,7 +9,7 @@ const TEXTS = defineTexts('incident.follower', {
   title: ['{node} is not a consenter of {channel}', '{node} 不是通道 {channel} 的共识节点'],
   ended: ['{node} was not a consenter of {channel}', '{node} 曾不是通道 {channel} 的共识节点'],
   cause: [
-    '{node} has joined {channel}, whose configuration does not list its certificate among the consenters. From {time} on it only follows the blocks, and refuses transactions.',
+    '{node} has joined {channel}, whose configuration does not list its certificate among the consenters. Starting at {time}, it only replicates blocks and refuses transactions.',
     '{node} 已加入通道 {channel}，但通道配置的共识节点中没有它的证书。自 {time} 起它只跟随区块，并拒绝交易。',
   ],
   remedy: [

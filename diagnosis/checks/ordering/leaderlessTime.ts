@@ -30,7 +30,7 @@ const TEXTS = defineTexts('incident.consequence', {
     '通道 {channel} 失去领导者后，交易提交持续失败',
   ],
   unanswered: [
-    'It had a leader again by {time}, but orderers still left submissions unanswered.',
+    'The channel had a leader again by {time}, but orderers still left submissions unanswered.',
     '到 {time} 已重新有领导者，但排序节点仍未响应部分交易提交。',
   ],
   hadNoLeader: ['The channel {channel} had no leader for {time}.', '通道 {channel} 曾有 {time} 没有领导者。'],

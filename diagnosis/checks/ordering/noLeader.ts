@@ -16,21 +16,21 @@ const TEXTS = defineTexts('incident.noLeader', {
   title: ['Nothing can be ordered on {channel}: there is no leader', '通道 {channel} 无法排序：没有领导者'],
   ended: ['The ordering service of {channel} had no leader', '通道 {channel} 的排序服务曾没有领导者'],
   reported: [
-    'According to {nodes}, the ordering service had no leader from {time} on.',
+    'According to {nodes}, the ordering service had no leader, starting at {time}.',
     '据 {nodes} 报告，排序服务自 {time} 起没有领导者。',
   ],
   never: ['The channel has never had a leader, so nothing can be ordered.', '该通道从未有过领导者，因此无法排序。'],
   unknownWhy: [
-    'No collected log shows which orderers failed. The logs of all orderers would tell.',
-    '已收集的日志未显示哪些排序节点发生故障。所有排序节点的日志可以说明原因。',
+    'No collected log shows which orderers failed. Collect the logs of all orderers to find out.',
+    '已收集的日志未显示哪些排序节点发生故障。请收集所有排序节点的日志以查明。',
   ],
-  noneFailed: ['FTL found no failure of an orderer in their logs.', 'FTL 未在排序节点的日志中发现故障。'],
+  noneFailed: ['FTL found no orderer failure in the orderers’ logs.', 'FTL 未在排序节点的日志中发现故障。'],
   brokeBefore: [
-    'The connection of {node} to {orderer} broke at {time}, as when the process of a leader ends. The log of that orderer would tell.',
+    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits. The log of that orderer would show whether it did.',
     '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。该排序节点的日志可以说明。',
   ],
   remedy: [
-    'Check that a quorum of the orderers runs, and that they can reach each other at the addresses in the channel’s configuration.',
+    'Check that a quorum of the orderers is running, and that they can reach each other at the addresses in the channel’s configuration.',
     '检查是否有达到法定人数的排序节点在运行，并且它们能通过通道配置中的地址相互访问。',
   ],
   stalled: [
@@ -46,7 +46,7 @@ const TEXTS = defineTexts('incident.noLeader', {
     '{nodes} 于 {time} 投诉领导者 {leader} 未及时对交易排序。没有日志表明它已宕机。',
   ],
   askLeader: [
-    'The other orderers replace such a leader by themselves. Read the log of {leader} for this period, and check its load and its connections to the others.',
+    'The other orderers replace such a leader automatically. Read the log of {leader} for this period, and check its load and its connections to the others.',
     '其他排序节点会自行更换这样的领导者。请查看 {leader} 在此期间的日志，并检查其负载以及与其他排序节点的连接。',
   ],
   elected: ['{node} saw {leader} become the leader', '{node} 看到 {leader} 成为领导者'],

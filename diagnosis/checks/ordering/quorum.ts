@@ -30,11 +30,11 @@ const TEXTS = defineTexts('incident.quorum', {
     '{count} 个排序节点中最多有 {responding} 个响应，需要 {needed} 个。',
   ],
   asLogged: [
-    'The channel’s configuration was not collected, so these are the orderers that the logs name.',
+    'The channel’s configuration was not collected, so FTL counts the orderers that the logs mention.',
     '未收集到通道配置，因此这些是日志中提到的排序节点。',
   ],
   oneWitness: [
-    'Only {node} reports this, and it may be cut off itself. The log of another orderer would tell.',
+    'Only {node} reports this, and it may be cut off itself. The log of another orderer would show whether it is.',
     '只有 {node} 报告了这一情况，它自身也可能连接中断。另一个排序节点的日志可以说明。',
   ],
   since: ['{what} (from {time}).', '{what}（自 {time} 起）。'],
@@ -44,7 +44,7 @@ const TEXTS = defineTexts('incident.quorum', {
     '请修复 {nodes} 上的通道。各排序节点的故障给出了原因。在恢复法定人数之前无法替换共识节点。',
   ],
   lookAt: [
-    'Find out why {nodes} failed at the same time. Run the orderers on separate hosts, and stop only one at a time.',
+    'Find out why {nodes} failed at the same time. Run the orderers on separate hosts, and stop only one orderer at a time.',
     '查明 {nodes} 为何同时故障。请在不同的主机上运行排序节点，并且一次只停止一个。',
   ],
   none: ['No orderer of {channel} could order at that time.', '当时通道 {channel} 没有任何排序节点能够排序。'],

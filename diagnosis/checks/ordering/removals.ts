@@ -22,7 +22,7 @@ const TEXTS = defineTexts('incident.removal', {
     '它当时是领导者，因此其他排序节点必须重新选举。',
   ],
   stillCalled: [
-    '{peers} still sent it transactions until {time}, which it rejected.',
+    '{peers} still sent it transactions until {time}, and it rejected them.',
     '直到 {time}，{peers} 仍在向它发送交易，这些交易均被拒绝。',
   ],
   remedy: [

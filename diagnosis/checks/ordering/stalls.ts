@@ -9,7 +9,7 @@ import { termBefore } from './terms.ts';
 import { IN_FLIGHT_MS, STALL_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.stall', {
-  stood: ['The channel {channel} ordered nothing for {time}.', '通道 {channel} 曾有 {time} 未对任何交易排序。'],
+  stood: ['The channel {channel} ordered no transactions for {time}.', '通道 {channel} 曾有 {time} 未对任何交易排序。'],
 });
 
 /** A channel made no block although a transaction waited. */

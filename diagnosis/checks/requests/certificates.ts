@@ -17,10 +17,10 @@ const TEXTS = defineTexts('incident.certificate', {
   holder: ['It is a certificate of {holder}.', '这是 {holder} 的证书。'],
   callers: ['Refused calls came from {clients}.', '被拒绝的调用来自 {clients}。'],
   candidates: [
-    'The error does not name the holder. Of the certificates in blocks, the last to expire before it belonged to {clients}.',
+    'The error does not name the holder. Among the certificates in blocks, the last one to expire before the error belonged to {clients}.',
     '错误未指明持有者。在区块中出现过的证书里，此前最近过期的属于 {clients}。',
   ],
-  forEach: ['This concerns each of {nodes}.', '这涉及 {nodes} 中的每一个。'],
+  forEach: ['This affects each of {nodes}.', '这涉及 {nodes} 中的每一个。'],
 });
 
 const MAX_CERTIFICATES = 3;

@@ -32,7 +32,7 @@ const TEXTS = defineTexts('incident.chaincode', {
   ],
   started: ['The container of the service then started at {time}.', '该服务的容器随后于 {time} 启动。'],
   untried: [
-    'A peer tries to connect once without a call, and the service may have started since. Call the chaincode to find out.',
+    'Until the chaincode is called, a peer tries to connect only once, so the service may have started since then. Call the chaincode to find out.',
     '节点在没有调用时只尝试连接一次，该服务此后可能已经启动。请调用该链码以确认。',
   ],
   remedy: [

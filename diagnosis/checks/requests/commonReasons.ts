@@ -10,7 +10,7 @@ import { isEndorsedEnough } from './policyChanges.ts';
 
 const TEXTS = defineTexts('incident.commonReason', {
   tooFew: [
-    'The clients submitted these transactions with too few of the endorsers that the chaincode’s endorsement policy requires.',
+    'The clients submitted these transactions without all the endorsements that the chaincode’s endorsement policy requires.',
     '客户端提交这些交易时，未集齐链码背书策略所要求的背书节点。',
   ],
 });

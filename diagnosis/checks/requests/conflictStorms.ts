@@ -13,11 +13,11 @@ const TEXTS = defineTexts('incident.storm', {
     '{time} 内有多笔交易读取了键 {key}，而该键在它们提交之前已被另一笔交易修改（MVCC_READ_CONFLICT）。',
   ],
   causeWithoutKey: [
-    'For {time}, transactions read a key that another transaction changed before they were committed (MVCC_READ_CONFLICT). Their blocks would name the key.',
-    '{time} 内有多笔交易读取的键在它们提交之前已被另一笔交易修改（MVCC_READ_CONFLICT）。其区块可以说明是哪个键。',
+    'For {time}, transactions read a key that another transaction changed before they were committed (MVCC_READ_CONFLICT). Collect their blocks to see the key.',
+    '{time} 内有多笔交易读取的键在它们提交之前已被另一笔交易修改（MVCC_READ_CONFLICT）。请收集其区块以查看是哪个键。',
   ],
   remedy: [
-    'A key can change only once in a block. Send updates of one key one after the other, or split it into several keys. Retry the invalid transactions as new ones.',
+    'A key can change only once in a block. Send updates of the same key in sequence, or split its value across several keys. Retry the invalid transactions as new ones.',
     '一个键在一个区块中只能修改一次。请依次发送对同一个键的更新，或将其拆分为多个键。请将无效的交易作为新交易重试。',
   ],
   first: ['The first conflict, in block {block}', '第一次冲突，位于区块 {block}'],

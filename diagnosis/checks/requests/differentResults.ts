@@ -16,7 +16,7 @@ const TEXTS = defineTexts('incident.results', {
     '各背书节点读取了相同版本的键，却对同一提案返回了不同的结果，且差异并非只来自某一个组织。',
   ],
   randomRemedy: [
-    `The traces show which values differ. Remove clocks, random numbers, iteration over maps and calls of other systems from the code that computes them. ${REPLAY_TWICE.en}`,
+    `The traces show which values differ. Remove clocks, random numbers, iteration over maps and calls to other systems from the code that computes them. ${REPLAY_TWICE.en}`,
     `追踪记录会显示哪些值不同。请从计算这些值的代码中去除时钟、随机数、对 map 的遍历以及对其他系统的调用。${REPLAY_TWICE.zh}`,
   ],
   odd: [
@@ -28,25 +28,25 @@ const TEXTS = defineTexts('incident.results', {
     '链码 {chaincode} 在 {nodes} 上的结果曾与其他节点不同',
   ],
   oddCause: [
-    'The other endorsers agreed with each other, and all read the same versions of the keys. {msp} ran other code or settings on {nodes}, unless the state database there was altered.',
+    'The other endorsers agreed with each other, and all read the same versions of the keys. {msp} ran different code or settings on {nodes}, unless the state database there was altered.',
     '其他背书节点的结果一致，且所有节点读取的键版本相同。除非其状态数据库被改动，否则 {msp} 在 {nodes} 上运行了不同的代码或配置。',
   ],
   oddRemedy: [
-    'Compare the package or image and the environment of the chaincode on {nodes} with those of the other organisations, and deploy the same. Until then, use other gateways and endorsers.',
-    '请将 {nodes} 上链码的包或镜像及其环境与其他组织的进行比较，并部署相同的版本。在此之前，请使用其他网关和背书节点。',
+    'Compare the package or image and the environment of the chaincode on {nodes} with those of the other organisations, and deploy the same version and settings. Until then, use other gateways and endorsers.',
+    '请将 {nodes} 上链码的包或镜像及其环境与其他组织的进行比较，并部署相同的版本和设置。在此之前，请使用其他网关和背书节点。',
   ],
   more: [
-    'Further calls would tell whether the same organisation always differs.',
+    'Further calls would show whether the results of the same organisation always differ.',
     '更多的调用可以说明是否总是同一个组织的结果不同。',
   ],
   undecided: ['Endorsers of {chaincode} return different results', '链码 {chaincode} 的背书节点返回不同的结果'],
   wasUndecided: ['Endorsers of {chaincode} returned different results', '链码 {chaincode} 的背书节点曾返回不同的结果'],
   undecidedCause: [
-    'The results of {nodes} did not match. The chaincode may not be deterministic, or one organisation may run other code.',
+    'The results of {nodes} did not match. The chaincode may not be deterministic, or one organisation may run different code.',
     '{nodes} 的结果不一致。可能是链码的执行结果不确定，也可能是某个组织运行了不同的代码。',
   ],
   twice: [
-    'Evaluating one proposal twice on the same peer would tell: deterministic chaincode gives the same result.',
+    'Evaluating one proposal twice on the same peer would show which, because deterministic chaincode gives the same result.',
     '在同一节点上对同一提案执行两次即可判断：确定性的链码会给出相同的结果。',
   ],
   compare: [

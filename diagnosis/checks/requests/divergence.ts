@@ -10,11 +10,11 @@ const TEXTS = defineTexts('incident.divergence', {
     '在区块 {block} 之后，{nodes} 与 {others} 的提交哈希不同',
   ],
   cause: [
-    '{seen}, so they judged a transaction differently or have different blocks. Queries give different answers, and endorsements do not match.',
+    '{seen}, so they validated a transaction differently or have different blocks. Queries give different answers, and endorsements do not match.',
     '{seen}，说明它们对某笔交易的判定不同，或拥有不同的区块。查询会得到不同的结果，背书也无法一致。',
   ],
   remedy: [
-    'Stop sending proposals to the peers that differ, and keep a copy of their data. Compare the ledgers (`ledgerutil compare`), then reset the wrong peers (`peer node reset`, or `ftl peer node reset` for FTL’s) or join them again from a snapshot.',
+    'Stop sending proposals to the peers that differ, and keep a copy of their data. Compare the ledgers (`ledgerutil compare`), then reset the peers whose ledger is wrong (`peer node reset`, or `ftl peer node reset` for FTL’s peers) or join them again from a snapshot.',
     '停止向不一致的节点发送提案，并保留其数据副本。比较账本（`ledgerutil compare`），然后重置出错的节点（`peer node reset`，FTL 的节点用 `ftl peer node reset`），或让它们通过快照重新加入。',
   ],
 });

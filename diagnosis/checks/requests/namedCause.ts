@@ -22,7 +22,7 @@ const TEXTS = defineTexts('incident.cause', {
     'FTL does not know the cause of this error. Read the log of {nodes} before {time}, and check what changed then.',
     'FTL 不知道此错误的原因。请阅读 {nodes} 在 {time} 之前的日志，并检查当时发生了什么变更。',
   ],
-  reportedBy: ['Reported by {nodes} from {time} on.', '由 {nodes} 自 {time} 起报告。'],
+  reportedBy: ['Reported by {nodes}, starting at {time}.', '由 {nodes} 自 {time} 起报告。'],
 });
 
 /** Nobody makes the failing call any more, such as the installation of an abandoned package. */

@@ -8,7 +8,7 @@ const TEXTS = defineTexts('incident.openFiles', {
   title: ['{node} has too many open files', '{node} 打开的文件过多'],
   ended: ['{node} had too many open files', '{node} 曾打开过多文件'],
   effect: [
-    'Without a free file descriptor, it cannot accept connections, while established ones still work. Calls of clients that cannot connect are in no log.',
+    'Without a free file descriptor, it cannot accept connections, although established connections still work. No log shows the calls of clients that cannot connect.',
     '没有空闲的文件描述符时，它无法接受新连接，已建立的连接仍可使用。无法连接的客户端的调用不会出现在任何日志中。',
   ],
 });

@@ -30,7 +30,7 @@ const TEXTS = defineTexts('incident.policy', {
     '请将无效的交易作为新交易重新提交。如果仍然失败，请更新自行选择背书节点的客户端。',
   ],
   untested: [
-    'The blocks of these transactions would tell whether their endorsers satisfy the old policy.',
+    'The blocks of these transactions would show whether their endorsers satisfy the old policy.',
     '这些交易所在的区块可以说明其背书节点是否满足旧策略。',
   ],
   among: ['{policy} of {organizations}', '{organizations} 的 {policy}'],
