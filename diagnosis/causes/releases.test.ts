@@ -11,7 +11,7 @@ const WAL = readFileSync('test/vectors/reported-faults/wal-entry-limit/error.txt
 
 it.each([
   ['v2.5.3', /^This is a known defect of Fabric 2\.5\.3,/],
-  [undefined, /^If the node’s release is among Fabric 2\.5\.0 to 2\.5\.3,/],
+  [undefined, /^If the node runs Fabric 2\.5\.0 to 2\.5\.3,/],
   ['latest', /^If /],
   ['2.4.9', /^If /],
   ['2.5.10', /^The write-ahead log or the snapshots cannot be read/],

@@ -12,7 +12,7 @@ import { checkChannel } from './checkConfiguration.ts';
 
 const AT = '2026-11-21T00:00:00.000000Z';
 const LATER = '2026-11-22T10:00:00.000000Z';
-const BASIS = ' This follows from block 2, the newest configuration that FTL has collected.';
+const BASIS = ' This is based on block 2, the newest configuration that FTL has collected.';
 /** Names in these tests, and the settings and commands that the texts name. */
 const NAMES =
   `trade lots quotes Mill Bakery Farm peer admin AND OR OutOf Endorsement Admins NodeOUs AnchorPeers requiredPeerCount
@@ -115,7 +115,7 @@ describe('anchor peers', () => {
 
   test('reports info when only some organisations lack an anchor peer', () => {
     expect(check({ config: { organizations: [member('Mill'), without('Bakery')] } })).toEqual(
-      saying('info no_anchor_peers: Channel trade has no anchor peer of Bakery.'),
+      saying('info no_anchor_peers: Channel trade has no anchor peer for Bakery.'),
     );
   });
 
@@ -165,7 +165,7 @@ describe('requiredPeerCount', () => {
   test('warns if the only known member peer would be the endorser', () => {
     expect(check({ definition, nodes: [node('Mill/p0.mill'), node('Bakery/p0.bakery')] })).toEqual(
       saying(
-        'warning collection_lacks_peers: Collection quotes of chaincode lots on channel trade has requiredPeerCount 1, so Mill must run 2 peers: the endorser and 1 more. FTL knows only p0.mill. If there are no others,',
+        'warning collection_lacks_peers: Collection quotes of chaincode lots on channel trade has requiredPeerCount 1, so Mill must run 2 peers: the endorser and 1 more. FTL knows only p0.mill. If there are no other peers,',
       ),
     );
   });
@@ -210,7 +210,7 @@ describe('consenters', () => {
 describe('approvals', () => {
   test('lists given and missing approvals, and the values that the commit must repeat', () => {
     expect(check({ approvals: [{}] })).toEqual([
-      "info definition_pending: Mill approved sequence 2 of chaincode lots on channel trade, and no collected block commits it. No collected block contains an approval of Bakery. Further approvals and the commit must name the version 2.0 and the endorsement policy OR('Mill.peer').",
+      "info definition_pending: Mill approved sequence 2 of chaincode lots on channel trade, and no collected block commits it. No collected block contains an approval by Bakery. Further approvals and the commit must specify the version 2.0 and the endorsement policy OR('Mill.peer').",
     ]);
   });
 
@@ -240,7 +240,7 @@ describe('a refused update', () => {
   test('does not guess the signers from the count in the log of Fabric’s orderer', () => {
     expect(refused(COUNTED)).toEqual(
       saying(
-        'It satisfied 1 of the 2 required Admins policies. Signatures of Mill and Bakery count. The log does not name the signers.',
+        'The update satisfied 1 of the 2 required Admins policies. Signatures from Mill and Bakery count towards the policy. The log does not name the signers.',
       ),
     );
   });
@@ -253,7 +253,7 @@ describe('a refused update', () => {
 
   test('names the organisation whose part was changed', () => {
     const message = `${REFUSED} [Value]  /Channel/Application/Mill/AnchorPeers not satisfied: signature set did not satisfy policy`;
-    expect(refused(message)).toEqual(saying('This part belongs to Mill'));
+    expect(refused(message)).toEqual(saying('This part of the configuration belongs to Mill'));
   });
 
   test('reports no refused update once a later configuration exists', () => {

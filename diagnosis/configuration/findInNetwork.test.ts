@@ -43,7 +43,7 @@ describe('a changed certificate', () => {
 
   test('reports info when the same CA renewed the certificate near or after its expiry', () => {
     expect(changes(old, certificate('b', '2026-11-01T00:00:00Z'))).toEqual([
-      'info: Since 2026-11-01, blocks contain a new certificate of Org1MSP/peer0. The issuer is the same: ca.org1. The previous one is valid until 2027-01-01, unless it was revoked.',
+      'info: Since 2026-11-01, blocks contain a new certificate of Org1MSP/peer0. The issuer is the same: ca.org1. The previous certificate is valid until 2027-01-01, unless it was revoked.',
     ]);
     expect(changes(old, certificate('b', '2027-02-01T00:00:00Z'))).toEqual([
       'info: Since 2027-02-01, blocks contain a new certificate of Org1MSP/peer0. The issuer is the same: ca.org1.',
@@ -52,7 +52,7 @@ describe('a changed certificate', () => {
 
   test.for<[string, Partial<Certificate>, string]>([
     ['the old one stays valid for long', {}, 'The issuer is the same'],
-    ['another CA issued it', { issuer: 'CN=ca.other,O=x' }, 'The issuer is another one: ca.other instead of ca.org1.'],
+    ['another CA issued it', { issuer: 'CN=ca.other,O=x' }, 'The issuer is different: ca.other instead of ca.org1.'],
     ['it is older than the one before', { notBefore: '2025-06-01T00:00:00Z' }, 'another, older certificate'],
   ])('warns of a changed certificate if %s', ([, more, told]) => {
     const [first, ...rest] = changes(old, certificate('b', '2026-03-01T00:00:00Z', more));

@@ -4,7 +4,7 @@ import { describeHarm } from './describeHarm.ts';
 import type { Harm } from './harm.ts';
 
 it.each([
-  [1, 'on all peers, and 10 % is normal.'],
+  [1, 'on all peers, compared with the usual 10 %.'],
   [10, 'on all peers.'],
 ])('calls a share of failures normal only if it is lower (%i of 10 earlier calls failed)', (failed, end) => {
   const harm = {

@@ -231,7 +231,9 @@ test('states the hypothesis that no evidence is against, whichever check comes f
 
 test('tells two equally supported hypotheses as one suspicion', async () => {
   const incidents = await withChecks([slowLink, rival(() => ({}))], recordsOf(LINK));
-  expect(incidents.map(wordsOf)).toEqual([expect.stringMatching(/^Suspected: .*fits this just as well/)]);
+  expect(incidents.map(wordsOf)).toEqual([
+    expect.stringMatching(/^Suspected: .*fits another explanation equally well/),
+  ]);
 });
 
 test('keeps conflicts on one key a warning if they come more slowly than in a storm', async () => {

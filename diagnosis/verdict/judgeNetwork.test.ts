@@ -150,13 +150,13 @@ test.for<[string, Partial<VerdictEvidence>, string]>([
   [
     'ledgers that differ',
     { ledgers: [ledger({}, { state: 'different', conflict: CONFLICT })] },
-    'incident: The ledgers of trade differ from block 7 on',
+    'incident: The ledgers of trade differ, starting at block 7',
   ],
   ['an error in the configuration', check('error'), 'unknown: No open incident, but the configuration'],
   [
     'a warning about the configuration',
     check('warning'),
-    'ok: The network is in order. The checks of the configuration have warnings',
+    'ok: The network is in order. The configuration checks found warnings',
   ],
 ])('judges %s', ([, evidence, expected]) => {
   const { state, headline, detail, areas } = judgeNetwork({ ...HEALTHY, ...evidence });
@@ -354,7 +354,7 @@ test.for([
   const report = { ...live(1), incidents, failedChecks: new Map([['slowLink', new TypeError('a defect')]]) };
   const verdict = judgeNetwork({ ...HEALTHY, report });
   expect(verdict.state).toBe(state);
-  expect(render(verdict.detail!).en).toContain('Checks of FTL failed (slowLink)');
+  expect(render(verdict.detail!).en).toContain('Some of FTL’s checks failed (slowLink)');
   expect(verdict.areas.map((area) => area.state)).not.toContain('ok');
 });
 

@@ -46,7 +46,7 @@ const EXAMPLE: Frozen<Item> = {
     'zh-CN':
       '自 2026-11-21 起，区块中包含 peer0.org1.example.com 的新证书。颁发者不同：由 ca.org1.example.com 变为 ca2.org1.example.com。除非已被吊销，否则前一个证书在 2027-01-01 之前有效。',
   },
-  explanation: 'A block contains another certificate for the same name than earlier blocks.',
+  explanation: 'A block contains a different certificate for the same name than earlier blocks.',
   subject: 'Org1MSP/peer0.org1.example.com',
   identities: ['Org1MSP/peer0.org1.example.com'],
   organizations: ['Org1MSP'],

@@ -18,9 +18,9 @@ it.each([
   ['Size=>1,5', 'Compare with a plain number'],
   ['Owner=!Zoe', 'was not read as a comparison'],
   ['state:valid -asset1', 'excludes nothing'],
-  ['Size=1,500', 'separator of thousands'],
-  ['Size>1.500', 'separator of thousands'],
-  ['Size>1 000,50', 'separator of thousands'],
+  ['Size=1,500', 'thousands separator'],
+  ['Size>1.500', 'thousands separator'],
+  ['Size>1 000,50', 'thousands separator'],
   ['state<>valid', 'write -state:valid'],
 ])('says that the rule %s may miss transactions', (search, notice) => {
   expect(noticesOf(search)).toEqual([expect.stringContaining(notice)]);

@@ -94,7 +94,7 @@ test.each([
   ['holder', 'Weight!=1', 'no stored contents have a searchable field Weight'],
   ['other', 'Owner!=Zoe', 'needs the right to see contents'],
   ['holder', 'Zoe Value = 300', '“=” was not read as a comparison'],
-  ['holder', 'Value=1 500', 'not read as a separator of thousands'],
+  ['holder', 'Value=1 500', 'not read as a thousands separator'],
   ['holder', 'state != valid', 'write -state:valid'],
   ['org1', 'Vaule>1000', 'Did you mean Value?'],
 ] as const)('tells the user "%s" why %s finds nothing', async (user, text, notice) => {
@@ -123,7 +123,7 @@ test.each([
   ['holder', 'Vaule>1000 OR Owner:Zoe', 'aa', 'Did you mean Value?'],
   ['holder', 'NOT channel:mychanel', 'bb aa', 'Did you mean mychannel?'],
   ['holder', 'Zoe or Max', 'aa', '“or” was searched for as a word'],
-  ['holder', 'Value>1.000', 'bb aa', 'not read as a separator of thousands'],
+  ['holder', 'Value>1.000', 'bb aa', 'not read as a thousands separator'],
   ['other', 'NOT Owner:Zoe', 'bb aa', 'needs the right to see contents'],
 ] as const)(
   'tells the user "%s" that a part of %s cannot match, although the list is not empty',

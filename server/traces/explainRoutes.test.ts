@@ -15,7 +15,7 @@ test('explains an error in both languages, with the transaction that it names', 
     causes: [
       {
         id: 'chaincode_container_exited',
-        cause: expect.stringContaining('ended with status 2'),
+        cause: expect.stringContaining('exited with status 2'),
         translations: { 'zh-CN': { cause: expect.stringContaining('以状态 2 退出') } },
       },
     ],

@@ -14,7 +14,7 @@ const EXAMPLE = {
   code: 'mvcc_conflict',
   severity: 'warning',
   title: 'Another transaction changed a key that it had read',
-  explanation: 'Between endorsement and commit, another transaction changed a key that this one had read.',
+  explanation: 'Between endorsement and commit, another transaction changed a key that this transaction had read.',
 };
 
 export const listFindings = jsonOperation({

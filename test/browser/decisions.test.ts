@@ -48,7 +48,7 @@ test('a finding is acknowledged, followed up, and both are kept with the name', 
     data: { subject, note: 'Seen by Bob', by: 'Bob' },
   });
   await dialog.getByRole('button', { name: 'Acknowledge' }).click();
-  await dialog.getByText('Somebody else has decided meanwhile').waitFor();
+  await dialog.getByText('Someone else has made a decision in the meantime').waitFor();
   await dialog.getByText('Seen by Bob').waitFor();
   await dialog.getByRole('button', { name: 'Acknowledge' }).click();
   await page.locator(`#${code}[data-group="over"]`, { hasText: 'Seen by Ann' }).waitFor();

@@ -26,7 +26,8 @@ afterAll(async () => {
 
 const printedPages = async (page: Page) =>
   (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
-const wordsOf = async (page: Page) => (await page.locator('.doc-report').textContent())?.replace(/Made on \S+ \S+/, '');
+const wordsOf = async (page: Page) =>
+  (await page.locator('.doc-report').textContent())?.replace(/Generated on \S+ \S+/, '');
 
 test('shows last month in two clicks, on two pages, with the words that ftl report writes', async () => {
   await using opened = await openPage(browser, ftl.url, { timezoneId: 'UTC' });
@@ -54,7 +55,7 @@ test('ftl report refuses to write HTML under the name of a PDF file', async () =
 });
 
 test.for([
-  ['en', 'en-GB', 'Left to the appendix: 33 more. Their cost'],
+  ['en', 'en-GB', '33 more in the appendix. Their cost'],
   ['zh', 'zh-CN', '另有 33 项，见附录。其影响'],
 ] as const)('prints 40 organisations, incidents and changes on two pages in %s', async ([language, locale, rest]) => {
   await using opened = await openPage(browser, ftl.url, { locale });
@@ -77,7 +78,7 @@ test('the report of an organisation has whole IDs in its appendix, names its lim
   await page.getByRole('row', { name: '2 d Before the first collected log' }).waitFor();
   await page.goto(`${url}/organizations/Org2MSP`);
   await page.getByRole('link', { name: 'Report for an audit' }).click();
-  await page.getByRole('heading', { name: 'Report of Org2MSP' }).waitFor();
+  await page.getByRole('heading', { name: 'Report for Org2MSP' }).waitFor();
   await page.getByLabel('Prepared by').fill('A. Auditor');
   await page.getByRole('row', { name: /^Failed: invalid, rejected or lost 4 / }).waitFor();
   await page.getByRole('row', { name: /^unknown \d+/ }).waitFor();

@@ -37,7 +37,7 @@ const WORDS = {
     edit: 'Edit',
     each: 'For each transaction',
     replaces: /drops the rule’s present findings/,
-    inReport: 'Findings of own rules',
+    inReport: 'Findings of custom rules',
   },
   'zh-CN': {
     makeRule: '设为规则',

@@ -184,8 +184,8 @@ test('names a paused peer as the cause of a slow endorsement', async () => {
   const endorsed = await endorsing;
   const { txId } = endorsed.proposal;
   await network.commit(txId, await network.envelope(endorsed));
-  expect(await findingSays(txId, /Endorse took/, /received the proposal only/)).toContain(
-    `${PEER2} received the proposal only`,
+  expect(await findingSays(txId, /Endorsement took/, /did not receive the proposal until/)).toContain(
+    `${PEER2} did not receive the proposal until`,
   );
 });
 

@@ -120,7 +120,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     ];
     expect(failures.map(({ status, stderr }) => `${status} ${stderr}`)).toEqual([
       expect.stringMatching(/^1 .*the secret is wrong or used up/),
-      expect.stringMatching(/^1 .*already registered.*Enrol it with its secret/),
+      expect.stringMatching(/^1 .*already registered.*Enrol the identity with its secret/),
       expect.stringMatching(/^1 .*needs hf\.Revoker=true/),
     ]);
   });

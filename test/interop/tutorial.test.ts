@@ -100,7 +100,7 @@ describe.each(cases)(
         '? certificates no certificates seen',
       ]);
       await expectSubmitted(0);
-      expect(ftl.printed()).not.toContain('lacks the blocks');
+      expect(ftl.printed()).not.toContain('lacks block');
     });
 
     it('shows the genesis block and both anchor peers after createChannel', async () => {
@@ -173,7 +173,7 @@ describe.each(cases)(
         `✖ ordering ${stopped}`,
         `✖ peers ${stopped}`,
         expect.stringMatching(/^✔ ledgers agree up to block/),
-        '? chaincode no peer is running to call it',
+        '? chaincode no peer is running to call the chaincode',
         CERTIFICATES,
       ]);
       expect((await incidents()).filter(({ to }) => to === null)).toMatchObject([{ kind: 'network_stopped' }]);

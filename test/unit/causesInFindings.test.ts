@@ -42,7 +42,7 @@ describe('findings about broken networks', () => {
     ],
     ['definition-not-agreed', 'commit', /“[^”]*\[ValidationInfo\].*Cause: .*endorsement policy.*--signature-policy/],
     ['microfab-couchdb-query', 'failed-query', /“GET_QUERY_RESULT failed[^”]*500.*Cause: CouchDB/],
-    ['microfab-couchdb-query', 'slow-query', /took 6\.41 s.*Cause: No index fits the query/],
+    ['microfab-couchdb-query', 'slow-query', /took 6\.41 s.*Cause: No index matches the query/],
     ['private-data-not-handed-on', 'cli', /Cause: The collection’s `requiredPeerCount` is 1.*Remedy: Add a member/],
     ['chaincode-container-exits', 'invoke', /“[^”]*exited with 0”.*before it registered.*vm\.docker\.attachStdout/],
   ] as const)('quotes the error and gives its cause and remedy: %s, %s', async ([name, label, answer]) => {
@@ -65,7 +65,7 @@ describe('findings about broken networks', () => {
     const { findings } = await traceOf('concurrency-limit', 'gateway');
     const slow = findings.find(({ code }) => code === 'slow_stage');
     expect([slow?.message, slow?.identities]).toEqual([
-      'Endorse took 1.67 s (threshold: 1 s). peer0.mill.example took 853 ms; peer0.bakery.example took 818 ms.',
+      'Endorsement took 1.67 s (threshold: 1 s). peer0.mill.example took 853 ms; peer0.bakery.example took 818 ms.',
       undefined,
     ]);
   });

@@ -39,7 +39,7 @@ test('finds in the genesis block that no organisation has an anchor peer', async
 test('reads from the blocks of approvals which policy the commit must name', async () => {
   expect(await checked(blocksOf('definition-not-agreed'))).toEqual({
     definition_pending:
-      "BakeryMSP and MillMSP approved sequence 2 of chaincode lots on channel grain, and no collected block commits it. Further approvals and the commit must name the version 2.0, the endorsement policy OR('MillMSP.peer','BakeryMSP.peer') and the collections quotes.",
+      "BakeryMSP and MillMSP approved sequence 2 of chaincode lots on channel grain, and no collected block commits it. Further approvals and the commit must specify the version 2.0, the endorsement policy OR('MillMSP.peer','BakeryMSP.peer') and the collections quotes.",
   });
 });
 

@@ -14,7 +14,7 @@ const LOG = readFileSync(vectorPath('reported-faults', 'gossip-panic-then-restar
 
 test.each([
   ['v3.0.0', /This is a known defect of Fabric 3\.0\.0/],
-  ['latest', /If the node’s release is among Fabric/],
+  ['latest', /If the node runs Fabric/],
   ['v3.1.0', /^(?!.*defect).*index out of range \[-1\], in gossip\/util\.RandomUInt64/],
 ])('judges one crash by its stack trace and the release %s', async (release, cause) => {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-defect-'));

@@ -143,7 +143,7 @@ describe('broken networks', () => {
   it('times each endorser separately, and does not mistake a running call for one over the concurrency limit', async () => {
     const { trace, summaries } = await brokenNetwork('concurrency-limit');
     expect(messagesOf(trace('8eef37df'))).toMatch(
-      /Endorse took 1\.67 s \(threshold.* peer0\.bakery\.example took 818 ms/,
+      /Endorsement took 1\.67 s \(threshold.* peer0\.bakery\.example took 818 ms/,
     );
     expect(summaries.map(({ state }) => state)).toEqual(Array.from({ length: 5 }, () => 'unknown'));
     for (const { txId } of summaries) {

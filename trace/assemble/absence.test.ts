@@ -116,7 +116,7 @@ test.for<[string, Partial<AssembleContext>]>([
     'The collected blocks end with block 5. Later blocks will show its outcome. The ordering service may still',
     blocksAt(-1, 1),
   ],
-  ['The channel has made no block since', readUntil(3600)],
+  ['The channel has produced no block since then', readUntil(3600)],
 ])('the advice for an unknown outcome names only blocks that are missing: %s', ([advice, more]) => {
   const [finding] = traceOf([endorsed, acceptedBy(O1)], more).findings;
   expect(finding?.message).toContain(advice);

@@ -102,7 +102,7 @@ test('does not call a transaction lost that an orderer keeps, also if only the g
     const { state, findings } = traceOf(one);
     expect(state).toBe('unknown');
     expect(findings).toMatchObject([
-      { code: 'outcome_unknown', message: expect.stringContaining('o1 keeps it on disk') },
+      { code: 'outcome_unknown', message: expect.stringContaining('o1 keeps the transaction on disk') },
     ]);
   }
 });

@@ -87,7 +87,7 @@ describe('a configuration update', () => {
     expect(updated(now, null, config(0, { batch_timeout_us: 2e6 }))).toEqual([
       expect.stringMatching(/^setting: .*Orderer\/BatchTimeout.*changed/),
       expect.stringMatching(/^setting: .*A\/AnchorPeers.*added/),
-      expect.stringContaining('import its block without --since'),
+      expect.stringContaining('import the update’s block without --since'),
     ]);
   });
 

@@ -152,7 +152,7 @@ describe('ordering', () => {
     expect(only('never_ordered', sent)).toMatchObject({
       severity: 'error',
       message:
-        'orderer1.example.com accepted it, but no block contains it, although the channel has made blocks since. Nothing was written. The client must submit it again.',
+        'orderer1.example.com accepted it, but no block contains it, although the channel has produced blocks since then. Nothing was written. The client must submit it again.',
     });
   });
 

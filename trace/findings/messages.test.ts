@@ -171,7 +171,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
   [
     'outcome_unknown',
     open(edge('endorse', A, { status: 500, error: 'duplicate transaction found' })),
-    `a.example already had it on its ledger when it received the proposal again. ${WOULD}`,
+    `a.example already had the transaction on the ledger when the proposal arrived again. ${WOULD}`,
   ],
   ['outcome_unknown', open(endorsed(A)), `a.example endorsed it, but no collected block contains it. ${WOULD}`],
   [
@@ -241,7 +241,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
   [
     'outcome_unknown',
     lost(edge('endorse', A, { status: 500, error: 'duplicate transaction found' })),
-    'a.example already had it on its ledger when it received the proposal again. To see its outcome, fetch the earlier blocks from a peer.',
+    'a.example already had the transaction on the ledger when the proposal arrived again. To see its outcome, fetch the earlier blocks from a peer.',
   ],
   [
     'outcome_unknown',
@@ -444,7 +444,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
         edge('endorse', B, { at: time(13), respondedAt: time(13), durationUs: 4000 }),
       ],
     },
-    'Endorse took 3 s (threshold: 1 s). b.example received the proposal only 3 s after the endorser before it had responded. a.example took 5 ms; b.example took 4 ms.',
+    'Endorsement took 3 s (threshold: 1 s). b.example did not receive the proposal until 3 s after the previous endorser had responded. a.example took 5 ms; b.example took 4 ms.',
   ],
 ])('words the message of %s from the evidence (%#)', ([code, changes, message, inChinese]) => {
   const found = findingsWith(changes).find((finding) => finding.code === code);

@@ -105,7 +105,7 @@ describe("a peer's validation code", () => {
   it("reports a code that differs from the block with the peer's own commit hash", () => {
     const finding = told('MVCC_READ_CONFLICT', 'state') as Finding;
     expect(finding.message).toBe(
-      `According to its records, ${P01.name} found the transaction MVCC_READ_CONFLICT. The block with the peer’s commit hash ${hex('state').slice(0, 16)}… has VALID.`,
+      `According to its records, ${P01.name} validated the transaction as MVCC_READ_CONFLICT. The block with the peer’s commit hash ${hex('state').slice(0, 16)}… has the code VALID.`,
     );
     expect(finding.identities).toEqual([P01.id]);
     chineseMessage(finding);

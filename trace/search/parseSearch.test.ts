@@ -81,7 +81,7 @@ test.each([
   ['state:(valid OR NOT lost)', 'Put brackets around whole filters'],
   ['a OR state:gone', 'this state does not exist'],
   ['a OR incident:x', 'applies to the whole search'],
-  ['since:01/09/2026', 'the day or the month first'],
+  ['since:01/09/2026', 'the day or the month could come first'],
   ['since:6M', 'since:15min, since:6mo'],
   ['since:2026/2/30', 'The day must exist'],
   ['since:2026/2/30 10:00 UTC', 'The day must exist'],

@@ -167,7 +167,7 @@ describe('a kill for lack of memory', () => {
 
 test('exit code 137 alone is not called a lack of memory', async () => {
   expect(await found(90, vanished(), new ContainerEvents(P01).exit(19.5, 137))).toMatchObject([
-    { title: having(/is down$/), cause: having(/code 137.*did not report a lack of memory/) },
+    { title: having(/is down$/), cause: having(/code 137.*did not report an out-of-memory kill/) },
   ]);
 });
 
@@ -257,7 +257,7 @@ describe('CPU throttling', () => {
 test('a nearly full disk is a warning at once, and memory after 5 minutes', async () => {
   const container = new ContainerEvents(P01).pressure(5, 'disk_pressure').pressure(5, 'memory_pressure');
   expect(await found(60, working(), container)).toMatchObject([
-    { severity: 'warning', title: having(/96 % of its disk of 1 GiB/) },
+    { severity: 'warning', title: having(/96 % of its 1 GiB disk/) },
   ]);
   expect(await found(400, working(), container.pressure(90, 'disk_pressure', 'ended'))).toMatchObject([
     { isOpen: true, title: having(/memory limit/) },

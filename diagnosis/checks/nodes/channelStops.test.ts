@@ -31,7 +31,7 @@ test("tells a channel that FTL's orderer stopped after a restart with its cause 
       to: null,
       title: `The channel ${CHANNEL} has stopped on ${O3.name}`,
       cause: expect.stringContaining('from different times'),
-      remedy: expect.stringContaining('from one backup'),
+      remedy: expect.stringContaining('from the same backup'),
     },
   ]);
 });

@@ -253,7 +253,11 @@ test('suspects an outage if all followed logs stop as their organisation drops o
     ({ record }) => record.ftl.point.startsWith('block.') || Date.parse(record['@timestamp']) < T0 / 1000 + 60_000,
   );
   expect(await found({ records }, 92)).toMatchObject([
-    { kind: 'node_down', nodes: [P01.id, P11.id], cause: expect.stringContaining('suspicion') as string },
+    {
+      kind: 'node_down',
+      nodes: [P01.id, P11.id],
+      cause: expect.stringContaining('suspected, not confirmed') as string,
+    },
     { kind: 'blind_spot', nodes: [P02.id] },
     { kind: 'blind_spot' },
   ]);

@@ -44,8 +44,8 @@ test('tells a BFT leader that is cut off from all as one incident, with the time
     {
       what: ['node_cut_off', 'critical', 19, 60, 'Leader orderer1 was cut off from orderer2, orderer3 and orderer4'],
       cause:
-        'orderer1 had no connection with orderer2, orderer3 and orderer4 from about T on. Both ends ran, and each reported the other. ' +
-        'orderer1 had the blocks 11 to 15 of mychannel up to 19 s late. The channel mychannel ordered nothing for 22 s.',
+        'orderer1 had no connection with orderer2, orderer3 and orderer4, starting at about T. Both nodes were running, and each reported that the other did not respond. ' +
+        'orderer1 received blocks 11 to 15 of mychannel up to 19 s late. The channel mychannel ordered no transactions for 22 s.',
     },
   ]);
 });
@@ -60,7 +60,7 @@ test('names only the broken links of a BFT leader that still reaches one followe
 test('says how long a transaction waited for a cut-off BFT leader that was not replaced, but nothing of an idle channel', async () => {
   const [busy] = await told(cut(working().transaction(20, 37).blocks(37, 60), [1], [2, 3, 4], 36));
   expect(busy?.what.slice(0, 2)).toEqual(['node_cut_off', 'critical']);
-  expect(busy?.cause).toMatch(/ The channel mychannel ordered nothing for 17 s\.$/);
+  expect(busy?.cause).toMatch(/ The channel mychannel ordered no transactions for 17 s\.$/);
   const [idle] = await told(cut(working().blocks(37, 60), [1], [2, 3, 4], 36));
   expect(idle?.what.slice(0, 2)).toEqual(['node_cut_off', 'warning']);
 });
@@ -163,8 +163,8 @@ test('tells two halves of a BFT channel as a lost quorum, while it lasts and aft
     {
       what: ['quorum_lost', 'critical', 19, 61, 'The ordering service of mychannel lost its quorum'],
       cause:
-        '3 of the 4 orderers must all reach each other, and no 3 did. orderer1 had no connection with orderer3 and orderer4 from about T on. ' +
-        'orderer2 had no connection with orderer3 and orderer4 from about T on.',
+        '3 of the 4 orderers must all be able to reach each other, and no group of 3 could. orderer1 had no connection with orderer3 and orderer4, starting at about T. ' +
+        'orderer2 had no connection with orderer3 and orderer4, starting at about T.',
     },
   ]);
 });

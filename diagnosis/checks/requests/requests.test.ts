@@ -53,13 +53,13 @@ describe('endorsers that disagree', () => {
 
   test('names the organisation that two others always contradict', async () => {
     expect(await judged('abb cdd eff ghh ijj kll')).toMatchObject([
-      { nodes: [P01.id], ...saying('Org1MSP ran other code') },
+      { nodes: [P01.id], ...saying('Org1MSP ran different code') },
     ]);
   });
 
   test('blames nobody if only two endorsers were compared', async () => {
     expect(await judged('ab cd ef')).toMatchObject([
-      { nodes: [], ...saying('or one organisation may run other code') },
+      { nodes: [], ...saying('or one organisation may run different code') },
     ]);
   });
 
@@ -212,7 +212,7 @@ test.for([
   async ([endorsers, isBlamed]) => {
     const records = recordsOf({ fault: () => ({ code: 'ENDORSEMENT_POLICY_FAILURE', endorsers }) });
     const { incidents } = await incidentsOf([...records, ...policyFacts()]);
-    expect(incidents.map(({ cause }) => render(cause).en.includes('too few of the endorsers'))).toEqual([isBlamed]);
+    expect(incidents.map(({ cause }) => render(cause).en.includes('without all the endorsements'))).toEqual([isBlamed]);
   },
 );
 

@@ -59,7 +59,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: () => ({ reach: on(P02, 4) }),
     kind: 'transactions_slow',
     place: { stage: 'endorse', nodes: [P02.id] },
-    words: /cause is unknown.*230 ms is normal.*would tell/,
+    words: /cause is unknown.*the usual 230 ms.*would show/,
   },
   'clients that submit late': {
     fault: ({ gateway }) => (gateway.msp === P02.msp ? { pause: 9 } : {}),
@@ -71,13 +71,13 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: ({ gateway }) => (gateway.msp === P02.msp ? { code: 'INVALID_OTHER_REASON' } : {}),
     kind: 'transactions_failing',
     place: { stage: 'commit', organization: P02.msp },
-    words: /0 % is normal.*INVALID_OTHER_REASON.*clients of Org2MSP/,
+    words: /the usual 0 %.*INVALID_OTHER_REASON.*clients of Org2MSP/,
   },
   'a function with oversized transactions': {
     fault: ({ isSettle }) => (isSettle ? { order: Infinity, response: TOO_LARGE } : {}),
     kind: 'repeated_error',
     place: { stage: 'order', party: null, chaincode: 'basic' },
-    words: /too large.*function Settle of basic lost most of its usual share/,
+    words: /too large.*function Settle of basic appeared in blocks far less often than usual/,
   },
   'a standstill': {
     fault: () => ({ order: Infinity }),
