@@ -22,7 +22,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: ({ isSettle }) => (isSettle ? { simulate: () => 2 } : {}),
     kind: 'chaincode_slow',
     place: { stage: 'endorse', chaincode: 'basic', nodes: [] },
-    words: /4.02 s in endorsement, instead of 20 ms. The function Settle/,
+    words: /4.02 s in endorsement, instead of 20 ms. The affected calls .* call the function Settle/,
   },
   'a slow state database': {
     fault: () => ({ state: on(P02, 3) }),
