@@ -27,9 +27,9 @@ function systemClock(keepsRunning: boolean): Clock {
   };
 }
 
-/** Its timers do not keep the process running. */
+/** A clock whose timers do not keep the process running. */
 export const BACKGROUND_CLOCK = systemClock(false);
-/** Its timers keep the process running, for example while a graceful stop waits for them. */
+/** A clock whose timers keep the process running, for example while a graceful stop waits for them. */
 export const FOREGROUND_CLOCK = systemClock(true);
 
 /** Resolves after this time, or when the signal aborts. Never rejects. */

@@ -16,7 +16,7 @@ export function proxyVariable(url: URL, environment: Environment): { name: strin
   return isDirect || read(name) === '' ? undefined : { name, value: read(name) };
 }
 
-/** An address without a scheme is one of HTTP. Null if it is not a URL. */
+/** Parses an address, assuming HTTP if it has no scheme. Returns null if it is not a URL. */
 export const parseHttpAddress = (value: string): URL | null =>
   URL.parse(value.includes('://') ? value : `http://${value}`);
 

@@ -134,7 +134,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
       masks.settle();
     }
   };
-  // It also keeps the process alive while no source does.
+  // This timer also keeps the process alive while no source does.
   const maskTimer = setInterval(settleMasks, MASK_POLL_MS);
   const caughtUp = () =>
     sources.every((source) => source.caughtUp) && backfill.caughtUp && history.caughtUp && pipeline.idle;

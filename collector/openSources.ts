@@ -57,10 +57,7 @@ export const canRestart = (options: CollectorOptions): boolean => !readsStdin(op
 export type SourcesOfKind = Source | undefined | (Source | undefined)[];
 export type Sources = Awaited<ReturnType<typeof openSources>>;
 
-/**
- * All kinds of sources, in the order in which they start; undefined for those that are not configured. Large ones are loaded on demand,
- * which saves memory.
- */
+/** Opens all kinds of sources in the order in which they start; undefined if not configured. Large modules are loaded on demand. */
 export async function openSources(options: CollectorOptions, modules: CollectorContext & CollectorModules) {
   const { logs, blocks = [], deliver = [], profile = [] } = options;
   const { store, nodes, ignore, inbox } = modules;

@@ -78,7 +78,7 @@ export interface CollectorModules {
   readonly platform?: Platform;
 }
 
-/** Returns the options of these names that are set. */
+/** Returns an object with those of the named options that are set. */
 export function pick<T extends object, K extends keyof T>(
   options: T,
   keys: readonly K[],

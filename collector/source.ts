@@ -26,7 +26,7 @@ export interface Source {
 
   /** Whether the source has read all input that it has found. */
   readonly caughtUp: boolean;
-  /** How far it is behind. Entries with a `file` also become metrics. */
+  /** How far the source is behind. Entries with a `file` also become metrics. */
   lags?(): Iterable<FileLag | Omit<FileLag, 'file'>>;
   /** Time up to which its logs have been read, in milliseconds; null before it has reached their end; undefined if it cannot tell. */
   readonly readUntil?: number | null | undefined;

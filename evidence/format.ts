@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const FORMAT = 'ftl-evidence';
 export const FORMAT_VERSION = 1;
 
-/** Files beside those that the manifest lists. */
+/** The files that the manifest does not list. */
 export const MANIFEST = 'manifest.json';
 export const SIGNATURE = 'manifest.sig';
 export const PUBLIC_KEY = 'exporter.pem';
@@ -17,7 +17,7 @@ export const HEADERS_TITLE = 'number,previous_hash,data_hash';
 
 const MIB = 1024 * 1024;
 
-/** They bound the memory of the verifier, which holds the manifest and one block or one line at a time. */
+/** These limits bound the memory of the verifier, which holds the manifest and one block or one line at a time. */
 export const LIMITS = {
   transactions: 10_000,
   parts: 50_000,

@@ -39,7 +39,7 @@ export function chainedFields(record: TraceRecord): ChainedRecord | null {
     return null;
   }
   const parsed = Chained.safeParse(record.ftl);
-  // No signature covers its own line, so only a record that says nothing else counts as one.
+  // No signature covers the seal's own line, so a record counts as a seal only if it says nothing else.
   const seal = record.ftl.point === 'seal' ? (parsed.data?.seal ?? null) : null;
   return parsed.success ? { node, ...parsed.data, seal } : null;
 }

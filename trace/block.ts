@@ -54,7 +54,7 @@ export interface BlockPath {
 
 /** When a peer committed a block, compared with the other peers. */
 export interface CommitTiming {
-  /** After clock correction. */
+  /** The time after clock correction. */
   readonly correctedAt: string;
   /** Microseconds after the first commit; null if the clocks cannot be compared. */
   readonly delayUs: number | null;

@@ -27,10 +27,10 @@ const definitionOf = (name: CountName): { readonly states: readonly TxState[]; r
 export const countOf = (name: CountName, states: StateCounts): number =>
   definitionOf(name).states.reduce((sum, state) => sum + (states[state] ?? 0), 0);
 
-/** Filters of the search language, such as `{ org, channel, since, until }`; `-org` excludes. Those without a value are left out. */
+/** Filters of the search language, such as `{ org, channel, since, until }`. `-org` excludes. Filters without a value are left out. */
 export type Scope = Readonly<Record<string, string | readonly string[] | null | undefined>>;
 
-/** The search that lists exactly what a count counts. */
+/** Returns the search that lists exactly the transactions of a count. */
 export const searchOf = (name: CountName, scope: Scope = {}): string =>
   Object.entries(scope).reduce((text, [key, value]) => withToken(text, key, value), definitionOf(name).filter);
 
@@ -54,7 +54,7 @@ export function formatShare(part: number, all = 1): string {
   return `${percent < 0.05 ? '<0.1' : percent.toFixed(1)} %`;
 }
 
-/** Failed of those with a known outcome, because the others would count as successes. A dash if 0 % would rest on too little. */
+/** Failures as a share of known outcomes, so that unknown ones do not count as successes. A dash if too little supports 0 %. */
 export function failedShare(states: StateCounts): string {
   const [failed, decided] = [countOf('failed', states), countOf('decided', states)];
   // A Go peer does not log the error of a chaincode, so the failures are often exactly the unknown outcomes.

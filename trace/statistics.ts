@@ -110,7 +110,7 @@ export interface OrganizationFigures extends GroupFigures {
 /** Calls to a node from known callers, as in `edges`. */
 export interface NodeFigures {
   readonly node: string;
-  /** Proposals that the peer was asked to endorse. `errors`: those that failed. */
+  /** The proposals that the peer was asked to endorse. `errors` counts the failed proposals. */
   readonly endorse: Percentiles & { readonly errors: number };
   /** Transactions in blocks that the peer committed. */
   readonly commit: Percentiles;

@@ -33,7 +33,7 @@ export interface ReceiverSettings {
   readonly timeZone?: string | undefined;
   readonly minSeverity?: (typeof ALERT_SEVERITIES)[number] | undefined;
   readonly channels?: readonly string[] | undefined;
-  /** The remaining ones are for e-mail. */
+  /** The remaining settings are for e-mail. */
   readonly from?: string;
   readonly to?: readonly string[];
   readonly user?: string | undefined;

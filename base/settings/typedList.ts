@@ -2,7 +2,7 @@
 export const SEPARATOR = /[,，、､;；\r\n]/;
 
 const QUOTES = /^["'“”‘’「」]+|["'“”‘’「」]+$/g;
-/** Brackets around a whole list. Those of an IPv6 address are part of it. */
+/** Matches brackets around a whole list, but not the brackets of an IPv6 address. */
 const BRACKETED = /^(?!\[[\da-f]*:[\da-f]*:[\da-f:.]*\]$)[[［【]([^[［【]*)[\]］】]$/i;
 
 /** Replaces full-width characters with their ASCII forms, and removes invisible characters from pasted text. */

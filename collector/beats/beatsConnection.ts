@@ -308,7 +308,7 @@ export class BeatsConnection implements Progress {
     }
     this.#touched.clear();
     await this.#modules.pipeline.room();
-    // The waiting lines may depend on another connection. That one must not wait for this connection, to avoid a deadlock.
+    // The waiting lines may depend on another connection. To avoid a deadlock, that connection must not wait for this one.
     this.#blocked = true;
     while (!this.#closed && this.#isFull()) {
       await this.#acks.all;

@@ -209,7 +209,7 @@ export class BeatsStreams {
         this.#streams.delete(key);
       }
     }
-    // They were stored with the streams' checkpoints.
+    // The aliases were stored with the streams' checkpoints, so they can be dropped.
     this.#aliases.clear();
     this.#last = null;
   }

@@ -145,7 +145,7 @@ export class LineOrder {
 
   #look(): void {
     const { peer, line, window } = this.#held[0]!;
-    // Its worker may not have connected yet. Without the size of lines, each of them looks like one after a gap.
+    // The missing window's worker may not have connected yet. Without line sizes, every line would seem to follow a gap.
     const isWindowMissing = line.size !== undefined && window !== this.#lastWindow;
     if ((peer.size > 1 || isWindowMissing) && !peer.skipsLines) {
       peer.skipsLines = ++this.#waits >= FIRST_GAP_PATIENCE;

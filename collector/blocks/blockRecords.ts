@@ -35,7 +35,7 @@ const MAX_REMEMBERED_FACTS = 10_000;
 /** Maximum number of remembered configurations. They are needed to resolve consenter IDs. */
 const MAX_CONFIGS = 64;
 const MAX_ERROR = 300;
-/** Timestamp of records if the block has none. */
+/** The timestamp that records get if their block has none. */
 const NO_TIME = '1970-01-01T00:00:00.000000Z';
 
 /** The state that a source keeps between blocks. */

@@ -22,7 +22,7 @@ interface Known {
   readonly configuration: Configuration;
   /** The hash of the configuration block under which its signatures were verified. */
   replaces: string | undefined;
-  /** The highest block that was verified under it, or its own. */
+  /** The highest block that was verified under this configuration, or else the configuration's own block. */
   last: { readonly number: number; readonly hash: string };
 }
 
@@ -38,7 +38,7 @@ export function configurationOf(block: BlockView): Configuration {
   }
 }
 
-/** Checks the signatures of blocks, and keeps the configurations among them for later ones. */
+/** Checks the signatures of blocks, and keeps each configuration for checking later blocks. */
 export class ChannelBundles {
   #known: readonly Known[] = [];
 

@@ -27,7 +27,7 @@ export class ChainMemories {
     return memory;
   }
 
-  /** Says that a block descends from a genesis block, although those between them were not seen. */
+  /** Records that a block descends from a genesis block, although the blocks between them were not seen. */
   link(genesis: BlockView, block: BlockView): void {
     if (this.#further.get(hex(genesis.hash)) !== undefined) {
       this.#roots.set(hex(block.previousHash), hex(genesis.hash));

@@ -33,7 +33,7 @@ export function configUpdateOf(envelope: EnvelopeView, before: ConfigView | null
   };
 }
 
-/** The states of one group. */
+/** One configuration group as it appears in each part of an update. */
 interface Place {
   readonly read: ConfigGroupNode;
   readonly write: ConfigGroupNode;

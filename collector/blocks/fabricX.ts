@@ -25,7 +25,7 @@ export function isFabricX(block: BlockView, isExpected = false): boolean {
   );
 }
 
-/** Its committed transactions would be shown as invalid. */
+/** Fabric-X blocks are refused, because their committed transactions would be shown as invalid. */
 export const fabricXError = ({ number }: BlockView): BlockError =>
   new BlockError('fabric_x', `block ${number} is a block of ${FABRIC_X_REFUSED}`);
 

@@ -24,7 +24,7 @@ export function looksLikeLedgerFile(head: Buffer): boolean {
 }
 
 export interface LedgerBlock {
-  /** Its data hash is not verified. */
+  /** The block, whose data hash has not been verified. */
   readonly block: BlockView;
   /** Position of the block in the decompressed file. */
   readonly offset: number;

@@ -1,6 +1,6 @@
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 
-/** A node or a service in a container. Ports and paths are those inside it. */
+/** A node or a service in a container. Ports and paths are as seen inside the container. */
 export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> {
   /** The common name of the node's enrolment certificate, if that can be read. */
   readonly commonName?: string | undefined;
@@ -23,7 +23,7 @@ export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> 
 
 /** The ways to the blocks of a peer. */
 export interface PeerLedger {
-  /** It has a folder for each channel. */
+  /** The ledger's folder, which has a subfolder for each channel. */
   readonly folder: string;
   readonly port: number;
   readonly mspFolder: string;

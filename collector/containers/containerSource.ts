@@ -67,7 +67,7 @@ export class ContainerSource implements Source {
     this.#stop.abort();
     // Closing ends requests for files that hang.
     await Promise.all([this.#stopReaders(), this.#context?.platform.close(), this.#running]);
-    // The last update may have started further ones.
+    // Stop the readers again, because the last update may have started more.
     await this.#stopReaders();
   }
 
@@ -224,7 +224,7 @@ export class ContainerSource implements Source {
       }
     }
     const fresh = containers.flatMap((container) => {
-      // Before the first start, its files may not be in place.
+      // Before a container's first start, its files may not be in place.
       const kind = this.#followed.has(container.id) || container.run === null ? null : containerKind(container);
       return kind === null ? [] : { container, kind };
     });

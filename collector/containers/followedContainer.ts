@@ -23,7 +23,7 @@ const Checkpoint = z.object({
   isDecodable: z.boolean().optional(),
 });
 
-/** How long the last lines of a removed container may take. */
+/** How long to wait for the last lines of a removed container. */
 const DRAIN_MS = 10_000;
 /** A name from a log becomes part of a path. */
 const CHANNEL = /^[a-z][a-z\d.-]{0,248}$/;
@@ -119,7 +119,7 @@ export class FollowedContainer {
     const { name, image } = this.container;
     const { url, lack: own }: Operations = this.#operations.get(node) ?? {};
     const tunnel = node.operations && this.#context.platform.tunnelOf?.(this.container, node.operations.port);
-    // No tunnel leads into a pod that has ended.
+    // A pod that has ended has no tunnel, so the tunnel's problem is ignored.
     const cut = node.operations && (outage.ports ?? (this.isRunning ? tunnel?.problem : undefined));
     const lack = cut ?? own;
     const format = this.#isDecodable === false ? TEXTS.badFormat() : undefined;

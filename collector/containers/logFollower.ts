@@ -17,7 +17,7 @@ export interface LogSink {
 
 /** The platform may search a long log before it sends the first line. In units of `pollMs`. */
 const FIRST_LINE_POLLS = 20;
-/** After this many failures in a row, a log no longer holds back what is said about the other nodes. */
+/** After this many failures in a row, a log no longer delays statements about the other nodes. */
 const MAX_FAILURES = 6;
 /** The log of a crashed run may be gone for good. */
 const PREVIOUS_RETRIES = 2;
@@ -248,7 +248,7 @@ export class LogFollower {
     await this.#context.pipeline.room();
   }
 
-  /** No platform marks the end of what a log holds so far. */
+  /** Treats a pause as the end of the log, because no platform marks the end of the existing lines. */
   #awaitSilence(ms: number): void {
     const confirm = () => {
       this.#isAtEnd ||= this.#silence === timer;

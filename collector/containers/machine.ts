@@ -41,7 +41,7 @@ export class Machine {
     return this.#failure.count === 1;
   }
 
-  /** Its last response, if it has stopped responding. */
+  /** The time of the machine's last response, if it has stopped responding; otherwise null. */
   get awaySince(): number | null {
     return this.#failure.count > 1 ? this.#answeredAt : null;
   }

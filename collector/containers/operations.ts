@@ -7,7 +7,7 @@ import { TEXTS } from './texts.ts';
 
 export interface Operations {
   readonly url?: string;
-  /** Why it has no metrics. */
+  /** Why FTL has no metrics of the node. */
   readonly lack?: Text;
 }
 

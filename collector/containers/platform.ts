@@ -19,7 +19,7 @@ export interface Container {
   /** Only Docker pauses containers. */
   readonly isPaused?: boolean;
   readonly memoryLimitBytes: number | null;
-  /** Its current or latest process; null if it has never started. */
+  /** The container's current or latest process; null if it has never started. */
   readonly run: Run | null;
   /** The process before that, if the platform remembers it. */
   readonly previousRun: Run | null;
@@ -84,7 +84,7 @@ export interface Platform {
   readonly forwardsPorts?: boolean;
   /** Limitations of the platform, such as a missing right, each with its remedy. */
   readonly problems?: readonly Text[];
-  /** All containers, first and after each change, including each exit. It ends with the connection. */
+  /** Yields the list of all containers, at first and after each change or exit. It ends when the connection ends. */
   watch(signal: AbortSignal): AsyncIterable<readonly Container[]>;
   /** Follows a log. It ends with the process or the connection, and may end at a rotation. */
   logs(container: Container, request: LogRequest): AsyncIterable<readonly LogLine[]>;

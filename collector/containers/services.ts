@@ -16,7 +16,7 @@ export function servedPeer<T extends Peer>(service: Container, kind: string, pee
   return kind !== 'ca' && new Set(served.map(({ node }) => node.name)).size === 1 ? served.at(-1) : undefined;
 }
 
-/** Other applications use CouchDB too, and their logs are not FTL's business. */
+/** Other applications use CouchDB too, and FTL must not read their logs. */
 export const mentionsFabric = ({ name, image, labels }: Container): boolean =>
   /fabric|fablo|hlf|peer\d/i.test([name, image, ...Object.values(labels)].join(' '));
 
@@ -38,7 +38,7 @@ function isNamedAfter({ name }: Container, peer: ContainerNode): boolean {
   return name.includes(`-${id}-`) || name.includes(`_${id}_`) || name.startsWith(`${id.split('.', 2).join('')}_`);
 }
 
-/** Their values are removed from kept lines. */
+/** The values of these variables are removed from raw logs. */
 export const SECRET_VARIABLES = [
   'COUCHDB_PASSWORD',
   'COUCHDB_SECRET',

@@ -76,7 +76,7 @@ export class ContentsBackfill {
     }
   }
 
-  /** Like the sources, it does not count a node that is unreachable. */
+  /** Like the sources, the backfill ignores a node that is unreachable. */
   get caughtUp(): boolean {
     return this.#reading.size === 0;
   }

@@ -25,7 +25,7 @@ export class Masking {
   readonly #shown: Set<string>;
   #fields: Fields | undefined;
 
-  /** @param keys those that the transaction read or wrote, which its trace shows */
+  /** @param keys the keys that the transaction read or wrote, which its trace shows anyway */
   constructor(paths: readonly string[], values: readonly ContentValue[], keys: readonly string[]) {
     this.#paths = paths.map(comparable);
     this.#quoted = this.#paths.flatMap(quotedForms);
@@ -46,7 +46,7 @@ export class Masking {
     );
   }
 
-  /** @param value one of those that the constructor got */
+  /** @param value one of the values that were passed to the constructor */
   apply(value: ContentValue): ContentValue {
     const { form, text, size } = value;
     const scalars = this.#scalars.get(value);

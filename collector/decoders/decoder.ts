@@ -67,7 +67,7 @@ export interface StreamDecoder {
   flush(): Decoded;
   /** Whether lines are held back because later ones may show that they are forged. */
   isHolding?(): boolean;
-  /** Decodes held lines, of which later ones may stay held. Must be called after a short wait, because a crashed node writes no more. */
+  /** Decodes held lines, though the latest may stay held. Must be called after a short wait, because a crashed node logs no more. */
   release?(): Decoded;
   /** Must be called before lines of another file, or of a file that is read again, because they may be older. */
   newFile?(): void;

@@ -8,10 +8,7 @@ import { askChannels, askPeers, type ChannelPeer } from './peerQueries.ts';
 import { type DeliverTarget } from './targets.ts';
 import { DeliverFault, explain } from './explain.ts';
 
-/**
- * A connection to the Deliver service of a node. Certificates and keys are read for each connection, so renewed ones take effect at the
- * next one.
- */
+/** A connection to a node's Deliver service. Certificates and keys are read for each connection, so renewals take effect at the next one. */
 export class BlockConnection implements Disposable {
   readonly #target: DeliverTarget;
   readonly #client: GrpcClient;

@@ -17,7 +17,7 @@ export class ClientKeyPair {
     this.#logger = logger;
   }
 
-  /** Undefined if the target has none. @throws DeliverFault `bad_material` */
+  /** Returns the client's TLS key pair; undefined if the target has none. @throws DeliverFault `bad_material` */
   read(): KeyPair | undefined {
     if (this.#files === undefined) {
       return undefined;

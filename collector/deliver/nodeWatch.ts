@@ -39,12 +39,12 @@ export class NodeWatch {
   /** When the node last refused to list a channel's peers. The key null is for the list of channels. */
   readonly #refusedAt = new Map<string | null, number>();
   #channels: readonly string[] | null;
-  /** It stays open, because Go's peer logs each connection that ends. */
+  /** The connection stays open, because Go's peer logs each connection that ends. */
   #connection: BlockConnection | undefined;
   /** The node's address according to discovery. The target's address may differ, behind an ingress or a forwarded port. */
   #ownAddress: string | undefined;
   #isStarted = false;
-  /** Since the last answer. */
+  /** The number of failures since the last answer. */
   #failures = 0;
 
   constructor(target: DeliverTarget, options: Options, modules: Modules) {

@@ -14,7 +14,7 @@ export interface Endpoint {
   readonly via?: string | undefined;
   readonly tlsRoots?: Material | undefined;
   readonly serverName?: string | undefined;
-  /** Which node this is. Its position is kept under this name, so that its address may change. */
+  /** The node's identity. The read position is saved under this name, so that the node's address may change. */
   readonly node?:
     | {
         readonly name: string;

@@ -25,7 +25,7 @@ export class Engine {
   readonly endpoint: Endpoint;
   readonly #agent: Agent;
   readonly #docker: Docker;
-  /** Such as `/v1.41`. */
+  /** The API version's path prefix, such as `/v1.41`. */
   #prefix = '';
 
   constructor(endpoint: Endpoint) {

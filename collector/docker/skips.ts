@@ -1,7 +1,7 @@
 import type { LogLine } from '../containers/platform.ts';
 import type { Inspection } from './inspection.ts';
 
-/** No node of Fabric writes its log faster, also at level debug. */
+/** No Fabric node writes its log faster than this, even at debug level. */
 const MAX_BYTES_PER_MS = 10_000;
 /** The file size of the driver `local` if `max-size` is not set. Without that option, `json-file` never rotates. */
 const LOCAL_SIZE = '20m';

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 
-/** Its ID does not depend on the block, and its time is that of the first block in which a decoder saw it. */
+/** Whether a record is a sighting, whose ID does not depend on the block, and whose time is that of the first block that showed it. */
 export const isSighting = ({ record: { ftl } }: StoredRecord): boolean =>
   ftl.point === 'node.identity' || ftl.point === 'certificate.seen';
 

@@ -40,7 +40,7 @@ const WARN_AT_FAILURE = 5;
 
 const lacksCodes = ({ backfill }: Job): number => Number(backfill.past.state.lacksCodes === true);
 
-/** Lets the sources begin with the newest blocks of long ledgers, and reads the earlier ones behind them (docs/operate/history.md). */
+/** Lets the sources begin with the newest blocks of long ledgers, and reads earlier blocks in the background (docs/operate/history.md). */
 export class History {
   readonly #options: HistoryOptions;
   readonly #modules: Modules;
@@ -73,7 +73,7 @@ export class History {
     return this.#options.since !== undefined || joinHistory(this.#marks, this.#modules.clock()).length > 0;
   }
 
-  /** Like the sources, it does not count a ledger that is unreachable. */
+  /** Like the sources, the backfill ignores a ledger that is unreachable. */
   get caughtUp(): boolean {
     return this.#unfinished.every(({ failures }) => failures > 0);
   }

@@ -57,7 +57,7 @@ export class LedgerReader {
     return blocks;
   }
 
-  /** A block, and those before it that bear out its time. */
+  /** Returns a block together with the preceding blocks, whose times confirm its time. */
   upTo(number: number): Promise<BlockView[]> {
     return this.read(number - WITNESSES, number);
   }

@@ -22,7 +22,7 @@ export const PastState = HistoryMark.extend({
   lacksCodes: z.boolean().optional(),
   /** The length of the first segment. */
   sliceBlocks: z.int().min(1),
-  /** Unread blocks with a definition or configuration that are to be fetched ahead, and those that were. */
+  /** Unread blocks with a definition or configuration that must be fetched early, and the blocks that already were. */
   wanted: z.array(z.int()),
   fetched: z.array(z.int()),
 });

@@ -35,7 +35,7 @@ export class InboxSource implements Source {
   #running: Promise<void> = Promise.resolve();
   #caughtUp = false;
 
-  /** @param streams those of the Beats input, so that a log continues if its Filebeat changes from one input to the other */
+  /** @param streams the Beats input's streams, so that a log continues if its Filebeat switches between the two inputs */
   constructor(
     { pollMs, maxLineBytes }: { readonly pollMs: number; readonly maxLineBytes: number },
     modules: InboxSourceModules,

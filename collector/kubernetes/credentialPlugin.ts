@@ -12,7 +12,7 @@ import { SourceProblem } from '../sourceProblem.ts';
 import type { UserEntry } from './kubeconfig.ts';
 import { KUBERNETES_TEXTS } from './texts.ts';
 
-/** How long a request waits before FTL reports the plugin. One that has printed something is probably waiting for the user. */
+/** How long a request waits before FTL reports the plugin. A plugin that has printed something is probably waiting for the user. */
 const PATIENCE_MS = { afterOutput: 2000, further: 8000 };
 /** Device codes expire by then, and a new run gets a new one. */
 const RUN_MS = 15 * MINUTE_MS;
@@ -73,7 +73,7 @@ export class CredentialPlugin {
     return answer;
   }
 
-  /** After the server has refused the credentials. */
+  /** Discards the cached credentials. Called after the server has refused them. */
   forget(): void {
     this.#credentials = undefined;
   }
@@ -112,7 +112,7 @@ export class CredentialPlugin {
       try {
         process.kill(detached ? -child.pid! : child.pid!, 'SIGKILL');
       } catch {
-        // It has ended in the meantime.
+        // The process has already exited.
       }
       child.stdout?.destroy(new Error('the plugin did not finish'));
     };

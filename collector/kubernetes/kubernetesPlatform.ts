@@ -84,7 +84,7 @@ class KubernetesPlatform implements Platform {
   }
 
   async *logs({ id, run }: Container, request: LogRequest): AsyncGenerator<readonly LogLine[]> {
-    // Another pod may have the name of one that is gone.
+    // A new pod may reuse the name of a deleted pod.
     const known = this.#known.get(id);
     if (known && run) {
       const log = { pod: known.podName, container: known.spec.name, hasExited: run.exit !== null };

@@ -13,7 +13,7 @@ export function podContainer(
 ): Omit<Container, 'variable'> {
   const status = pod.status?.containerStatuses?.find(({ name }) => name === spec.name);
   const last = runOf(status?.lastState);
-  // While it waits for a restart, the last state is its latest run.
+  // While a container waits for a restart, its last state is its latest run.
   const run = runOf(status?.state) ?? (last && last.startedAt >= (known?.startedAt ?? 0) ? last : known);
   const hasEnded = status?.state?.running === undefined || pod.status?.phase === 'Failed';
   return {
@@ -60,7 +60,7 @@ function runOf({ running, terminated }: V1ContainerState = {}): Run | null {
   if (startedAt === null) {
     return null;
   }
-  // Its message is left out, because it can be the end of the log, which needs a right of its own.
+  // The termination message is left out, because it can contain the end of the log, which needs its own right.
   const reason = terminated?.reason === 'OOMKilled' ? 'out_of_memory' : 'exited';
   return { startedAt, exit: terminated ? { at: at ?? startedAt, code: terminated.exitCode, reason } : null };
 }

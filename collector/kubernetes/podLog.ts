@@ -13,7 +13,7 @@ const SILENCE: Silence = { afterLinesMs: 15_000, idleMs: 120_000 };
 const RIGHT = { verb: 'get', resource: 'pods/log' } as const;
 const STAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d) /;
 
-/** Null without a time. Kubelets write it in their machine's zone, and old ones without trailing zeros. */
+/** Parses a line; null if it has no time. Kubelets write the time in their machine's zone, and old kubelets drop trailing zeros. */
 export function parseLogLine(line: string): LogLine | null {
   const [stamp, seconds, fraction = '', zone] = STAMP.exec(line) ?? [];
   if (stamp === undefined) {

@@ -18,7 +18,7 @@ interface WatchEvent {
   readonly object: V1Pod;
 }
 
-/** All pods, first and after each change. */
+/** Yields the list of all pods, at first and after each change. */
 export async function* watchPods(api: ApiClient, signal: AbortSignal): AsyncGenerator<readonly V1Pod[]> {
   const list = await api.read<V1PodList>({ ...PODS, verb: 'list', signal });
   if (list.items.length === 0) {

@@ -30,7 +30,7 @@ export interface ChunkSink {
 
 const newPass = () => randomInt(2 ** 47);
 
-/** The log of one writer on its way into chunks. */
+/** Collects the raw log of one writer into chunks. */
 export class KeptLog {
   readonly #sink: ChunkSink;
   readonly #state: z.infer<typeof State>;

@@ -10,11 +10,11 @@ const MAX_SECRETS = 1000;
 const HINT =
   /pass|pwd|secret|token|pin\b|auth[os]|api.?key|private.?key|bearer|:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
-/** Also inside a name in camel case. */
+/** Matches the start of a word, also inside a name in camel case. */
 const WORD_START = '(?:(?<![a-z])|(?-i:(?=[A-Z][a-z])))';
 const NAME = String.raw`(?:pass(?:word|wd|phrase)|secret(?:_?(?:access_?)?key)?|token|authsession|authorization|(?:api|private)[_-]?key(?:_?pem)?|pwd|${WORD_START}(?:pin|pass))`;
 const ASSIGNED = String.raw`\s{0,40}(?:=>|:=|[:=])`;
-/** A character of a line, also of one inside a JSON string. */
+/** Matches one character within a line, also if the line is inside a JSON string. */
 const IN_LINE = String.raw`(?:\\[^n]|[^\\]|\\$)`;
 const QUOTED = String.raw`\\{3}".*?(?:(?<!\\)\\{3}"|$)|\\"(?:\\\\\\"|(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|\[[^\]]*\]?|\{[^}]*\}?|<Buffer [^>]*>?`;
 const VALUE = String.raw`(?:${QUOTED}|(?:(?:Basic|Bearer|Token|ApiKey|Negotiate) )?(?:(?![\s"])${IN_LINE})+)`;
@@ -41,7 +41,7 @@ const RULES: readonly RegExp[] = [
   /(\bftl_)(?=[\w-]{0,42}[A-Z])[\w-]{40,}/g,
 ];
 
-/** Removes secrets from lines: those of known forms, and known values. */
+/** Removes secrets from lines, both by their form and by known values. */
 export class Secrets {
   readonly #values = new Set<string>();
   #known: RegExp | null = null;

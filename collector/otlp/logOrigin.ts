@@ -37,7 +37,7 @@ export function logOrigin(record: TextAttributes, resource: TextAttributes): Log
   const get = (key: string) => (record.get(key) ?? resource.get(key))?.slice(0, MAX_VALUE);
   const [host, node, file] = [get('host.name'), get('service.node.name'), get('log.file.path') ?? get('log.file.name')];
   const pod = POD_FILE.exec(file ?? '')?.[1];
-  // Its path is unique, and k8sattributes adds attributes only once it knows the pod, in the middle of the log.
+  // A pod's log path is unique. Other attributes are ignored, because k8sattributes may add them only in the middle of the log.
   const identifying = pod === undefined ? IDENTIFYING : [];
   const name =
     get('k8s.pod.name') ??

@@ -61,7 +61,7 @@ export class LogStreams {
     for (const [key, text] of await this.#modules.store.checkpoints(KEY_PREFIX)) {
       const checkpoint = parseCheckpoint(text);
       this.#known.add(key);
-      // A crashed node sends no line that would release the held ones.
+      // Reopen a stream with held lines, because a crashed node sends no line that would release them.
       if (checkpoint?.isHolding === true) {
         this.#open.set(key, this.#create(key, { name: checkpoint.name, node: checkpoint.node }, checkpoint));
       }

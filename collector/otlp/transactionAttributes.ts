@@ -17,7 +17,7 @@ export const TRANSACTION_ATTRIBUTES = [
   { txId: 'tx_id', channel: 'channel' },
 ] as const;
 
-/** Others use the general names too, for IDs that look different. */
+/** Other software uses the generic attribute names too, so the values must look like Fabric's. */
 const TX_ID = /^[0-9a-f]{64}$/;
 const CHANNEL = /^[a-z][a-z0-9.-]{0,248}$/;
 

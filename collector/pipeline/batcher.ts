@@ -27,7 +27,7 @@ export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxDelayMs: 
  * long, because each write has a fixed cost, and summaries then follow only once a second.
  */
 const LONG_DELAY_FACTOR = 5;
-/** A batch of so many records means load, for the time of one long delay. */
+/** A batch with this many records means load, which then lasts for one long delay. */
 const LOAD_RECORDS = 100;
 /** Maximum number of streams per batch, because all their checkpoints are created synchronously. */
 const MAX_STREAMS = 250;

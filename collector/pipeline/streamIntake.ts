@@ -140,7 +140,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     this.#modules.decoder.newFile?.();
   }
 
-  /** Must be called if the position changed without a line (a new file was opened, or the end of one reached). */
+  /** Must be called if the position changed without a line, as when a new file is opened or a file's end is reached. */
   moved(): void {
     this.#modules.batcher.lineDone(this);
   }
@@ -185,7 +185,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
       if (batcher.closed) {
         return;
       }
-      // While the store is busy, the next lines have not been read.
+      // Do not release while the store is busy, because the next lines have not been read yet.
       if (this.isHolding && batcher.room() === undefined) {
         this.#release();
         batcher.lineDone(this);

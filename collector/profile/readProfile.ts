@@ -27,7 +27,7 @@ export interface ProfileReading {
 export const profileTargets = (options: ProfileOptions): DeliverTarget[] =>
   (options.profile ?? []).flatMap((file) => readProfile(file, options).targets);
 
-/** Returns what can be used of a file, and why the rest cannot. */
+/** Returns the usable parts of a profile, and the reasons why the other parts are not usable. */
 export function readProfile(file: string, { wallet = '', identity }: ProfileOptions): ProfileReading {
   const problems = new Map<string, Text>();
   const report = ({ message, text }: SourceProblem) => void problems.set(message, text);

@@ -9,7 +9,7 @@ export interface ArchivedBlocks {
   readonly reason: string;
 }
 
-/** The ledger files that are described among these paths, but are not there. */
+/** Returns the ledger files that these paths describe as archived, and that are no longer on the disk. */
 export function droppedFiles(paths: readonly string[]): readonly string[] {
   const there = new Set(paths);
   return paths

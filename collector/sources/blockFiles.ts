@@ -122,7 +122,7 @@ export class BlockFiles implements Source {
     const files = withoutNodeData(paths);
     for (const [folder, own] of ledgersAmong(files)) {
       if (!this.#pasts.has(folder) && !this.#stop.signal.aborted) {
-        // Its files are then read in their order, as far as they can be.
+        // If this fails, the ledger's files are read in their order, as far as possible.
         await this.#openLedger(folder, own).catch(() => this.#modules.metrics.sourceErrors.inc());
       }
     }

@@ -35,7 +35,7 @@ export async function* blocksOfFile(
     for await (const place of ledgerBlocks(path, from)) {
       const result = resultOf(place, source);
       const isFabricX = 'failure' in result && result.failure.code === 'fabric_x';
-      // Said once, but the file is read on, because a forged block must not hide those after it.
+      // Report Fabric-X only once, but keep reading, because a forged block must not hide the blocks after it.
       yield isFabricX && wasFabricX ? { place, records: [] } : result;
       wasFabricX = isFabricX;
     }

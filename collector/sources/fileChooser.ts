@@ -42,7 +42,7 @@ interface Modules {
   readonly logger: Logger;
 }
 
-/** Chooses the file that a stream reads next, among the one at its path and the rotated ones. */
+/** Chooses the file that a stream reads next, from the live file and the rotated files. */
 export class FileChooser {
   readonly #stream: Stream;
   readonly #options: StartPosition;

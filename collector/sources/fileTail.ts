@@ -289,7 +289,7 @@ export class FileTail implements Source {
     return new FollowedStream({ path, key, name, self, start }, this.#modules, checkpoint);
   }
 
-  /** After the start, too many files do not stop the collector. */
+  /** Refuses a file above the limit. After the start, this does not stop the collector. */
   #refuse(file: string): void {
     if (this.#isFull) {
       return;

@@ -49,7 +49,7 @@ export class ReadHistory {
     this.#after = maxOf(this.#after, mtimeNs);
   }
 
-  /** Before that, rotated files are ignored unless they were requested. */
+  /** Whether reading has begun. Until then, rotated files are ignored unless they were requested. */
   get hasBegun(): boolean {
     return this.#done.length > 0 || this.#after > 0n;
   }

@@ -223,7 +223,7 @@ export class TailScheduler {
         return;
       }
       for (const [index, stream] of due.entries()) {
-        // It may have been released meanwhile.
+        // The stream may have been released meanwhile.
         if (!this.#streams.has(stream) || this.#isBusy(stream)) {
           continue;
         }

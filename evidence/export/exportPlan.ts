@@ -29,7 +29,7 @@ export interface PlanModules {
   readonly now?: () => Date;
 }
 
-/** Which transactions and blocks an evidence file gets. */
+/** Decides which transactions and blocks go into an evidence file. */
 export class ExportPlan {
   readonly transactions: readonly PlacedTransaction[];
   readonly missing: readonly Missing[];

@@ -54,7 +54,7 @@ export function exporterAuthority(
   return { msp, name, fingerprint };
 }
 
-/** None if FTL does not support the configuration. */
+/** Returns the configuration of a trusted block, or an empty list if FTL does not support it. */
 function trustedConfigurationIn(block: BlockView): VouchingConfiguration[] {
   try {
     return [{ bundle: ChannelBundle.fromBlock(block, { skipsIdemix: true }), restOn: () => {} }];

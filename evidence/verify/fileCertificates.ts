@@ -45,7 +45,7 @@ export class FileCertificates {
   /** `MSP/name` of the nodes whose records are in the file. */
   readonly #nodeIds: ReadonlySet<string>;
   readonly #nodes = new Map<NodeCertificate, Finding[]>();
-  /** Names of those that have signed nothing so far, by MSP ID and fingerprint. */
+  /** The names of certificates that have signed nothing so far, by MSP ID and fingerprint. */
   readonly #unrelated = new Map<string, string>();
 
   constructor(parts: readonly Part[], trust: Trust, report: Report) {

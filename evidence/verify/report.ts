@@ -50,10 +50,7 @@ export class Report {
     this.add('failed', code, text);
   }
 
-  /**
-   * Adds a result about one transaction. Those with the same `many` become one statement.
-   * @param one for a single transaction
-   */
+  /** Adds a result about one transaction. Results with the same `many` become one statement. @param one the text for a single result */
   addTo(verdict: ProofStatus, code: string, one: string, many: (count: number) => string): void {
     const key = `${verdict}\0${code}\0${many(0)}`;
     const group = this.#groups.get(key);

@@ -29,7 +29,7 @@ export type TransactionSignatures = { readonly configuration: number } & (
       readonly kind: 'signed';
       readonly creator: Signer;
       readonly endorsers: readonly Signer[];
-      /** Why other endorsements do not count. */
+      /** The reasons why the other endorsements are invalid. */
       readonly rejected: readonly string[];
       /** Signers whose certificate was not valid at the client's time. Fabric accepts that. */
       readonly expired: readonly string[];

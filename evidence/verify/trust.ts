@@ -63,7 +63,7 @@ export function readTrust(paths: readonly string[]): Trust {
 
 export const isTrustGiven = ({ certificates, blocks }: Trust): boolean => certificates.length + blocks.length > 0;
 
-/** Whether a CA is one of those that the user trusts. */
+/** Whether the user trusts a CA. */
 export function isTrusted({ certificates }: Trust, authority: Certificate): boolean {
   return certificates.some((one) => isSameAuthority(one, authority));
 }

@@ -24,7 +24,7 @@ export interface AssembledBlock {
   readonly timings: ReadonlyMap<string, CommitTiming>;
 }
 
-/** The way of one block from the ordering service to the peers, by the same rules as in a trace. Pure. */
+/** Assembles a block's path from the ordering service to the peers, by the same rules as a trace. Pure. */
 export function assembleBlock(records: readonly StoredRecord[], number: number, context: BlockContext): AssembledBlock {
   const { network, channel } = context;
   const block = new BlockEvidence(records, channel, network).draft(number);

@@ -5,7 +5,7 @@ import type { Item } from './evidence.ts';
 import { isCreation, viewOf } from './proposals.ts';
 import { correctedTime } from './writeEdges.ts';
 
-/** A phase lasts from `at` until the next mark. The last mark has none. */
+/** A phase lasts from `at` until the next mark. The last mark has no phase. */
 export interface Mark {
   readonly at: number;
   readonly phase: OrderingPhase | null;

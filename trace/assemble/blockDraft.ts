@@ -20,7 +20,7 @@ export class BlockDraft {
   readonly number: number;
   readonly hash: string | null;
   readonly isBft: boolean;
-  /** Its records, without the creation of any other block with its number. */
+  /** The block's records, without the creation of any other block with the same number. */
   readonly items: readonly Item[];
   /** Creations of blocks with this number that a later one replaced. */
   readonly discarded: readonly Item[];

@@ -101,7 +101,7 @@ export class BlockWindow {
     return this.blocks.every((block) => isBefore(block, this.#wanted.from)) ? [] : this.blocks;
   }
 
-  /** Adds blocks until later ones are of no use. */
+  /** Adds blocks until no later block is needed. */
   fill(blocks: Iterable<BlockSummary>): this {
     for (const block of blocks) {
       if (this.add(block)) {

@@ -9,7 +9,7 @@ import { endsSubmit } from './gatewayOutcome.ts';
 /** One attempt to submit the transaction to an orderer. */
 export interface Broadcast {
   readonly orderer: Identity;
-  /** `submit` and `failure` are records of the gateway, `request` is one of the orderer. */
+  /** `submit` and `failure` are the gateway's records, and `request` is the orderer's. */
   submit: Item | null;
   failure: Item | null;
   request: Item | null;

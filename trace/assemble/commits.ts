@@ -20,14 +20,14 @@ export interface CommitDraft {
   readonly pulledSince: number | null;
   /** Time when it came online for the other peers; null if unknown. */
   readonly onlineSince: number | null;
-  /** Since when it has been in the channel, across restarts and reconnections; null if unknown. */
+  /** Since when the peer has been in the channel, across restarts and reconnections; null if unknown. */
   readonly memberSince: number | null;
   readonly records: string[];
 }
 
 export function findCommits({ network, channel }: Scope, items: readonly Item[]): CommitDraft[] {
   const byPeer = new Map<string, CommitDraft>();
-  // The first record of each peer counts.
+  // Use the first record of each peer.
   const duplicates = new Map(
     items
       .filter(({ point }) => point === 'gossip.duplicates')
@@ -69,7 +69,7 @@ export interface CodedCommit extends Pick<CommitDraft, 'peer' | 'item' | 'hash'>
 }
 
 export function withOwnCodes(commits: readonly CommitDraft[], { witnesses }: Occurrence): CodedCommit[] {
-  // The first record of each peer counts.
+  // Use the first record of each peer.
   const codes = new Map<string | undefined, string>();
   for (let at = witnesses.length - 1; at >= 0; at--) {
     codes.set(witnesses[at]!.peer?.id, witnesses[at]!.code);

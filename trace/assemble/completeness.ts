@@ -24,11 +24,11 @@ export const HINDRANCES: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
 
 /** The peers of the channel without a recorded commit of the block. */
 export interface AbsentPeers {
-  /** Their last commit is of an earlier block. */
+  /** Peers whose last commit is of an earlier block. */
   readonly behind: readonly string[];
-  /** They have committed a later block, or none that is known. */
+  /** Peers that have committed a later block, or for which no commit is known. */
   readonly unobserved: readonly string[];
-  /** All of these, and the peers that committed the block. */
+  /** All peers above, and the peers that committed the block. */
   readonly known: ReadonlySet<string>;
   /** When they should have committed it. */
   readonly at: number;

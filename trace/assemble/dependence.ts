@@ -25,7 +25,7 @@ export interface Dependence {
   readonly last: number;
   /** The same value as in `Outline`. It extends the period on which the summary depends. */
   readonly examinedUntil: number | undefined;
-  /** How its records name nodes. The transactions of a block share the set of its records. */
+  /** The handles by which the trace's records name nodes. The transactions of a block share the set for the block's records. */
   readonly handles: readonly ReadonlySet<string>[];
 }
 

@@ -134,7 +134,7 @@ function attributeSends(scope: Scope, drafts: EdgeDraft[], sends: readonly Item[
 const follows = ({ end }: EdgeDraft, send: Item) => end === null || Math.abs(end.at - send.at) < NEAR_US;
 const NEAR_US = 1_000_000;
 
-/** Adds state transfers. The last request that covers the block counts. */
+/** Adds state transfers, using the last request that covers the block. */
 function addTransfers(between: EdgeBetween, items: readonly Item[]): void {
   for (const received of items) {
     if (received.point !== 'gossip.transfer' || received.ftl.stage !== 'received') {

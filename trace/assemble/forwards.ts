@@ -85,7 +85,7 @@ const isForwardedAtOnce = ({ point, ftl, clock }: Item, all: readonly Item[]): b
   ftl.status === 200 &&
   !all.some((other) => other.clock?.id === clock?.id && reasonOf(other) === 'no_leader');
 
-/** Why orderers gave the transaction up after they had accepted it. */
+/** Returns the reasons why orderers dropped the transaction after they had accepted it. */
 export const dropsOf = ({ tx }: Evidence): Reason[] =>
   tx.filter(isDrop).map(({ id, ftl, clock }) => ({ peer: clock?.id ?? null, text: ftl.error ?? '', record: id }));
 

@@ -31,7 +31,7 @@ function plainIdentity({ id, kind, msp, address, fingerprint }: Identity): Ident
   return plain;
 }
 
-/** Merges two results of `participantsOf`. For a participant in both, the first counts. */
+/** Merges two results of `participantsOf`. For a participant in both, the first result wins. */
 export function mergeParticipants(first: readonly Identity[], second: readonly Identity[]): Identity[] {
   const merged: Identity[] = [];
   let next = 0;

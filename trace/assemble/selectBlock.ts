@@ -121,8 +121,8 @@ export function codeOf(occurrence: Occurrence): string | null {
 }
 
 /**
- * The copy that counts. Peers mark only later copies DUPLICATE_TXID, so a copy with this code is never the first one, even if no other copy
- * was collected.
+ * Returns the authoritative copy. Peers mark only later copies DUPLICATE_TXID, so a copy with this code is never the first, even if no
+ * other copy was collected.
  */
 export const firstCopy = (places: readonly Occurrence[]): Occurrence | null =>
   places.find((place) => codeOf(place) !== 'DUPLICATE_TXID') ?? null;

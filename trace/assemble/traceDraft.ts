@@ -32,7 +32,7 @@ export interface TraceDraft {
   readonly evidence: Evidence;
   readonly traceId: string;
   readonly occurrences: readonly Occurrence[];
-  /** The copy that counts. */
+  /** The authoritative copy of the transaction, if it was ordered more than once. */
   readonly occurrence: Occurrence | null;
   /** Empty without an occurrence. */
   readonly block: BlockDraft;
@@ -65,7 +65,7 @@ export interface TraceDraft {
 export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, context: AssembleContext): TraceDraft {
   const evidence = collectEvidence(own.concat(blocks.others), context, blocks.network, blocks.lists);
 
-  // Its position in the blockchain.
+  // Find the transaction's position in the chain.
   const mentions = blocks.lists.mentionsOf(evidence.txId);
   const occurrences = findOccurrences(evidence, mentions);
   const occurrence = firstCopy(occurrences);

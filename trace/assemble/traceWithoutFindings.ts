@@ -57,7 +57,7 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   }[];
   /** The evidence proves that no block contains the transaction. */
   readonly isAbsenceProved: boolean;
-  /** It is in no block, and nothing shows that the client wanted it to be ordered. */
+  /** True if the transaction is in no block, and nothing shows that the client wanted it to be ordered. */
   readonly mayBeQuery?: boolean;
   /** The orderers that can still hand it to a leader. */
   readonly keepers?: readonly string[];
@@ -65,9 +65,9 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly isHeldBack?: boolean;
   /** The collectors' read position at which the trace may change, in microseconds; null if it does not depend on one. */
   readonly readNeeded?: number | null;
-  /** All orderers got it from the client, and no single call led to its block. */
+  /** True if the client sent the transaction to all orderers, so that no single call led to its block. */
   readonly isInBftBlock?: boolean;
-  /** Why orderers gave it up after they had accepted it. */
+  /** Why orderers dropped the transaction after they had accepted it. */
   readonly drops?: readonly Reason[] | undefined;
   /** IDs of all orderers of the network. */
   readonly orderers: readonly string[];

@@ -13,7 +13,7 @@ type List = NonNullable<FtlFields['txs']>;
 /** The positions of each ID in a list. */
 type Positions = ReadonlyMap<string, readonly number[]>;
 
-/** The lists of transactions in records about blocks. Most are equal, and these share one index. */
+/** The lists of transactions in records about blocks. Most lists are equal, and equal lists share one index. */
 export class TxLists implements ListedIds {
   readonly #lists: { readonly item: Item; readonly txs: List; readonly positions: Positions }[] = [];
   readonly #distinct: { readonly txs: List; readonly positions: Positions }[] = [];

@@ -13,7 +13,7 @@ const MAX_FIELDS = 16;
 export const clientOf = ({ creator, type }: Pick<TraceSummary, 'creator' | 'type'>): string | null =>
   creator === null || type === 'CONFIG' || creator === unnamedClient(mspIdOf(creator) ?? '') ? null : creator;
 
-/** Also if a view hides the name. */
+/** Whether the transaction has a known client. This is also true if a view hides the client's name. */
 export const hasKnownClient = (summary: Pick<TraceSummary, 'creator' | 'type' | 'hidden'>): boolean =>
   clientOf(summary) !== null || summary.hidden?.includes('creator') === true;
 

@@ -68,7 +68,7 @@ export function observe(hours: readonly Hour[], around: Surroundings): Observed 
   hours.forEach((hour) => {
     for (; hours[next]!.hour <= hour.hour - EPISODE_HOURS; next++) {
       const old = hours[next]!;
-      // Failures during an outage would hide later ones of its own.
+      // Leave out failures during an outage, which would otherwise hide the client's own later failures.
       delayed.add(around.outages.has(old.hour) ? { ...old, decided: 0, failed: 0 } : old);
     }
     if (isEnough(current, hour.first.at)) {

@@ -5,7 +5,7 @@ import type { Hour } from './hours.ts';
 export interface BehaviourSums {
   /** Start of the oldest one, in milliseconds since 1970; infinite if there is none. */
   readonly oldestAt: number;
-  /** All of them, also queries. */
+  /** The number of all transactions, including queries. */
   readonly transactions: number;
   /** An identity can have several parts of the same hour. */
   readonly hours: readonly Hour[];

@@ -3,7 +3,7 @@ import type { Hour } from './hours.ts';
 
 /** The activity of the whole network. It never makes behaviour unusual, but can explain why behaviour is normal. */
 export interface Surroundings {
-  /** Hours since 1970 in which most identities failed. That is an incident, and not the behaviour of one of them. */
+  /** The hours since 1970 in which most identities failed. That indicates an incident, not one identity's behaviour. */
   readonly outages: ReadonlySet<number>;
   /** Days since 1970 with a transaction whose creator FTL knows. */
   readonly observedDays: ReadonlySet<number>;

@@ -11,12 +11,12 @@ import { CHANGE_TEXTS as TEXTS } from './texts.ts';
 
 export interface ConfigEvidence {
   readonly config: FromBlock<ChannelConfig>;
-  /** All collected ones of the channel. */
+  /** All collected configurations of the channel. */
   readonly configs: readonly FromBlock<ChannelConfig>[];
   /** The changes that the update's transaction lists; null if that transaction is not in the store. */
   readonly changes: readonly ConfigChange[] | null;
   readonly truncated: boolean;
-  /** All of the channel. */
+  /** All revocations of the channel. */
   readonly revocations: readonly Revocation[];
   readonly holderOf: (revocation: Revocation) => string | null;
 }

@@ -16,7 +16,7 @@ export function resolvePolicy(expression: string, path: string, config: ChannelC
     return parseRule(expression);
   }
   if (/^\/Channel\/[^/]+$/.test(path)) {
-    // It combines the policies of these two groups.
+    // A channel-level policy combines the policies of these two groups.
     const groups = ['Application', 'Orderer'].map((group) => ({ principal: `${group}.policy(${name})` }));
     return { n: thresholdOf(implicit as Implicit, groups.length), rules: groups };
   }

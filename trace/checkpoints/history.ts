@@ -1,10 +1,7 @@
 import { z } from 'zod';
 import { tryParseJson } from '#base/json.ts';
 
-/**
- * Checkpoints that say which blocks of a channel a source has passed over to reach the newest ones. Short ledgers that are read whole
- * have none.
- */
+/** These checkpoints say which blocks of a channel a source has skipped to reach the newest. Short ledgers have no such checkpoint. */
 export const HISTORY_PREFIX = 'history:';
 export const historyKey = (channel: string, source: string): string => `${HISTORY_PREFIX}${channel}@${source}`;
 export const channelOfHistoryKey = (key: string): string => key.slice(HISTORY_PREFIX.length, key.indexOf('@'));
@@ -17,7 +14,7 @@ export const UnreadRange = z.object({
   /** Milliseconds. The times of the blocks before and after it. */
   after: z.number(),
   before: z.number(),
-  /** Why it will not be read. `unavailable`: the source no longer has it. */
+  /** Why the range will not be read. `unavailable` means that the source no longer has it. */
   leftOut: z.enum(['since', 'retention', 'unavailable']).optional(),
 });
 export type UnreadRange = z.infer<typeof UnreadRange>;
@@ -44,7 +41,7 @@ export const parseHistoryMark = (text: string): HistoryMark | undefined =>
 /** The blocks of a channel that the store still lacks. */
 export interface ChannelHistory {
   readonly channel: string;
-  /** No block from this one on was passed over. `at` is in milliseconds. */
+  /** From this block on, no block was skipped. `at` is in milliseconds. */
   readonly completeFrom: { readonly block: number; readonly at: number };
   /** The ranges that no source has read, oldest first. Those without `leftOut` are pending. */
   readonly unread: readonly UnreadRange[];
@@ -98,7 +95,7 @@ export const pendingOfCopies = (
     return range ? [[channelOfHistoryKey(key), range.to]] : [];
   });
 
-/** Why no source will read a block that all of them lack. A source that is gone yields to the options of a later one. */
+/** Why no source will read a block that all sources lack. A later source's options override those of a source that is gone. */
 function reasonOf(marks: readonly HistoryMark[], block: number, now: number): UnreadRange['leftOut'] {
   const reasonIn = ({ unread }: HistoryMark) => rangeWith(unread, block)?.leftOut;
   const pending = marks.filter((mark) => reasonIn(mark) === undefined);

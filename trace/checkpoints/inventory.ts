@@ -2,7 +2,7 @@ import type { Text } from '../texts/text.ts';
 
 /** A node or a service that a source has discovered. */
 export interface FoundNode {
-  /** Its ID in traces. */
+  /** The node's ID in traces. */
   readonly id: string;
   readonly name: string;
   readonly msp: string | null;

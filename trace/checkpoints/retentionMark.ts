@@ -1,6 +1,6 @@
 import type { WholeReader } from '../reader.ts';
 
-/** A checkpoint. The facts that retention keeps look the same as those of a time of which little was logged. */
+/** A checkpoint with the time before which retention has deleted data. The remaining facts alone would look like a sparse log. */
 export const RETENTION_MARK = 'retention:before';
 
 /** Milliseconds. The time before which retention has deleted records; `-Infinity` if it never has. */

@@ -14,7 +14,7 @@ export type UnreadMark = z.infer<typeof UnreadMark>;
 
 const SUFFIX = ':unread';
 
-/** Below the prefix of the heartbeats, so that one read returns both. Its value is empty when the collector has caught up. */
+/** The key shares the heartbeats' prefix, so that one read returns both. Its value is empty when the collector has caught up. */
 export const unreadMarkKey = (collector: string): string => HEARTBEAT_PREFIX + collector + SUFFIX;
 
 /** The marks of the collectors that are running and behind. */

@@ -17,7 +17,7 @@ export type UsageValues = { readonly [Column in UsageColumn]?: number | undefine
 export type UsageSample = readonly [at: number, ...values: (number | null)[]];
 
 export const SAMPLE_MS = 15_000;
-/** An hour, a day and 30 days. Each tier of a series is one checkpoint. */
+/** The tiers cover an hour, a day and 30 days. Each tier of a series is one checkpoint. */
 const TIERS = [
   { widthMs: SAMPLE_MS, length: 240 },
   { widthMs: 300_000, length: 288 },

@@ -30,7 +30,7 @@ export function traceWithoutValues(trace: Trace): Trace {
   };
 }
 
-/** Also if the log does not name the endorsers. */
+/** Whether a finding quotes an endorsed value. It may do so even if the log does not name the endorsers. */
 const quotesValue = ({ code, text }: Finding): boolean =>
   code === 'endorsements_differ' && text !== undefined && valuesIn(text).some((value) => withoutValue(value) !== value);
 

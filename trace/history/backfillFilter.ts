@@ -5,12 +5,12 @@ import type { HistoryReader } from './readCompleteness.ts';
 
 /** During a backfill, older transactions are not news. */
 const NEWS_MS = 3_600_000;
-/** Younger ones may be evidence of what is wrong now. */
+/** Transactions younger than this may be evidence of a current fault. */
 const RECENT_MS = 86_400_000;
 /** Each channel adds a clause to a query. For further channels, backfilled traces are loaded and then filtered out. */
 const MAX_CHANNELS = 100;
 
-/** Reads a store's changes for one reader, without those that come from a backfill. */
+/** Reads a store's changes for one reader, without the changes that come from a backfill. */
 export class BackfillFilter {
   readonly #store: HistoryReader & Pick<ChangeFeed, 'revision' | 'changes'>;
   readonly #now: () => number;
@@ -29,7 +29,7 @@ export class BackfillFilter {
     this.#now = now;
   }
 
-  /** The changes after a revision that are news to those who watch or count. `isFull`: more may follow at once. */
+  /** Returns the changes after a revision that matter to live streams and metrics. `isFull` means that more may follow at once. */
   async news(after: number, limit: number): Promise<Changes & { readonly isFull: boolean }> {
     const changes = await this.#read(after, limit);
     if (changes.revision <= after) {

@@ -4,7 +4,7 @@ export interface KeyParts {
   readonly attributes: string[];
 }
 
-/** How traces show the character that separates the parts. */
+/** The separator between a composite key's parts, as traces show it. */
 const SEPARATOR = String.raw`\u0000`;
 
 /** Null if the key is not composite. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 export const CONTAINER_EXITS = ['exited', 'out_of_memory', 'evicted'] as const;
-/** A resource is short. These have a `stage`: `began`, `lasts` or `ended`. */
+/** Events about a scarce resource. They have a `stage`: `began`, `lasts` or `ended`. */
 export const PRESSURES = ['cpu_throttled', 'memory_pressure', 'disk_pressure'] as const;
 export type Pressure = (typeof PRESSURES)[number];
 
@@ -15,11 +15,11 @@ export const ContainerEvent = z.looseObject({
   /** Identity ID of the node that it runs, or of the peer that it serves. */
   node: z.string(),
   role: z.enum(['peer', 'orderer', 'couchdb', 'chaincode']),
-  /** Its name, which stays when it is created again. */
+  /** The workload's name, which stays the same when the container is recreated. */
   workload: z.string(),
   image: z.string().optional(),
   exit_code: z.int().optional(),
-  /** Its memory limit; for `disk_pressure`, the capacity of its disk. */
+  /** The container's memory limit, or for `disk_pressure` the capacity of its disk. */
   limit_bytes: z.number().optional(),
   /** For a pressure event: the share of the limit in use, or of the CPU periods that were throttled. */
   share: z.number().optional(),

@@ -41,7 +41,7 @@ export const NODE_EVENTS = {
 export type NodeEventKind = keyof typeof NODE_EVENTS;
 export const NODE_EVENT_KINDS = Object.keys(NODE_EVENTS) as [NodeEventKind, ...NodeEventKind[]];
 
-/** After these, the process exits. Each report is an event of its own, without an end. */
+/** Events after which the process exits. Each report is a separate event, without an end. */
 export const EXITS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>(['stopped', 'panic', 'start_failed']);
 
 /** Problems that are tracked separately for each other node. All others concern the node itself or its channel. */

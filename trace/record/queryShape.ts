@@ -3,9 +3,9 @@ import { isObject } from '#base/json.ts';
 const MAX_DEPTH = 16;
 const MAX_LENGTH = 2000;
 const MAX_FIELDS = 10;
-/** CouchDB can look these up in an index. */
+/** The operators that CouchDB can look up in an index. */
 const INDEXED_OPERATORS = new Set(['$eq', '$gt', '$gte', '$lt', '$lte']);
-/** Their arguments are selectors. Those of all other operators are values, also the names in them. */
+/** The arguments of these operators are selectors. The arguments of all other operators are values, including any names in them. */
 const COMBINING_OPERATORS = new Set(['$and', '$or', '$nor', '$not', '$elemMatch', '$allMatch', '$keyMapMatch']);
 /** The placeholder for a value, and for a whole query that cannot be read. */
 const VALUE = '?';
@@ -27,7 +27,7 @@ export function indexFieldsOf(json: string): string[] {
 
 /** The file that gives a chaincode an index on these fields. */
 export function indexFile(fields: readonly string[], collection?: string): { path: string; content: string } {
-  // Other letters become their code, so that the indexes of two such fields do not replace each other.
+  // Non-ASCII letters are replaced by their code, so that the indexes of two such fields get different names.
   const spelled = fields.map((field) =>
     field.replaceAll(/\P{ASCII}/gu, (one) => `u${one.codePointAt(0)?.toString(16)}`),
   );

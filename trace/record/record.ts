@@ -57,7 +57,7 @@ export const TxRef = z.looseObject({
   id: z.string(),
   type: z.string().optional(),
   code: z.string().optional(),
-  /** Why one of FTL's own peers found it invalid. */
+  /** Why one of FTL's own peers found the transaction invalid. */
   reason: z.string().optional(),
 });
 

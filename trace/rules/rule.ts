@@ -26,7 +26,7 @@ export interface Rule extends RuleDefinition {
   readonly from: string | null;
   /** The visibility of the rule's author. The rule selects and counts nothing outside it. */
   readonly scope: Visibility;
-  /** Its search looks into contents. */
+  /** Whether the rule's search tests contents. */
   readonly usesContents: boolean;
   /** Null for a rule of the file. */
   readonly saved: { readonly at: string; readonly by: string; readonly verified: boolean } | null;

@@ -30,7 +30,7 @@ export type Searched = TraceSummary & { readonly contents?: readonly Contents[];
 
 export type Texts = string | null | readonly string[];
 
-/** Their `identities` are the nodes that were asked to endorse the transaction, or that were sent it. */
+/** For these findings, `identities` are the nodes that were asked to endorse the transaction or that it was sent to. */
 export const ASKED_IN: readonly FindingCode[] = [
   'endorsement_failed',
   'endorsements_differ',

@@ -74,7 +74,7 @@ export const withPlainSpaces = (text: string): string[] => [...new Set([text, te
 /** The name with which `Value>1000` or `Owner:` begins, as it is written; null for other words. */
 export const fieldNameOf = (word: string): string | null => FIELD_NAME.exec(word)?.[0] ?? null;
 
-/** The words of a search's text. `Owner:"Zoe Smith"` is one. */
+/** Splits a search's text into words. `Owner:"Zoe Smith"` is one word. */
 export const wordsOf = (text: string): string[] => text.match(WORD) ?? [];
 
 /** The words that begin like a condition on a field, even if their value is invalid. */

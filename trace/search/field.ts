@@ -51,7 +51,7 @@ export interface Filter {
   readonly selects: string;
   /** An example value for the help of `ftl traces`. */
   readonly example: string;
-  /** Values for completion, if they are not those of the type. */
+  /** The values to offer for completion, if they differ from the type's values. */
   readonly offers?: readonly string[];
   /** Other fields that `read` may set. */
   readonly alsoSets?: readonly string[];

@@ -18,7 +18,7 @@ export interface SearchedContents {
   readonly fields: readonly SearchedField[];
 }
 
-/** No search is longer. */
+/** The maximum length of a searchable value, because no search term is longer. */
 export const MAX_SEARCHED_LENGTH = 256;
 /** Clients choose the number of fields, and each is stored with its path. */
 const MAX_FIELDS = 5000;

@@ -44,7 +44,7 @@ export function suggestion(text: string): string | null {
     .replaceAll(/(?<![^\s(（])-(?=([a-z]+)[:<>][^\s"])/gi, (minus, name: string) =>
       ALIASES[name.toLowerCase()] === undefined ? '-field:' : minus,
     )
-    // A transaction has the code of its first copy, and a finding for further ones.
+    // A transaction has the code of its first copy. Further copies show only as a finding.
     .replaceAll(/(?<!\S)code:DUPLICATE_TXID(?!\S)/gi, 'finding:duplicate_txid');
   return meant === text || parseSearch(meant, { timeZone: 'UTC' }).problems.length > 0 ? null : meant;
 }

@@ -70,7 +70,7 @@ const DATE_FILTER = new RegExp(String.raw`(?<!\S)(since|from|until|to):\s*(${WRI
 const FULL_WIDTH_FILTER = /(?<!\S)[-－]?[a-zａ-ｚ]+(?:[:：]| ：)(?: (?=[\d０-９＜＞]))?\S*(?: [\d０-９]{1,2}：\S+)?/gi;
 /** The signs that have a meaning in a filter, letters and digits. Others can be part of a name. */
 const FULL_WIDTH_SIGN = /[０-９Ａ-Ｚａ-ｚ：，－＜＞＝．＊]/g;
-/** Documents put these spaces between the thousands of a number. */
+/** Matches a number with the special spaces that documents put between thousands. */
 const SPACED_NUMBER = /(?<=[:：<>=＜＞＝≤≥.]\s?-?)\d{1,3}(?:[\u00a0\u2009\u202f]\d{3})+(?!\d)/g;
 /** People type a plain space between thousands. `1 000` counts as one number only where nothing but a number is allowed. */
 const TYPED_NUMBER = new RegExp(
@@ -204,7 +204,7 @@ export function isCombinedSearch(text: string): boolean {
   return !hasSentence && items.some((item) => isBasicOperator(item) || item === 'EXCEPT');
 }
 
-/** The tokens that apply to the whole search, which those below OR and NOT do not. */
+/** Returns the tokens that apply to the whole search, which excludes tokens inside OR and NOT. */
 export function requiredTokens(text: string): Token[] {
   const tree = tokenTree(text);
   return 'token' in tree ? [] : conjunctsOf(tree).flatMap((one) => (one.kind === 'term' ? one.term : []));

@@ -52,7 +52,7 @@ function isoTime(text: string, edge: 'start' | 'end', { timeZone }: SearchContex
   return millis === null ? null : new Date(millis).toISOString();
 }
 
-/** `Org2` is enough if it is the beginning of one MSP ID only. */
+/** Completes a name such as `Org2` if it is the beginning of exactly one MSP ID. */
 function completeMspId(name: string, organizations: readonly string[]): string {
   if (organizations.includes(name)) {
     return name;

@@ -3,7 +3,7 @@ import type { Span } from './span.ts';
 /** A span with its place in the tree of calls. */
 export interface SpanNode {
   readonly span: Span;
-  /** Null if it has none, or if it was not received. */
+  /** Null if the span has no parent, or if its parent was not received. */
   readonly parent: SpanNode | null;
   /** Number of known ancestors. */
   readonly depth: number;

@@ -1,7 +1,7 @@
 /** Maps FTL's flags to the settings that users set instead: `{ '--wallet': 'config.wallet' }`. */
 export type OptionNames = Readonly<Record<string, string>>;
 
-/** A quoted command, whose flags are its own. `ftl start` is the exception, because the names replace that command. */
+/** Matches a quoted command, whose flags must not be renamed. `ftl start` is the exception, because the names replace that command. */
 const COMMAND = /(?:`|<code>)(?!--|ftl start --)[a-z][^`<]*(?:`|<\/code>)/;
 /** A flag, with its argument if that cannot be the next word of the sentence. */
 const FLAG = /(?:ftl start )?(?<![\w-])(?<flag>--[a-z][a-z-]*)(?: (?<argument>(?:FILE|DIR)\b|(?:on|off)(?=`|$)))?/;

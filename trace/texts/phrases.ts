@@ -18,7 +18,7 @@ export const SEMICOLON = TEXTS.semicolon();
 
 export const joined = (parts: readonly TextValue[], separator: Text): JoinedValue => ({ parts, separator });
 
-/** A value as a text of its own. */
+/** Wraps a value as a text. */
 export const verbatim = (words: TextValue): Text => TEXTS.verbatim({ words });
 
 /** One sentence of clauses that begin without a capital, or with a name. */

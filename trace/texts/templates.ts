@@ -70,6 +70,6 @@ export const declaredTexts = (): {
 
 const COMMON = defineTexts('text', { sentences: ['{sentences}', '{sentences}'] });
 
-/** Several sentences as one text. Leaves out those that are null. */
+/** Joins several sentences into one text, leaving out nulls. */
 export const paragraph = (...sentences: readonly (Text | null)[]): Text =>
   COMMON.sentences({ sentences: { sentences: sentences.filter((one) => one !== null) } });

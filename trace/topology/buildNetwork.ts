@@ -251,7 +251,7 @@ function lastBelow<T extends { readonly block: number }>(list: readonly T[] | un
   return undefined;
 }
 
-/** How much of its collections a record has: nothing, their members, or also their policies. */
+/** Ranks how much a record says about its collections: nothing, their members, or also their policies. */
 function detailOf({ collections }: ChaincodeDefinition): number {
   return collections === undefined ? 0 : collections.some(({ policies }) => policies !== undefined) ? 2 : 1;
 }

@@ -172,7 +172,7 @@ function follow(
   return { ...progress, current: terms };
 }
 
-/** Earlier losses were those of followers that were cut off while the leader still led the others. */
+/** Returns only recent losses. Earlier losses came from followers that were cut off while the leader still led the others. */
 function recentLosses({ losses }: Term, at: string): LeaderReport[] {
   const now = Date.parse(at);
   return [...losses.values()].filter((loss) => now - Date.parse(loss.at) <= Math.max(TOGETHER_MS, loss.silenceMs));

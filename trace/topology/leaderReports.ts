@@ -52,7 +52,7 @@ function ownNumbers(records: readonly StoredRecord[], before?: Consenters): Cons
   return orderers;
 }
 
-/** Since when the orderer had not heard the leader that it gave up. */
+/** Returns when the orderer last heard from the leader that it abandoned. */
 export function silenceBegan({ at, silenceMs }: LeaderReport): string {
   return silenceMs === 0 ? at : new Date(Math.max(0, Date.parse(at) - silenceMs)).toISOString().replace('Z', '000Z');
 }

@@ -27,7 +27,7 @@ export interface Fact {
   readonly self: string | undefined;
   /** The stream's name, if it reports a problem with this node and is therefore another one. */
   readonly reporter: string | undefined;
-  /** Times of `node.start`. Of facts with the same content, the first has those of all. */
+  /** The times of `node.start`. If several facts have the same content, the first has the times of all. */
   readonly starts: readonly string[];
 }
 

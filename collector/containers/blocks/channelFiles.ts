@@ -5,7 +5,7 @@ import { FileLedger } from '../../history/fileLedger.ts';
 import type { LedgerAccess } from './ledgerAccess.ts';
 import type { LedgerIntake, LedgerPosition } from './ledgerIntake.ts';
 
-/** Their numbers have six digits. */
+/** Ledger files are numbered with six digits. */
 const MAX_FILES = 1_000_000;
 
 /** Follows the ledger files of one channel of a peer. */

@@ -80,7 +80,7 @@ export class ContainerBlocks {
     return !this.#hasLooked || this.#deliver.hasOldBlocks;
   }
 
-  /** Otherwise a channel's blocks may be late or missing, and a transaction in them must not count as lost. */
+  /** Whether blocks arrive live. If not, they may be late or missing, so a transaction without a block must not count as lost. */
   get hasLiveBlocks(): boolean {
     return (
       this.#deliver.hasLiveBlocks &&

@@ -10,7 +10,7 @@ export interface LedgerAccess {
   readonly isCopied: boolean;
   /** Size and time; null if the path does not exist. */
   stateOf(path: string): Promise<string | null>;
-  /** It may end early in a large ledger. */
+  /** Lists the ledger's files. The list may be incomplete for a large ledger. */
   list(): Promise<string[]>;
   blocks(path: string, from: number): AsyncIterable<LedgerBlock>;
 }

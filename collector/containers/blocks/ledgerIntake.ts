@@ -37,7 +37,7 @@ export class LedgerIntake {
   /** Number of blocks that were not copies. */
   decoded = 0;
   readonly #context: ContainerContext;
-  /** They outlast containers, as volumes do. */
+  /** The read positions outlast containers, as volumes do. */
   readonly #positions = new Map<string, LedgerPosition>();
   readonly #pasts = new Map<string, OpenedLedger['past']>();
   readonly #seen = new BoundedMap<string, true>(MAX_REMEMBERED);
@@ -63,7 +63,7 @@ export class LedgerIntake {
     const reader = new LedgerReader(ledger, signal);
     const hashAt = async (number: number) => hex((await reader.block(number))?.hash ?? new Uint8Array());
     const saved = this.#last(key);
-    // If its file has been dropped, the remaining ones are new to FTL.
+    // If the file of the last block read has been dropped, all remaining files are new to FTL.
     const last = saved !== undefined && saved.number >= ledger.first ? saved : undefined;
     const isSame = last !== undefined && (await hashAt(last.number)) === last.hash;
     const isInOrder = last !== undefined && (!isSame || last.backfill !== undefined || this.#lacksContents(last));

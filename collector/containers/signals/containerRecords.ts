@@ -7,7 +7,7 @@ import type { Container, Run } from '../platform.ts';
 /** A container with the node that it runs or serves. */
 export interface Subject extends Pick<ContainerEvent, 'node' | 'role'> {
   readonly container: Container;
-  /** Since when the platform has not delivered its log. */
+  /** The time since which the platform has not delivered the container's log. */
   readonly blindSince?: number | null | undefined;
 }
 
@@ -63,7 +63,7 @@ export function runRecords({ container, node, role }: Subject): StoredRecord[] {
       ...(exit.code !== null && { exit_code: exit.code }),
       ...(memoryLimitBytes !== null && { limit_bytes: memoryLimitBytes }),
     };
-    // Other messages may be the end of the container's log.
+    // Keep only an eviction's message, because other messages may contain the end of the container's log.
     add(exit.at, end, exit.reason === 'evicted' ? exit.message?.slice(0, MAX_MESSAGE) : undefined);
     return records;
   };

@@ -88,7 +88,7 @@ export class ContainerSignals {
     }
   }
 
-  /** It adds no records afterwards. */
+  /** Stops sampling. No records are added afterwards. */
   stop(): void {
     this.#isStopped = true;
     clearTimeout(this.#timer);

@@ -47,7 +47,7 @@ const Snapshot = z.object({
   waiting: Waiting.optional(),
 });
 
-/** Lines that may belong to another log than the previous ones. */
+/** Lines that may belong to a different log than the previous lines. */
 interface Waiting {
   /** The decoder of the previous log. */
   readonly before: StreamDecoder;

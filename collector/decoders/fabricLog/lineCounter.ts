@@ -45,7 +45,7 @@ const SAME_RUN_MS = 2000;
 /** Held lines are part of the checkpoint. */
 const MAX_HELD_LENGTH = 1_000_000;
 const MAX_HEAD = 300;
-/** After a gap or a jump, so many entries in sequence show that the log is complete and of one process. */
+/** After a gap or a jump, this many consecutive entries show that the log is complete and comes from one process. */
 const STEADY_ENTRIES = 64;
 
 export class LineCounter {
@@ -207,7 +207,7 @@ const isNear = (a: NumberedHead, b: NumberedHead): boolean => Math.abs(timeOf(a)
 
 /** Keeps a search cheap if one number is repeated on purpose. */
 const MAX_REPEATS = 16;
-/** How many entries back a predecessor is looked for. Each is one more guess for a client. */
+/** How many entries back to search for a predecessor. Each additional entry gives a forging client one more guess. */
 const PREDECESSORS = 4;
 
 class HeldLines {

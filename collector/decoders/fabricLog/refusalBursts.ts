@@ -10,7 +10,7 @@ import type { Burst } from './stateSnapshot.ts';
  * line, one every few seconds and one for its last line. Each has the count so far, so that retention may delete those in between.
  */
 
-/** Also the silence that ends a burst. */
+/** The interval between a burst's records. A silence of the same length ends the burst. */
 const REPORT_MS = 5000;
 /** Single calls may fail every few seconds for days, and the stores keep the first record of each burst. */
 const CALLS_END_MS = 60_000;

@@ -5,7 +5,7 @@ const KEPT = 32;
 /** The latest chain values of a stream, to distinguish repeated lines from replaced ones. */
 export class KnownChains {
   readonly #chains: (string | null)[] = Array.from<null>({ length: RECORDS }).fill(null);
-  /** The first known record. Earlier ones are unknown because of a restart. */
+  /** The number of the first known record. Earlier records are unknown because of a restart. */
   readonly since: number;
 
   /** @param snapshot undefined for a new stream */

@@ -74,7 +74,7 @@ export function isFirstTelling(state: FabricState, channel: string, prefix: stri
   return isFirst;
 }
 
-/** Marks an error as reported, instead of the chaincode's name. These are not valid chaincode names. */
+/** Values that replace the chaincode's name to mark an error as reported. They are not valid chaincode names. */
 const TOLD_BY_OUTPUT = '(output)';
 const TOLD_BY_ENDORSER = '(endorser)';
 

@@ -123,7 +123,7 @@ export const removalRule: Rule = {
     if (hasReported(state, problem)) {
       return undefined;
     }
-    // It writes no further block, which would show its consenter ID.
+    // A removed orderer writes no further block that would reveal its consenter ID.
     const isUnknownSelf = entry.field('node') === id && !state.seen.has(`seat:${channel}/${id}:${state.name}`);
     const own = { channel, sender: state.self(), consensus: { node: Number(id) } };
     return joinOutcomes(

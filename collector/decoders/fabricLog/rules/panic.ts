@@ -69,5 +69,5 @@ export const crashed = (words: string, time: string, state: FabricState): Outcom
 
 export const isCrash = (line: string): boolean => line.startsWith('panic: ') || line.startsWith('fatal error: ');
 
-/** How `peer node start` prints its error. After the start, such a line is part of an entry, such as a build's output. */
+/** Whether a line looks like an error of `peer node start`. After the start, such a line is part of another entry, such as build output. */
 export const isCommandError = (line: string): boolean => line.startsWith('Error: ');

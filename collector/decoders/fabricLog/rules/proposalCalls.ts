@@ -148,7 +148,7 @@ export function proposalCallEnded(
   return { proposal, records: [...settleCalls(entry, state), ...untraced] };
 }
 
-/** The stores keep these records with the facts about the network, of which there must be few. */
+/** The limit is low because the stores keep these records among the network's facts, which must stay few. */
 const MAX_FORWARDED_PER_HOUR = 30;
 
 /** A query that this peer did not run. A gateway forwards it if another peer has a higher block, or if it lacks the chaincode. */

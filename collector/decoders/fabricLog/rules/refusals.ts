@@ -112,7 +112,7 @@ function failedAgain(entry: Entry, state: FabricState): Outcome {
   return reportProblem(entry, state, { event: 'chaincode_unavailable', channel, receiver, error: reason });
 }
 
-/** No chaincode can have another name, so the error only repeats the client's words. */
+/** Matches valid chaincode names. With any other name, the error only repeats the client's input. */
 const CHAINCODE_NAME = /^[\w.+-]*$/;
 
 /** Errors for unavailable chaincode. */

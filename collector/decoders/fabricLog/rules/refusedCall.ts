@@ -44,7 +44,7 @@ export function refusedStep(entry: Entry, state: FabricState): Outcome {
   return callerRefused(entry, state, entry.field('grpc.peer_address') ?? '', `${NOT_A_CONSENTER} (${ADVICE})`);
 }
 
-/** No peer is missing if a client asks for a name that no chaincode, channel or organisation can have. */
+/** Matches a request for a name that no chaincode, channel or organisation can have. It does not mean that a peer is missing. */
 const IMPOSSIBLE_NAME =
   /^no peers available to evaluate chaincode (?![\w.+-]+ in channel [\w.-]+$)|^failed to find any endorsing peers for org\(s\): (?![^\s,]+(?:, [^\s,]+)*$)/;
 

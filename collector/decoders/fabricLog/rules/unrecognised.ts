@@ -15,7 +15,7 @@ import { eventMessage } from './eventRule.ts';
 /** Separately for warnings and errors, so that a flood of warnings hides no error. */
 const MAX_GROUPS = 8;
 const REPORT_MS = 60_000;
-/** After this silence a group ends and frees its place. */
+/** After this much silence, a group ends and makes room for another. */
 const SILENCE_MS = 5 * 60_000;
 /** The group for lines that arrive after the limit of groups is reached. */
 const OTHERS = 'others';
