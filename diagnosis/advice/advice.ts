@@ -9,8 +9,8 @@ export const UNCHECKED_REASONS = {
   no_blocks: 'the blocks with their read-write sets and the configuration were not collected',
   no_times: 'no record shows how long the endorsers took',
   no_log: "no record of FTL's peers and no log of a Go peer shows a query without an index",
-  consensus: 'BFT cuts blocks by other settings',
-  model: 'a replay with the current settings does not give the recorded blocks',
+  consensus: 'BFT uses different settings to cut blocks',
+  model: 'a replay with the current settings does not reproduce the recorded blocks',
   hidden: 'it needs transactions of other organisations',
 } as const;
 export type UncheckedReason = keyof typeof UNCHECKED_REASONS;

@@ -20,7 +20,7 @@ const MISSING_SHARDS = /missing shards|all shards failed|no_shard_available|NoSh
 
 /** Explains why there is no result although most of the data is available. */
 export function partIsAway(reason: string): string {
-  return `a part of the store cannot be read at the moment, so nothing is said about the whole (${reason}). See GET /_cluster/health and /_cat/shards.`;
+  return `a part of the store cannot be read at the moment, and FTL does not return partial results (${reason}). See GET /_cluster/health and /_cat/shards.`;
 }
 
 /** Whether a retry may succeed. */
@@ -77,15 +77,18 @@ function describe(error: unknown): readonly [StoreErrorCode, string] {
   const message = textOfError(error);
   if (error instanceof errors.ConnectionError) {
     if (/wrong version number|EPROTO|ERR_SSL/i.test(message)) {
-      return ['cannot_open', `no TLS is spoken there (${message}): write http:// if it is so.`];
+      return [
+        'cannot_open',
+        `the server does not seem to use TLS (${message}). If it does not, use http:// in the URL.`,
+      ];
     }
     if (/certificate|altname|self.signed|unable to/i.test(message)) {
       return [
         'cannot_open',
-        `its certificate is not trusted (${message}): name the authority that signed it, --elasticsearch-ca FILE.`,
+        `its certificate is not trusted (${message}). Specify the CA that issued it with --elasticsearch-ca FILE.`,
       ];
     }
-    return ['io', `no connection (${message}). Check the address and that Elasticsearch runs.`];
+    return ['io', `no connection (${message}). Check the address and that Elasticsearch is running.`];
   }
   if (error instanceof errors.TimeoutError) {
     return ['busy', `no answer in time (${message}).`];
@@ -96,7 +99,7 @@ function describe(error: unknown): readonly [StoreErrorCode, string] {
   if (error instanceof errors.ProductNotSupportedError) {
     return [
       'cannot_open',
-      `no Elasticsearch answers there. It may be OpenSearch, which FTL does not support, or a proxy that removes the header X-Elastic-Product. ${SUPPORTED_STORES}`,
+      `the server does not identify itself as Elasticsearch. It may be OpenSearch, which FTL does not support, or a proxy that removes the header X-Elastic-Product. ${SUPPORTED_STORES}`,
     ];
   }
   if (error instanceof errors.ConfigurationError) {
@@ -113,7 +116,7 @@ function isFromOpenSearch(error: unknown): boolean {
 }
 
 const BLOCKS = {
-  disk_full: 'a disk of the cluster is nearly full, so that it takes no more',
+  disk_full: 'a disk of the cluster is nearly full, so the cluster rejects writes',
   read_only: 'the index is set to read-only',
 } as const;
 
@@ -127,11 +130,11 @@ function describeAnswer(error: InstanceType<typeof errors.ResponseError>): reado
   if (status === 401) {
     return [
       'cannot_open',
-      `it does not know who asks (${text}): set FTL_ELASTICSEARCH_API_KEY, or FTL_ELASTICSEARCH_USER and FTL_ELASTICSEARCH_PASSWORD.`,
+      `authentication failed (${text}). Set FTL_ELASTICSEARCH_API_KEY, or FTL_ELASTICSEARCH_USER and FTL_ELASTICSEARCH_PASSWORD.`,
     ];
   }
   if (status === 403) {
-    return ['cannot_open', `the credentials do not allow it (${text}).`];
+    return ['cannot_open', `the credentials lack the required privileges (${text}).`];
   }
   if (BUSY.has(status) && MISSING_SHARDS.test(text)) {
     return ['busy', partIsAway(text)];
@@ -141,7 +144,7 @@ function describeAnswer(error: InstanceType<typeof errors.ResponseError>): reado
     return ['cannot_open', `it is Elasticsearch ${release[1]}, and FTL needs Elasticsearch ${release[2]}: update it.`];
   }
   if (BUSY.has(status)) {
-    return ['busy', `it has too much to do or is not ready (HTTP ${status}: ${text}).`];
+    return ['busy', `the cluster is overloaded or not ready (HTTP ${status}: ${text}).`];
   }
   return ['io', `HTTP ${status}: ${text}.`];
 }

@@ -150,7 +150,7 @@ export class Cluster {
       return;
     }
     const what =
-      missing === 0 ? 'it ran out of time' : `${missing} of ${Math.max(total, missing)} shards did not answer`;
+      missing === 0 ? 'the search timed out' : `${missing} of ${Math.max(total, missing)} shards did not answer`;
     throw new StoreError('busy', `${this.connection.location}: ${partIsAway(what)}`);
   }
 
@@ -322,7 +322,7 @@ export class Cluster {
   async #bulkInParts(lines: string, index: string, options: BulkOptions): Promise<BulkItem[]> {
     const actions = actionsOf(lines);
     if (actions.length < 2) {
-      const reason = `a request of ${lines.length} characters is longer than what is let through to Elasticsearch (client_max_body_size of a proxy, http.max_content_length)`;
+      const reason = `a request of ${lines.length} characters exceeds the size limit of Elasticsearch or its proxy (client_max_body_size of a proxy, http.max_content_length)`;
       return actions.map(() => ({ status: 413, error: { type: 'too_large', reason } }));
     }
     const middle = actions.length >> 1;

@@ -259,7 +259,7 @@ class ElasticsearchBackend implements Backend {
   #writing(): this {
     this.#open();
     if (this.#readOnly) {
-      throw new StoreError('read_only', 'The store was opened for reading only.');
+      throw new StoreError('read_only', 'The store was opened read-only.');
     }
     return this;
   }

@@ -67,7 +67,7 @@ export class Lease<D extends LeaseDocument> {
   async look(): Promise<boolean> {
     const isSame = await this.#read();
     if (this.#document === null) {
-      throw new StoreError('not_a_store', `${this.#cluster.connection.location} holds no store any more.`);
+      throw new StoreError('not_a_store', `${this.#cluster.connection.location} no longer contains a store.`);
     }
     return isSame;
   }

@@ -147,7 +147,7 @@ export class Refresher {
     }
     throw new StoreError(
       'busy',
-      'Another process is still making summaries; what is old is forgotten when they are made.',
+      'Another process is still updating summaries. Expired data can be deleted only after it has finished.',
     );
   }
 

@@ -279,7 +279,7 @@ function needsImmutable(path: string): boolean {
   }
   throw new StoreError(
     'cannot_open',
-    `${path} was copied without its -shm file: copy it with its -wal file to where it can be written.`,
+    `${path} was copied without its -shm file. Copy it and its -wal file to a writable folder.`,
   );
 }
 
@@ -296,8 +296,8 @@ const CANNOT_MAKE_FILES: ReadonlySet<number> = new Set([8, 14]);
 
 /** SQLite's primary result codes (https://www.sqlite.org/rescode.html) that are relevant to callers. */
 const CODES: Readonly<Record<number, readonly [StoreErrorCode, string]>> = {
-  5: ['busy', 'is held by another process'],
-  6: ['busy', 'is held by another process'],
+  5: ['busy', 'is locked by another process'],
+  6: ['busy', 'is locked by another process'],
   8: ['read_only', 'is read-only'],
   10: ['io', 'cannot be read or written'],
   11: ['corrupt', 'is damaged'],

@@ -150,7 +150,7 @@ export class FollowedFile {
   #gone(): StoreError {
     return new StoreError(
       'gone',
-      `${this.path} was deleted or replaced. FTL continues with the store that is put there; an empty file begins a new one.`,
+      `${this.path} was deleted or replaced. FTL will use the store that is placed at this path. An empty file starts a new store.`,
     );
   }
 }

@@ -33,7 +33,7 @@ export function incidentRows(db: Database, ids: readonly string[]): IncidentRow[
 
 export function saveIncidents(db: Database, rows: readonly IncidentRow[]): void {
   if (db.readOnly) {
-    throw new StoreError('read_only', `${db.path} was opened for reading only.`);
+    throw new StoreError('read_only', `${db.path} was opened read-only.`);
   }
   db.write(() => {
     for (const { id, endedAt, json } of rows) {

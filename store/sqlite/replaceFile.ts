@@ -42,7 +42,7 @@ export async function replaceStoreFile(path: string, write: (successor: string) 
     // The write-ahead log must be empty, because it is removed before the file is replaced.
     lock.exec('PRAGMA wal_checkpoint(TRUNCATE); BEGIN IMMEDIATE');
     if (statSync(path).ino !== ino || (statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0) > 0) {
-      throw new StoreError('busy', `${path} is held by another process.`);
+      throw new StoreError('busy', `${path} is locked by another process.`);
     }
     removeSuccessor();
     createLike(path, successor);

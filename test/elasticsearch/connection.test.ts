@@ -139,9 +139,9 @@ describe('the connection to a cluster', () => {
       'security_exception',
       'missing authentication',
       'cannot_open',
-      /does not know who asks.*FTL_ELASTICSEARCH_API_KEY/,
+      /authentication failed.*FTL_ELASTICSEARCH_API_KEY/,
     ],
-    [403, 'security_exception', 'unauthorized for user [x]', 'cannot_open', /do not allow it/],
+    [403, 'security_exception', 'unauthorized for user [x]', 'cannot_open', /lack the required privileges/],
     [
       429,
       'cluster_block_exception',
@@ -203,7 +203,7 @@ describe('the connection to a cluster', () => {
     });
     await expect(connect(url).run(health)).rejects.toMatchObject({
       code: 'cannot_open',
-      message: expect.stringContaining('no Elasticsearch answers there') as string,
+      message: expect.stringContaining('does not identify itself as Elasticsearch') as string,
     });
   });
 });

@@ -108,7 +108,7 @@ it('splits requests that a proxy rejects with 413, and makes an oversized record
   expect(letters).toEqual([
     expect.objectContaining({
       code: 'invalid_record',
-      reason: expect.stringMatching(/longer than what is let through/) as string,
+      reason: expect.stringMatching(/exceeds the size limit/) as string,
     }),
   ]);
   expect(await store.info()).toMatchObject({ records: 1000, traces: 1000 });

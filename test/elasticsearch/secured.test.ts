@@ -74,9 +74,9 @@ test('connects with a private CA, a password and minimal privileges, and rejects
   const wrong: readonly (readonly [object, RegExp])[] = [
     [{ ...access, ca: undefined }, /its certificate is not trusted.*--elasticsearch-ca/],
     [{ ...access, ca: stranger.certificatePem }, /its certificate is not trusted/],
-    [{ ca: authority.certificatePem }, /does not know who asks/],
-    [{ ...access, password: 'wrong' }, /does not know who asks/],
-    [{ ...access, user: 'guest' }, /do not allow it/],
+    [{ ca: authority.certificatePem }, /authentication failed/],
+    [{ ...access, password: 'wrong' }, /authentication failed/],
+    [{ ...access, user: 'guest' }, /lack the required privileges/],
   ];
   for (const [elasticsearch, message] of wrong) {
     await expect(openStore(url, { elasticsearch })).rejects.toMatchObject({
@@ -135,7 +135,7 @@ test("lets Grafana's role check the cluster's health and read the records, but n
     await expect(
       grafana.run((client) => client.count({ index })),
       index,
-    ).rejects.toThrow('do not allow it');
+    ).rejects.toThrow('lack the required privileges');
   }
 });
 

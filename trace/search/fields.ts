@@ -46,7 +46,7 @@ export const SEARCH_FIELDS = {
   }),
   to: single({
     value: { type: 'time', edge: 'end' },
-    flag: ['<time>', 'latest start, like --from; of a date, the end of the day'],
+    flag: ['<time>', 'latest start, like --from; a date means the end of that day'],
     filter: {
       keys: ['until', 'to'],
       rank: 15,
@@ -102,9 +102,8 @@ export const SEARCH_FIELDS = {
   key: excludable({
     value: { type: 'text', maxLength: MAX_KEY_LENGTH },
     list: 'repeated',
-    description:
-      'Key that the transaction read or wrote, as traces show it. With `*` at its end, the beginning of keys',
-    flag: ['<key>', 'filter by a key that was read or written; with * at its end, by the beginning of keys'],
+    description: 'Key that the transaction read or wrote, as traces show it. A trailing `*` matches a key prefix',
+    flag: ['<key>', 'filter by a key that was read or written; a trailing * matches a prefix'],
     filter: {
       keys: ['key'],
       rank: 10.5,
@@ -184,7 +183,8 @@ export const SEARCH_FIELDS = {
     filter: {
       keys: ['org', 'startedby'],
       rank: 1,
-      selects: 'transactions that the organisation started. The beginning of an MSP ID is enough if only one fits',
+      selects:
+        'transactions that the organisation started. The beginning of an MSP ID is enough if only one MSP ID matches',
       example: 'Org2MSP',
     },
     condition: (mspIds) => has('starter', 'memberOf', mspIds),
@@ -287,7 +287,7 @@ export const SEARCH_FIELDS = {
     description: 'Transaction ID, or the beginning of one',
     filter: {
       keys: ['tx', 'txid'],
-      selects: 'a transaction ID, or its first 4 or more characters. From 8 characters on, `tx:` can be left out',
+      selects: 'a transaction ID, or its first 4 or more characters. With 8 or more characters, `tx:` can be left out',
       example: 'be8ab01d',
       read: ({ values }) =>
         values.some(({ length }) => length < SHORTEST_ID)
@@ -325,7 +325,7 @@ export const SEARCH_FIELDS = {
     flag: ['<condition>', "filter by a field of the contents, such as Owner:Zoe or 'Value>1000'"],
     filter: {
       keys: ['field'],
-      selects: 'a [field of the contents](#contents). `field:` can be left out unless the name is that of a filter',
+      selects: 'a [field of the contents](#contents). `field:` can be left out unless a filter has the same name',
       example: 'Owner:Zoe',
       read: ({ value }) => (readFieldMatch(value) === null ? null : { field: [value] }),
       invalid: {

@@ -152,7 +152,9 @@ const isSet = (values: object, name: string): boolean => (values as Record<strin
 function withoutContents(query: TraceConditions, condition: Condition): Condition {
   const [parameter] = contentsParameters(query);
   if (parameter !== undefined) {
-    throw new InvalidCondition(`${parameter} looks into the contents of transactions, which this search may not do`);
+    throw new InvalidCondition(
+      `${parameter} searches the contents of transactions, which is not permitted for this search`,
+    );
   }
   return replaceTests(condition, (test) => (test.kind === 'contents' ? NEVER : test));
 }
