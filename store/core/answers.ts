@@ -9,13 +9,13 @@ import type { Task } from './task.ts';
 
 const RULES = { ...LOOKUP_RULES, ...BLOCK_RULES, ...NETWORK_RULES, ...KEY_RULES, ...CONTENTS_RULES };
 
-/** The part of a store that depends on how its data is kept. */
+/** The part of a store that each back end implements itself, because it depends on how the data is stored. */
 export interface Backend extends Omit<TraceStore, keyof typeof RULES> {
-  /** Runs a rule on the rows, within one snapshot as far as the back end has them. */
+  /** Runs a shared rule on this back end's rows, within one snapshot if the back end supports snapshots. */
   ask<T>(rule: (rows: Rows) => Task<T>): Promise<T>;
 }
 
-/** Completes a back end with a method for each rule. */
+/** Turns a back end into a complete store, by adding a method for each shared rule. */
 export function storeOver(backend: Backend): TraceStore {
   const rules: Readonly<Record<string, (rows: Rows, ...args: never[]) => Task<unknown>>> = RULES;
   const methods = Object.entries(rules).map(([name, rule]) => [

@@ -13,14 +13,14 @@ import type { HeightSeen } from './listings/nodeSummaries.ts';
 import type { Resolution, Row } from './resolution.ts';
 import type { Loaded, Task } from './task.ts';
 
-/** What a back end loads for the rules. An object serves one question or one step of a refresh. All times are in microseconds. */
+/** The data that a back end loads for the shared rules. An object serves one query or one step of a refresh. Times are microseconds. */
 export interface Rows extends TransactionRows, BlockRows, KeyRows, KeyIndexRows, ContentsRows, NetworkRows {
   now(): number;
-  /** @param channels whose heights are needed */
+  /** Loads the data that all traces share. @param channels the channels whose heights are needed */
   world(channels: readonly string[]): Loaded<World>;
 }
 
-/** The answers that follow from `Rows`, as the methods of a reader with the rows as their first parameter. */
+/** The shared implementations of a reader's methods. Each takes the rows as its first parameter, and returns a task. */
 export type Rules<Reader> = {
   readonly [Name in keyof Reader]: Reader[Name] extends (...args: infer Args) => Promise<infer Answer>
     ? (rows: Rows, ...args: Args) => Task<Answer>
@@ -39,9 +39,9 @@ export interface World {
 export interface TransactionRows {
   /** The first `limit` distinct full and shortened IDs that begin with `prefix`, sorted. */
   idsBeginningWith(prefix: string, limit: number): Loaded<readonly string[]>;
-  /** A resolution that knows at least what concerns these IDs. */
+  /** Loads the data that matches shortened IDs with full IDs, covering at least these IDs. */
   resolution(txIds: readonly string[]): Loaded<Resolution>;
-  /** The evidence of the trace that `choose` selects, in one call so that a back end can combine requests. Null if it selects none. */
+  /** Loads the evidence of the trace that `choose` selects, or null if it selects none. One call lets a back end combine requests. */
   evidence(
     channel: string,
     txId: string,
@@ -56,7 +56,7 @@ export interface TransactionRows {
 }
 
 export interface ContentsRows {
-  /** In any order. The keys are distinct. */
+  /** Loads the contents of these transactions, in any order. The keys must be distinct. */
   contents(keys: readonly TraceKey[]): Loaded<readonly Contents[]>;
   hasContents(visibility: Visibility): Loaded<boolean>;
 }
@@ -69,7 +69,7 @@ export interface BlockKey {
 export interface BlockRows {
   /** Number of blocks whose records are best read in one call. */
   readonly blocksAtOnce: number;
-  /** Blocks by descending number, then by channel, after the block `after`. */
+  /** Lists the blocks that follow `after`, sorted by descending number and then by channel. */
   blockKeys(channel: string | undefined, after: BlockKey | null, limit: number): Loaded<readonly BlockKey[]>;
   /** Numbers of blocks from `first` on, ascending. */
   blockNumbers(channel: string, first: number, limit: number): Loaded<readonly number[]>;
@@ -78,7 +78,7 @@ export interface BlockRows {
    * or about one of its transactions. Ranges and records that do not change summaries (`changesSummaries`) do not count.
    */
   firstBlockSince(channel: string, time: number): Loaded<number | null>;
-  /** The records about blocks, including those about ranges that contain them. */
+  /** Loads the records about these blocks, including records about ranges of blocks that contain them. */
   blockRecords(channel: string, numbers: readonly number[]): Loaded<ReadonlyMap<number, readonly StoredRecord[]>>;
 }
 
@@ -86,10 +86,10 @@ export interface KeyWrite extends KeyWriter {
   readonly isDelete: boolean;
 }
 
-/** Only `appliedWrites` count. */
+/** Loads the writes of keys. It considers only writes that changed the ledger (`appliedWrites`). */
 export interface KeyRows {
   lastWrite(channel: string, namespace: string, key: string, before: Position): Loaded<KeyWrite | null>;
-  /** The writes into a namespace from `firstBlock` on, of at most `limit` transactions, the latest transaction first. */
+  /** Loads the writes into a namespace from `firstBlock` on, for at most `limit` transactions, latest first. */
   writesSince(
     channel: string,
     namespace: string,
@@ -106,7 +106,7 @@ export interface ChannelRow {
 
 export interface NetworkRows {
   network(): Loaded<Network>;
-  /** In any order. */
+  /** Loads the known channels, and how far each stream and each node's height were seen. The lists are in any order. */
   watermarks(): Loaded<{
     readonly channels: readonly string[];
     readonly streams: readonly StreamSeen[];
@@ -114,6 +114,6 @@ export interface NetworkRows {
   }>;
   channelTotals(channels: readonly string[]): Loaded<readonly ChannelRow[]>;
   certificates(): Loaded<readonly StoredRecord[]>;
-  /** Start of the last transaction of each participant (ISO 8601). */
+  /** Loads the start time of each participant's last transaction (ISO 8601). */
   lastUsed(): Loaded<ReadonlyMap<string, string>>;
 }

@@ -60,7 +60,7 @@ describe.each(DATABASES)('a chaincode service whose rich queries %s answers', (d
     ]);
   });
 
-  it('has a query without an index recorded as such, without its values', async () => {
+  it('records that a query ran without an index, and leaves out its values', async () => {
     const answer = await network.evaluate(database, 'cc', 'query', '{"selector":{"owner":"Nobody"}}');
     const [recorded] = (await network.recorded(database, answer)) ?? [];
     expect(recorded).toMatchObject({ query: '{"selector":{"owner":"?"}}', index: '_all_docs', returned: 0 });

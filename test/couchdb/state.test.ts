@@ -171,7 +171,7 @@ describe('a database', () => {
     await expect(state.savepoint()).rejects.toMatchObject({ code: 'lost' });
   });
 
-  it('is refused and left unchanged with a wrong password, for another peer, and ahead of the blocks', async () => {
+  it("refuses a state, and leaves it unchanged, if the password is wrong, it is another peer's, or it is ahead of the blocks", async () => {
     await using own = await rig();
     using other = temporaryFolder();
     await write(await own.open(0), 7, { cc: { a: '7' } });

@@ -109,7 +109,7 @@ describe('the user of a kubeconfig', () => {
 });
 
 describe('the server of a kubeconfig', () => {
-  it('may speak HTTP, as `kubectl proxy` does, and then gets no credentials', async () => {
+  it('connects to an API server over plain HTTP, as for `kubectl proxy`, and then sends no credentials', async () => {
     const sent = new Set<string | undefined>();
     await using proxy = createServer((incoming, response) => {
       sent.add(incoming.headers.authorization);
@@ -125,7 +125,7 @@ describe('the server of a kubeconfig', () => {
     expect([...sent]).toEqual([undefined]);
   });
 
-  it('is reached through HTTPS_PROXY, and a refusal names the proxy without its password', async () => {
+  it('reaches the API server through HTTPS_PROXY, and names a refusing proxy without its password', async () => {
     const proxy = await startProxy();
     const server = { server: `https://api.cluster.invalid:${cluster.port}` };
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -139,7 +139,7 @@ describe('the server of a kubeconfig', () => {
 });
 
 describe('a credential plugin', () => {
-  it('is found beside the kubeconfig, learns about the cluster, and runs once for all clients', async () => {
+  it("finds a credential plugin beside the kubeconfig, gives it the cluster's data, and runs it once for all clients", async () => {
     const { user, read } = plugin(
       `echo "$KUBERNETES_EXEC_INFO" >"$0.info"; echo "$1 $TEAM" >"$0.given"; ${printsToken()}`,
       {
@@ -192,7 +192,7 @@ describe('a credential plugin', () => {
       { command: './missing', installHint: 'Run get-login.' },
       /cannot be started \(Run get-login\.\)/,
     ],
-  ])('is named as the cause when it %s', async (_, script, settings, message) => {
+  ])('names the credential plugin as the cause when it %s', async (_, script, settings, message) => {
     await expect(containersWith(plugin(script, settings).user)).rejects.toThrow(message);
   });
 
@@ -207,7 +207,7 @@ describe('a credential plugin', () => {
     expect(waiting.read('runs').split('\n')).toHaveLength(1);
   });
 
-  it('is ended with its children when FTL is interrupted', async () => {
+  it('ends a credential plugin and its children when FTL is interrupted', async () => {
     const waiting = plugin(`sleep 600 & echo $! >"$0.child"; ${DEVICE_CODE}; wait`);
     const ftl = await startOnCluster(namespace, kubeconfig(waiting.user));
     await expect.poll(ftl.printed).toContain('WDJB-MJHT');

@@ -176,7 +176,7 @@ describe('a peer with object storage', () => {
     );
   });
 
-  it('has a ledger that verifies through the store, and without settings says how', async () => {
+  it('verifies a ledger through the object store, and names the needed settings if they are missing', async () => {
     const [verified, refused] = await Promise.all([
       ledger(peer, 'verify', '--quiet'),
       runFtl(['ledger', 'verify', '--quiet', '--ledger', paths(peer).data]),
