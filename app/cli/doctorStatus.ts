@@ -1,6 +1,6 @@
 import type { Options } from '#app/config/options.ts';
 import { readStatus, type StatusJson } from '#server/incidents/describeVerdict.ts';
-import { isReadOnlyFile, openConfiguredStore } from '#app/store/configuredStore.ts';
+import { openStoreToRead } from '#app/store/configuredStore.ts';
 import { terminalText } from '#base/terminalText.ts';
 import type { Check } from './check.ts';
 
@@ -58,7 +58,7 @@ export async function doctorStatus(options: Options, preferFiles: boolean): Prom
 }
 
 async function statusOfStore(options: Options): Promise<StatusJson> {
-  const store = await openConfiguredStore(options, { mustExist: true, readOnly: isReadOnlyFile(options) });
+  const store = await openStoreToRead(options);
   try {
     return await readStatus({ store });
   } finally {

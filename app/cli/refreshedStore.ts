@@ -10,14 +10,14 @@ import { completenessText } from '#trace/history/completenessText.ts';
 import { readCompleteness } from '#trace/history/readCompleteness.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
 import { english } from '#trace/texts/render.ts';
-import { isReadOnlyFile, openConfiguredStore, sqliteFileOf } from '#app/store/configuredStore.ts';
+import { openStoreToRead, sqliteFileOf } from '#app/store/configuredStore.ts';
 
 const LOOK_MS = 250;
 
 /** Opens the configured store, updates its summaries, says what they lack, and closes it after use. A store without write permission is opened read-only. */
 export async function withStore<T>(options: Options, use: (store: TraceStore) => Promise<T>): Promise<T> {
   await waitForSeparation(options);
-  const store = await openConfiguredStore(options, { mustExist: true, readOnly: isReadOnlyFile(options) });
+  const store = await openStoreToRead(options);
   try {
     await summarise(store).catch(noteRefusal);
     const completeness = await readCompleteness(store);

@@ -4,6 +4,7 @@ import type { StoreSettings, Options } from '#app/config/options.ts';
 import { folderOfStore, sqliteFile } from '#app/config/storeUrl.ts';
 import { readElasticsearch } from '#app/config/readElasticsearch.ts';
 import { durationMs } from '#base/settings/durations.ts';
+import { StoreError } from '#store/errors.ts';
 import { openStore, type OpenStoreOptions } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
@@ -30,6 +31,22 @@ export function openConfiguredStore(
 ): Promise<TraceStore> {
   const { url, ...access } = storeAccess(options);
   return openStore(url, { ...how, ...access });
+}
+
+/**
+ * Opens the existing store for a command that reads it. It is opened for writing if possible, so that the command can update summaries.
+ * @throws ConfigError, StoreError
+ */
+export async function openStoreToRead(options: StoreSettings): Promise<TraceStore> {
+  try {
+    return await openConfiguredStore(options, { mustExist: true, readOnly: isReadOnlyFile(options) });
+  } catch (error) {
+    // A store cannot be converted while an older FTL uses it, but it can be read.
+    if (error instanceof StoreError && error.code === 'busy') {
+      return openConfiguredStore(options, { mustExist: true, readOnly: true });
+    }
+    throw error;
+  }
 }
 
 /** Returns the path of an SQLite store; null for any other store. */

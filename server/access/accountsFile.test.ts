@@ -87,7 +87,7 @@ it.each([
   [
     'newer',
     'newer_version',
-    (path: string) => execute(path, 'PRAGMA application_id = 0x46544c61; PRAGMA user_version = 3'),
+    (path: string) => execute(path, 'PRAGMA application_id = 0x46544c61; PRAGMA user_version = 4'),
   ],
 ])('refuses to open an accounts file that is %s', (name, code, make) => {
   const path = at(`${name}.db`);

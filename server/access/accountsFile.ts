@@ -1,51 +1,15 @@
-import { randomBytes } from 'node:crypto';
-import { chownSync, closeSync, existsSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { chownSync, closeSync, existsSync, mkdirSync, openSync, type Stats, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { asStoreError, Database } from '#store/sqlite/database.ts';
-import { StoreError } from '#store/errors.ts';
+import { type FileFormat, formatOf, isCurrent, migrate, openConvertedCopy } from '#store/sqlite/fileFormat.ts';
+import { isWriteRefused, StoreError } from '#store/errors.ts';
 import { AccountsFileError } from './accountsFileError.ts';
-import { firstChain } from './auditChain.ts';
+import { format1 } from './migrations/format1.ts';
+import { format2 } from './migrations/format2.ts';
+import { format3 } from './migrations/format3.ts';
 
-/** `PRAGMA application_id` of the file, "FTLa", which distinguishes it from other SQLite databases. */
-const APPLICATION_ID = 0x46544c61;
-const FORMAT = 2;
-
-/** Format 1. Times are in milliseconds since 1970, lists are JSON, and a list that is null stands for everything. */
-const SCHEMA = `
--- id: of this file. trail: number and hash of the last deleted entry of the audit trail.
-CREATE TABLE meta (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
-
--- key: the name in a form that ignores case. password: hash in the PHC string format. clients: addresses that have signed in.
-CREATE TABLE account (
-  id INTEGER PRIMARY KEY AUTOINCREMENT, key TEXT NOT NULL UNIQUE, name TEXT NOT NULL, role TEXT NOT NULL, password TEXT NOT NULL,
-  disabled INTEGER NOT NULL, organizations TEXT, channels TEXT, networks TEXT, clients TEXT NOT NULL, created INTEGER NOT NULL,
-  signed_in INTEGER
-);
-
--- hash: SHA-256 of the cookie. external: JSON of somebody without an account.
-CREATE TABLE session (
-  hash BLOB PRIMARY KEY, account INTEGER REFERENCES account ON DELETE CASCADE, external TEXT, method TEXT NOT NULL,
-  created INTEGER NOT NULL, used INTEGER NOT NULL, expires INTEGER NOT NULL
-) WITHOUT ROWID;
-CREATE INDEX session_account ON session (account);
-
--- hash: SHA-256 of the token.
-CREATE TABLE token (
-  id INTEGER PRIMARY KEY AUTOINCREMENT, hash BLOB NOT NULL UNIQUE, account INTEGER NOT NULL REFERENCES account ON DELETE CASCADE,
-  label TEXT NOT NULL, scope TEXT NOT NULL, created INTEGER NOT NULL, expires INTEGER NOT NULL, used INTEGER
-);
-CREATE INDEX token_account ON token (account);
-
--- line: the entry as JSON. chain: the hash of the trail up to this entry (auditChain.ts).
-CREATE TABLE trail (
-  seq INTEGER PRIMARY KEY, at INTEGER NOT NULL, action TEXT NOT NULL, actor TEXT, line TEXT NOT NULL, chain TEXT NOT NULL
-);
-CREATE INDEX trail_at ON trail (at);
-`;
-
-/** Rights that nobody has in an earlier file. Format 2 adds `contents`. `raw_logs` needs no format, because earlier releases ignore it. */
-const ADDED_RIGHTS = ['contents', 'raw_logs'];
-const WITH_RIGHTS = ['account', 'token'];
+/** The application ID spells "FTLa". */
+const ACCOUNTS_FORMAT: FileFormat = { applicationId: 0x46544c61, migrations: [format1, format2, format3] };
 
 /**
  * The times of files are exact to some milliseconds, so a second change at nearly the same time may not show. What is read this long after
@@ -62,7 +26,7 @@ export class AccountsFile {
   /** Answers that hold until the file changes. */
   readonly #kept = new Map<string, unknown>();
   #keptOf = '';
-  #open: { readonly db: Database; readonly inode: number; readonly id: string } | null = null;
+  #open: { readonly db: Database; readonly file: Stats; readonly id: string } | null = null;
   readonly #busyTimeoutMs: number;
   #isClosed = false;
   /** Whether a file was ever opened. From then on, a missing or empty one means that its content is lost. */
@@ -136,7 +100,7 @@ export class AccountsFile {
   /** Tries a write that changes nothing. Returns why it failed; null if it succeeded, or if no file was ever opened. */
   probe(): AccountsFileError | null {
     if (this.#wasOpened || existsSync(this.path)) {
-      this.writeIfPossible((db) => db.exec(`PRAGMA user_version = ${FORMAT}`));
+      this.writeIfPossible((db) => db.exec(`PRAGMA user_version = ${db.number('PRAGMA user_version')}`));
     }
     return this.#failure;
   }
@@ -226,32 +190,46 @@ export class AccountsFile {
       this.#disconnect();
       return null;
     }
-    const inode = file?.ino;
-    if (this.#open !== null && (inode === undefined || inode === this.#open.inode)) {
+    if (this.#open !== null && (file === undefined || !isOutdated(this.#open, file))) {
       return this.#open.db;
     }
-    if (inode === undefined && (!create || this.#wasOpened)) {
+    if (file === undefined && (!create || this.#wasOpened)) {
       return null;
     }
     this.#disconnect();
     const db = openAccounts(this.path, this.#waitMs);
     const id = db.get("SELECT value FROM meta WHERE name = 'id'")?.[0] as string;
-    this.#open = { db, inode: statSync(this.path).ino, id };
+    this.#open = { db, file: file ?? statSync(this.path), id };
     this.#wasOpened = true;
     return db;
   }
 }
 
+/** A temporary copy must follow every change of the file, so that a revoked token stops working. */
+const isOutdated = (open: { readonly db: Database; readonly file: Stats }, file: Stats): boolean =>
+  file.ino !== open.file.ino || (open.db.isCopy && file.mtimeMs !== open.file.mtimeMs);
+
+/** An older file that cannot be converted, such as a read-only backup, is read through a converted copy. */
 function openAccounts(path: string, busyTimeoutMs: number): Database {
   createPrivately(path);
-  const db = new Database(path, { busyTimeoutMs, cacheKiB: 1024 });
+  // The file has no write-ahead log, because the log would be applied to a backup that replaces the file.
+  using closing = new DisposableStack();
+  const db = closing.use(new Database(path, { busyTimeoutMs, cacheKiB: 1024 }));
   try {
-    prepareFormat(db);
-    return db;
+    if (!isCurrent(db, ACCOUNTS_FORMAT)) {
+      migrate(db, ACCOUNTS_FORMAT);
+    }
   } catch (error) {
-    db.close();
-    throw error;
+    const refusal = asStoreError(error, path);
+    if (!isWriteRefused(refusal) || formatOf(db, ACCOUNTS_FORMAT) === 0) {
+      throw error;
+    }
+    const copy = openConvertedCopy(path, ACCOUNTS_FORMAT);
+    copy.refuseWrites(refusal);
+    return copy;
   }
+  closing.move();
+  return db;
 }
 
 /** SQLite gives its journal the same mode and owner. */
@@ -269,56 +247,4 @@ function createPrivately(path: string): void {
   } catch (cause) {
     throw new StoreError('cannot_open', `${path} cannot be created.`, { cause });
   }
-}
-
-function prepareFormat(db: Database): void {
-  const version = db.number('PRAGMA user_version');
-  const isOurs = db.number('PRAGMA application_id') === APPLICATION_ID;
-  if (!isOurs && (version !== 0 || db.number('SELECT count(*) FROM sqlite_schema') > 0)) {
-    throw new StoreError('not_a_store', `${db.path} is the database of another program.`);
-  }
-  if (version > FORMAT) {
-    throw new StoreError(
-      'newer_version',
-      `${db.path} has format ${version}, this FTL knows formats up to ${FORMAT}. Update FTL.`,
-    );
-  }
-  if (version === FORMAT && WITH_RIGHTS.every((table) => missingRights(db, table).length === 0)) {
-    return;
-  }
-  try {
-    // Without a write-ahead log, which would be applied to a backup that replaces the file.
-    db.write(() => upgrade(db));
-  } catch (error) {
-    if (version === 0 || asStoreError(error, db.path).code !== 'read_only') {
-      throw error;
-    }
-    // A backup that cannot be written is read as if it had been upgraded.
-    for (const table of WITH_RIGHTS) {
-      const columns = ['*', ...missingRights(db, table).map((right) => `0 AS ${right}`)];
-      db.exec(`CREATE TEMP VIEW ${table} AS SELECT ${columns.join(', ')} FROM main.${table}`);
-    }
-  }
-}
-
-function upgrade(db: Database): void {
-  // Another process may have created it in the meantime.
-  if (db.number('PRAGMA user_version') === 0) {
-    db.exec(`${SCHEMA} PRAGMA application_id = ${APPLICATION_ID};`);
-    const id = randomBytes(4).toString('hex');
-    db.run('INSERT INTO meta (name, value) VALUES (?, ?)', 'id', id);
-    db.run('INSERT INTO meta (name, value) VALUES (?, ?)', 'trail', JSON.stringify({ seq: 0, chain: firstChain(id) }));
-  }
-  for (const table of WITH_RIGHTS) {
-    for (const right of missingRights(db, table)) {
-      db.exec(`ALTER TABLE ${table} ADD COLUMN ${right} INTEGER NOT NULL DEFAULT 0`);
-    }
-  }
-  db.exec(`PRAGMA user_version = ${FORMAT}`);
-}
-
-/** The format's number does not tell, because an earlier FTL that still has the file open sets it back when it probes the file. */
-function missingRights(db: Database, table: string): string[] {
-  const sql = 'SELECT count(*) FROM pragma_table_info(?) WHERE name = ?';
-  return ADDED_RIGHTS.filter((right) => db.get(sql, table, right)?.[0] === 0);
 }

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { gunzipSync } from 'node:zlib';
@@ -50,6 +50,34 @@ it.each([
   ]);
   expect(await new AuditTrail(file).check()).toMatchObject({ entries: 5, brokenAt: null });
   expect(file.probe() === null).toBe(name === 'writable');
+});
+
+it('follows later changes of an older accounts file that it reads through a copy', () => {
+  const file = open('changed', Buffer.from(BYTES).fill(3, 18, 19));
+  expect(new Tokens(file, now).find(TOKEN)).not.toBeNull();
+  const revoked = open('revoked', BYTES);
+  revoked.write((db) => db.run('DELETE FROM token'));
+  writeFileSync(file.path, readFileSync(revoked.path));
+  utimesSync(file.path, 1, 1);
+  expect(new Tokens(file, now).find(TOKEN)).toBeNull();
+});
+
+it('backs up a read-only accounts file of format 1', () => {
+  open('source', Buffer.from(BYTES).fill(3, 18, 19)).backUp(join(folder.path, 'backup'));
+  expect(new Accounts(open('backup'), now).list()).toHaveLength(2);
+});
+
+it.each(['', 'raw_logs'])('converts an accounts file of format 2 that has the further right "%s"', (right) => {
+  const file = open(`format 2 ${right}`, BYTES);
+  {
+    using earlier = new DatabaseSync(file.path);
+    for (const column of ['contents', right].filter(Boolean)) {
+      earlier.exec(`ALTER TABLE account ADD COLUMN ${column} INTEGER NOT NULL DEFAULT 1;
+        ALTER TABLE token ADD COLUMN ${column} INTEGER NOT NULL DEFAULT 1; PRAGMA user_version = 2`);
+    }
+  }
+  const rights = 'SELECT contents, raw_logs, user_version FROM account, pragma_user_version';
+  expect(file.read((db) => db.get(rights))).toEqual([1, Number(right !== ''), 3]);
 });
 
 it('keeps the right from the tokens of format 1 when their account gets it', () => {

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { DAY_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import { at, START, stored } from '#store/conformance/exampleRecords.ts';
@@ -14,6 +13,7 @@ import {
   SURPRISES,
   TRADER,
 } from '#test/kit/behaviour/habitRecords.ts';
+import { downgradeStore, WITHOUT_SUMS } from '#test/kit/trace/olderStore.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { contentsOf, contentsRecord } from '#trace/contents/contentsRecord.ts';
 import type { TraceReader } from '#trace/reader.ts';
@@ -116,12 +116,8 @@ it('follows a late transaction, a mask and retention, before and after the sums 
 
 it('answers from a store of version 7, and gives it sums once it can write', async () => {
   const path = join(folder.path, 'earlier.db');
-  await filled(path);
-  using earlier = new DatabaseSync(path);
-  for (const table of ['period_sum', 'unsummed', 'sampled', 'channel_total', 'uncounted', 'behaviour_sum']) {
-    earlier.exec(`DROP TABLE ${table}`);
-  }
-  earlier.exec('ALTER TABLE summary DROP COLUMN deletions; PRAGMA user_version = 7');
+  await (await filled(path)).close();
+  downgradeStore(path, 7, `${WITHOUT_SUMS} DROP TABLE behaviour_sum; ALTER TABLE summary DROP COLUMN deletions`);
   expect((await read(await open(path, true))).kinds).toEqual(KINDS);
   const store = await open(path);
   await store.refresh();

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { unpackStore } from '#test/kit/trace/olderStore.ts';
 import type { Database } from '../sqlite/database.ts';
 import { appendChunks } from './appendChunks.ts';
 import type { Chunk } from './chunk.ts';
@@ -101,6 +102,13 @@ it('moves the lines of an earlier network to another file', () => {
   const db = fileWith([chunk('old', [1, 2]), chunk('new', [HOUR])]);
   moveLinesBefore(db.path, HOUR, `${db.path}2`);
   expect([withLinesFile(`${db.path}2`, 'read', namesIn), namesIn(db)]).toEqual([['old0', 'old1'], ['new0']]);
+});
+
+it.each(['read', 'write'] as const)('finds all lines in a file of 8ee7e662 that is opened to %s', (mode) => {
+  using folder = temporaryFolder();
+  const path = join(folder.path, 'lines');
+  unpackStore('lines-1', path);
+  expect(withLinesFile(path, mode, (db) => pagesOf(db, { limit: 5000 }).flat().length)).toBe(1942);
 });
 
 it('refuses a file of a later format', () => {

@@ -1,30 +1,22 @@
 import type { RangeTest } from '#trace/search/condition.ts';
-import type { Addition } from './addition.ts';
 import { type Database, IN_LIST } from './database.ts';
 import type { Sql } from './shapeSql.ts';
 
-/** Blocks in a group. A power of two. */
+// The table `block_period` has the period in which the summaries of each group of blocks started. Clients set the start times, so these
+// need not increase with the blocks. The table is complete once `SummaryCounts` is.
+
+/** Blocks in a group. Changing it needs a new format. */
 const GROUP = 64;
-
-const widen = (summaries: string) => `INSERT INTO block_period
-  SELECT block & -${GROUP}, channel, min(started), max(started) FROM summary CROSS JOIN shape ON shape.key = summary.shape
-  WHERE ${summaries} GROUP BY 1, 2
-  ON CONFLICT DO UPDATE SET first = min(first, excluded.first), last = max(last, excluded.last)`;
-
-/** Clients set the start times, so they need not increase with the blocks. Complete once `SummaryCounts` is. */
-export const BLOCK_PERIODS: Addition = {
-  name: 'block_period',
-  create: `
--- A period in which all summaries of a group of blocks started. block: the lowest of the group; negative for summaries without one.
-CREATE TABLE block_period (
-  block INTEGER NOT NULL, channel INTEGER NOT NULL, first INTEGER NOT NULL, last INTEGER NOT NULL, PRIMARY KEY (block, channel)
-) WITHOUT ROWID;
-${widen('tx > (SELECT last FROM uncounted)')};`,
-};
 
 /** @param keys of new summaries, as JSON */
 export function widenBlockPeriods(db: Database, keys: string): void {
-  db.run(widen(`tx ${IN_LIST}`), keys);
+  db.run(
+    `INSERT INTO block_period
+     SELECT block & -${GROUP}, channel, min(started), max(started) FROM summary CROSS JOIN shape ON shape.key = summary.shape
+     WHERE tx ${IN_LIST} GROUP BY 1, 2
+     ON CONFLICT DO UPDATE SET first = min(first, excluded.first), last = max(last, excluded.last)`,
+    keys,
+  );
 }
 
 export function dropBlockPeriods(db: Database, before: number): void {

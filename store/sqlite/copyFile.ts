@@ -5,7 +5,7 @@ import { backup, DatabaseSync } from 'node:sqlite';
 import { makeFolder } from '#base/makeFolder.ts';
 import { StoreError } from '../errors.ts';
 import { asStoreError } from './database.ts';
-import { openDatabase } from './openDatabase.ts';
+import { formatOfStore } from './openDatabase.ts';
 
 /** Pages per step (16 MB). Progress is reported after each step. */
 const PAGES = 4096;
@@ -38,8 +38,8 @@ export async function copyStoreFile(
   let db: DatabaseSync | undefined;
   try {
     makeFolder(dirname(target));
-    // Rejects a file that is not a store or has a newer version.
-    openDatabase(source, { readOnly: true }).close();
+    // Rejects a file that is not a store or has a newer format. The copy of an older store keeps its format.
+    formatOfStore(source);
     db = new DatabaseSync(source, { readOnly: true, timeout: 10_000 });
     // The transaction provides a snapshot. Without it, each write of another process would restart the copy.
     db.exec('BEGIN');

@@ -6,13 +6,16 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import { textOfError } from '#base/errorText.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { StoreError, type StoreErrorCode } from '../errors.ts';
+import { copyInto } from './temporaryCopy.ts';
 
 export interface DatabaseOptions {
   /** Opens the file read-only. It must exist. */
   readonly readOnly?: boolean;
+  /** Works on a private copy of the file, which SQLite deletes when the connection is closed or the process is killed. */
+  readonly asCopy?: boolean;
   /** How long to wait for another process's write, in milliseconds (10,000). */
   readonly busyTimeoutMs?: number;
-  /** Page cache in KiB (65,536). */
+  /** Page cache in KiB (`CACHE_KIB`). */
   readonly cacheKiB?: number;
 }
 
@@ -30,6 +33,7 @@ const POLL_MS = 3;
 const TURN_MS = 200;
 const GAP_MS = 5;
 const NEVER_SET = new Int32Array(new SharedArrayBuffer(4));
+export const CACHE_KIB = 16_384;
 /** A write-ahead log is cut to this size when it restarts. */
 export const LOG_BYTES = 64 * 1024 * 1024;
 
@@ -39,7 +43,7 @@ export const LOG_BYTES = 64 * 1024 * 1024;
  */
 export class Database {
   readonly path: string;
-  readonly readOnly: boolean;
+  readonly isCopy: boolean;
   /** Whether the file was opened as immutable, which a read-only medium requires. */
   readonly immutable: boolean;
   readonly #db: DatabaseSync;
@@ -49,28 +53,48 @@ export class Database {
   #turn = { began: 0, ended: -Infinity };
   /** The size of the log when a reader last kept it from restarting. */
   #heldLogBytes = 0;
+  /** The error that each write throws. Null if the database can be written. */
+  #refusal: StoreError | null;
   #closed = false;
 
   constructor(path: string, options: DatabaseOptions = {}) {
     this.path = path === ':memory:' ? path : resolve(path);
-    this.readOnly = options.readOnly ?? false;
+    const { readOnly = false, asCopy = false, cacheKiB = CACHE_KIB } = options;
+    this.isCopy = asCopy;
+    this.#refusal = readOnly ? new StoreError('read_only', `${this.path} was opened read-only.`) : null;
     this.#busyTimeoutMs = options.busyTimeoutMs ?? 10_000;
-    if (path !== ':memory:' && !this.readOnly) {
+    const isFileWritten = !readOnly && !asCopy;
+    if (path !== ':memory:' && isFileWritten) {
       makeFolderOf(this.path);
     }
+    const how = { readOnly, timeout: this.#busyTimeoutMs, returnArrays: true };
+    const url = pathToFileURL(this.path).href;
     try {
-      const how = { readOnly: this.readOnly, timeout: this.#busyTimeoutMs, returnArrays: true };
-      this.immutable = this.readOnly && needsImmutable(this.path);
-      this.#db = new DatabaseSync(this.immutable ? `${pathToFileURL(this.path).href}?immutable=1` : this.path, how);
+      this.immutable = !isFileWritten && needsImmutable(this.path, this.#busyTimeoutMs);
+      const file = this.immutable ? `${url}?immutable=1` : this.path;
+      // An empty name opens a temporary database.
+      this.#db = new DatabaseSync(asCopy ? '' : file, how);
     } catch (error) {
       throw asStoreError(error, this.path, 'cannot_open');
     }
     try {
-      this.#db.exec(`PRAGMA cache_size = -${options.cacheKiB ?? 16_384}; PRAGMA temp_store = MEMORY;`);
+      this.#db.exec(`PRAGMA cache_size = -${cacheKiB}; PRAGMA temp_store = MEMORY;`);
+      if (asCopy) {
+        copyInto(this.#db, `${url}?mode=ro&immutable=${Number(this.immutable)}`);
+      }
     } catch (error) {
       this.#db.close();
       throw asStoreError(error, this.path);
     }
+  }
+
+  get readOnly(): boolean {
+    return this.#refusal !== null;
+  }
+
+  /** Makes the database read-only. Each write then throws this error. */
+  refuseWrites(error: StoreError): void {
+    this.#refusal = error;
   }
 
   prepare(sql: string): StatementSync {
@@ -135,12 +159,38 @@ export class Database {
    * callback must be synchronous.
    */
   write<T>(work: () => T): T {
+    if (this.#refusal !== null) {
+      throw this.#refusal;
+    }
     this.#limitLog();
     this.#lock();
     try {
       return this.#commit(work);
     } finally {
       this.#turn.ended = performance.now();
+    }
+  }
+
+  /**
+   * Runs `work` while no other connection can use the file. Returns false without running it if another connection has the file open.
+   * This needs a write-ahead log, because only then does an idle connection hold a lock.
+   */
+  exclusively(work: () => void): boolean {
+    // The read opens the log in the shared mode. Otherwise, the connection could not return to that mode.
+    this.exec('PRAGMA user_version; PRAGMA locking_mode = EXCLUSIVE');
+    try {
+      this.#lock(0);
+      this.#rollback();
+      work();
+      return true;
+    } catch (error) {
+      if (asStoreError(error, this.path).code !== 'busy') {
+        throw error;
+      }
+      return false;
+    } finally {
+      // The lock is released at the next read.
+      this.exec('PRAGMA locking_mode = NORMAL; PRAGMA user_version');
     }
   }
 
@@ -168,6 +218,10 @@ export class Database {
     return this.number('PRAGMA page_count') * this.number('PRAGMA page_size') + this.#logBytes();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   close(): void {
     if (this.#closed) {
       return;
@@ -178,7 +232,7 @@ export class Database {
   }
 
   #logBytes(): number {
-    return this.path === ':memory:' ? 0 : (statSync(`${this.path}-wal`, { throwIfNoEntry: false })?.size ?? 0);
+    return this.path === ':memory:' || this.isCopy ? 0 : logBytesOf(this.path);
   }
 
   /** Returns false if another connection prevented it. */
@@ -196,7 +250,7 @@ export class Database {
    * waits for two of them to end. A longer snapshot, such as that of a backup, delays it once for each `LOG_BYTES`.
    */
   #limitLog(): void {
-    const bytes = this.readOnly ? 0 : this.#logBytes();
+    const bytes = this.#logBytes();
     this.#heldLogBytes = bytes <= LOG_BYTES ? 0 : this.#heldLogBytes;
     if (bytes <= this.#heldLogBytes + LOG_BYTES) {
       return;
@@ -209,7 +263,7 @@ export class Database {
     this.#heldLogBytes = bytes;
   }
 
-  #lock(): void {
+  #lock(timeoutMs = this.#busyTimeoutMs): void {
     const now = performance.now();
     if (now - this.#turn.ended >= GAP_MS) {
       this.#turn.began = now;
@@ -224,7 +278,7 @@ export class Database {
           this.prepare('BEGIN IMMEDIATE').run();
           return;
         } catch (error) {
-          if (waited >= this.#busyTimeoutMs || asStoreError(error, this.path).code !== 'busy') {
+          if (waited >= timeoutMs || asStoreError(error, this.path).code !== 'busy') {
             throw error;
           }
         }
@@ -253,6 +307,8 @@ export class Database {
   }
 }
 
+const logBytesOf = (path: string): number => statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0;
+
 /** SQLite plans with the value of `LIMIT ?`, so it compiles the statement again at each call. It does not look into an expression. */
 const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?');
 
@@ -261,8 +317,8 @@ const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?')
  * read-only medium does not allow.
  * @throws StoreError `cannot_open` if the log is not empty, because its contents could not be read
  */
-function needsImmutable(path: string): boolean {
-  const db = new DatabaseSync(path, { readOnly: true });
+function needsImmutable(path: string, timeout: number): boolean {
+  const db = new DatabaseSync(path, { readOnly: true, timeout });
   try {
     db.prepare('PRAGMA schema_version').get();
     return false;
@@ -274,7 +330,7 @@ function needsImmutable(path: string): boolean {
   } finally {
     db.close();
   }
-  if ((statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0) === 0) {
+  if (logBytesOf(path) === 0) {
     return true;
   }
   throw new StoreError(

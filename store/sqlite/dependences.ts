@@ -1,34 +1,12 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { type Dependence, SUMMARY_KINDS, type SummaryKind } from '#trace/assemble/dependence.ts';
 import { handleKey, type PeriodEffect } from '../core/factEffects.ts';
-import type { Addition } from './addition.ts';
 import { type Database, IN_LIST } from './database.ts';
 import { markSelected, NORMAL } from './dirty.ts';
 import { RowBuffer } from './rowBuffer.ts';
-import { STALE_STEP, SUMMARISE_ANEW } from './stale.ts';
+import { STALE_STEP } from './stale.ts';
 
-const STALE_PERIODS = (schema: 'main' | 'temp') => `
--- Effects that wait for refresh. channel: -1 for all. last, tx: the rows of summary_period from there on are done.
-CREATE TABLE ${schema}.stale_period (
-  lane INTEGER NOT NULL, channel INTEGER NOT NULL, first INTEGER NOT NULL, until INTEGER NOT NULL,
-  last INTEGER NOT NULL, tx INTEGER NOT NULL, PRIMARY KEY (lane, channel, first, until)
-) WITHOUT ROWID;`;
-
-/** Finds the summaries of a `PeriodEffect` without reading others. */
-export const DEPENDENCES: Addition = {
-  name: 'summary_period',
-  create: `
--- The time of each summary's last record, and how much earlier its first one is. The rows of its earlier versions stay.
--- lane: its kind and the magnitude of the length, so that a lookup needs one narrow range per lane.
-CREATE TABLE summary_period (
-  lane INTEGER NOT NULL, last INTEGER NOT NULL, tx INTEGER NOT NULL, length INTEGER NOT NULL, PRIMARY KEY (lane, last, tx)
-) WITHOUT ROWID;
--- The period of all summaries that name a node in one way.
-CREATE TABLE handle_period (handle INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL);
-${STALE_PERIODS('main')}
-${SUMMARISE_ANEW}`,
-  substitute: STALE_PERIODS('temp'),
-};
+// The tables `summary_period` and `handle_period` find the summaries of a `PeriodEffect` without reading other summaries.
 
 /** The longest period in each lane of a kind: a minute, an hour, two days, two months, any. */
 const LENGTHS_US = [6e7, 3.6e9, 1.728e11, 5.184e12, Number.MAX_SAFE_INTEGER];

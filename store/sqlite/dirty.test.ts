@@ -8,12 +8,13 @@ import { readEverything } from '../conformance/readEverything.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { Appender } from './append.ts';
 import type { Database } from './database.ts';
+import { SUMMARISE_AGAIN } from './migrations/rebuild.ts';
 import { openDatabase } from './openDatabase.ts';
 import { Parts } from './parts.ts';
 import { refreshChunk } from './refresh.ts';
 import { Retention } from './retention.ts';
 import { openSqliteStore } from './sqliteStore.ts';
-import { STALE_STEP, SUMMARISE_ANEW } from './stale.ts';
+import { STALE_STEP } from './stale.ts';
 import { Summariser } from './summariser.ts';
 
 const channel = 'mychannel';
@@ -145,7 +146,7 @@ test('reports a waiting past after each chunk while all summaries are computed a
   await store.append(numbers(1, STALE_STEP + 100).map((n) => seen(n, { ms: n - 2 * DAY })));
   await store.append([seen(0)]);
   await store.refresh();
-  one.db.exec(SUMMARISE_ANEW);
+  one.db.exec(SUMMARISE_AGAIN);
   for (let chunk = 0; chunk < 2; chunk++) {
     await store.refresh({ limit: STALE_STEP / 2 });
     expect((await store.backlog()).past).toBeDefined();

@@ -173,10 +173,10 @@ export class Dirty {
     }
   }
 
-  /** Since when the oldest mark has waited, without the time for which it was postponed on purpose. Leaves out the past, and marks of earlier releases. */
+  /** Since when the oldest mark has waited, without the time for which it was postponed on purpose. Leaves out the past. */
   oldest(now: number): number | null {
     const hold = now - readCounter(this.#db, 'heldAt') < HOLD_VALID_US ? readCounter(this.#db, 'hold') : 0;
-    const sql = 'SELECT min(since) + ?2 FROM dirty WHERE priority = ?1 AND since > 0 AND since <= ?3 - ?2';
+    const sql = 'SELECT min(since) + ?2 FROM dirty WHERE priority = ?1 AND since <= ?3 - ?2';
     const times = [FAILED, NORMAL, PROVISIONAL]
       .map((priority) => this.#db.number(sql, priority, priority === PROVISIONAL ? hold : 0, now))
       .filter((time) => time > 0);

@@ -17,11 +17,8 @@ const IS_LARGE = `(what = ${STALE_ALL} OR what = ${STALE_BLOCKS} AND until - fir
 const SETTLED_WITHOUT_CODE = `FROM shape CROSS JOIN summary INDEXED BY summary_shape ON summary.shape = shape.key
     WHERE ${HAS_NO_CODE} AND NOT EXISTS (SELECT 1 FROM unsettled WHERE unsettled.tx = summary.tx)`;
 
-/** The second alternative is `isUndecided`. */
 const UNDECIDED = `SELECT summary.tx ${SETTLED_WITHOUT_CODE} AND summary.started BETWEEN ?2 AND ?3 AND summary.block = -1
-      AND (EXISTS (SELECT 1 FROM read_basis WHERE read_basis.tx = summary.tx AND basis GLOB '${ABSENCE}*')
-      OR shape.json ->> 'state' = 'unknown' AND EXISTS (SELECT 1 FROM edges, json_each(edges.json) AS edge WHERE edges.key = summary.edges
-        AND (edge.value ->> 0 = 'broadcast' OR edge.value ->> 0 = 'endorse' AND edge.value ->> 3 = 1)))`;
+      AND EXISTS (SELECT 1 FROM read_basis WHERE read_basis.tx = summary.tx AND basis GLOB '${ABSENCE}*')`;
 
 function timesAround(times: BlockTimes, channel: number, first: number, last: number): [from: number, until: number] {
   const previous = times.ofNeighbour(channel, first, '<');

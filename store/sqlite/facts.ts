@@ -3,7 +3,7 @@ import { approximateTime } from '#base/timestamps.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import type { Network } from '#trace/topology/network.ts';
-import { ALL_TIME, effectsOfChange, type FactEffect, type NetworkState } from '../core/factEffects.ts';
+import { effectsOfChange, type FactEffect, type NetworkState } from '../core/factEffects.ts';
 import { normalId } from '../core/normalId.ts';
 import { FACTS_BETWEEN_CLEANUPS, redundantFacts } from '../core/redundantFacts.ts';
 import { noteArrival, POINT } from './arrivals.ts';
@@ -143,17 +143,6 @@ export class Facts {
       writeCounter(this.#db, 'appliedFacts', to);
       this.#db.run('DELETE FROM arrival WHERE version <= ?', to - KEPT_ARRIVALS);
     }
-  }
-
-  /** Earlier releases took nodes with the same common name for one. */
-  get needsRepair(): boolean {
-    return readCounter(this.#db, 'sharedNames') === 0 && this.network().hasSharedNames;
-  }
-
-  /** Marks all summaries. Requires a write transaction. */
-  repair(): void {
-    this.#mark([ALL_TIME]);
-    writeCounter(this.#db, 'sharedNames', 1);
   }
 
   /** Follows the writing of summaries, in the same transaction, because the applied version may not be the one that they used. */

@@ -10,6 +10,8 @@ const SETTLED_MS = 1000;
 export interface FollowedFileModules {
   /** Opens the file at the path. */
   readonly open: () => Database;
+  /** Whether a database is a temporary copy that the file itself should replace now. */
+  readonly isOutdatedCopy?: (db: Database) => boolean;
   /** Called after another file, or the same one again, was opened, and before anything is read from it or written to it. */
   readonly onReopened: () => void;
 }
@@ -80,13 +82,13 @@ export class FollowedFile {
     this.#db?.close();
   }
 
-  #isInPlace({ immutable }: Database): boolean {
+  #isInPlace(db: Database): boolean {
     const log = identityAt(`${this.path}-wal`);
     // Another process writes to the file that was opened as immutable.
-    if (immutable && log !== null) {
+    if (db.immutable && log !== null) {
       return false;
     }
-    if (identityAt(this.path) !== this.#file) {
+    if (identityAt(this.path) !== this.#file || this.#modules.isOutdatedCopy?.(db) === true) {
       return false;
     }
     this.#log = log;

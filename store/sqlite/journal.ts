@@ -1,12 +1,7 @@
-import { StoreError } from '../errors.ts';
 import { type JournalEntry, journalLimit, type NewJournalEntry } from '../journal.ts';
 import type { Database } from './database.ts';
 
 export function addToJournal(db: Database, entry: NewJournalEntry): JournalEntry {
-  // The table of an older store that is read-only is a temporary one, to which SQLite would write.
-  if (db.readOnly) {
-    throw new StoreError('read_only', `${db.path} was opened read-only.`);
-  }
   const { at, by, verified, kind, subject, content } = entry;
   const json = JSON.stringify({ at, by, verified, kind, subject, content });
   const [row] = db.write(() => db.all('INSERT INTO journal (json) VALUES (?) RETURNING seq, json', json));

@@ -74,12 +74,6 @@ export class KeyIndex {
     }
   }
 
-  /** Like `add`, for a record that an earlier release may have indexed. */
-  replace(tx: Transaction, record: TraceRecord): void {
-    this.#deleteUses(tx, record);
-    this.add(tx, record);
-  }
-
   /** Writes the rows in the table's order, so that each page is touched only once. Requires a write transaction. */
   flush(): void {
     for (const entry of this.#waiting.toSorted((a, b) => a[0] - b[0])) {
@@ -111,12 +105,11 @@ export class KeyIndex {
     }
   }
 
-  /** Earlier releases gave the place 0 to all but writes. */
   #deleteUses(tx: Transaction, record: TraceRecord): readonly Entry[] {
     const entries = entriesOf(tx, record);
     for (const entry of entries) {
       for (const place of placesOf(record, entry)) {
-        this.#db.run('DELETE FROM key_use WHERE hash = ? AND place IN (?, 0) AND tx = ?', entry.hash, place, tx.key);
+        this.#db.run('DELETE FROM key_use WHERE hash = ? AND place = ? AND tx = ?', entry.hash, place, tx.key);
       }
     }
     return entries;

@@ -12,8 +12,7 @@ export function markOutdated(parts: Parts): void {
   for (const range of outdatedBases(readMarkOf(parts), now)) {
     if (db.get(`SELECT 1 ${IN_RANGE} LIMIT 1`, ...range) !== undefined) {
       parts.write(() => {
-        // The retention of an earlier release leaves the bases of deleted transactions behind.
-        markSelected(db, now, NORMAL, `SELECT key FROM tx WHERE key IN (SELECT tx ${IN_RANGE})`, ...range);
+        markSelected(db, now, NORMAL, `SELECT tx ${IN_RANGE}`, ...range);
         db.run(`DELETE ${IN_RANGE}`, ...range);
       });
     }

@@ -1,13 +1,11 @@
 import { formatTime } from '#base/timestamps.ts';
 import { StoreError } from '../errors.ts';
 import type { Backlog } from '../traceStore.ts';
-import { readCounter, writeCounter } from './counters.ts';
 import type { Mark } from './dirty.ts';
 import type { Parts } from './parts.ts';
 import { markOutdated } from './readBases.ts';
-import { hasQueue } from './schema.ts';
 import { expandStale, isAnyStale } from './expandStale.ts';
-import { isSummarisingAnew, leftOfAll } from './stale.ts';
+import { leftOfAll } from './stale.ts';
 import { Summariser } from './summariser.ts';
 import { nextToSettle, settle } from './unsettled.ts';
 
@@ -37,9 +35,6 @@ export function refreshChunk(
     const change = db.read(() => parts.facts.pendingChange());
     parts.write(() => parts.facts.apply(change));
   }
-  if (db.read(() => parts.facts.needsRepair)) {
-    parts.write(() => parts.facts.repair());
-  }
   if (isAnyStale(db)) {
     parts.write(() => expandStale(parts, dirty.hasRoom));
   }
@@ -57,9 +52,6 @@ export function refreshChunk(
       // Between two steps of a large mark, the queue must not look finished.
       if (isAnyStale(db) && dirty.hasRoom) {
         expandStale(parts);
-      }
-      if (readCounter(db, 'unindexed') > 0 && dirty.count() === 0 && !isSummarisingAnew(db)) {
-        writeCounter(db, 'unindexed', 0);
       }
     });
   }
@@ -106,10 +98,7 @@ export function dueInMs(parts: Parts, quietMs = 0): number | null {
 }
 
 export function readBacklog(parts: Parts): Backlog {
-  const { db, dirty } = parts;
-  if (!hasQueue(db)) {
-    return { transactions: countWaiting(parts), oldestAt: null };
-  }
+  const { dirty } = parts;
   const oldest = dirty.oldest(parts.now());
   const { present, past, pastUntil } = dirty.waiting(parts.now());
   return {

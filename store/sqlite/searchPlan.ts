@@ -1,7 +1,6 @@
 import type { NumberAttribute } from '#trace/search/attributes.ts';
 import type { Condition, RangeTest } from '#trace/search/condition.ts';
-import { hasAddition } from './addition.ts';
-import { BLOCK_PERIODS, blocksOfPeriod } from './blockPeriods.ts';
+import { blocksOfPeriod } from './blockPeriods.ts';
 import type { Database } from './database.ts';
 import { indexWalk, listWalk, type Place, skippingWalk, type Stretch, type Walk } from './indexWalk.ts';
 import type { Parts } from './parts.ts';
@@ -65,7 +64,7 @@ export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Gene
     return;
   }
   let inOrder = walkOf(sorted);
-  if (sorted === 'block' && hasAddition(db, BLOCK_PERIODS) && counts.isComplete()) {
+  if (sorted === 'block' && counts.isComplete()) {
     inOrder = skippingWalk(db, partOf(sorted), blocksOfPeriod(db, rangeOf('started'), shapes));
   } else if (sorted === 'started' && shapes !== null && !hasOnlyMatches && areRare(db, shapes, inOrder, window)) {
     inOrder = walkOf(sorted, shapes);

@@ -1,7 +1,6 @@
 import type { SQLInputValue } from 'node:sqlite';
 import { ASKED_IN, SHAPE_ATTRIBUTES, type ShapeAttribute } from '#trace/search/attributes.ts';
 import { type Condition, type Junction, testsOf, type TextTest } from '#trace/search/condition.ts';
-import { STATE_OF_SHAPE } from './shapes.ts';
 
 export interface Sql {
   readonly sql: string;
@@ -33,7 +32,7 @@ const SOURCES: Partial<Record<ShapeAttribute, Source>> = {
   chaincode: 'shape.chaincode',
   function: 'shape.function',
   code: "coalesce(shape.code, 'NONE')",
-  state: STATE_OF_SHAPE,
+  state: `shape.json ->> '$.state'`,
   creator: 'shape.creator',
   unnamedCreator: unnamed('shape.creator'),
   starter: `coalesce(shape.creator, (SELECT value FROM ${each('participants').from} WHERE value = ${unnamed('value')}))`,

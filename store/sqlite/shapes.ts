@@ -3,7 +3,7 @@ import type { Channels } from './channels.ts';
 import type { Database } from './database.ts';
 import { textHash } from './dictionary.ts';
 import { type Shape, SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
-import { stateByCode, type TxState } from '#trace/states.ts';
+import type { TxState } from '#trace/states.ts';
 
 /**
  * The fields that many summaries share. They contain all names, and so everything that a search can filter by except ID, time and block.
@@ -13,17 +13,13 @@ export type SummaryShape = Shape;
 type ShapeOutline = Omit<Shape, 'channel' | 'type' | 'endorsers'>;
 type OutlineFields = readonly [
   code: string | null,
-  state: TxState | null,
+  state: TxState,
   findings: Shape['findings'],
   chaincode: string | null,
   name: string | null,
   creator: string | null,
   participants: Shape['participants'] | null,
 ];
-
-/** SQL equivalent of `stateByCode` for a row of `shape`. */
-export const STATE_OF_SHAPE = `coalesce(shape.json ->> '$.state',
-  CASE WHEN shape.code IS NULL THEN 'unknown' WHEN shape.code = 'VALID' THEN 'valid' ELSE 'invalid' END)`;
 
 /** Sorted edges: point, from, to, and whether the call failed. Durations are in the summary's bytes. */
 export type EdgeShape = readonly (readonly [point: string, from: string | null, to: string, failed: 0 | 1])[];
@@ -71,8 +67,7 @@ export class Shapes {
   shape(key: number): SummaryShape {
     let shape = this.#shapes.get(key);
     if (shape === undefined) {
-      const stored = JSON.parse(this.#json('shape', key)) as SummaryShape & { readonly state?: TxState };
-      shape = { ...stored, state: stored.state ?? stateByCode(stored.code) };
+      shape = JSON.parse(this.#json('shape', key)) as SummaryShape;
       this.#shapes.set(key, shape);
     }
     return shape;
@@ -90,7 +85,7 @@ export class Shapes {
     ) as OutlineFields;
     return {
       code,
-      state: state ?? stateByCode(code),
+      state,
       findings,
       chaincode,
       function: name,

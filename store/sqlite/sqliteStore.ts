@@ -38,14 +38,13 @@ import { indexContents } from './contentsIndex/segments.ts';
 import { readCheckpoints } from './checkpoints.ts';
 import { readCounter } from './counters.ts';
 import { asStoreError } from './database.ts';
-import { openDatabase, type StoreFileOptions } from './openDatabase.ts';
+import { isOutdatedCopy, openDatabase, type StoreFileOptions } from './openDatabase.ts';
 import { exportRecords } from './exportRecords.ts';
 import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncidents } from './incidents.ts';
 import { addToJournal, readJournal } from './journal.ts';
 import { FollowedFile } from './followedFile.ts';
-import { checkFormerResolutions } from './formerResolution.ts';
-import { HISTORY_INDEXES } from './historyIndexes.ts';
 import { IdScan } from './idScan.ts';
+import { continueBackfills } from './migrations/continueBackfills.ts';
 import { Parts } from './parts.ts';
 import { dueInMs, readBacklog, refreshChunk, settleChunk } from './refresh.ts';
 import { Retention } from './retention.ts';
@@ -53,19 +52,16 @@ import { rowsOf } from './rows.ts';
 import { SearchRun, type SearchRunOptions } from './search.ts';
 import { SqliteTraceSource } from './statistics/traceSource.ts';
 import { writeVersion } from './statistics/unsettledTimes.ts';
-import { continueIndexes } from './steppedIndex.ts';
 import { SumWriter } from './sums/sumWriter.ts';
 
 /** A step of each kind of background work takes about as long as refreshing this many traces. */
-const TRACES_PER_STEP = { indexes: 100, shortenedIds: 250, contents: 500, sums: 100 };
+const TRACES_PER_STEP = { backfills: 100, contents: 500, sums: 100 };
 /** A search stops at the limit of a count. Beyond this one, sums are faster. */
 const MAX_SEARCHED_COUNT = 50_000;
 /** So many steps of a search cost about as much as reading the sums of years. */
 const STEPS_BEFORE_SUMS = 4;
 
 export interface SqliteStoreOptions extends StoreFileOptions {
-  /** Milliseconds since 1970 (`Date.now`). */
-  readonly clock?: () => number;
   /** Called after the file was replaced and the new one was opened. The new file may lack earlier records. */
   readonly onReopened?: () => void;
 }
@@ -74,7 +70,7 @@ export interface SqliteStoreOptions extends StoreFileOptions {
  * A store in one SQLite file. `:memory:` keeps it in memory. The parent folder is created if necessary. Several processes can use one file
  * at the same time. Readers never wait for the writer, and writers wait for each other up to the busy timeout.
  *
- * Rejects with `StoreError`: `not_a_store`, `newer_version`, `cannot_open`, `read_only`, `corrupt`.
+ * Rejects with `StoreError`: `not_a_store`, `newer_version`, `cannot_open`, `read_only`, `busy`, `disk_full`, `corrupt`.
  */
 export async function openSqliteStore(path: string, options?: SqliteStoreOptions): Promise<TraceStore> {
   const backend = new SqliteBackend(path, options);
@@ -106,7 +102,7 @@ class SqliteBackend implements Backend {
   constructor(path: string, options: SqliteStoreOptions = {}) {
     const { clock, onReopened = () => {} } = options;
     this.#clock = clock;
-    this.#file = new FollowedFile({ open: () => openDatabase(path, options), onReopened });
+    this.#file = new FollowedFile({ open: () => openDatabase(path, options), isOutdatedCopy, onReopened });
   }
 
   /** The parts for the current database. @throws StoreError `gone`, `closed` */
@@ -138,7 +134,7 @@ class SqliteBackend implements Backend {
     };
   }
 
-  /** Lets other work run while the traces of an earlier format are counted. Waits only for the first count, because the verdict asks too. */
+  /** Lets other work run while `TotalsScan` counts the traces. Waits only for the first count, because the verdict asks too. */
   async prepareTotals(): Promise<void> {
     const { counts } = this.#do(() => this.#parts);
     // The question itself reports a store that fails.
@@ -175,12 +171,7 @@ class SqliteBackend implements Backend {
         await setImmediate();
       }
     }
-    const isBuilding = await this.#repeat(limit / TRACES_PER_STEP.indexes, () =>
-      continueIndexes(this.#parts.db, HISTORY_INDEXES),
-    );
-    const isChecking = await this.#repeat(limit / TRACES_PER_STEP.shortenedIds, () =>
-      checkFormerResolutions(this.#parts),
-    );
+    const isBackfilling = await this.#repeat(limit / TRACES_PER_STEP.backfills, () => continueBackfills(this.#parts));
     let refreshed = 0;
     let remaining: number;
     for (;;) {
@@ -196,7 +187,7 @@ class SqliteBackend implements Backend {
     const isSumming =
       this.#do(() => this.#current.sums.isDueAfter(refreshed, remaining, quietMs > 0)) &&
       (await this.#repeat(limit / TRACES_PER_STEP.sums, () => this.#current.sums.step()));
-    const due = isBuilding || isChecking || isIndexing || isSumming ? 0 : this.#do(() => dueInMs(this.#parts, quietMs));
+    const due = isBackfilling || isIndexing || isSumming ? 0 : this.#do(() => dueInMs(this.#parts, quietMs));
     return { refreshed, remaining, ...(due !== null && { dueInMs: due }) };
   }
 
@@ -345,8 +336,8 @@ class SqliteBackend implements Backend {
   }
 
   async dropBefore(time: string, sumsTime?: string): Promise<{ readonly records: number; readonly traces: number }> {
-    // Without them, each step would read all transactions.
-    await this.#repeat(Infinity, () => continueIndexes(this.#parts.db, HISTORY_INDEXES));
+    // Retention needs complete indexes, both to find old rows quickly and to delete all entries of a transaction.
+    await this.#repeat(Infinity, () => continueBackfills(this.#parts));
     const sums =
       sumsTime === undefined ? null : { since: retentionTime(sumsTime), nodes: await this.ask(NETWORK_RULES.nodes) };
     const dropped = await this.#drop(this.#do(() => new Retention(this.#parts, time).keeping(sums)));

@@ -3,7 +3,6 @@ import type { Database } from './database.ts';
 /**
  * Marks in the table `stale` represent many dirty transactions at once. A new record about a block therefore costs only one
  * row, which refresh expands later (expandStale.ts).
- * The numbers 2 to 4 occur only in files of earlier formats, whose summaries are all computed again.
  */
 
 /** All transactions, or those with keys up to `until` if that is not 0. */
@@ -16,11 +15,6 @@ export const STALE_UNDECIDED = 5;
 /** A large mark is expanded by about this many transactions at a time. */
 export const STALE_STEP = 1000;
 
-/** Refresh then recreates all summaries. */
-export const SUMMARISE_ANEW = `
-INSERT OR IGNORE INTO stale (what, channel, first, until) SELECT ${STALE_ALL}, 0, 0, 0 FROM tx LIMIT 1;
-`;
-
 export function markStale(db: Database, what: number, channel = 0, first = 0, until = 0): void {
   db.prepare('INSERT OR IGNORE INTO stale (what, channel, first, until) VALUES (?, ?, ?, ?)').run(
     what,
@@ -32,6 +26,3 @@ export function markStale(db: Database, what: number, channel = 0, first = 0, un
 
 /** About how many transactions a pass over all of them has left, once it has begun. */
 export const leftOfAll = (db: Database): number => db.number(`SELECT sum(until) FROM stale WHERE what = ${STALE_ALL}`);
-
-export const isSummarisingAnew = (db: Database): boolean =>
-  db.get(`SELECT 1 FROM stale WHERE what = ${STALE_ALL}`) !== undefined;

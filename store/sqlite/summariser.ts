@@ -16,7 +16,7 @@ import { RelatedTraces } from './relatedTraces.ts';
 import { RowBuffer } from './rowBuffer.ts';
 import { readMarkOf, rowsOf } from './rows.ts';
 import type { SummaryRow } from './summaryCodec.ts';
-import { SHORTENED, type Transaction } from './transactions.ts';
+import { SHORTENED } from './transactions.ts';
 import { SUMMARY_FIELDS } from './unsettled.ts';
 
 const COLUMNS = SUMMARY_FIELDS.join(', ');
@@ -35,8 +35,6 @@ export class Summariser {
   readonly #related = new RelatedTraces();
   readonly #dependences = new Map<Outlines, Dependence>();
   #network: VersionedState | null = null;
-  /** Rows that an earlier format stored, whose keys must be indexed. For newer ones, `append` does this. */
-  readonly #unindexed: (readonly [Transaction, EvidenceReader])[] = [];
   /** Messages about traces for which `assemble` failed, and the first error. */
   readonly failures: string[] = [];
   cause: unknown;
@@ -56,7 +54,6 @@ export class Summariser {
     const assembler = new TraceAssembler(rowsOf(parts, reader), readMarkOf(parts));
     const now = parts.now();
     this.#network = parts.facts.state();
-    const unindexed = readCounter(parts.db, 'unindexed');
     const outline = (trace: Row) => {
       const evidence = evidenceOf(reader, trace);
       try {
@@ -73,9 +70,6 @@ export class Summariser {
     };
     for (const [key] of this.marks) {
       const tx = rows.get(key);
-      if (tx !== undefined && key <= unindexed) {
-        this.#unindexed.push([tx, reader]);
-      }
       const trace = tx === undefined ? null : reader.traceOf(tx);
       const outlines = trace === null ? null : outline(trace);
       if (outlines !== undefined) {
@@ -97,7 +91,7 @@ export class Summariser {
    * removed meanwhile is left out, because another connection has summarised or deleted it.
    */
   write(): void {
-    const { dirty, keys } = this.#parts;
+    const { dirty } = this.#parts;
     const current = new Map(dirty.of(this.marks.map(([key]) => key)).map((mark) => [mark[0], mark]));
     const waiting = this.marks.filter(([key, since]) => current.get(key)?.[1] === since);
     const written = waiting.map(([key]) => key);
@@ -108,13 +102,6 @@ export class Summariser {
     this.#writeSummaries(written.filter((key) => this.#outlines.has(key)));
     dirty.remove(waiting.filter(([key, , marked]) => current.get(key)?.[2] === marked).map(([key]) => key));
     this.#parts.facts.reconcile(this.#network!);
-    keys.reset();
-    for (const [tx, reader] of this.#unindexed) {
-      for (const { record } of current.has(tx.key) ? reader.recordsOfRow(tx) : []) {
-        keys.replace(tx, record);
-      }
-    }
-    keys.flush();
   }
 
   /** An unchanged summary keeps its revision. */

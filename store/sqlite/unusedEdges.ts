@@ -1,4 +1,3 @@
-import type { Addition } from './addition.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import type { Database } from './database.ts';
 
@@ -6,13 +5,6 @@ import type { Database } from './database.ts';
 const SWEPT_SHARE = 0.1;
 /** Reading this many summaries takes about as long as deleting a row. */
 const READS_PER_ROW = 20;
-
-export const UNSEEN_EDGES: Addition = {
-  name: 'unseen_edges',
-  create: `
--- During a sweep, the edges that no summary has been seen to use. A writer that looks one up removes it (shapes.ts).
-CREATE TABLE unseen_edges (key INTEGER PRIMARY KEY);`,
-};
 
 /** Also the edges of blocks, to which those of traces refer (`EdgeParts`). */
 const markSeen = (summaries: string) => `WITH used AS MATERIALIZED (SELECT DISTINCT edges FROM ${summaries})

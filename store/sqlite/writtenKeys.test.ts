@@ -4,7 +4,6 @@ import { record } from '../conformance/exampleRecords.ts';
 import { WrittenKeys } from '../core/conflictWriters.ts';
 import { runSync } from '../core/task.ts';
 import { Appender } from './append.ts';
-import { writeCounter } from './counters.ts';
 import type { Database } from './database.ts';
 import { openDatabase } from './openDatabase.ts';
 import { Parts } from './parts.ts';
@@ -92,7 +91,7 @@ describe('the writer of a key after it was read', () => {
 
   test('finds no writer of an absent key while an older store is still being indexed', () => {
     const keys = written(A);
-    writeCounter(db, 'unindexed', 1);
+    db.exec(`INSERT INTO backfill VALUES ('keys', 1)`);
     expect(runSync(keys.changeOf({ ...READ, version: null }, { block: 2, index: 0 }))).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import { appliedWrites, type Placement, placementOf, placeOf } from '../core/keyUses.ts';
 import type { KeyRows, KeyWrite } from '../core/rows.ts';
-import { readCounter } from './counters.ts';
+import { isBackfilling } from './backfills.ts';
 import { textHash } from './dictionary.ts';
 import type { Parts } from './parts.ts';
 import type { SummaryRow } from './summaryCodec.ts';
@@ -13,8 +13,8 @@ export function keyRows(parts: Parts): KeyRows {
   const { db, channels } = parts;
   return {
     lastWrite(channel, namespace, key, before) {
-      // While the keys of an older store are being indexed, the last write may be missing.
-      if (readCounter(db, 'unindexed') > 0) {
+      // Until all keys are indexed, the last write may be missing.
+      if (isBackfilling(db, 'keys')) {
         return null;
       }
       const sql =

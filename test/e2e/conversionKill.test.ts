@@ -28,14 +28,14 @@ test.each([
 ])('opens a store of $commit whole after SIGKILL in each step of its conversion', async ({ format, records }) => {
   const path = join(folder, `${format}.db`);
   writeFileSync(path, gunzipSync(readFileSync(vectorPath(`stores/sqlite-${format}.db.gz`))));
-  // Each run continues the one before. They end in the change of the schema, the marking of all traces, and the second chunk of summaries.
-  const formats = [1, 2, 3].map((fatal) => {
+  // Each run continues the one before. They end in the change of the schema, in two backfills, and among the chunks of summaries.
+  const formats = [1, 2, 3, 3].map((fatal) => {
     const { signal, stderr } = spawnSync(process.execPath, [CHILD, path, String(fatal)], { encoding: 'utf8' });
     expect({ signal, stderr }).toEqual({ signal: 'SIGKILL', stderr: '' });
     expect(pragma(path, 'integrity_check')).toBe('ok');
     return pragma(path, 'user_version');
   });
-  expect(formats).toEqual([format, 8, 8]);
+  expect(formats).toEqual([format, 9, 9, 9]);
 
   const store = await openSqliteStore(path);
   const copy = await openSqliteStore(':memory:');

@@ -110,9 +110,10 @@ async function copyRows(path: string, copies: number): Promise<void> {
     insert.run(copy);
   }
   // As in a store of an earlier format, the next refresh then counts all summaries.
-  for (const table of ['period_sum', 'unsummed', 'sampled', 'channel_total', 'uncounted']) {
-    db.exec(`DROP TABLE IF EXISTS ${table}`);
+  for (const table of ['period_sum', 'unsummed', 'sampled', 'channel_total']) {
+    db.exec(`DELETE FROM ${table}`);
   }
+  db.exec(`INSERT OR REPLACE INTO backfill SELECT 'counts', max(tx) FROM summary`);
   db.exec('COMMIT');
   db.close();
 }

@@ -1,7 +1,6 @@
 import { hash, randomUUID } from 'node:crypto';
 import { copyFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { copyStore } from '#app/cli/store/copyStore.ts';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
@@ -13,6 +12,7 @@ import { StoreError } from '#store/errors.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { downgradeStore } from '#test/kit/trace/olderStore.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { logRecords, recordsOf } from './assembleRecorded.ts';
 
@@ -138,9 +138,8 @@ test('keeps the IDs that were acknowledged in a store without stored incidents, 
   for (const id of Object.keys(EARLIER_IDS)) {
     await acknowledge(earlier, id);
   }
-  const file = new DatabaseSync(path);
-  file.exec('DROP TABLE incident');
-  file.close();
+  await earlier.close();
+  downgradeStore(path, 7, 'DROP TABLE incident');
   for (const readOnly of [true, false]) {
     const store = await open(path, readOnly);
     const report = await read(store);

@@ -12,7 +12,7 @@ import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { english } from '#trace/texts/render.ts';
 import { configuredNetworks, withStores } from '../access/storeFiles.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
-import { sqliteFileOf, isReadOnlyFile, openConfiguredStore } from '#app/store/configuredStore.ts';
+import { sqliteFileOf, isReadOnlyFile, openStoreToRead } from '#app/store/configuredStore.ts';
 import { hasSources } from '#app/config/options/collectorOptions.ts';
 import { type Check, checkLines } from '../check.ts';
 import { DISCOVERING_SOURCES, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
@@ -85,7 +85,7 @@ async function storeChecks(options: Options): Promise<Check[]> {
   }
   try {
     const isReadOnly = isReadOnlyFile(options);
-    const store = await openConfiguredStore(options, { mustExist: true, readOnly: isReadOnly });
+    const store = await openStoreToRead(options);
     const info = await store.info();
     const nodes = await store.nodes();
     const { incidents } = await shownIncidents(store);

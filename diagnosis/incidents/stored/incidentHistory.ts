@@ -7,10 +7,10 @@ import type { Incident, IncidentReport, RetiredIncident } from '../incident.ts';
 import type { Look } from '../reading/horizon.ts';
 import type { IncidentStore, WholeIncidentSource } from './incidentStore.ts';
 import { IncidentTable } from './incidentTable.ts';
+import { recoverUnstoredIncidents } from './migrations/unstoredIncidents.ts';
 import { type BasisChange, basisReader, changeOf } from './periodBasis.ts';
 import { reconcile } from './reconcile.ts';
-import { endedAtOf, isOfEarlierRelease, type StoredIncident } from './storedIncident.ts';
-import { unstoredIncidents } from './unstoredIncidents.ts';
+import { endedAtOf, type StoredIncident } from './storedIncident.ts';
 
 type Store = IncidentStore & Pick<WholeIncidentSource, 'journal'>;
 
@@ -59,11 +59,7 @@ export class IncidentHistory {
     const isKept = (one: StoredIncident) => !isDeleted(one);
     const known = current.map(({ incident }) => incident);
     const derived = derivedIn(withoutNewSilences(report, lag, known), this.#now()).filter(isKept);
-    // Their rows are saved first, so any other row proves that none of them is missing.
-    const stored =
-      this.#isFirst && all.values().every(isOfEarlierRelease)
-        ? await unstoredIncidents(this.#store, all, evidence, derived)
-        : all;
+    const stored = this.#isFirst ? await recoverUnstoredIncidents(this.#store, all, evidence, derived) : all;
     this.#isFirst = false;
     const endOfWithdrawn = ({ from, evidence: seen }: Incident) => {
       const last = Math.max(Date.parse(from), Date.parse(seen.at(-1)?.at ?? from));

@@ -2,7 +2,8 @@ import { crc32 } from 'node:zlib';
 import { inBatches } from '#base/inBatches.ts';
 import { SECOND } from '../../signals/time.ts';
 import { type IncidentStore, ROWS_AT_ONCE } from './incidentStore.ts';
-import { decodeIncident, encodeIncident, isOfEarlierRelease, type StoredIncident } from './storedIncident.ts';
+import { isOfEarlierRelease } from './migrations/unstoredIncidents.ts';
+import { decodeIncident, encodeIncident, type StoredIncident } from './storedIncident.ts';
 
 /** Growing counts and evidence are saved this often, and a failed write is retried after this time. */
 export const SAVE_MS = 30 * SECOND;

@@ -22,9 +22,6 @@ export interface StoredIncident {
   readonly retired?: { readonly successor: string | null; readonly endedAt: string | null };
 }
 
-/** Its ID is from a release that did not store incidents. */
-export const isOfEarlierRelease = ({ createdAt }: StoredIncident): boolean => createdAt === 0;
-
 export const periodOf = ({ from, to }: Incident): Period => ({
   from: Date.parse(from),
   to: to === null ? null : Date.parse(to),

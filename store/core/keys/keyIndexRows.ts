@@ -55,7 +55,7 @@ export interface CollectedBlocks {
 }
 
 export interface KeyIndexRows {
-  /** False while the keys of a store of an earlier release are not indexed. */
+  /** False while the keys are being indexed after a migration. */
   areKeysIndexed(): Loaded<boolean>;
   /** Whether a write of the key waits for its summary although its block counts as collected. */
   hasWaitingWrite(name: KeyName, range: Between): Loaded<boolean>;

@@ -1,36 +1,10 @@
-import type { Addition } from '../addition.ts';
 import { ByteReader, ByteWriter } from '../bytes.ts';
 import type { Database } from '../database.ts';
 import { RowBuffer } from '../rowBuffer.ts';
 import { type SearchedColumns, type TermRange, visitTerms } from './terms.ts';
 
-const SEGMENT_TABLE = 'contents_segment (last INTEGER PRIMARY KEY, stale INTEGER NOT NULL)';
-
-const discardOn = (event: 'INSERT' | 'DELETE', row: 'new' | 'old') => {
-  const segment = `(SELECT min(last) FROM contents_segment WHERE last >= ${row}.key)`;
-  return `CREATE TRIGGER contents_${row} AFTER ${event} ON contents WHEN ${segment} IS NOT NULL BEGIN
-    DELETE FROM contents_page WHERE segment = ${segment};
-    UPDATE contents_segment SET stale = 1 WHERE last = ${segment} AND NOT stale;
-  END;`;
-};
-
-/**
- * An inverted index of `contents`, in segments of consecutive rows. The transaction that deletes a row also deletes the pages of its
- * segment, so nothing remains of a masked or expired value. FTS5 needs milliseconds for each row to do that (`secure-delete`).
- */
-export const CONTENTS_INDEX: Addition = {
-  name: 'contents_segment',
-  create: `
--- A segment has the keys of contents after the previous segment, up to last. stale: it has no pages, and waits to be built again.
-CREATE TABLE ${SEGMENT_TABLE};
-CREATE INDEX contents_segment_stale ON contents_segment (last) WHERE stale;
--- Consecutive terms of a list (terms.ts), up to highest. data: each term, the differences of its rows' keys, and 0.
-CREATE TABLE contents_page (segment INTEGER NOT NULL, list INTEGER NOT NULL, highest REAL NOT NULL, data BLOB NOT NULL);
-CREATE INDEX contents_page_term ON contents_page (segment, list, highest);
-${discardOn('INSERT', 'new')}
-${discardOn('DELETE', 'old')}`,
-  substitute: `CREATE TABLE temp.${SEGMENT_TABLE}`,
-};
+// An inverted index of `contents`, in segments of consecutive rows. When a row is deleted, a trigger deletes the pages of its segment in
+// the same transaction, so nothing remains of a masked or expired value. FTS5 needs milliseconds for each row to do that (`secure-delete`).
 
 /** A segment ends at one of these limits, so that it is built in about 0.1 s. */
 export const SEGMENT_ROWS = 4096;

@@ -1,17 +1,5 @@
 import { WINDOW_US } from '../../core/occurrences.ts';
-import type { Addition } from '../addition.ts';
 import { type Database, IN_LIST } from '../database.ts';
-
-const tables = (schema: 'main' | 'temp') => `
--- How many traces of each kind retention has deleted, by the hour of their start (ExpiredKind).
-CREATE TABLE ${schema}.expired_sum (start INTEGER NOT NULL, channel TEXT NOT NULL, kinds NOT NULL, PRIMARY KEY (start, channel));
--- Which traces these are, so that none is counted twice. tie: as in summary, 48 bits of a hash of the ID.
-CREATE TABLE ${schema}.expired_trace (day INTEGER NOT NULL, tie INTEGER NOT NULL, PRIMARY KEY (day, tie)) WITHOUT ROWID;
--- The summaries of those among them that were read again.
-CREATE TABLE ${schema}.reread (started INTEGER NOT NULL, tx INTEGER NOT NULL, PRIMARY KEY (started, tx)) WITHOUT ROWID;
-`;
-
-export const EXPIRED_TABLES: Addition = { name: 'expired_sum', create: tables('main'), substitute: tables('temp') };
 
 export const HOUR_US = 3_600_000_000;
 export const DAY_US = 24 * HOUR_US;

@@ -1,5 +1,6 @@
 import { type ListedKey, MAX_LISTED_VERSIONS } from '#trace/keys/keyHistory.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
+import { isBackfilling } from '../backfills.ts';
 import { readCheckpoints } from '../checkpoints.ts';
 import { nameIn, scopeOf } from '../../core/keys/indexedUses.ts';
 import {
@@ -13,7 +14,6 @@ import {
 } from '../../core/keys/keyIndexRows.ts';
 import { END } from '../../core/keys/keyUsers.ts';
 import { POSITIONS } from '../../core/keyUses.ts';
-import { readCounter } from '../counters.ts';
 import { IN_LIST } from '../database.ts';
 import { textHash } from '../dictionary.ts';
 import { EncodedRecords } from '../encodedRecords.ts';
@@ -23,7 +23,7 @@ import { SUMMARY_COLUMNS, toSummary } from '../search.ts';
 import type { Sql } from '../shapeSql.ts';
 import { collectedBlocks } from './collectedBlocks.ts';
 import { nextNames } from './keyNames.ts';
-import { BANDS, hasKeyTables, scopeBits, unlistedHash } from './keyTables.ts';
+import { BANDS, scopeBits, unlistedHash } from './keyTables.ts';
 
 const EVERYWHERE = { after: 0, before: END };
 const FIELDS = ['rw_sets', 'conflict'] as const;
@@ -32,7 +32,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
   const { db, channels, decoder, transactions } = parts;
   const rowsOf = (keys: readonly TraceKey[]) => listedKeys(parts, [...keys]);
   return {
-    areKeysIndexed: () => hasKeyTables(db) && readCounter(db, 'unindexed') === 0,
+    areKeysIndexed: () => !isBackfilling(db, 'keys'),
     hasWaitingWrite(name, { after, before }) {
       const sql = `SELECT 1 FROM key_use CROSS JOIN dirty ON dirty.tx = key_use.tx LEFT JOIN summary ON summary.tx = key_use.tx
         WHERE hash = ? AND place > ? AND place < ? AND ~scope & ? = 0 AND summary.block IS NOT place / ${POSITIONS} LIMIT 1`;
@@ -71,18 +71,15 @@ function usersSql(parts: Parts, key: ShownKey, role: KeyRole, { after, before }:
   const { channel, namespace } = key.name;
   const band = BANDS[role];
   const shapes = parts.shapeSets.select(usersCondition(key, role));
-  const scopes = hasKeyTables(parts.db)
-    ? [scopeBits(scopeOf(channel, isUnlisted(role) ? { namespace } : key.name))]
-    : [];
   return {
     sql: `FROM key_use CROSS JOIN summary ON summary.tx = key_use.tx ${join}
-      WHERE hash = ? AND place > ? AND place < ? ${scopes.length === 0 ? '' : 'AND ~scope & ? = 0'}
+      WHERE hash = ? AND place > ? AND place < ? AND ~scope & ? = 0
         AND summary.block = (place - (${band})) / ${POSITIONS} AND +shape IN (${shapes.sql})`,
     values: [
       isUnlisted(role) ? unlistedHash(namespace) : textHash(key.name.key),
       band + after,
       band + before,
-      ...scopes,
+      scopeBits(scopeOf(channel, isUnlisted(role) ? { namespace } : key.name)),
       ...shapes.values,
     ],
   };

@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
 import { ALWAYS, has } from '#trace/search/condition.ts';
 import { nameIn, scopeOf } from '../../core/keys/indexedUses.ts';
-import { KEYS_BY_SCOPE } from '../historyIndexes.ts';
+import { AS_FORMAT_8 } from '#test/kit/trace/olderStore.ts';
+import { migrate } from '../fileFormat.ts';
+import { continueBackfills } from '../migrations/continueBackfills.ts';
+import { INDEX_STEP } from '../migrations/steppedIndex.ts';
+import { STORE_FORMAT } from '../migrations/storeFormat.ts';
 import { openDatabase } from '../openDatabase.ts';
-import { migrate } from '../schema.ts';
-import { continueIndexes, INDEX_STEP } from '../steppedIndex.ts';
+import { Parts } from '../parts.ts';
 import { nextNames } from './keyNames.ts';
 
 it.each([{ namespace: 'small' }, { channel: 'quiet' }, { shown: has('channel', 'is', ['quiet']) }])(
@@ -30,7 +33,7 @@ it.each([{ namespace: 'small' }, { channel: 'quiet' }, { shown: has('channel', '
     };
     const whole = { rows: [['z', small]], last: undefined };
     expect(nextNames(db, query)).toEqual(whole);
-    db.exec('DROP INDEX key_name_scope');
+    db.exec(`DROP INDEX key_name_scope; INSERT INTO backfill VALUES ('index:key_name_scope', '')`);
     const [name, scope] = nextNames(db, query).last!;
     expect(nextNames(db, { ...query, after: nameIn(scope, name) })).toEqual(whole);
     db.close();
@@ -39,13 +42,14 @@ it.each([{ namespace: 'small' }, { channel: 'quiet' }, { shown: has('channel', '
 
 it('builds the index in steps for names that are empty, composite or in several scopes', () => {
   const db = openDatabase(':memory:');
-  db.exec(`DROP INDEX key_name_scope;
+  db.exec(`${AS_FORMAT_8} DROP INDEX key_name_scope;
     WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < ${INDEX_STEP + 100})
     INSERT INTO key_name SELECT char(0) || (n / 3), n % 3, n FROM n UNION ALL VALUES ('', 0, 0), ('7', 0, 0)`);
-  migrate(db);
-  expect(continueIndexes(db, [KEYS_BY_SCOPE])).toBe(true);
+  migrate(db, STORE_FORMAT);
+  const parts = new Parts(db);
+  expect(continueBackfills(parts)).toBe(true);
   db.exec(`DELETE FROM key_name WHERE hash = 3; INSERT INTO key_name VALUES ('', 1, 0)`);
-  expect([1, 2].map(() => continueIndexes(db, [KEYS_BY_SCOPE]))).toEqual([true, false]);
+  expect([1, 2].map(() => continueBackfills(parts))).toEqual([true, false]);
   expect(db.all('PRAGMA integrity_check')).toEqual([['ok']]);
   db.close();
 });

@@ -2,9 +2,8 @@ import { relaxed } from '#trace/search/condition.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
 import { nameIn, scopeOf } from '../../core/keys/indexedUses.ts';
 import type { KeyNameQuery } from '../../core/keys/keyIndexRows.ts';
-import { hasAddition } from '../addition.ts';
+import { isBackfilling } from '../backfills.ts';
 import { type Database, IN_LIST, type Row } from '../database.ts';
-import { KEYS_BY_SCOPE } from '../historyIndexes.ts';
 import { AFTER_PREFIX } from './keyTables.ts';
 
 type NameRow = [name: string, scope: string];
@@ -27,8 +26,8 @@ export function nextNames(db: Database, query: KeyNameQuery): { rows: NameRow[];
     ORDER BY name, scope LIMIT ?`;
   const bounds = [name, name, scope, prefix];
   const asked = (scopes: Row[]) => JSON.stringify((scopes.flat() as string[]).filter(scopeTest(query)));
-  if (hasAddition(db, KEYS_BY_SCOPE)) {
-    const sql = `SELECT name, scope FROM key_name INDEXED BY ${KEYS_BY_SCOPE.name} WHERE scope ${IN_LIST} AND ${range}`;
+  if (!isBackfilling(db, 'index:key_name_scope')) {
+    const sql = `SELECT name, scope FROM key_name INDEXED BY key_name_scope WHERE scope ${IN_LIST} AND ${range}`;
     const rows = db.all(sql, asked(db.all(SCOPES)), ...bounds, limit) as NameRow[];
     return { rows, last: rows[limit - 1] };
   }

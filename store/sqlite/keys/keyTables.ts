@@ -1,23 +1,6 @@
 import { hash } from 'node:crypto';
 import { END } from '../../core/keys/keyUsers.ts';
-import type { Database } from '../database.ts';
 import { textHash } from '../dictionary.ts';
-
-export const KEY_SCOPES = `
--- scope: the bits (scopeBits) of each channel, namespace and collection in which the key was used. All bits in rows of earlier releases.
-ALTER TABLE key_use ADD COLUMN scope INTEGER NOT NULL DEFAULT -1;
-`;
-
-export const KEY_TABLES = (schema: 'main' | 'temp') => `
--- The keys of key_use in their order, for lists and prefixes.
-CREATE TABLE ${schema}.key_name (name TEXT NOT NULL, scope TEXT NOT NULL, hash INTEGER NOT NULL, PRIMARY KEY (name, scope)) WITHOUT ROWID;
--- Blocks whose transactions were read from the block itself.
-CREATE TABLE ${schema}.collected (channel INTEGER NOT NULL, number INTEGER NOT NULL, PRIMARY KEY (channel, number)) WITHOUT ROWID;
-`;
-
-/** False only for a read-only file that an earlier release wrote. */
-export const hasKeyTables = (db: Database): boolean =>
-  db.get(`SELECT 1 FROM main.sqlite_schema WHERE name = 'key_name'`) !== undefined;
 
 /**
  * `key_use.place` is the sum of one of these and the transaction's place, so each role of a key is one range of rows. A record without a

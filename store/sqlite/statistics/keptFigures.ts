@@ -28,7 +28,7 @@ export class KeptFigures {
   /** Requires a snapshot. @param question all besides the range on which the value depends */
   slot<Value>(question: unknown, range: TimeRange): Slot<Value> {
     const { db, counts } = this.#parts;
-    // Changes of unsettled summaries, and of those of an earlier format, are not noted.
+    // Changes of unsettled summaries, and of summaries that the backfill has not counted yet, are not noted.
     const version = counts.isComplete() && !this.#unsettled.isAnyIn(range) ? changesVersion(db) : null;
     if (version === null) {
       return { known: undefined, keep: (value) => value };

@@ -1,13 +1,5 @@
 import type { TimeRange } from '../../core/statistics/slices.ts';
-import { type Addition, hasAddition } from '../addition.ts';
 import type { Database } from '../database.ts';
-
-export const CHANGED_TIMES: Addition = {
-  name: 'changed_time',
-  create: `
--- The start times that the latest writes of summaries concerned, so that readers can keep their figures of other times.
-CREATE TABLE changed_time (version INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL);`,
-};
 
 const KEPT = 1000;
 const NEWEST = 'SELECT max(version) FROM changed_time';
@@ -20,9 +12,7 @@ export function noteChangedTimes(db: Database, times: readonly number[]): void {
   db.run(`DELETE FROM changed_time WHERE version <= (${NEWEST}) - ${KEPT}`);
 }
 
-/** Null if the file does not note changes. */
-export const changesVersion = (db: Database): number | null =>
-  hasAddition(db, CHANGED_TIMES) ? db.number(NEWEST) : null;
+export const changesVersion = (db: Database): number => db.number(NEWEST);
 
 export function mayHaveChanged(db: Database, version: number, { from, to }: TimeRange): boolean {
   const sql = `SELECT 1 FROM changed_time WHERE version > ?1 AND (version > ?1 + ${KEPT} OR first < ?3 AND last >= ?2)`;

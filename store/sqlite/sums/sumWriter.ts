@@ -7,8 +7,7 @@ import { PeriodSums, type SumRow } from './periodSums.ts';
 const DELAY_US = 30_000_000;
 /** While summaries wait or records keep coming, they probably change the same periods again. So sums are written only after every so many. */
 const BACKLOG_TRACES = 10_000;
-/** The work of taking in a summary of an earlier format, and of a write transaction. */
-const EARLIER_WORK = 5;
+/** The work of a write transaction. */
 const WRITE_WORK = 500;
 
 type Mark = readonly [until: number, width: number, stamp: number];
@@ -45,9 +44,9 @@ export class SumWriter {
   /** Returns whether more steps are needed. */
   step(): boolean {
     const { db, counts } = this.#parts;
+    // A sum would not notice a change of the summaries that the backfill has not counted yet.
     if (!counts.isComplete()) {
-      db.write(() => counts.countEarlier(Math.ceil(this.#step / EARLIER_WORK)));
-      return true;
+      return false;
     }
     for (let left = this.#step; left > 0; left -= WRITE_WORK) {
       const period = this.#begun ?? this.#next();

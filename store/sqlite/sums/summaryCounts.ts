@@ -1,4 +1,5 @@
 import { sampleBound } from '../../core/statistics/durationSample.ts';
+import { isBackfilling } from '../backfills.ts';
 import { widenBlockPeriods } from '../blockPeriods.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import { noteReread } from '../expired/expiredTables.ts';
@@ -7,13 +8,14 @@ import { BY_START } from './pieces.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
 import { sumOf, TotalsScan } from './totalsScan.ts';
 
-const CHANGED = `tx ${IN_LIST} AND +tx > (SELECT last FROM uncounted)`;
+/** Leaves out the summaries that the backfill will count. */
+const CHANGED = `tx ${IN_LIST} AND +tx > coalesce((SELECT position FROM backfill WHERE name = 'counts'), 0)`;
 const DEPTH = [MIN_DEPTH - 1, ...DEPTHS.map((depth) => `(tie < ${sampleBound(2 ** depth)})`)].join(' + ');
 const SAMPLED = `FROM summary WHERE tx ${IN_LIST}`;
 
 const startsOf = (some: readonly number[], width: number) => [...new Set(some.map((us) => periodStart(us, width)))];
 
-/** Keeps the tables of sumTables.ts true to the table `summary`. Whatever inserts or deletes summaries tells it in the same transaction. */
+/** Keeps the sums, samples and totals true to the table `summary`. Whatever inserts or deletes summaries tells it in the same transaction. */
 export class SummaryCounts {
   readonly levels: readonly Level[];
   readonly scan: TotalsScan;
@@ -49,21 +51,9 @@ export class SummaryCounts {
     }
   }
 
-  /** False while there are summaries of an earlier format that `countEarlier` has not reached. */
+  /** False until the backfill has counted all summaries. */
   isComplete(): boolean {
-    return this.#db.number('SELECT last FROM uncounted') === 0;
-  }
-
-  /** Requires a write transaction. */
-  countEarlier(limit: number): void {
-    const [keys, last] = this.#db.get(
-      `SELECT json_group_array(tx), iif(count(*) < ?, 0, min(tx) - 1)
-       FROM (SELECT tx FROM summary WHERE tx <= (SELECT last FROM uncounted) ORDER BY tx DESC LIMIT ?)`,
-      limit,
-      limit,
-    ) as [string, number];
-    this.#db.run('UPDATE uncounted SET last = ?', last);
-    this.afterInsert(keys);
+    return !isBackfilling(this.#db, 'counts');
   }
 
   /** Number of traces by the key of their channel. */

@@ -24,11 +24,12 @@ import { bucketAt, rangeOf } from '../../core/statistics/slices.ts';
 import { callKey, kindOf, recordOf, TraceCounts } from '../../core/statistics/traceCounts.ts';
 import { TraceStatistics } from '../../core/statistics/traceStatistics.ts';
 import { Appender } from '../append.ts';
+import { stepBackfill } from '../migrations/backfill.ts';
+import { continueBackfills, countsBackfill } from '../migrations/continueBackfills.ts';
 import { openDatabase } from '../openDatabase.ts';
 import { Parts } from '../parts.ts';
 import { refreshChunk, settleChunk } from '../refresh.ts';
 import { Retention } from '../retention.ts';
-import { migrate } from '../schema.ts';
 import { SearchRun } from '../search.ts';
 import { SqliteTraceSource } from '../statistics/traceSource.ts';
 import { NOT_UNSETTLED } from '../unsettled.ts';
@@ -98,7 +99,7 @@ function setUp(now: number) {
     while (settleChunk(parts) + refreshChunk(parts, 500).remaining > 0) {}
   };
   const sumAll = (writer = new SumWriter(parts, 200)) => {
-    while (writer.step()) {}
+    while (continueBackfills(parts) || writer.step()) {}
   };
   return { db, clock, parts, source, append, sumAll, [Symbol.dispose]: () => db.close() };
 }
@@ -179,6 +180,8 @@ function crash({ parts, append }: Store, n: number): void {
   spy.mockRestore();
 }
 
+const stepCounts = (parts: Parts, rows = 6) => parts.write(() => stepBackfill(parts, countsBackfill(rows)));
+
 const EVENTS = {
   append: ({ append }, n) => append(partOf(n)),
   // Unsettles an old trace.
@@ -190,11 +193,9 @@ const EVENTS = {
   },
   crash,
   migrate({ db, parts }, n) {
-    ['period_sum', 'unsummed', 'sampled', 'channel_total', 'uncounted'].forEach((name) =>
-      db.exec(`DROP TABLE ${name}`),
-    );
-    migrate(db);
-    db.write(() => parts.counts.countEarlier(1 + n));
+    ['period_sum', 'unsummed', 'sampled', 'channel_total'].forEach((name) => db.exec(`DELETE FROM ${name}`));
+    db.exec(`INSERT OR REPLACE INTO backfill SELECT 'counts', coalesce(max(tx), 0) FROM summary`);
+    stepCounts(parts, 1 + n);
   },
 } satisfies Record<string, (store: Store, n: number) => void>;
 
@@ -229,7 +230,7 @@ test('answers as counting the summaries does, after late records, settling, rete
       store.sumAll();
       for (const { event, n, summing, query } of steps.slice(0, 10)) {
         EVENTS[event](store, n);
-        for (let done = 0; done < summing && writer.step(); done++) {}
+        for (let done = 0; done < summing && (stepCounts(store.parts) || writer.step()); done++) {}
         for (const one of [{}, { view: VIEWS[n % VIEWS.length]! }, query]) {
           await expectCounted(store, one);
         }

@@ -13,7 +13,7 @@ const NEXT = `SELECT shape, started FROM summary INDEXED BY summary_shape WHERE 
 const COUNT = `SELECT channel, sum(n) FROM (SELECT shape, count(*) AS n FROM summary INDEXED BY summary_shape
   WHERE (shape, started) > (?, ?) AND (shape, started) <= (?, ?) GROUP BY shape) CROSS JOIN shape ON shape.key = shape GROUP BY 1`;
 
-/** Counts the traces of each channel while `channel_total` lacks those of an earlier format. */
+/** Counts the traces of each channel while the backfill of `channel_total` is unfinished. */
 export class TotalsScan {
   readonly #db: Database;
   readonly #step: number;

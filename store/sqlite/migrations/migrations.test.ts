@@ -1,20 +1,18 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { CHANNEL, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
-import { exampleContents, storedContents } from '../conformance/contentsSuite.ts';
-import { readEverything, refreshAll } from '../conformance/readEverything.ts';
-import { blockRecords, record, START } from '../conformance/exampleRecords.ts';
-import { exampleSpan, traceId } from '../conformance/exampleSpans.ts';
-import type { TraceStore } from '../traceStore.ts';
-import { HISTORY_INDEXES } from './historyIndexes.ts';
-import { openSqliteStore } from './sqliteStore.ts';
+import { downgradeStore, unpackStore, WITHOUT_SUMS } from '#test/kit/trace/olderStore.ts';
+import { exampleContents, storedContents } from '../../conformance/contentsSuite.ts';
+import { readEverything, refreshAll } from '../../conformance/readEverything.ts';
+import { blockRecords, record, START } from '../../conformance/exampleRecords.ts';
+import { exampleSpan, traceId } from '../../conformance/exampleSpans.ts';
+import type { TraceStore } from '../../traceStore.ts';
+import { openSqliteStore } from '../sqliteStore.ts';
+import { HISTORY_INDEXES } from './format8.ts';
 
-/** The recorded 2.5.9 network as version 1 of the format holds it (test/vectors/README.md). */
-const VERSION_1 = new URL('../../test/vectors/stores/sqlite-1.db.gz', import.meta.url);
 const LOST = '5b3da9543b46';
 const WON = '16baba19d6e6';
 
@@ -32,7 +30,7 @@ let path: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'ftl-store-'));
   path = join(folder, 'traces.db');
-  writeFileSync(path, gunzipSync(readFileSync(VERSION_1)));
+  unpackStore('sqlite-1', path);
 });
 afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
@@ -63,7 +61,7 @@ test('searches an older file without the indexes for long histories, and adds th
 test('migrates a version 1 store to the same answers as a new store with its records', async () => {
   expect(schemaVersion()).toBe(1);
   const store = await openSqliteStore(path);
-  expect(schemaVersion()).toBe(8);
+  expect(schemaVersion()).toBe(9);
   // Whole at once, with the states that follow from the codes.
   expect(await store.info()).toMatchObject({ records: 555, traces: 71 });
   expect(Object.keys((await store.statistics({})).states).toSorted()).toEqual(['invalid', 'unknown', 'valid']);
@@ -97,15 +95,12 @@ test('migrates a version 1 store to the same answers as a new store with its rec
 });
 
 test('says that the keys of a version 5 store are not indexed, until a refresh has indexed them', async () => {
-  writeFileSync(path, gunzipSync(readFileSync(new URL('sqlite-5.db.gz', VERSION_1))));
-  const reader = await openSqliteStore(path, { readOnly: true });
-  const [set] = await reader.keySets((await reader.traces({ code: 'MVCC_READ_CONFLICT' })).items);
-  const name = { channel: set!.channel, namespace: set!.writes[0]!.namespace, key: set!.writes[0]!.key };
-  const before = await reader.keyHistory(name);
-  expect(before.gaps).toContainEqual(expect.objectContaining({ kind: 'indexing' }));
-  await reader.close();
+  unpackStore('sqlite-5', path);
   const store = await openSqliteStore(path);
-  expect(await store.keyHistory(name)).toEqual(before);
+  const [set] = await store.keySets((await store.traces({ code: 'MVCC_READ_CONFLICT' })).items);
+  const name = { channel: set!.channel, namespace: set!.writes[0]!.namespace, key: set!.writes[0]!.key };
+  const before = await store.keyHistory(name);
+  expect(before.gaps).toContainEqual(expect.objectContaining({ kind: 'indexing' }));
   await refreshAll(store);
   const { items, gaps } = await store.keyHistory(name);
   expect(items.filter(({ outcome }) => outcome === 'applied')).toEqual(before.items);
@@ -130,29 +125,28 @@ test('reads a read-only version 1 store without migrating it', async () => {
 
 test('a store of version 2 gets a journal and spans, and keeps everything else', async () => {
   await (await openSqliteStore(path)).close();
-  const db = new DatabaseSync(path);
-  db.exec('DROP TABLE journal; DROP TABLE span; PRAGMA user_version = 2');
-  const rows = () =>
-    db
-      .prepare(
-        "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('journal', 'span', 'sqlite_sequence', 'stale')",
-      )
+  const kept = "name NOT IN ('journal', 'span', 'sqlite_sequence', 'stale', 'backfill')";
+  const rows = () => {
+    using db = new DatabaseSync(path);
+    return db
+      .prepare(`SELECT name FROM sqlite_schema WHERE type = 'table' AND ${kept}`)
       .all()
       .map(({ name }) => [name, db.prepare(`SELECT * FROM ${String(name)}`).all()]);
+  };
   const before = rows();
+  downgradeStore(path, 2, 'DROP TABLE journal; DROP TABLE span');
   const reader = await openSqliteStore(path, { readOnly: true });
   expect(await reader.journal(0)).toEqual([]);
   expect(await reader.spans({ channel: 'mychannel', txId: LOST })).toEqual({ items: [], truncated: false });
   await reader.close();
   const store = await openSqliteStore(path);
-  expect(schemaVersion()).toBe(8);
+  expect(schemaVersion()).toBe(9);
   expect(rows()).toEqual(before);
   expect(await store.addToJournal(DECISION)).toEqual({ seq: 1, ...DECISION });
   const added = exampleSpan({ trace: traceId('a'), id: 1, txId: 'shop' });
   await store.append([added]);
   expect((await store.spans({ channel: 'mychannel', txId: 'shop' })).items).toMatchObject([{ record: added.id }]);
   await store.close();
-  db.close();
 });
 
 test('a store of version 5 gets new summaries, because the rules for states have changed', async () => {
@@ -160,9 +154,7 @@ test('a store of version 5 gets new summaries, because the rules for states have
   await refreshAll(before);
   const { states } = await before.statistics({});
   await before.close();
-  const db = new DatabaseSync(path);
-  db.exec(`UPDATE shape SET json = json_set(json, '$.state', 'rejected') WHERE code IS NULL; PRAGMA user_version = 5`);
-  db.close();
+  downgradeStore(path, 5, `UPDATE shape SET json = json_set(json, '$.state', 'rejected') WHERE code IS NULL`);
   const store = await openSqliteStore(path);
   expect((await store.statistics({})).states).not.toEqual(states);
   await refreshAll(store);
@@ -171,7 +163,6 @@ test('a store of version 5 gets new summaries, because the rules for states have
 });
 
 test("moves seals that an earlier release stored as facts, except each node's newest", async () => {
-  await (await openSqliteStore(path)).close();
   const db = new DatabaseSync(path);
   const add = db.prepare('INSERT INTO fact (id, time, content, json) VALUES (?, ?, ?, ?)');
   for (let minute = 0; minute < 30; minute++) {
@@ -179,20 +170,21 @@ test("moves seals that an earlier release stored as facts, except each node's ne
     const seal = { 'service.node.name': name, ftl: { version: 1, point: 'seal', stage: 'signed', sender: { name } } };
     add.run(Buffer.alloc(8, minute + 1), minute * 60_000_000, minute, JSON.stringify(seal));
   }
-  const count = (table: string) => Number(db.prepare(`SELECT count(*) AS n FROM ${table}`).get()?.['n']);
+  db.close();
+  const count = (table: string) => {
+    using file = new DatabaseSync(path);
+    return Number(file.prepare(`SELECT count(*) AS n FROM ${table}`).get()?.['n']);
+  };
   const [facts, others] = [count('fact'), count('loose')];
   await (await openSqliteStore(path)).close();
   expect([count('fact'), count('loose')]).toEqual([facts - 28, others + 28]);
   await (await openSqliteStore(path)).close();
   expect([count('fact'), count('loose')]).toEqual([facts - 28, others + 28]);
-  db.close();
 });
 
 test('a store of version 6 has no contents when it is read, and gets a table for them when it is written', async () => {
   await (await openSqliteStore(path)).close();
-  const db = new DatabaseSync(path);
-  db.exec('DROP TABLE contents; PRAGMA user_version = 6');
-  db.close();
+  downgradeStore(path, 6, 'DROP TABLE contents');
   const contents = exampleContents('aa', { Owner: 'Zoe' });
   const reader = await openSqliteStore(path, { readOnly: true });
   expect(await reader.contents([contents])).toEqual([]);
@@ -202,7 +194,7 @@ test('a store of version 6 has no contents when it is read, and gets a table for
   const store = await openSqliteStore(path);
   await store.append([storedContents(contents)]);
   expect(await store.contents([contents])).toEqual([contents]);
-  expect(await store.info()).toMatchObject({ schemaVersion: 8, records: 556, traces: 71 });
+  expect(await store.info()).toMatchObject({ schemaVersion: 9, records: 556, traces: 71 });
   await store.close();
 });
 
@@ -213,28 +205,27 @@ test('a store of version 7 gives the same counts before, while and after refresh
   await refreshAll(old);
   const expected = await countsOf(old);
   await old.close();
-  using db = new DatabaseSync(path);
-  for (const table of ['period_sum', 'unsummed', 'sampled', 'channel_total', 'uncounted']) {
-    db.exec(`DROP TABLE ${table}`);
-  }
-  db.exec('PRAGMA user_version = 7');
+  downgradeStore(path, 7, WITHOUT_SUMS);
   const reader = await openSqliteStore(path, { readOnly: true });
   expect(await countsOf(reader)).toEqual(expected);
+  await reader.close();
   const store = await openSqliteStore(path);
-  expect(await countsOf(store)).toEqual(expected);
+  const other = await openSqliteStore(path, { readOnly: true });
+  expect([await countsOf(store), await countsOf(other)]).toEqual([expected, expected]);
   expect(await store.refresh({ limit: 1 })).toMatchObject({ dueInMs: 0 });
   expect(await countsOf(store)).toEqual(expected);
   await refreshAll(store);
+  using db = new DatabaseSync(path);
   expect(db.prepare('SELECT DISTINCT width FROM period_sum').all()).toHaveLength(3);
-  expect([await countsOf(store), await countsOf(reader)]).toEqual([expected, expected]);
-  await Promise.all([store.close(), reader.close()]);
+  expect([await countsOf(store), await countsOf(other)]).toEqual([expected, expected]);
+  await Promise.all([store.close(), other.close()]);
 });
 
 const countsOf = async (store: TraceStore) =>
   Promise.all([store.statistics({}), store.activity(), store.channels(), store.info().then(({ traces }) => traces)]);
 
 test('corrects only the summary that got a log line of another month in format 7', async () => {
-  writeFileSync(path, gunzipSync(readFileSync(new URL('sqlite-7-shortened.db.gz', VERSION_1))));
+  unpackStore('sqlite-7-shortened', path);
   const store = await openSqliteStore(path);
   const listed = async () =>
     (await store.traces({ txId: 'abcdef01' })).items.map(({ txId, participants }) => [
@@ -259,7 +250,7 @@ const rowsOf = async (store: TraceStore) =>
   (await store.traces({})).items.map(({ state, missing }) => `${state} ${missing}`).toSorted();
 
 test('finds the summaries of a version 7 store when a later fact changes them', async () => {
-  writeFileSync(path, gunzipSync(readFileSync(new URL('sqlite-7.db.gz', VERSION_1))));
+  unpackStore('sqlite-7', path);
   const store = await openSqliteStore(path, { clock });
   const unobserved = async () => {
     await refreshAll(store);
@@ -272,12 +263,11 @@ test('finds the summaries of a version 7 store when a later fact changes them', 
   await store.close();
 });
 
-test('reads a store without read bases, and corrects its outdated summaries once when it can write', async () => {
-  const written = gunzipSync(readFileSync(new URL('sqlite-7.db.gz', VERSION_1)));
-  writeFileSync(path, written);
+test('corrects the outdated summaries of a store without read bases in a copy, and once in the file when it can write', async () => {
+  const written = unpackStore('sqlite-7', path);
   const reader = await openSqliteStore(path, { readOnly: true, clock });
   await refreshAll(reader);
-  expect(await rowsOf(reader)).toEqual(['unknown 0', 'valid 0', 'valid 0', 'valid 0', 'valid 0']);
+  expect(await rowsOf(reader)).toEqual(['rejected 0', 'valid 0', 'valid 0', 'valid 1', 'valid 1']);
   expect(await reader.trace({ channel: CHANNEL, txId: TX_ID })).toMatchObject({ state: 'rejected' });
   await reader.close();
   expect(readFileSync(path).equals(written)).toBe(true);
@@ -288,7 +278,7 @@ test('reads a store without read bases, and corrects its outdated summaries once
     expect(await rowsOf(store)).toEqual(['rejected 0', 'valid 0', 'valid 0', 'valid 1', 'valid 1']);
     await store.close();
   }
-  expect(schemaVersion()).toBe(8);
+  expect(schemaVersion()).toBe(9);
 });
 
 test('finds the contents of a version 7 store before and after they are indexed', async () => {
@@ -296,9 +286,9 @@ test('finds the contents of a version 7 store before and after they are indexed'
   const { channel, txId } = (await store.traces({ txId: WON })).items[0]!;
   await store.append([storedContents(exampleContents('aa', { Owner: 'Zoe' }, { channel, txId }))]);
   await store.close();
-  using earlier = new DatabaseSync(path);
-  earlier.exec(`DROP TABLE contents_segment; DROP TABLE contents_page; DROP TRIGGER contents_new; DROP TRIGGER contents_old;
-    UPDATE contents SET key = 5000; PRAGMA user_version = 7`);
+  const withoutIndex =
+    'DROP TABLE contents_segment; DROP TABLE contents_page; DROP TRIGGER contents_new; DROP TRIGGER contents_old';
+  downgradeStore(path, 7, `${withoutIndex}; UPDATE contents SET key = 5000`);
   for (const readOnly of [true, false]) {
     const opened = await openSqliteStore(path, { readOnly });
     const count = () => opened.countTraces({ field: 'Owner:Zoe', withContents: true }, 10);
@@ -307,5 +297,6 @@ test('finds the contents of a version 7 store before and after they are indexed'
     expect(await count()).toBe(1);
     await opened.close();
   }
-  expect(earlier.prepare('SELECT * FROM contents_segment').all()).toEqual([{ last: 5000, stale: 0 }]);
+  using db = new DatabaseSync(path);
+  expect(db.prepare('SELECT * FROM contents_segment').all()).toEqual([{ last: 5000, stale: 0 }]);
 });

@@ -1,12 +1,17 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import type { TraceStore } from '../traceStore.ts';
-import type { Database } from './database.ts';
-import { HISTORY_INDEXES } from './historyIndexes.ts';
-import { openDatabase } from './openDatabase.ts';
-import { openSqliteStore } from './sqliteStore.ts';
-import { continueIndexes, INDEX_STEP } from './steppedIndex.ts';
+import { AS_FORMAT_8 } from '#test/kit/trace/olderStore.ts';
+import type { TraceStore } from '../../traceStore.ts';
+import type { Database } from '../database.ts';
+import { migrate } from '../fileFormat.ts';
+import { openDatabase } from '../openDatabase.ts';
+import { Parts } from '../parts.ts';
+import { openSqliteStore } from '../sqliteStore.ts';
+import { continueBackfills } from './continueBackfills.ts';
+import { addMissingParts, HISTORY_INDEXES } from './format8.ts';
+import { INDEX_STEP } from './steppedIndex.ts';
+import { STORE_FORMAT } from './storeFormat.ts';
 
 const schemaOf = (db: Database) => db.all('SELECT type, name, tbl_name, sql FROM sqlite_schema ORDER BY name');
 
@@ -19,7 +24,7 @@ function insert(db: Database, first: number, last: number): void {
     ${rows} INSERT OR IGNORE INTO loose SELECT unhex(format('%016x', n)), n % 100, '{}' FROM rows`);
 }
 
-/** Its tables have more rows than a step. The connection stays open, like that of another process. */
+/** A store that was just converted, and whose tables have more rows than a step. The connection stays open, like that of another process. */
 function withoutIndexes() {
   const { path, remove } = temporaryFolder();
   const other = openDatabase(join(path, 'ftl.db'));
@@ -30,6 +35,10 @@ function withoutIndexes() {
   const schema = schemaOf(other);
   HISTORY_INDEXES.forEach(({ name }) => other.exec(`DROP INDEX ${name}`));
   insert(other, 100, INDEX_STEP + 200);
+  other.exec(AS_FORMAT_8);
+  // A release of format 8 has begun the indexes.
+  addMissingParts(other);
+  migrate(other, STORE_FORMAT);
   return { other, schema };
 }
 
@@ -38,7 +47,7 @@ test('builds the indexes of a large store in steps, across restarts and the writ
   let steps = 0;
   for (let isBuilding = true; isBuilding; steps++) {
     const db = openDatabase(other.path);
-    isBuilding = continueIndexes(db, HISTORY_INDEXES);
+    isBuilding = continueBackfills(new Parts(db));
     insert(db, steps, steps);
     db.close();
     insert(other, 2 * INDEX_STEP + steps, 2 * INDEX_STEP + steps);
@@ -60,10 +69,10 @@ test('repeats the last step of an index if its transaction fails', () => {
     edit(...values);
     throw new Error('no room');
   });
-  continueIndexes(db, HISTORY_INDEXES);
-  expect(() => continueIndexes(db, HISTORY_INDEXES)).toThrow('no room');
+  continueBackfills(new Parts(db));
+  expect(() => continueBackfills(new Parts(db))).toThrow('no room');
   insert(db, 1, 1);
-  while (continueIndexes(db, HISTORY_INDEXES)) {}
+  while (continueBackfills(new Parts(db))) {}
   expect([schemaOf(db), db.all('PRAGMA integrity_check')]).toEqual([schema, [['ok']]]);
   db.close();
 });

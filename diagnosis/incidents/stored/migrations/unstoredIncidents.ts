@@ -2,13 +2,13 @@ import { hash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { unknownIdentity } from '#trace/topology/nodeDirectory.ts';
-import { SUBJECTS } from '../../causes/catalogue.ts';
-import type { IncidentEvidence } from '../../signals/evidence.ts';
-import { byTime, firstAfter, isoOf, lastUntil, SECOND } from '../../signals/time.ts';
-import type { Incident } from '../incident.ts';
-import type { IncidentKind } from '../kinds.ts';
-import type { WholeIncidentSource } from './incidentStore.ts';
-import type { StoredIncident } from './storedIncident.ts';
+import { SUBJECTS } from '../../../causes/catalogue.ts';
+import type { IncidentEvidence } from '../../../signals/evidence.ts';
+import { byTime, firstAfter, isoOf, lastUntil, SECOND } from '../../../signals/time.ts';
+import type { Incident } from '../../incident.ts';
+import type { IncidentKind } from '../../kinds.ts';
+import type { WholeIncidentSource } from '../incidentStore.ts';
+import type { StoredIncident } from '../storedIncident.ts';
 
 const TEXTS = defineTexts('incident.unstored', {
   title: ['An incident that an earlier release of FTL reported', 'FTL 早期版本报告的故障'],
@@ -18,16 +18,27 @@ const TEXTS = defineTexts('incident.unstored', {
 /** A few seconds, once. Only an ID that cannot be found takes them all. */
 const MAX_HASHES = 3_000_000;
 
+/** Whether the incident got its ID from a release that did not store incidents. */
+export const isOfEarlierRelease = ({ createdAt }: StoredIncident): boolean => createdAt === 0;
+
 /**
- * The incidents that people decided about under a release that did not store incidents. The journal has only their IDs. Such an ID is a
- * hash of a subject and the time of a record, so trying those tells where and when the incident began.
+ * The migration from stores without incidents, for both back ends. It runs with the first derivation, because it needs the evidence.
+ *
+ * Earlier releases did not store incidents, so the journal has only the IDs of the incidents that people decided about. Such an ID is a
+ * hash of a subject and the time of a record, so trying all pairs tells where and when the incident began.
+ *
+ * @returns the stored incidents and the recovered incidents
  */
-export async function unstoredIncidents(
+export async function recoverUnstoredIncidents(
   store: Pick<WholeIncidentSource, 'journal'>,
   stored: ReadonlyMap<string, StoredIncident>,
   evidence: IncidentEvidence,
   derived: readonly StoredIncident[],
-): Promise<Map<string, StoredIncident>> {
+): Promise<ReadonlyMap<string, StoredIncident>> {
+  // Recovered incidents are saved before all others, so any other row proves that this migration has finished.
+  if (!stored.values().every(isOfEarlierRelease)) {
+    return stored;
+  }
   const sought = (await decidedIds(store)).difference(stored);
   const found = new Map(stored);
   for (const one of derived.filter(({ derivedId }) => sought.delete(derivedId))) {
