@@ -27,10 +27,10 @@ import { Threads } from './threads/threads.ts';
 
 const TEXTS = defineTexts('severalNetworks', {
   invalidConfiguration: [
-    'Its configuration is invalid. The log of FTL contains the reason.',
+    "Its configuration is invalid. See FTL's log for the reason.",
     '其配置无效。FTL 的日志中有具体原因。',
   ],
-  cannotStart: ['It cannot start. The log of FTL contains the reason.', '它无法启动。FTL 的日志中有具体原因。'],
+  cannotStart: ["It cannot start. See FTL's log for the reason.", '它无法启动。FTL 的日志中有具体原因。'],
 });
 
 /** Milliseconds between attempts to start a network; doubles up to the maximum. */

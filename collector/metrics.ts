@@ -59,13 +59,13 @@ export function createCollectorMetrics(registry: Registry, gauges: CollectorGaug
   return {
     queued: gauge('queue_records', 'Records waiting for the store.', () => gauges.queued()),
     lagBytes: lagGauge('bytes', 'Bytes of a followed file that have not been read.'),
-    lagSeconds: lagGauge('seconds', 'How long a followed file has been ahead of the collector; 0 when caught up.'),
+    lagSeconds: lagGauge('seconds', 'How long the collector has lagged behind a followed file; 0 when caught up.'),
     lines: counter('lines_total', 'Lines read.'),
     bytes: counter('bytes_total', 'Bytes read, after decompression.'),
     records: counter('records_total', 'Records that were new to the store.'),
-    known: counter('records_known_total', 'Records that the store had already.'),
+    known: counter('records_known_total', 'Records that were already in the store.'),
     deadLetters: counter('dead_letters_total', 'Lines and files that could not be understood, by reason.', ['code']),
-    deadLetterWriteErrors: counter('dead_letter_write_errors_total', 'Dead letters that could not be written down.'),
+    deadLetterWriteErrors: counter('dead_letter_write_errors_total', 'Dead letters that could not be written.'),
     batches: counter('batches_total', 'Batches written to the store.'),
     writeSeconds: new Histogram({
       name: 'ftl_collector_write_seconds',

@@ -262,9 +262,9 @@ chaincodes:
     [
       'Kafka without brokers',
       `channels: [{name: c, consensus: kafka}]`,
-      /consensus: kafka and brokers: .* need each other/,
+      /consensus: kafka and brokers: .* must be set together/,
     ],
-    ['brokers without Kafka', `channels: [{name: c, brokers: ['127.0.0.1:9092']}]`, /need each other/],
+    ['brokers without Kafka', `channels: [{name: c, brokers: ['127.0.0.1:9092']}]`, /must be set together/],
     [
       'a broker without a port',
       `channels: [{name: c, consensus: kafka, brokers: [localhost]}]`,

@@ -73,7 +73,7 @@ async function awaitChannel(channelId: string, { layout, folder, connections, si
         return null;
       }
       if ((await Promise.all(orderers.map(hasFailed))).includes(false)) {
-        throw new NetworkError('not_ready', 'no orderer takes its transactions for Kafka');
+        throw new NetworkError('not_ready', 'no orderer accepts transactions for this Kafka channel');
       }
       return (await nodeHealth(`${HOST}:${first.operationsPort}`, ASK_MS)) ?? [];
     },

@@ -148,7 +148,7 @@ export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP, sampl
 
 function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
   if (input.orderers !== undefined && input.organizations !== undefined) {
-    refuse('orderers', 'a layout with organizations sets the orderers in one of them');
+    refuse('orderers', 'if the layout has organizations, set orderers inside one of them');
   }
   const given = input.organizations ?? defaultOrganizations(input.orderers);
   let peerNumber = 0;
@@ -300,7 +300,7 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
     if (count('committer') !== 1 || count('endorser') === 0 || count(undefined) > 0) {
       refuse(
         `organizations (${name})`,
-        'with roles, one peer must be the committer and all others endorsers, at least one',
+        'with roles, one peer must be the committer, and all other peers (at least one) must be endorsers',
       );
     }
   }
@@ -310,7 +310,7 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
       refuse(`channels (${channel.name})`, `${stranger} is not an organisation with peers`);
     }
     if ((channel.consensus === 'kafka') !== channel.brokers.length > 0) {
-      refuse(`channels (${channel.name})`, 'consensus: kafka and brokers: [HOST:PORT] need each other');
+      refuse(`channels (${channel.name})`, 'consensus: kafka and brokers: [HOST:PORT] must be set together');
     }
     const bftError = bftLayoutError(channel, organizations.flatMap(({ orderers }) => orderers).length);
     if (bftError !== null) {

@@ -77,7 +77,7 @@ it.each([
   '[{ role: committer }, { role: committer }, { role: endorser }]',
   '[{ role: committer }, { role: endorser }, {}]',
 ])('refuses an organisation with the peers %s', (peers) => {
-  expect(() => readLayout(withPeers(peers))).toThrow('one peer must be the committer and all others endorsers');
+  expect(() => readLayout(withPeers(peers))).toThrow('one peer must be the committer, and all other peers');
 });
 
 it('gives the peers of a network one network ID, which a network in another folder does not have', () => {

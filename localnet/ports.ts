@@ -159,7 +159,7 @@ export async function accepts(port: number, host: string = HOST, signal?: AbortS
 function portTaken(what: string, port: number): NetworkError {
   return new NetworkError(
     'port_taken',
-    `port ${port} of ${what} is in use by another program. Stop that program, or create the network again while it runs (or with port 0) to select free ports`,
+    `port ${port} of ${what} is in use by another program. Stop that program, or create the network again while that program is running (or with port 0) to select free ports`,
   );
 }
 

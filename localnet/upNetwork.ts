@@ -93,7 +93,7 @@ async function failedChannels(layout: Layout, connections: NetworkConnections): 
       const address = connections.participation(organization, orderer);
       const info = await ordererChannel(address, name, ASK_MS).catch(() => null);
       return info?.status === 'failed'
-        ? [`channel ${name} has failed on ${orderer.host}. \`ftl network status\` gives the cause`]
+        ? [`channel ${name} has failed on ${orderer.host}. \`ftl network status\` shows the cause`]
         : [];
     }),
   );

@@ -2,11 +2,11 @@ import { formatDuration } from '#base/duration.ts';
 import type { BftOrdering, Complaint } from '#trace/bftOrdering.ts';
 
 const REASONS: Readonly<Record<Complaint['reason'], string>> = {
-  heartbeat: 'it was silent',
+  heartbeat: 'the leader sent no heartbeat',
   request: 'a transaction was not ordered in time',
-  proposal: 'its proposal was refused',
-  joined: 'others had complained',
-  view_change: 'its view did not begin in time',
+  proposal: "the leader's proposal was refused",
+  joined: 'other orderers had complained',
+  view_change: 'the new view did not start in time',
 };
 
 /** Who proposed and signed the block, the phases of the stage `order`, and the complaints and view changes on the way. */

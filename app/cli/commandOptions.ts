@@ -47,7 +47,7 @@ export function addOptions(command: Command, keys: readonly OptionKey[]): Comman
   }
   command.configureHelp(GROUPED_HELP);
   return command.addOption(
-    new Option('--config <file>', 'YAML file with options (FTL_CONFIG, default ftl.yaml if it is there)'),
+    new Option('--config <file>', 'YAML file with options (FTL_CONFIG, default ftl.yaml if it exists)'),
   );
 }
 

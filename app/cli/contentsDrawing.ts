@@ -13,7 +13,7 @@ const HEADINGS = {
 const UNKNOWN: Readonly<Record<NonNullable<EarlierValue['unknown']>, string>> = {
   not_stored: 'the contents of the previous write are not stored',
   gap: "the key's history has a gap",
-  hidden: 'it is hidden',
+  hidden: 'it is hidden from you',
   limit: `only the first ${MAX_EARLIER_VALUES} are looked up`,
 };
 

@@ -15,7 +15,7 @@ export async function explainFiles(paths: readonly string[], width: number): Pro
       const explained = explainText(await endOf(path));
       return explained.causes.length === 0
         ? ''
-        : `\nErrors in ${terminalText(path)}, as \`ftl explain\` gives them:\n\n${explanationText(explained, width)}\n`;
+        : `\nErrors in ${terminalText(path)}, explained by \`ftl explain\`:\n\n${explanationText(explained, width)}\n`;
     }),
   );
   return parts.join('');

@@ -4,7 +4,7 @@ import { terminalText } from '#base/terminalText.ts';
 const LABEL_WIDTH = 12;
 const MIN_WIDTH = 40;
 const ADVICE =
-  "If it is part of a longer one, give the whole text, with the `details` of a gateway error. `ftl status LOGS` shows what the nodes' logs report.";
+  "If this is part of a longer message, give the whole text, including the `details` of a gateway error. `ftl status LOGS` shows what the nodes' logs report.";
 
 /** The causes of an error for the terminal. */
 export function explanationText({ causes, unexplained, nearest }: ExplainedText, width: number): string {

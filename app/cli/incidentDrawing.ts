@@ -154,7 +154,7 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: P
     When: `${period}${duration === '' ? '' : ` (${duration})`}${channel === null ? '' : `, channel ${channel}`}`,
     Where: place === null ? '' : english(place),
     [CAUSE_LABELS[incident.certainty]]: cause,
-    Proof: incident.accusation?.proof ? `ftl incidents ${id} shows it, and how to check it` : '',
+    Proof: incident.accusation?.proof ? `ftl incidents ${id} shows the proof and how to verify it` : '',
     Transactions: impactOf(incident),
     'What to do': remedy,
     Acknowledged: by === null ? '' : `by ${by.by}, ${secondOf(by.at)} UTC${by.note === null ? '' : `: ${by.note}`}`,

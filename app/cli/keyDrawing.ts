@@ -14,7 +14,7 @@ type Page = z.output<typeof KeyHistoryPage>;
 const HEADINGS = ['BLOCK', 'STARTED (UTC)', 'TRANSACTION', 'CREATOR', 'ENDORSED BY', 'FUNCTION', 'OUTCOME', 'CHANGE'];
 const LONGEST_VALUE = 200;
 const WITHOUT_VALUES: Partial<Record<Page['contents'], string>> = {
-  not_stored: 'No values are stored. --contents of ftl start, collect and import collects them.',
+  not_stored: 'No values are stored. To collect them, use --contents with ftl start, collect or import.',
   private: 'Blocks have only the hashes of private data.',
 };
 

@@ -44,11 +44,11 @@ const rightAligned = (text: string): string => text.padStart(9);
 
 function notesOf({ total, read, functions }: LatencyTable): string[] {
   if (total === 0) {
-    return ['No matching transaction is committed and has a known start.\n'];
+    return ['None of the matching transactions is committed with a known start time.\n'];
   }
   const isSplit = functions.some(({ latency }) => latency.validation.count > 0);
   return [
     read < total ? `Note: this is a sample of ${read} of ${total} transactions.\n` : '',
-    isSplit ? '' : "Note: only the records of FTL's own peers split a commit. There are none for these blocks.\n",
+    isSplit ? '' : "Note: only FTL's own peers record the stages of a commit, and these blocks have no such records.\n",
   ];
 }

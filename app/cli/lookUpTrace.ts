@@ -59,7 +59,7 @@ export async function lookUpTrace(store: TraceStore, txId: string, channel: stri
   );
   const failures = unattributedFailures(await store.nodes());
   if (failures.length > 0) {
-    process.stderr.write('\nPeers logged failures without a transaction ID. It may be one of them:\n');
+    process.stderr.write('\nPeers logged failures without a transaction ID. This transaction may be one of them:\n');
     process.stderr.write(failures.map((failure) => `  ${terminalText(failure)}\n`).join(''));
   }
   process.exitCode = 1;

@@ -71,6 +71,6 @@ export async function sendTraces(
   }
   process.stdout.write(`Sent ${traces(sent)}.\n`);
   if (inProgress > 0) {
-    warn(`Note: left out ${traces(inProgress)} in progress.`);
+    warn(`Note: skipped ${traces(inProgress)} still in progress.`);
   }
 }

@@ -81,7 +81,7 @@ async function change(
         // The store of a named network is not beside the accounts file.
         if (file.read(() => true) === null && (await isServedWithSignIn(store))) {
           throw new ConfigError(
-            `This store is served with sign-in, but its audit trail is not in ${accountsFileOf(options)}. Name the server's accounts file with --accounts.`,
+            `The server of this store requires sign-in, but its audit trail is not in ${accountsFileOf(options)}. Name the server's accounts file with --accounts.`,
           );
         }
         const silence = await save(store, command.opts<{ by?: string }>().by ?? actor.by, options);

@@ -27,5 +27,5 @@ export function drawSpans(asTold: SpanList, { color }: { readonly color: boolean
     });
   const rest = items.length - lines.length;
   const more = rest > 0 ? [`${' '.repeat(12)}… and ${truncated ? 'more than ' : ''}${rest} more: use --json`] : [];
-  return ['applications, as they report it (no node of the network confirms it)', ...lines, ...more].join('\n');
+  return ['applications (self-reported, not confirmed by any node of the network)', ...lines, ...more].join('\n');
 }

@@ -72,7 +72,7 @@ describe('a trace in the terminal', () => {
       commits: [{ ...committed(second), delayUs: 7_000_000, catchUp: true }],
     });
     expect(text.match(/state transfer/g)).toHaveLength(1);
-    expect(text).toContain('not shown: a copy of the block for a peer that had it from another node');
+    expect(text).toContain('not shown: a copy of the block for a peer that already had the block from another node');
     expect(text).toContain(`leader     of the peers of Org1MSP  ${at}  unknown → ${first}`);
     expect(text).toContain('7 s behind the first, catching up');
   });

@@ -167,7 +167,7 @@ function edgeLines(trace: Trace, names: ReadonlyMap<string, string>, options: Dr
   });
   if (copies > 0) {
     const what = copies === 1 ? 'a copy of the block for a peer' : `${copies} copies of the block for peers`;
-    lines.push(paint('dim', `   not shown: ${what} that had it from another node`));
+    lines.push(paint('dim', `   not shown: ${what} that already had the block from another node`));
   }
   return lines;
 }
@@ -246,7 +246,7 @@ function leaderLines({ leaderChanges = [] }: Trace, names: ReadonlyMap<string, s
   });
 }
 
-const ROLE_WORDS = { committer: 'committer', endorser: 'endorser, code from its committer' } as const;
+const ROLE_WORDS = { committer: 'committer', endorser: 'endorser, validation code from its committer' } as const;
 
 function commitLines(trace: Trace, names: ReadonlyMap<string, string>, paint: Paint): string[] {
   const lines = trace.commits.map((commit) => {

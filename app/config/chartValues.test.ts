@@ -13,7 +13,7 @@ afterEach(() => nameOptions(undefined));
 
 it('names the values of the chart in both languages', () => {
   expect(render(TEXTS.noIdentityForPod())).toEqual({
-    en: 'Its ledger files are out of reach. Add config.profile and config.wallet, or config.useSecrets=true and config.useNodeKeys=true.',
+    en: 'FTL cannot access its ledger files. Add config.profile and config.wallet, or config.useSecrets=true and config.useNodeKeys=true.',
     zh: '无法访问其账本文件。请加上 config.profile 和 config.wallet，或加上 config.useSecrets=true 和 config.useNodeKeys=true。',
   });
 });
@@ -25,7 +25,7 @@ it('names flags without the chart', () => {
 
 it('changes neither the values of a text nor the flags of a quoted command', () => {
   expect(english(KUBERNETES_TEXTS.failed({ resource: 'pods', reason: 'no --wallet', namespace: 'a' }))).toBe(
-    'Kubernetes cannot serve pods (no --wallet): check `kubectl describe pods --namespace a`.',
+    'Kubernetes cannot serve pods (no --wallet). Check `kubectl describe pods --namespace a`.',
   );
 });
 

@@ -116,7 +116,7 @@ function entriesOf({ list, mayBeBlank }: OptionSpec<unknown>, { value, where }: 
     }
     const entries = list(given);
     if (entries.length === 0 && !mayBeBlank) {
-      throw new ConfigError(`${where} has an empty value. Name an entry, or write [] for an empty list.`);
+      throw new ConfigError(`${where} has an empty value. Add an entry, or write [] for an empty list.`);
     }
     return entries;
   });

@@ -112,7 +112,7 @@ export function networksOf({ options, defaulted, fromFile, configFile }: LoadedO
   const hasUnnamed = named.length === 0 || hasRecords || SOURCES.some((key) => !defaulted.has(key));
   if (!hasUnnamed && options.alertHeartbeat !== '') {
     throw new ConfigError(
-      `${where}: named networks do not inherit \`alertHeartbeat\`. Give each its own in the configuration file.`,
+      `${where}: named networks do not inherit \`alertHeartbeat\`. Set it for each network in the configuration file.`,
     );
   }
   rejectShared(hasUnnamed ? [{ name: '', options }, ...named] : named, where);

@@ -17,7 +17,7 @@ export function proxyUrl(value: string, where: string): string {
   const url = parseHttpAddress(value);
   if (url === null || !/^https?:$/.test(url.protocol) || url.pathname + url.search + url.hash !== '/') {
     throw new ConfigError(
-      `${where} must be an HTTP proxy, such as http://proxy:3128. Percent-encode the signs in a password.`,
+      `${where} must be an HTTP proxy, such as http://proxy:3128. Percent-encode special characters in the password.`,
     );
   }
   return url.href;

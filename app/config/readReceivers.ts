@@ -28,7 +28,7 @@ export function readReceivers(value: ListOption['value'], environment: Environme
     const where = `${placeOf(option)}: entry ${at + 1}`;
     const name = names[at]!;
     if (names.indexOf(name) < at) {
-      throw new ConfigError(`${where}: an earlier receiver is also called \`${name}\`. Give each its own \`name\`.`);
+      throw new ConfigError(`${where}: an earlier receiver is also called \`${name}\`. Set a unique \`name\`.`);
     }
     return readReceiver({ ...entry, name }, { where, folder: folderOf(option) }, environment);
   });
@@ -64,7 +64,9 @@ function valueOrFile(entry: Entry, key: 'url' | 'secret', { where, folder }: Pla
   } catch (cause) {
     // The secret itself may stand in place of the path.
     const { code } = cause as NodeJS.ErrnoException;
-    throw new ConfigError(`${where}: cannot read ${key}File (${code}). Paths start in ${resolve(folder)}.`, { cause });
+    throw new ConfigError(`${where}: cannot read ${key}File (${code}). The base folder is ${resolve(folder)}.`, {
+      cause,
+    });
   }
   if (value !== undefined && !/^.+$/.test(value)) {
     throw new ConfigError(`${where}: the ${key} ${value === '' ? 'is empty' : 'must be one line'}.`);
@@ -91,7 +93,7 @@ function mistakeOf({ format, url, secret, user, startTls }: ReceiverSettings): s
   }
   if (format === 'email') {
     if (parsed.protocol === 'smtp:' && parsed.port === '465') {
-      return 'port 465 begins with TLS. Use smtps:// instead of smtp://';
+      return 'port 465 uses implicit TLS. Use smtps:// instead of smtp://';
     }
     if ((user === undefined) !== (secret === undefined)) {
       return 'set user together with its password in secret or secretFile';

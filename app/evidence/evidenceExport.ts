@@ -54,7 +54,7 @@ export function evidenceExport(
 /** All records of the store, or why they cannot be searched. */
 async function recordsToSearch(store: UserStore) {
   if (isLimited(store)) {
-    return 'only users who see the whole network get them';
+    return 'they are available only to users who may see the whole network';
   }
   const { recordsOf } = await import('./recordSources.ts');
   return (await store.info()).records > MAX_RECORDS

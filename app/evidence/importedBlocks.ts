@@ -52,7 +52,7 @@ export class ImportedBlocks implements BlockProvider, AsyncDisposable {
       const [cause] = failures;
       this.#onFailure(
         new Error(
-          `Imported files cannot be read again (${textOfError(cause)}). If blocks are missing, name their place with --blocks.`,
+          `Imported files cannot be read again (${textOfError(cause)}). If blocks are missing, give their location with --blocks.`,
           { cause },
         ),
       );

@@ -15,9 +15,9 @@ export function createExportMetrics(registry: Registry, figures: () => ExportFig
         },
       }),
     );
-  addCounter('traces', 'Transactions sent as spans. One of which further spans are sent later counts again.', 'traces');
+  addCounter('traces', 'Transactions sent as spans. A transaction counts again if it gets more spans.', 'traces');
   addCounter('spans', 'Spans sent.', 'spans');
-  addCounter('failures', 'Failed attempts to read or send spans. They are repeated.', 'failures');
+  addCounter('failures', 'Failed attempts to read or send spans. They are retried.', 'failures');
   addCounter(
     'rejected_traces',
     'Transactions that the destination kept rejecting while it accepted others. They are not sent again.',
@@ -36,7 +36,7 @@ export function createExportMetrics(registry: Registry, figures: () => ExportFig
   registry.registerMetric(
     new Gauge({
       name: 'ftl_otlp_export_lag_seconds',
-      help: 'Age of the oldest change that has not been sent. Some seconds are normal, because a transaction is sent once it has settled.',
+      help: 'Age of the oldest change that has not been sent. A few seconds are normal, because a transaction is sent once it has settled.',
       registers: [],
       collect() {
         this.set(figures().lagSeconds);

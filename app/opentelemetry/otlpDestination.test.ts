@@ -67,7 +67,7 @@ test('spans are not sent if a web page responds instead of a collector', async (
   response = '<!doctype html><title>Traces</title>';
   await expect(destination.send(spans)).rejects.toMatchObject({
     code: 'failed',
-    message: `Cannot send spans to ${url}: a web page responds there, which is not OTLP`,
+    message: `Cannot send spans to ${url}: the response is a web page, not OTLP`,
   });
   response = '';
   await destination.send(spans);

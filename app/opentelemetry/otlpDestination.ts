@@ -82,9 +82,7 @@ function isOtlpResponse(body: string): boolean {
 }
 
 const describeForeignBody = (body: string): string =>
-  /^\s*</.test(body)
-    ? 'a web page responds there, which is not OTLP'
-    : `the response is not OTLP (${readableText(body)})`;
+  /^\s*</.test(body) ? 'the response is a web page, not OTLP' : `the response is not OTLP (${readableText(body)})`;
 
 /** The number of spans that a partial success rejected; 0 for other warnings. */
 const rejectedSpans = (warning: readonly unknown[]): number =>

@@ -226,7 +226,7 @@ export class TraceExporter {
   #giveUpRejected(): void {
     for (const { traceId, txId, error } of this.#rejections.confirm()) {
       this.figures.rejected++;
-      this.#modules.log.warn({ err: error, tx: txId }, 'destination keeps rejecting a transaction, giving it up');
+      this.#modules.log.warn({ err: error, tx: txId }, 'destination keeps rejecting a transaction, dropping it');
       this.#forget(traceId);
     }
   }
@@ -246,7 +246,7 @@ export class TraceExporter {
     if (stored !== undefined && position === null) {
       this.#modules.log.warn(
         { checkpoint: this.#checkpoint },
-        'position of sent spans is unreadable, sending new ones',
+        'failed to read the position of sent spans, sending only new spans',
       );
     }
     if (position !== null) {

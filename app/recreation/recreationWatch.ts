@@ -49,7 +49,7 @@ export class RecreationWatch implements Succession {
       SIGNS_LOOK_MS,
       this.#ending.signal,
       () => this.lookForSigns(),
-      (err) => logger.debug({ err }, 'failed to look for signs of a new network'),
+      (err) => logger.debug({ err }, 'failed to check whether the network was created again'),
     );
   }
 

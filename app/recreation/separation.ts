@@ -18,7 +18,7 @@ export function parseSeparation(text: string | undefined): Separation | null {
 // They name no channel, because limited accounts read them too.
 export const RECREATION_TEXTS = defineTexts('recreation', {
   separating: [
-    'The network was created again. FTL is moving the earlier traces to a store of their own.',
+    'The network was created again. FTL is moving the earlier traces to a separate store.',
     '网络已重新创建。FTL 正在将之前的追踪移至单独的存储。',
   ],
   separated: [
@@ -26,7 +26,7 @@ export const RECREATION_TEXTS = defineTexts('recreation', {
     '网络已使用新的创世区块重新创建，FTL 正在跟踪新网络。之前的追踪保存在存储所在目录的 {file} 中',
   ],
   mixed: [
-    'The network was created again with a new genesis block. This store mixes both networks, so traces and incidents may be wrong. Read the new network into a store of its own (--store)',
+    'The network was created again with a new genesis block. This store mixes both networks, so traces and incidents may be wrong. Collect the new network into a separate store (--store)',
     '网络已使用新的创世区块重新创建。此存储混合了两个网络，因此追踪和故障可能有误。请将新网络读入单独的存储（--store）',
   ],
 });

@@ -44,7 +44,7 @@ export function differencesOf({ before, after, ...place }: Mismatch, show: Show)
   const change =
     presence ??
     (fields !== null
-      ? 'has the same fields in another order or spelling'
+      ? 'has the same fields in a different order or format'
       : old && now
         ? changeOf(old.text, now.text, ![old, now].every(({ form, cut }) => form === 'text' && !cut))
         : now === null

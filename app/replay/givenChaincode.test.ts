@@ -32,10 +32,10 @@ it("treats a connection.json as a service, also in PowerShell's encoding", async
 });
 
 it.each([
-  ['an archive of the source', code, 'unpack it and name the folder'],
+  ['an archive of the source', code, 'unpack it and specify the folder'],
   ['a package that is cut off', PACKAGE.subarray(0, 500), 'cannot be read as a chaincode package'],
   ['the package of a service', SERVICE, 'of type ccaas'],
-  ['a file of the source', '{"name":"basic"}', "name the source's folder"],
+  ['a file of the source', '{"name":"basic"}', 'specify the source folder'],
 ])('names the remedy for %s', async (_, content, advice) => {
   await expect(packChaincode('basic', { path: fileWith('given', content) })).rejects.toThrow(advice);
 });

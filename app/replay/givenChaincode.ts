@@ -50,13 +50,13 @@ export async function packChaincode(name: string, place: ChaincodePlace): Promis
 async function idOfPackage(path: string, bytes: Uint8Array): Promise<string> {
   const { packageId, metadata } = await parsePackage(bytes).catch((cause: unknown) => {
     throw new Error(
-      `${path} is compressed, but cannot be read as a chaincode package (${textOfError(cause)}). If it contains the source, unpack it and name the folder`,
+      `${path} is compressed, but cannot be read as a chaincode package (${textOfError(cause)}). If it contains the source, unpack it and specify the folder`,
     );
   });
   // Its address is that of the network's own service, which a replay could crash.
   if (!LANGUAGES.test(metadata.type)) {
     throw new Error(
-      `${path} is a package of type ${metadata.type}, which FTL cannot build. Name the folder of the source, or start an instance of your own and use --address HOST:PORT`,
+      `${path} is a package of type ${metadata.type}, which FTL cannot build. Specify the source folder, or start the chaincode yourself and use --address HOST:PORT`,
     );
   }
   return packageId;
@@ -70,7 +70,7 @@ function folderSource(given: string) {
     languageOf(path) === 'node'
   ) {
     throw new Error(
-      `${path} is an unpacked chaincode package. Name the package itself, or unpack ${CODE_FILE} and name its folder src`,
+      `${path} is an unpacked chaincode package. Specify the package itself, or unpack ${CODE_FILE} and specify its src folder`,
     );
   }
   checkFolder({ path, run: 'peer' });
@@ -87,7 +87,7 @@ function connectionOf(given: string, file: Buffer | null): ServiceConnection {
   const connection = tryParseJson(textOf(file)) as Partial<ServiceConnection> | null | undefined;
   if (typeof connection?.address !== 'string') {
     throw new Error(
-      `${given} is neither a package of \`peer lifecycle chaincode package\` nor a connection.json with an address. If it is a part or an archive of the source, name the source's folder`,
+      `${given} is neither a package from \`peer lifecycle chaincode package\` nor a connection.json with an address. If it is a source file or a source archive, specify the source folder instead`,
     );
   }
   return connection as ServiceConnection;

@@ -59,7 +59,7 @@ export function transactionLines(result: ReplayResult): string[] {
     ...(returned === undefined ? [] : [`  returns ${returned}`]),
     ...(result.steps === undefined ? [] : ['']),
     result.result === 'same'
-      ? "Same: writes, reads, return value and event equal the block's."
+      ? 'Same: writes, reads, return value and event match the block.'
       : result.result === 'skipped'
         ? `Skipped: ${skipText(result)}${result.subject === undefined ? '' : ` (${result.subject})`}`
         : 'Differs from the block:',

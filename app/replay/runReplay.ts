@@ -64,7 +64,9 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
     }
   }
   if (!isComplete) {
-    tell('The replay is incomplete, because a service did not come back. Run it so that it restarts, or use --path.');
+    tell(
+      'The replay is incomplete, because a chaincode service stayed down. Have it restarted automatically, or use --path.',
+    );
   }
   if (summary.total === 0) {
     tell(`${request.chaincode} has no transactions in this time range.`);
@@ -164,7 +166,7 @@ async function* results(
   if (txId !== undefined) {
     const why =
       callerOfId === undefined
-        ? 'is not in these blocks. Queries and rejected transactions are in no block'
+        ? 'is not in these blocks. Queries and rejected transactions are never written to a block'
         : `called ${callerOfId}. Replay that chaincode, and add --with ${chaincode}=FOLDER if it calls this one`;
     throw new ReplayError('not_found', `transaction ${txId} ${why}`);
   }

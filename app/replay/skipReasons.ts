@@ -1,17 +1,17 @@
 /** Why a transaction is neither the same nor different. */
 export const SKIP_REASONS = {
-  private_data: 'it uses private data, of which blocks have only hashes',
-  transient_data: "it depends on transient data or the proposal's signature, which are in no block",
+  private_data: 'it uses private data, and blocks contain only its hashes',
+  transient_data: "it depends on transient data or the proposal's signature, which blocks do not contain",
   missing_state: 'it reads state from before the first of these blocks, or from a gap between them',
-  rich_query: 'the blocks do not tell the results of its rich query, or their order',
-  pagination: 'the blocks do not tell the bookmark of its paginated query',
-  history: 'the blocks do not tell how much of a history its endorsers saw',
+  rich_query: 'the blocks do not record the results of its rich query, or their order',
+  pagination: 'the blocks do not record the bookmark of its paginated query',
+  history: "the blocks do not record how much of a key's history its endorsers saw",
   other_chaincode: 'it calls a chaincode that was not given. Add --with NAME=FOLDER',
-  other_channel: 'it calls a chaincode in another channel, and the blocks do not tell what that read',
-  system_chaincode: 'it calls a system chaincode, whose answer is in no block',
+  other_channel: 'it calls a chaincode in another channel, and the blocks do not record what that chaincode read',
+  system_chaincode: 'it calls a system chaincode, whose response is not recorded in blocks',
   excluded: '--skip names its function',
   malformed: 'it cannot be decoded',
-  unreachable: "the chaincode's service ended or hangs, and did not come back",
+  unreachable: "the chaincode's service exited or hung, and did not recover",
 } as const;
 
 export type SkipReason = keyof typeof SKIP_REASONS;

@@ -77,10 +77,10 @@ export class Summary {
       `${this.total} ${this.total === 1 ? 'transaction' : 'transactions'}: ${same} same, ${differs} ${verb(differs)}, ${skipped} skipped.`,
       ...(this.#unexplained > 0
         ? [
-            `${this.#unexplained} of the skipped gave another result. Missing input can explain that, and so can a change.`,
+            `${this.#unexplained} of the skipped transactions gave a different result. The cause may be missing input or a change in the chaincode.`,
           ]
         : []),
-      ...(differs > 0 ? ['Add --tx ID to see the steps of one.'] : []),
+      ...(differs > 0 ? ['Add --tx ID to see the steps of a transaction.'] : []),
     ];
   }
 }

@@ -40,7 +40,7 @@ export function certificateSignIn({
   const where = placeOf(list);
   if (tlsCertificate === '') {
     throw new ConfigError(
-      `${where}: needs --${flagName('tlsCertificate')}, because clients show certificates only with TLS.`,
+      `${where}: needs --${flagName('tlsCertificate')}, because clients present certificates only over TLS.`,
     );
   }
   const folder = folderOf(list);

@@ -23,7 +23,7 @@ export class IncidentKeeper {
     incidentReaderOf(store).onFailedCheck = (check, err) => {
       if (!logged.has(check)) {
         logged.add(check);
-        logger.error({ check, err }, 'check failed, so the diagnosis is incomplete. Report this defect of FTL');
+        logger.error({ check, err }, 'check failed, so the diagnosis is incomplete. Please report this bug in FTL');
       }
     };
   }

@@ -184,7 +184,7 @@ describe('FrameParser', () => {
 
   it('tells a peer that speaks TLS or HTTP from one that is broken', () => {
     expect(() => parse([Buffer.of(0x16, 3, 1)])).toThrow(/uses TLS/);
-    expect(() => parse([Buffer.from('GET / HTTP/1.1')])).toThrow(/another protocol/);
+    expect(() => parse([Buffer.from('GET / HTTP/1.1')])).toThrow(/protocol other than Beats/);
     expect(() => parse([lumberjack.window(1), Buffer.from('GET / HTTP/1.1')])).toThrow(/0x47/);
   });
 

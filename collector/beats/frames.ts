@@ -138,7 +138,7 @@ export class FrameParser {
         return 'the sender uses TLS, but this address is configured for plain text (tcp://)';
       }
       if (byte >= 0x41 && byte <= 0x5a) {
-        return 'the client uses another protocol than Beats, perhaps HTTP';
+        return 'the client uses a protocol other than Beats, perhaps HTTP';
       }
     }
     return `unknown protocol version 0x${byte.toString(16).padStart(2, '0')}`;

@@ -10,8 +10,8 @@ export function createBeatsMetrics(
 ) {
   const { counter, gauge } = metricFactory(registry, 'beats_');
   return {
-    connections: gauge('open_connections', 'Open connections of senders.', gauges.connections),
-    accepted: counter('connections_total', 'Accepted connections of senders.'),
+    connections: gauge('open_connections', 'Open connections from senders.', gauges.connections),
+    accepted: counter('connections_total', 'Accepted connections from senders.'),
     refused: counter('refused_total', 'Refused connections, by reason.', ['reason']),
     bytes: counter('bytes_total', 'Received bytes, before decompression.'),
     events: counter('events_total', 'Received events.'),

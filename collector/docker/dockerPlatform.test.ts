@@ -53,7 +53,7 @@ it('takes the requests to stop and the exits that an inspection misses from the 
     DOCKER_TLS_VERIFY: '1',
     DOCKER_CERT_PATH: folder.path,
   };
-  await expect(watch(environment)).rejects.toThrow('check ca.pem');
+  await expect(watch(environment)).rejects.toThrow('Check ca.pem');
   for (const [name, pem] of Object.entries({ ca, ...client })) {
     writeFileSync(join(folder.path, `${name}.pem`), pem);
   }
@@ -71,13 +71,13 @@ it('gives the remedy for a missing socket, a refusing proxy and a lack of permis
   using folder = temporaryFolder();
   const socket = join(folder.path, 'api.sock');
   const environment = { DOCKER_HOST: `unix://${socket}` };
-  await expect(watch(environment)).rejects.toThrow('(no such socket): start Docker');
+  await expect(watch(environment)).rejects.toThrow('(no such socket). Start Docker');
   await using server = createServer((_, response) => void response.writeHead(403).end());
   await once(server.listen(socket), 'listening');
-  await expect(watch(environment)).rejects.toThrow('allow GET and HEAD');
+  await expect(watch(environment)).rejects.toThrow('Allow GET and HEAD');
   chmodSync(socket, 0);
   using _ = unprivileged();
-  await expect(watch(environment)).rejects.toThrow('add the user to the group');
+  await expect(watch(environment)).rejects.toThrow('Add the user to the group');
 });
 
 it.each([

@@ -41,6 +41,6 @@ it('leaves a password out of the name of an engine', () => {
 });
 
 it('gives the remedy for an unknown context and an unsupported address', () => {
-  expect(() => find({ DOCKER_CONTEXT: 'gone' })).toThrow('context gone cannot be read: choose');
+  expect(() => find({ DOCKER_CONTEXT: 'gone' })).toThrow('context gone cannot be read. Choose');
   expect(() => find({ DOCKER_HOST: 'ssh://lab.test' })).toThrow('ssh -L');
 });

@@ -53,7 +53,7 @@ export async function* watchContainers(
   const list = async () => {
     const all = await engine.get<{ Id: string; State: string }[]>('/containers/json', { query: { all: true }, signal });
     if (!Array.isArray(all)) {
-      throw new Error("the answer is not of Docker's API");
+      throw new Error('the response is not from the Docker API');
     }
     const statuses = new Map(all.map(({ Id, State }) => [Id, State]));
     const ids = [...new Set([...statuses.keys(), ...states.containers.map(({ id }) => id)])];
@@ -72,7 +72,7 @@ export async function* watchContainers(
   await engine.negotiate(signal);
   const events = await engine.open('/events', { query: { filters: FILTERS }, signal });
   if (events === null) {
-    throw new Error("the answer is not of Docker's API");
+    throw new Error('the response is not from the Docker API');
   }
   const queue = new PassThrough({ objectMode: true });
   const timer = setInterval(() => queue.write('list'), LIST_INTERVAL_MS);

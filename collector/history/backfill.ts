@@ -156,7 +156,7 @@ export class Backfill {
     const end = await this.#reader.block(range.to);
     if (end !== undefined && range.hash !== undefined && hex(end.hash) !== range.hash) {
       throw new Error(
-        `block ${range.to} is not the one that was there earlier. If this is another network, use a separate store`,
+        `block ${range.to} differs from the block that was read earlier. If this is another network, use a separate store`,
       );
     }
     const length = range.segment === undefined ? Math.max(state.sliceBlocks, state.last - range.to) : Infinity;

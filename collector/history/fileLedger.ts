@@ -69,7 +69,7 @@ export class FileLedger implements Ledger {
   async placeOf(number: number): Promise<PlacedBlock> {
     const [place] = await Array.fromAsync(this.#places(number, number));
     if (place === undefined) {
-      throw new Error(`block ${number} has vanished from ${this.name}`);
+      throw new Error(`block ${number} has disappeared from ${this.name}`);
     }
     return place;
   }

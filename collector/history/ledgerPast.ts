@@ -117,7 +117,7 @@ export class LedgerPast {
     if (previous?.number === block.number - 1 && !hasHeaderHash(previous, hex(block.previousHash))) {
       this.report(
         'broken_chain',
-        `block ${block.number} does not contain the hash of block ${previous.number}. Compare them with those of another peer`,
+        `block ${block.number} does not contain the hash of block ${previous.number}. Compare both blocks with another peer's copies`,
       );
     }
   }
@@ -173,7 +173,7 @@ export class LedgerPast {
     state.segment = start;
     state.lacksCodes = near.every((block) => block.validationCode(0) === null);
     state.sliceBlocks = slice ?? state.sliceBlocks;
-    logger.debug({ source: name, channel, from: range.from, to: range.to }, 'passed over earlier blocks');
+    logger.debug({ source: name, channel, from: range.from, to: range.to }, 'skipped earlier blocks');
     return passed;
   }
 

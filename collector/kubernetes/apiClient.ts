@@ -91,7 +91,7 @@ export class ApiClient {
       return (await json(response)) as Body;
     } catch (error) {
       // A syntax error quotes the body, which may be a Secret.
-      throw this.#unreachable(error instanceof SyntaxError ? 'the answer is not JSON' : error);
+      throw this.#unreachable(error instanceof SyntaxError ? 'the response is not JSON' : error);
     }
   }
 

@@ -92,7 +92,7 @@ it('stores the records and warns once if the file of lines is damaged', async ()
   writeFileSync(log, LINES.join('\n'));
   writeFileSync(lines.path, 'not a database');
   expect((await importLog()).added).toBeGreaterThan(0);
-  expect(warnings).toEqual([expect.stringContaining('failed to keep log lines')]);
+  expect(warnings).toEqual([expect.stringContaining('failed to store log lines')]);
 });
 
 it('writes the waiting lines once a damaged file is deleted, and follows the deletion of an open one', async () => {

@@ -97,7 +97,7 @@ export class LineKeeper implements ChunkSink {
       if (this.#failure === null) {
         this.#logger.warn(
           { err: error, path },
-          'failed to keep log lines, retrying. Tracing continues. Delete the file if it is damaged, or set --raw-logs off',
+          'failed to store log lines, retrying. Tracing continues. Delete the file if it is damaged, or set --raw-logs off',
         );
       }
       this.#failure = { at: this.#clock(), dropped: this.#failure?.dropped ?? 0 };
@@ -108,7 +108,7 @@ export class LineKeeper implements ChunkSink {
     this.#waiting = [];
     this.#full = 0;
     if (this.#failure !== null) {
-      this.#logger.info({ dropped: this.#failure.dropped }, 'keeping log lines again');
+      this.#logger.info({ dropped: this.#failure.dropped }, 'log line writes recovered');
       this.#failure = null;
     }
   }

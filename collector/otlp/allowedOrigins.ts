@@ -25,7 +25,7 @@ export class AllowedOrigins {
     if (!this.#origins.has('*') && !this.#origins.has(origin)) {
       throw new OtlpError(
         'foreign_origin',
-        `Pages of ${origin} may not send spans. Add this origin to the option otlpAllowedOrigins of FTL.`,
+        `Pages of ${origin} may not send spans. Add this origin to FTL's option otlpAllowedOrigins.`,
       );
     }
     return { 'access-control-allow-origin': origin, vary: 'Origin' };

@@ -10,7 +10,7 @@ export function createOtlpMetrics(
 ) {
   const { counter, gauge } = metricFactory(registry, 'otlp_');
   return {
-    connections: gauge('open_connections', 'Open connections of senders.', gauges.connections),
+    connections: gauge('open_connections', 'Open connections from senders.', gauges.connections),
     requests: counter('requests_total', 'Requests with spans or logs, by protocol (`grpc` or `http`).', ['protocol']),
     refused: counter('refused_total', 'Refused connections and requests, by reason.', ['reason']),
     bytes: counter('bytes_total', 'Received bytes, before decompression.'),
@@ -22,8 +22,8 @@ export function createOtlpMetrics(
     ]),
     discardedLines: counter(
       'discarded_lines_total',
-      'Discarded log lines: of other programs, without text, or too large.',
+      'Discarded log lines: from other programs, without text, or too large.',
     ),
-    waiting: gauge('waiting_requests', 'Requests that are not answered yet.', gauges.waiting),
+    waiting: gauge('waiting_requests', 'Requests in progress.', gauges.waiting),
   };
 }

@@ -122,7 +122,7 @@ export class Receiver {
     if (token !== null && !bears(token)) {
       throw new OtlpError(
         'unauthenticated',
-        'FTL needs its token. Set OTEL_EXPORTER_OTLP_HEADERS=Authorization=Bearer%20TOKEN',
+        'FTL requires a token. Set OTEL_EXPORTER_OTLP_HEADERS=Authorization=Bearer%20TOKEN',
       );
     }
     if (isLog && !isLocalOnly(this.#options)) {
@@ -156,7 +156,7 @@ function signalOf(request: AnyRequest): string {
   if (signal === undefined) {
     throw new OtlpError(
       'unknown_path',
-      'FTL takes spans at /v1/traces and logs at /v1/logs (OTLP/HTTP), and both over OTLP/gRPC',
+      'FTL accepts spans at /v1/traces and logs at /v1/logs (OTLP/HTTP), and both over OTLP/gRPC',
     );
   }
   if (request.method !== 'POST') {

@@ -50,7 +50,7 @@ export function readBody(request: Readable, limits: BodyLimits, held: HeldBytes)
       }
     };
     const timer = setTimeout(() => refuse(new OtlpError('busy', 'The request did not arrive in time')), limits.bodyMs);
-    const cut = () => refuse(new OtlpError('bad_data', 'The connection was closed within the request'));
+    const cut = () => refuse(new OtlpError('bad_data', 'The connection was closed before the request was complete'));
     request.on('data', take);
     request.once('error', cut);
     request.once('close', cut);

@@ -101,7 +101,7 @@ describe('wallets', () => {
     expect(read(files)).toEqual(READ);
     expect(read(files, { identity: 'admin' }).targets[0]?.signer).toBe('Org1MSP/Admin');
     expect(read(files, { identity: 'bob' }).problems).toEqual([
-      'There is no identity bob: set --identity to one of a, admin and ann.',
+      'There is no identity bob. Set --identity to one of a, admin and ann.',
     ]);
   });
 
@@ -293,7 +293,7 @@ describe('connection profiles', () => {
     ['a missing file', {}, /profile does not exist/],
     ['broken JSON', { profile: JSON.stringify({ key: KEY }).slice(0, -2) }, /correct line 1/],
     ['broken YAML', { profile: `key: |\n  ${KEY}a: b` }, /neither JSON nor YAML/],
-    ['a key as the profile', { profile: KEY }, /names no peer/],
+    ['a key as the profile', { profile: KEY }, /lists no peers/],
     [
       'a key as a path',
       { profile: profileOf({ peer0: PEER }, { signedCert: { pem: CERT }, adminPrivateKey: { path: KEY } }) },
@@ -304,7 +304,7 @@ describe('connection profiles', () => {
       { profile: PROFILE, wallet: JSON.stringify(walletEntry(ann)).slice(0, -80) },
       /wallet is neither/,
     ],
-    ['no wallet', { profile: PROFILE }, /no client identity of Org1MSP: give --wallet/],
+    ['no wallet', { profile: PROFILE }, /no client identity of Org1MSP\. Give --wallet/],
     [
       "only a peer's identity",
       { profile: PROFILE, ...msp('wallet', issue(ca, { units: ['peer'] })) },
@@ -350,6 +350,8 @@ describe('connection profiles', () => {
   it('names the remedy for a host name that does not resolve', () => {
     const [target] = reading({ ...WALLET, profile: withPeer({ url: 'grpcs://peer0.invalid:7051' }) }).targets;
     const error = new RpcError('UNAVAILABLE', 'Name resolution failed for target dns:peer0.invalid:7051');
-    expect(explain(error, target!, null).message).toMatch(/^The host name peer0.invalid does not resolve here: add it/);
+    expect(explain(error, target!, null).message).toMatch(
+      /^The host name peer0.invalid does not resolve on this machine. Add it/,
+    );
   });
 });

@@ -35,7 +35,7 @@ export class BlockFacts {
       };
       facts.hasSm3 ||= signatures?.reason === SM3_NOT_CHECKED;
       if (facts.hasSm3 && facts.last?.number === block.number - 1 && facts.last.hash !== block.previous_hash) {
-        chainBreak = `block ${block.number} does not contain the hash of block ${facts.last.number}. One of them was changed or belongs to another network. Compare them with those of another peer`;
+        chainBreak = `block ${block.number} does not contain the hash of block ${facts.last.number}. One of them was changed or belongs to another network. Compare both blocks with another peer's copies`;
       }
       facts.last = block;
       facts.numbers.add(block.number);

@@ -24,7 +24,7 @@ export function officeFile(head: Buffer): OtherFile | null {
   const start = head.toString('hex', 0, 8);
   if (start === COMPOUND) {
     return head.includes(Buffer.from('__substg1.0_', 'utf16le')) || head.includes(Buffer.from('__nameid_', 'utf16le'))
-      ? { what: 'a mail saved by Outlook', way: PART }
+      ? { what: 'an email saved by Outlook', way: PART }
       : {
           what: 'a document in an old Office format',
           way: 'Save it as plain text, or as CSV for a spreadsheet, and use that',
@@ -58,5 +58,5 @@ export function encodedMail(text: string): OtherFile | null {
     return null;
   }
   const isEncoded = text.split(/\r?\n\r?\n/).some((part) => ENCODED.test(part) && !BESIDE.test(part));
-  return isEncoded ? { what: 'a mail whose content is encoded', way: PART } : null;
+  return isEncoded ? { what: 'an email whose content is encoded', way: PART } : null;
 }

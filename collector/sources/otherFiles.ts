@@ -19,7 +19,7 @@ const TEXTS: readonly (readonly [pattern: RegExp, what: string, way?: string])[]
   [/^\s*<(?:!doctype html|html)/i, 'a web page', 'A download may have returned an error page'],
   [/^(?:Error: )?can't read the block: &\{/, 'the error message of `peer channel fetch`', 'Fetch the block again'],
   [/^# (?:HELP|TYPE) \w+ /m, 'metrics of a node', 'Set the operations service with --operations instead'],
-  [/^\s*(?:[0-9a-f]{64}\s+)*[0-9a-f]{64}\s*$/, 'a list of transaction IDs', '`ftl trace ID` shows one'],
+  [/^\s*(?:[0-9a-f]{64}\s+)*[0-9a-f]{64}\s*$/, 'a list of transaction IDs', 'Run `ftl trace ID` to show a transaction'],
   [
     /^(["'])(?:json|logfmt)\1(?: |$)/m,
     'a log without messages, because the quotation marks became part of FABRIC_LOGGING_FORMAT',

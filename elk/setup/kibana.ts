@@ -15,7 +15,7 @@ export async function importSavedObjects(endpoint: Endpoint, savedObjects: strin
     waiting,
   )) as { success?: boolean; successCount?: number; errors?: unknown };
   if (answer?.success !== true) {
-    throw new SetupError('refused', `Kibana did not take all: ${JSON.stringify(answer?.errors ?? answer)}`);
+    throw new SetupError('refused', `Kibana rejected saved objects: ${JSON.stringify(answer?.errors ?? answer)}`);
   }
   return answer.successCount ?? 0;
 }

@@ -64,14 +64,14 @@ function endpointOf(name: string): Endpoint {
 function setting(name: string): string {
   const value = process.env[name];
   if (value === undefined || value === '') {
-    throw new SetupError('refused', `${name} is not set; see elk/.env.example for what it is.`);
+    throw new SetupError('refused', `${name} is not set; see elk/.env.example for its meaning.`);
   }
   return value;
 }
 
 const step = STEPS[process.argv[2] ?? ''];
 if (step === undefined) {
-  process.stderr.write(`setup: say one of ${Object.keys(STEPS).join(', ')}\n`);
+  process.stderr.write(`setup: specify one of ${Object.keys(STEPS).join(', ')}\n`);
   process.exitCode = 2;
 } else {
   try {

@@ -113,7 +113,7 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, Entry>> {
       }
       // Where upper and lower case are the same, one file would replace the other when the archive is unpacked.
       if (names.has(fileName.toLowerCase())) {
-        throw damaged(`${fileName} is there twice`);
+        throw damaged(`${fileName} appears twice`);
       }
       names.add(fileName.toLowerCase());
       // Other programs may use the name in the file's own header, or ignore a Unicode name in an extra field.

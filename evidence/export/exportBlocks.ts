@@ -174,7 +174,7 @@ async function addHeaders(
   if (last - first >= maxHeaders) {
     writer.miss(
       'headers',
-      `The headers of blocks ${first} to ${last} of ${channel} are more than ${maxHeaders}, so they were left out.`,
+      `The headers of blocks ${first} to ${last} of ${channel} were left out, because they exceed the limit of ${maxHeaders}.`,
     );
     return;
   }

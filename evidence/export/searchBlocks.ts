@@ -101,7 +101,7 @@ class Search {
     } else if (this.#selection.subject.kind === 'period') {
       this.result.missing.push({
         what: 'other_transactions',
-        text: `The period spans more than ${this.#maxBlocks} blocks of ${channel}, so only those of the listed transactions are in the file.`,
+        text: `The period spans more than ${this.#maxBlocks} blocks of ${channel}, so the file contains only the blocks of the listed transactions.`,
       });
     }
   }

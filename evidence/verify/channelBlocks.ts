@@ -73,7 +73,7 @@ export class ChannelBlocks {
     if (isConfiguration && block.bytes.length > LIMITS.configurationBytes) {
       throw new EvidenceError(
         'too_large',
-        `The configuration in ${part.path} has more than the limit of ${LIMITS.configurationBytes} bytes.`,
+        `The configuration in ${part.path} exceeds the limit of ${LIMITS.configurationBytes} bytes.`,
       );
     }
     // Without any transaction, a block does not name its channel.
@@ -126,7 +126,7 @@ export class ChannelBlocks {
     // The hash covers the bytes of all transactions, but not where one ends and the next begins.
     const malformed = transactionsNotWellFormed(block);
     if (malformed !== null) {
-      this.#report.fail('malformed_block', `Block ${block.number} is not as orderers create blocks: ${malformed}.`);
+      this.#report.fail('malformed_block', `Block ${block.number} is malformed: ${malformed}.`);
     }
     return matches && malformed === null;
   }
@@ -143,7 +143,7 @@ export class ChannelBlocks {
     }
     const empty = block.data.flatMap(({ length }, index) => (length === 0 ? [index] : []));
     if (empty.length !== omitted.length || empty.some((index, at) => index !== omitted[at])) {
-      this.#report.fail('malformed_block', `Block ${name} does not lack the transactions that the file says it lacks.`);
+      this.#report.fail('malformed_block', `Block ${name} does not match its list of omitted transactions.`);
       return false;
     }
     return true;

@@ -114,7 +114,7 @@ export class ChannelProof {
       report.add(
         'missing',
         'reduced_block',
-        `Transactions were left out of ${isOne ? `block ${reduced[0]}` : blocksText(reduced)} of ${channel}, so nothing proves that the others belong to ${isOne ? 'it' : 'them'}.`,
+        `Transactions were left out of ${isOne ? `block ${reduced[0]}` : blocksText(reduced)} of ${channel}, so nothing proves that the remaining transactions belong to ${isOne ? 'it' : 'them'}.`,
       );
     }
     for (const { number, approvedUnder } of blocks) {
@@ -122,7 +122,7 @@ export class ChannelProof {
         report.add(
           'proved',
           'configuration_update',
-          `Configuration block ${number} of ${channel} was approved as configuration block ${approvedUnder} requires.`,
+          `Configuration block ${number} of ${channel} has the approvals that configuration block ${approvedUnder} requires.`,
         );
       }
     }

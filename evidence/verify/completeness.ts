@@ -68,7 +68,7 @@ export class Completeness {
       report.add(
         isPeriod ? 'missing' : 'stated',
         'not_complete',
-        `The file does not have all blocks from ${first} to ${last} of ${channel} whole and signed, so nothing shows that it lists all transactions of ${this.#subject}.`,
+        `The file does not contain complete, signed copies of all blocks from ${first} to ${last} of ${channel}, so nothing shows that it lists all transactions of ${this.#subject}.`,
       );
       return;
     }

@@ -63,7 +63,7 @@ export class PartReader {
     if (size > 0) {
       throw new EvidenceError(
         'bad_archive',
-        `The file is not an intact evidence file: ${part.path} ends within a line.`,
+        `The file is not an intact evidence file: ${part.path} ends in the middle of a line.`,
       );
     }
   }

@@ -21,12 +21,12 @@ export function readManifest(bytes: Buffer): Manifest {
   }
   const head = Head.safeParse(content);
   if (!head.success) {
-    throw new EvidenceError('not_evidence', 'The file is not an evidence file of FTL.');
+    throw new EvidenceError('not_evidence', 'The file is not an FTL evidence file.');
   }
   if (head.data.version > FORMAT_VERSION) {
     throw new EvidenceError(
       'newer_version',
-      `The evidence file has version ${head.data.version}, and this program knows up to ${FORMAT_VERSION}. Use a newer FTL.`,
+      `The evidence file has version ${head.data.version}, but this FTL supports only versions up to ${FORMAT_VERSION}. Use a newer FTL.`,
     );
   }
   const outline = parsed(Outline, content, []);

@@ -107,7 +107,7 @@ async function signedManifest(
 ): Promise<{ readonly manifest: Manifest; readonly certificate: X509Certificate | null }> {
   const bytes = await archive.read(MANIFEST, LIMITS.manifestBytes);
   if (bytes === null) {
-    throw new EvidenceError('not_evidence', `${path} is a ZIP file, but not an evidence file of FTL.`);
+    throw new EvidenceError('not_evidence', `${path} is a ZIP file, but not an FTL evidence file.`);
   }
   const manifest = readManifest(bytes);
   return { manifest, certificate: await verifyExporterSignature(archive, bytes, manifest.exporter, report) };
@@ -128,7 +128,7 @@ async function verifyChannels(modules: ChannelModules): Promise<{
     const listed = listedOf.get(channel);
     // Such a channel could only serve to bring in the CAs of its configuration.
     if (listed === undefined) {
-      modules.report.fail('other_subject', `The file has blocks of ${channel}, but lists no transaction of it.`);
+      modules.report.fail('other_subject', `The file has blocks of ${channel}, but lists none of its transactions.`);
       continue;
     }
     const verified = await verifyChannel(channel, listed, partsOf.get(channel) ?? [], modules);
@@ -170,11 +170,11 @@ function reportClaims({ subject, missing }: Manifest, trust: Trust, report: Repo
       report.add(
         'stated',
         'client_times',
-        'Blocks have no time, so a transaction belongs to the period by the time that its client signed. A client can choose any time.',
+        'Blocks have no timestamp, so a transaction is assigned to the period by the timestamp that its client signed. A client can choose any time.',
       );
     }
     if (subject.channel === undefined) {
-      report.add('stated', 'channels', 'Nothing shows that the network has no other channels than those in the file.');
+      report.add('stated', 'channels', 'Nothing shows that the network has no channels besides the ones in the file.');
     }
   }
   report.add(

@@ -60,7 +60,7 @@ export function reportExporterName(
     report.add(
       'stated',
       'exporter_name',
-      `The exporter names itself ${name}. No CA of the channel or of --trust vouches for this certificate. It is revoked, or anybody can have created it.`,
+      `The exporter claims to be ${name}. No CA of the channel or of --trust vouches for this certificate. Either it is revoked, or anyone could have created it.`,
     );
   } else {
     report.add('proved', 'exporter_name', `The exporter is ${name}. ${authorityName(vouchedBy)} vouches for it.`);

@@ -36,7 +36,7 @@ export async function verifyRecords(
     const { seq, chain, seal } = record;
     const content = contentOf(line, chain);
     if (content === null || nextChain(last.chain, content) !== chain || seq <= last.seq) {
-      report.fail('record_altered', `Record ${seq} of ${node} is not as the node wrote it, or others were removed.`);
+      report.fail('record_altered', `Record ${seq} of ${node} was altered, or other records were removed.`);
       return;
     }
     first ??= seq;
@@ -93,7 +93,7 @@ function reportSigner(
       membership === 'withdrawn'
         ? 'the last configuration of a channel does not accept its certificate'
         : `no trusted configuration in the file names the CAs of ${mspId}`;
-    report.add('stated', 'node_not_known', `Somebody with the name ${id} signed ${records}, but ${reason}.`);
+    report.add('stated', 'node_not_known', `A signer with the name ${id} signed ${records}, but ${reason}.`);
   }
 }
 

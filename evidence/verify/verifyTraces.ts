@@ -146,8 +146,8 @@ function compareContents(trace: TraceLine, { inBlock, isProved }: KnownTransacti
     report.addTo(
       'stated',
       'trace_lacks',
-      `FTL's trace of ${name} lacks what its block has: ${lacking.join(', ')}.`,
-      (count) => `FTL's traces of ${count} transactions lack what their blocks have: ${lacking.join(', ')}.`,
+      `FTL's trace of ${name} lacks details that its block contains: ${lacking.join(', ')}.`,
+      (count) => `FTL's traces of ${count} transactions lack details that their blocks contain: ${lacking.join(', ')}.`,
     );
   }
   if (contradicted.length === 0 && told.type !== null && isProved) {
@@ -199,8 +199,8 @@ function compareSubject(trace: TraceLine, { inBlock }: KnownTransaction, selecti
     report.addTo(
       'stated',
       'outside_subject',
-      `${name} belongs to the subject only by FTL's trace, and not by its block.`,
-      (count) => `${count} transactions belong to the subject only by FTL's traces, and not by their blocks.`,
+      `${name} belongs to the subject only according to FTL's trace, not its block.`,
+      (count) => `${count} transactions belong to the subject only according to FTL's traces, not their blocks.`,
     );
   }
 }

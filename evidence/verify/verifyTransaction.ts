@@ -51,9 +51,9 @@ export function reportTransaction(
     report.addTo(
       'stated',
       'position',
-      `${name} is in ${place}, says the exporter. No signature of an orderer covers it.`,
+      `${name} is in ${place}, according to the exporter. No signature of an orderer covers it.`,
       (count) =>
-        `${count} ${plural} are in blocks of ${channel}, says the exporter. No signature of an orderer covers them.`,
+        `${count} ${plural} are in blocks of ${channel}, according to the exporter. No signature of an orderer covers them.`,
     );
   }
   if (block === 0) {
@@ -202,8 +202,9 @@ function reportCode({ code }: ExportedTransaction, found: FoundTransaction, repo
     report.addTo(
       'stated',
       'code',
-      `${name} is ${stored}, says the exporter's copy of its block. ${CODES_ARE_NOT_SIGNED}`,
-      (count) => `${count} ${plural} are ${stored}, say the exporter's copies of their blocks. ${CODES_ARE_NOT_SIGNED}`,
+      `${name} is ${stored}, according to the exporter's copy of its block. ${CODES_ARE_NOT_SIGNED}`,
+      (count) =>
+        `${count} ${plural} are ${stored}, according to the exporter's copies of their blocks. ${CODES_ARE_NOT_SIGNED}`,
     );
   } else {
     report.fail('code_differs', `FTL says that ${inSentence(name)} is ${told}, but its block says ${stored}.`);
@@ -238,7 +239,7 @@ export function reportAbsent(
     report.addTo(
       'missing',
       'block',
-      `Block ${block} of ${channel} is not in the file. That it contains ${inSentence(name)} rests on FTL's word alone.`,
+      `Block ${block} of ${channel} is not in the file. The claim that it contains ${inSentence(name)} rests on FTL's word alone.`,
       (count) =>
         `The blocks of ${count} transactions of ${channel} are not in the file. What they contain rests on FTL's word alone.`,
     );
@@ -246,30 +247,30 @@ export function reportAbsent(
     report.addTo(
       'stated',
       'rejected',
-      `${name} was rejected before it came into a block. ${FTL_ALONE}`,
-      (count) => `${count} transactions were rejected before they came into a block. ${FTL_ALONE}`,
+      `${name} was rejected before it reached a block. ${FTL_ALONE}`,
+      (count) => `${count} transactions were rejected before they reached a block. ${FTL_ALONE}`,
     );
   } else if (state === 'lost') {
     report.addTo(
       'stated',
       'lost',
-      `${name} was accepted by an orderer, but never came into a block. ${FTL_ALONE}`,
-      (count) => `${count} transactions were accepted by an orderer, but never came into a block. ${FTL_ALONE}`,
+      `${name} was accepted by an orderer, but never reached a block. ${FTL_ALONE}`,
+      (count) => `${count} transactions were accepted by an orderer, but never reached a block. ${FTL_ALONE}`,
     );
   } else if (state === 'query') {
     report.addTo(
       'stated',
       'query',
-      `${name} was a query, which is in no block. ${FTL_ALONE}`,
-      (count) => `${count} transactions were queries, which are in no block. ${FTL_ALONE}`,
+      `${name} was a query, and queries are not written to blocks. ${FTL_ALONE}`,
+      (count) => `${count} transactions were queries, and queries are not written to blocks. ${FTL_ALONE}`,
     );
   } else {
     // Most periods have proposals that were never submitted. Whether a period lacks blocks is decided from the blocks.
     report.addTo(
       why.isAlone ? 'missing' : 'stated',
       'no_block',
-      `${name} is in no block that FTL knows (${state}). ${FTL_ALONE}`,
-      (count) => `${count} transactions are in no block that FTL knows (${state}). ${FTL_ALONE}`,
+      `${name} is not in any block that FTL knows (${state}). ${FTL_ALONE}`,
+      (count) => `${count} transactions are not in any block that FTL knows (${state}). ${FTL_ALONE}`,
     );
   }
 }

@@ -39,7 +39,7 @@ export async function corruptOrderer(
   if (!layout.channels.some(isBft)) {
     throw new NetworkError(
       'refused',
-      'this network has no BFT channel, and only BFT tolerates an orderer that lies. Create one with consensus: bft',
+      'this network has no BFT channel, and only BFT tolerates a malicious orderer. Create one with consensus: bft',
     );
   }
   const orderers = allOrderers(layout).map(({ orderer }) => ({ name: orderer.host, port: orderer.port }));

@@ -109,7 +109,7 @@ async function changeCuts(
     if (Date.now() > deadline) {
       throw new NetworkError(
         'not_ready',
-        `${name} does not change its connections. Run \`ftl network chaos restart ${name}\` if another release of FTL started it`,
+        `${name} did not apply the change to its connections. Run \`ftl network chaos restart ${name}\` if another release of FTL started it`,
       );
     }
     await delay(POLL_MS);

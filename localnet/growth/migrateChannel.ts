@@ -74,7 +74,7 @@ function obstacleToBft(channel: ChannelLayout, layout: Layout): string | null {
     return `needs at least ${MIN_BFT_ORDERERS} orderers for BFT, but has ${count}. Run \`ftl network add-orderer\` first`;
   }
   if (channel.bft?.leaderRotation === true) {
-    return 'cannot get leader rotation by a configuration update. Remove bft.leaderRotation from network.yaml';
+    return 'cannot enable leader rotation with a configuration update. Remove bft.leaderRotation from network.yaml';
   }
   return channel.orderById ? 'orders by ID, which BFT does not support' : null;
 }

@@ -67,7 +67,7 @@ it('refuses Raft options that orderers would refuse', async () => {
 });
 
 it('refuses a number of orderers beside the organisations', () => {
-  expect(() => readLayout(`${ORGANIZATIONS}orderers: 3`)).toThrow(/orderers: a layout with organizations/);
+  expect(() => readLayout(`${ORGANIZATIONS}orderers: 3`)).toThrow(/orderers: if the layout has organizations/);
 });
 
 it('removes and adds a consenter and an endpoint only once', () => {

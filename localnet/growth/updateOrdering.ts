@@ -82,8 +82,8 @@ export async function updateOrdering(
     if (Date.now() > deadline) {
       const need =
         orderer?.consensusType === 'kafka'
-          ? "The channel's Kafka brokers must run"
-          : `${orderer?.consensusType === 'BFT' ? 'More than two thirds' : 'A majority'} of the orderers must run before and after the change`;
+          ? "The channel's Kafka brokers must be running"
+          : `${orderer?.consensusType === 'BFT' ? 'More than two thirds' : 'A majority'} of the orderers must be running before and after the change`;
       throw new NetworkError(
         'not_ready',
         `cannot update channel ${channelId}: ${reason}. ${need}. Check \`ftl network status\`, then repeat the command`,

@@ -204,7 +204,7 @@ it("gets no answer to a ping and no tunnel while the kubelet is paused, and name
   cluster.kubelet.pause();
   const answer = text(dial(address));
   await expect(platform.ping(peer, AbortSignal.timeout(500))).rejects.toThrow(/timeout/);
-  await expect.poll(() => tunnel.problem && english(tunnel.problem)).toContain('slow to forward ports of peer0');
+  await expect.poll(() => tunnel.problem && english(tunnel.problem)).toContain('Port forwarding to peer0');
   cluster.kubelet.resume();
   await answer;
   // The pod refuses the connection, which is no fault of the tunnel.
@@ -221,7 +221,7 @@ describe('problems', () => {
 
   it('names an invalid token, and takes a new one from the kubeconfig', async () => {
     const platform = await open({ location: { files: [cluster.kubeconfig('expired', 'renewed')] } });
-    await expect(watching(platform)()).rejects.toThrow('has expired or is invalid: sign in to the cluster again.');
+    await expect(watching(platform)()).rejects.toThrow('has expired or is invalid. Sign in to the cluster again.');
     cluster.kubeconfig(cluster.adminToken, 'renewed');
     expect(await watching(platform)()).toEqual([]);
   });

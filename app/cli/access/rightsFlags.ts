@@ -14,14 +14,14 @@ export interface RightsFlags {
 
 export function addRightsFlags(command: Command): Command {
   return command
-    .addOption(new Option('--role <role>', 'what the account may do').choices(ROLES))
-    .option('--organizations <msp...>', 'MSP IDs of the only organisations that it may see')
-    .option('--channels <channel...>', 'the only channels that it may see')
-    .option('--networks <network...>', 'names of the only networks that it may see; `-` is the unnamed one')
-    .option('--contents', 'give it the right to see the contents of transactions')
-    .option('--no-contents', 'take that right away')
-    .option('--raw-logs', 'give it the right to read raw logs, if it has no limits')
-    .option('--no-raw-logs', 'take that right away');
+    .addOption(new Option('--role <role>', 'role of the account').choices(ROLES))
+    .option('--organizations <msp...>', 'limit the account to the organisations with these MSP IDs')
+    .option('--channels <channel...>', 'limit the account to these channels')
+    .option('--networks <network...>', 'limit the account to these networks; `-` is the unnamed network')
+    .option('--contents', 'allow the account to see the contents of transactions')
+    .option('--no-contents', 'do not allow the account to see the contents of transactions')
+    .option('--raw-logs', 'allow the account to read raw logs; only for accounts without limits')
+    .option('--no-raw-logs', 'do not allow the account to see the contents of transactions');
 }
 
 /** The given flags replace what the account has. */

@@ -9,7 +9,7 @@ export async function readNewPassword(name: string): Promise<string> {
     return firstLine('password');
   }
   const password = await ask(`Password for ${name}: `);
-  if ((await ask('The same again: ')) !== password) {
+  if ((await ask('Repeat the password: ')) !== password) {
     throw new ConfigError('The passwords differ. Nothing was changed.');
   }
   return password;

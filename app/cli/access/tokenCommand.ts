@@ -23,12 +23,12 @@ export function tokenCommand(): Command {
       process.stdout.write(`${tokens.add(actor, name, { label, scope, days, contents, rawLogs }).token}\n`);
     },
   )
-    .argument('<name>', 'the account whose rights the token has')
-    .requiredOption('--label <text>', 'what it is for')
-    .addOption(new Option('--scope <scope>', 'what it allows at most').choices(TOKEN_SCOPES).default('read'))
-    .option('--contents', 'let it see the contents of transactions, as long as the account may')
-    .option('--raw-logs', 'the same for raw logs')
-    .option('--days <number>', 'days until it expires', wholeNumber(1, LONGEST_TOKEN_DAYS), 90)
+    .argument('<name>', 'account that owns the token')
+    .requiredOption('--label <text>', 'purpose of the token')
+    .addOption(new Option('--scope <scope>', 'maximum permissions of the token').choices(TOKEN_SCOPES).default('read'))
+    .option('--contents', 'allow the token to see the contents of transactions, as long as its account may')
+    .option('--raw-logs', 'allow the token to read raw logs, as long as its account may')
+    .option('--days <number>', 'days until the token expires', wholeNumber(1, LONGEST_TOKEN_DAYS), 90)
     .addHelpText(
       'after',
       '\nExample:\n  ftl user token add ann --label Prometheus --scope metrics --days 365 > /etc/prometheus/ftl-token',
@@ -48,16 +48,16 @@ export function tokenCommand(): Command {
       token.used === null ? 'never' : new Date(token.used).toISOString(),
     ]);
     const headings = ['ID', 'ACCOUNT', 'LABEL', 'SCOPE', 'EXPIRES', 'LAST USED'];
-    process.stdout.write(rows.length === 0 ? 'There is no token.\n' : textTable([headings, ...rows]));
+    process.stdout.write(rows.length === 0 ? 'There are no tokens.\n' : textTable([headings, ...rows]));
   })
-    .argument('[name]', 'only those of this account')
+    .argument('[name]', 'list only the tokens of this account')
     .option('--json', 'print one JSON object per line');
   const revoke = accountsCommand('revoke', 'Revoke a token', ({ tokens, actor }, id) => {
     tokens.revoke(actor, Number(id), null);
     process.stdout.write(`Revoked token ${Number(id)}.\n`);
   }).argument('<id>', 'see `ftl user token list`', wholeNumber(1, Number.MAX_SAFE_INTEGER));
   return new Command('token')
-    .description('Manage tokens, with which programs use the API')
+    .description('Manage API tokens for programs')
     .addCommand(list)
     .addCommand(add)
     .addCommand(revoke);

@@ -5,14 +5,14 @@ import { addOptions } from '../commandOptions.ts';
 
 export function auditTrailCommand(): Command {
   return new Command('audit-trail')
-    .description('Export and verify the list of sign-ins, refusals, exports and changes')
+    .description('Export and verify the audit trail of sign-ins, refused requests, exports and changes')
     .addCommand(exportCommand())
     .addCommand(verifyCommand());
 }
 
 function exportCommand(): Command {
   const command = new Command('export').description(
-    'Print the audit trail, the oldest entries first, as one JSON object per line',
+    'Print the audit trail, oldest entry first, as one JSON object per line',
   );
   return addOptions(command, ['accounts', 'store'])
     .addHelpText('after', '\nExample:\n  ftl audit-trail export > audit-trail.ndjson')
@@ -31,14 +31,14 @@ function exportCommand(): Command {
 
 function verifyCommand(): Command {
   const command = new Command('verify')
-    .description('Check by its hashes whether the audit trail, or an exported file, was changed')
+    .description('Verify the hash chain of the audit trail, or of an exported file, to detect changes')
     .argument('[file]', 'an export in NDJSON without gaps; it is also compared with the trail')
     .option('--json', 'print the result as JSON');
   return addOptions(command, ['accounts', 'store'])
     .addHelpText(
       'after',
       `
-Whoever can write to the accounts file can also calculate new hashes. To notice that, keep the printed hash or an export elsewhere, and
+Anyone who can write to the accounts file can also recompute the hashes. To detect this, keep the printed hash or an export elsewhere, and
 verify the export later.`,
     )
     .action(async (file: string | undefined) => {
@@ -76,7 +76,7 @@ function describe(checked: Checked | null): string {
   }
   const { entries, first, last, chain, brokenAt, differsAt = null } = checked;
   if (brokenAt !== null) {
-    return `Changed: entry ${brokenAt} does not fit the hash of the entry before it.`;
+    return `Changed: entry ${brokenAt} does not match the hash of the previous entry.`;
   }
   if (differsAt !== null) {
     return `Changed: entry ${differsAt} of the file differs from the audit trail.`;

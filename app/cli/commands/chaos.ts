@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import type { Misbehaviour } from '#localnet/chaos/misbehaviour.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 
-const NODE = 'name of a node, or a part that only this name contains';
+const NODE = 'name of a node, or a unique part of its name';
 
 /** Disturbances for tests of a network. */
 export function chaosCommand(): Command {
@@ -11,12 +11,12 @@ export function chaosCommand(): Command {
     .addCommand(killCommand())
     .addCommand(nodeCommand('restart', 'Start a killed node, or stop and start a running one; waits until it is ready'))
     .addCommand(nodeCommand('pause', 'Freeze a node: its connections stay open, but it does not respond'))
-    .addCommand(nodeCommand('resume', 'Continue a paused node'))
+    .addCommand(nodeCommand('resume', 'Resume a paused node'))
     .addCommand(cutCommand())
     .addCommand(
       misbehaveCommand('censor', 'Make a BFT orderer accept transactions, but leave them out of its proposals'),
     )
-    .addCommand(misbehaveCommand('equivocate', 'Make a BFT orderer propose and sign two blocks for one number'))
+    .addCommand(misbehaveCommand('equivocate', 'Make a BFT orderer propose and sign two blocks with the same number'))
     .addCommand(misbehaveCommand('forge', 'Make a BFT orderer propose blocks with a forged transaction'))
     .addCommand(misbehaveCommand('withhold', 'Make a BFT orderer send no blocks to peers'))
     .addCommand(healCommand())
@@ -136,7 +136,7 @@ function healCommand(): Command {
 function addPeerCommand(): Command {
   const command = new Command('add-peer')
     .description('Add a peer to an organisation, and wait until it has received all blocks')
-    .argument('<organisation>', 'such as Org1')
+    .argument('<organisation>', 'name of the organisation, such as Org1')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', '\nExample:\n  ftl network chaos add-peer Org1')

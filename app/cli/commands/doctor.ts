@@ -140,7 +140,7 @@ function eventChecks({ id, events: all }: NodeSummary, incidents: readonly Incid
   });
   const rest = events.length - shown.length;
   if (rest > 0) {
-    shown.unshift({ verdict: 'note', text: `${terminalText(id)}: ${rest} earlier events, see its page` });
+    shown.unshift({ verdict: 'note', text: `${terminalText(id)}: ${rest} earlier events, see the node's page` });
   }
   return shown;
 }

@@ -27,24 +27,24 @@ export function evidenceCommand(): Command {
 
 function exportCommand(): Command {
   const command = new Command('export')
-    .description('Write a transaction, an organisation, a period or the history of a key to one signed file')
+    .description('Export evidence about a transaction, an organisation, a period or a key to a signed file')
     .argument('[txid]', 'transaction ID, or at least its first 8 characters')
     .option('--organization <msp-id>', 'transactions that this organisation started or endorsed')
     .option('--from <time>', 'transactions that started at this time or later, as for `ftl traces`', (text) =>
       moment(text, 'start'),
     )
     .option('--to <time>', 'transactions that started before this time', (text) => moment(text, 'end'))
-    .option('--state-key <key>', 'the versions and failed attempts of this key of the ledger, as `ftl key` shows them')
+    .option('--state-key <key>', 'the versions and failed attempts of this ledger key, as `ftl key` shows them')
     .option('--chaincode <name>', 'chaincode that owns the key of --state-key')
     .option('--channel <name>', 'channel')
     .option('--out <file>', 'file to write, which must not exist yet (default: evidence-….zip)')
     .option('--records <glob...>', "record files of FTL's own nodes, if the store no longer has all records")
     .option(
       '--key <file>',
-      'private key (PEM) to sign the file with; default: the key in the HSM, or one beside the store',
+      'private key (PEM) that signs the file (default: the key in the HSM, or a key file next to the store)',
     )
     .option('--certificate <file>', 'certificate (PEM) of that key, for example of an identity of your organisation')
-    .option('--no-others', 'leave transactions of others out of the blocks; their hashes then prove nothing')
+    .option('--no-others', 'omit unrelated transactions from the blocks; the hashes of these blocks then prove nothing')
     .option('--json', 'print the result as JSON: {file, transactions, parts, missing, key}')
     .option('--quiet', 'no progress bar');
   addOptions(command, EXPORT)
@@ -57,10 +57,10 @@ Examples:
   ftl evidence export --organization Org2MSP --from 2026-11-01 --to 2026-11-30 --deliver peers.yaml
   ftl evidence export --chaincode basic --state-key item22 --blocks blocks/
 
-The store has no whole blocks, so they are taken from --blocks (files, folders and ledger folders of peers) and --deliver. The file
-contains these blocks with all their transactions, also those of others, with arguments and values. Use --no-others to leave them out.
+The store does not keep full blocks, so FTL reads them from --blocks (files, folders and peers' ledger folders) and --deliver.
+The file contains the full blocks, including unrelated transactions with their arguments and values. Use --no-others to omit them.
 
-Exit status: 0 if the file was written. It says what is missing, and so does \`ftl evidence verify\`.`,
+Exit status: 0 if the file was written. The file lists any missing evidence, and so does \`ftl evidence verify\`.`,
     )
     .action(async (txId: string | undefined) => {
       const flags = command.opts<ExportFlags>();
@@ -86,8 +86,8 @@ Exit status: 0 if the file was written. It says what is missing, and so does \`f
 
 function verifyCommand(): Command {
   const command = new Command('verify')
-    .description('Check an evidence file offline, and say what it proves')
-    .argument('<file>', 'file of `ftl evidence export`')
+    .description('Verify an evidence file offline, and show what it proves')
+    .argument('<file>', 'file created by `ftl evidence export`')
     .option(
       '--trust <path...>',
       'CA certificates (PEM), MSP folders, or the first block of the channel, as you got them from the organisations',
@@ -103,7 +103,7 @@ Examples:
   ftl evidence verify evidence-be8ab01d.zip --trust genesis.block
   ftl evidence verify evidence-be8ab01d.zip --json | jq -r .result
 
-Without --trust, the file alone says which CA certificates belong to the organisations. Compare their fingerprints.
+Without --trust, only the file says which CA certificates belong to the organisations. Confirm the fingerprints with them.
 
 Exit status: 0 if everything is correct, 1 if the file is wrong or cannot be read, 2 if nothing is wrong, but something is missing.`,
     )

@@ -12,7 +12,7 @@ const MAX_INPUT = 1024 * 1024;
 
 export function explainCommand(): Command {
   const command = new Command('explain')
-    .description('Give the cause and the remedy of an error message')
+    .description('Show the cause of an error message, and how to fix it')
     .argument('[text...]', 'the error of a client, an SDK, the peer command or a node; standard input if omitted or -')
     .option('--json', 'print the causes and traces as JSON, in English and Chinese');
   addOptions(command, STORE_OPTIONS)
@@ -23,9 +23,9 @@ Examples:
   ftl explain 'no peer combination can satisfy the endorsement policy'
   docker logs --tail 50 peer0.org1.example.com 2>&1 | ftl explain
 
-It needs no store. If there is one and it knows a transaction that the text names, the trace is shown too.
+No store is required. If the text names a transaction that is in the store, its trace is shown too.
 
-Exit status: 0 if a cause or a trace was found, otherwise 1, also if similar errors are shown.`,
+Exit status: 0 if a cause or a trace was found, otherwise 1, even if similar errors are shown.`,
     )
     .action(async (words: string[]) => {
       const isPiped = words.join('') === '-' || (words.length === 0 && !process.stdin.isTTY);
@@ -98,7 +98,7 @@ async function traceTexts(txIds: readonly string[], traces: readonly Trace[] | n
   }
   const [first, ...others] = traces ?? [];
   if (first === undefined) {
-    const lack = traces === null ? 'No store was read' : 'The store does not know it';
+    const lack = traces === null ? 'No store was read' : 'The transaction is not in the store';
     return [
       `The text names transaction ${id}. ${lack}. To see its trace, run \`ftl import\` on the nodes' logs, or use --store.`,
     ];

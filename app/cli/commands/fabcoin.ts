@@ -14,7 +14,7 @@ export function fabcoinCommand(): Command {
 }
 
 function mintCommand(): Command {
-  const command = paymentCommand('mint', 'Let the central banks create a coin').option(
+  const command = paymentCommand('mint', 'Mint a coin, signed by the central banks').option(
     '--bank <organisation>',
     'organisation whose administrator signs; may be repeated (default: all banks)',
     (name, before: readonly string[] | undefined) => [...(before ?? []), name],
@@ -36,10 +36,10 @@ ${EXIT_STATUS}`,
 }
 
 function spendCommand(): Command {
-  const command = paymentCommand('spend', 'Pay with the coins of a wallet, which gets the change').requiredOption(
-    '--from <wallet>',
-    'wallet that pays',
-  );
+  const command = paymentCommand(
+    'spend',
+    'Pay with the coins of a wallet; the change returns to the wallet',
+  ).requiredOption('--from <wallet>', 'wallet that pays');
   return withNetworkOptions(command)
     .addHelpText('after', `\nExample:\n  ftl fabcoin spend 30 USD --from alice --to bob\n\n${EXIT_STATUS}`)
     .action(async (amount: number, label: string) => {

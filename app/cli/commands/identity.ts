@@ -39,10 +39,10 @@ function caCommand(name: string, folder: string): Command {
   return new Command(name)
     .requiredOption('--url <url>', 'address of the CA server, such as https://ca.example.com:7054')
     .requiredOption('--msp <folder>', folder)
-    .option('--ca-name <name>', 'one of several CAs in the server (default: its first)')
+    .option('--ca-name <name>', 'name of the CA, if the server hosts several (default: the first)')
     .option('--tls-roots <file>', "CA certificates (PEM) for the server's TLS certificate (default: the public CAs)")
     .option('--client-certificate <file>', 'TLS client certificate (PEM), if the server requires one')
-    .option('--client-key <file>', 'its private key')
+    .option('--client-key <file>', 'private key of the client certificate')
     .addOption(jsonOption());
 }
 
@@ -71,11 +71,11 @@ function hex(text: string): string {
 
 function registerCommand(): Command {
   const command = caCommand('register', 'MSP folder of the registrar')
-    .description('Register an identity, and print the secret with which it enrols')
+    .description('Register an identity, and print its enrolment secret')
     .argument('<name>', 'enrolment ID of the new identity')
     .option('--type <type>', 'client, admin, peer or orderer', 'client')
-    .option('--affiliation <name>', "such as org1.department1 (default: the registrar's)")
-    .option('--attribute <name=value>', 'attribute that goes into its certificates; repeatable', collectAttribute)
+    .option('--affiliation <name>', "affiliation, such as org1.department1 (default: the registrar's)")
+    .option('--attribute <name=value>', 'attribute to include in certificates; repeatable', collectAttribute)
     .option(
       '--ca-attribute <name=value>',
       'attribute that a certificate gets only on request, such as hf.Revoker=true; repeatable',
@@ -83,7 +83,7 @@ function registerCommand(): Command {
     )
     .option(
       '--max-enrollments <number>',
-      "how often the secret can be used (default: the CA's limit)",
+      "how many times the secret can be used (default: the CA's limit)",
       wholeNumber(1, 1_000_000),
     )
     .option(
@@ -133,10 +133,10 @@ The new certificate has the hosts of the current one, unless you give --host. Re
 function revokeCommand(): Command {
   const command = caCommand('revoke', 'MSP folder of the registrar')
     .description('Revoke an identity with all its certificates, or one certificate')
-    .argument('[name]', 'enrolment ID; it can never enrol again')
+    .argument('[name]', 'enrolment ID; a revoked identity can never enrol again')
     .option('--certificate <file>', 'revoke only this certificate (PEM)')
     .option('--serial <hex>', 'revoke only the certificate with this serial number', hex)
-    .addOption(new Option('--reason <reason>', 'recorded by the CA').choices(REASONS).default('unspecified'))
+    .addOption(new Option('--reason <reason>', 'reason that the CA records').choices(REASONS).default('unspecified'))
     .option('--crl <file>', "write the CA's revocation list to this file")
     .addHelpText(
       'after',

@@ -100,7 +100,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         if (recreation !== null) {
           const { channel, at } = recreation.genesis;
           process.stderr.write(
-            `Warning: the network was created again: channel ${terminalText(channel)} has a new genesis block of ${new Date(at).toISOString()}. This store mixes both networks, so traces and incidents may be wrong. Import the files of each network into a store of its own (--store).\n`,
+            `Warning: the network was created again: channel ${terminalText(channel)} has a new genesis block dated ${new Date(at).toISOString()}. This store mixes both networks, so traces and incidents may be wrong. Import the files of each network into a separate store (--store).\n`,
           );
         }
         if (command.opts().json === true) {

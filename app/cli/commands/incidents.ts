@@ -30,10 +30,10 @@ export function incidentsCommand(): Command {
     .addOption(new OptionWithValues('--kind <kind>', 'filter by kind, such as quorum_lost', INCIDENT_KIND_NAMES))
     .option(
       '--from <time>',
-      'only those that lasted until then or longer: a date, a time in ISO 8601, or a time before now such as 15min, 1h or 7d',
+      'only incidents that were open at or after this time: a date, an ISO 8601 time, or an age such as 15min, 1h or 7d',
       (text) => moment(text, 'start'),
     )
-    .option('--to <time>', 'only those that began earlier, like --from', (text) => moment(text, 'end'));
+    .option('--to <time>', 'only incidents that started before this time', (text) => moment(text, 'end'));
   addOptions(command, STORE_OPTIONS)
     .addHelpText(
       'after',
@@ -65,7 +65,7 @@ Exit status: 0, even if an incident is open (see ftl status); 1 for an unknown I
             .map((line) => terminalText(line))
             .join('\n');
           process.stderr.write(
-            `Note: The diagnosis is incomplete, because the check ${check} failed. Report this defect of FTL:\n${stack}\n`,
+            `Note: The diagnosis is incomplete, because the check ${check} failed. Please report this bug in FTL:\n${stack}\n`,
           );
         }
         const found = id === undefined ? filterIncidents(report.incidents, filter.data) : [requireIncident(report, id)];

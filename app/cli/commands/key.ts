@@ -26,7 +26,7 @@ export function keyCommand(): Command {
     .description('Show the history of a key: its versions, failed attempts and gaps')
     .argument('<chaincode>', 'chaincode that owns the key')
     .argument('<key...>', 'key as traces show it, or the object type and attributes of a composite key')
-    .option('--channel <name>', 'channel; needed only if several have the key')
+    .option('--channel <name>', 'channel; required only if the key exists in several channels')
     .option('--collection <name>', 'private data collection; the key is then its hash in hex')
     .option('--block <number>', 'show the key as it was after this block')
     .addOption(new OptionWithValues('--only <kind>', 'only versions, or only failed attempts', ['versions', 'failed']))

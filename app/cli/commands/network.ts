@@ -49,8 +49,8 @@ function createCommand(): Command {
     .description('Create the identities, genesis blocks and configuration of a network')
     .addOption(folderOption())
     .option('--layout <file>', 'YAML file with organisations, peers, orderers, channels, chaincodes and ports')
-    .addOption(gossipOption("whether peers exchange blocks by gossip (default: the layout's choice)"))
-    .addOption(sampleOption("sample chaincode, besides the layout's chaincodes (default: assets if it lists none)"))
+    .addOption(gossipOption('whether peers exchange blocks by gossip (default: as set in the layout)'))
+    .addOption(sampleOption('sample chaincode to add (default: assets, if the layout has no chaincodes)'))
     .addHelpText(
       'after',
       `
@@ -84,9 +84,9 @@ function upCommand(): Command {
   const command = new Command('up')
     .description('Start the network, join its channels and deploy its chaincodes; completed steps are skipped')
     .addOption(folderOption())
-    .option('--layout <file>', 'as for create; used only if the folder contains no network yet')
-    .addOption(gossipOption('as for create; used only if the folder contains no network yet'))
-    .addOption(sampleOption('as for create; used only if the folder contains no network yet'))
+    .option('--layout <file>', 'layout file, as for `create`; used only if the folder contains no network yet')
+    .addOption(gossipOption('layout file, as for `create`; used only if the folder contains no network yet'))
+    .addOption(sampleOption('layout file, as for `create`; used only if the folder contains no network yet'))
     .addHelpText(
       'after',
       `
@@ -144,7 +144,7 @@ function addOrdererCommand(): Command {
 function removeOrdererCommand(): Command {
   const command = new Command('remove-orderer')
     .description('Remove an orderer from all channels of a running network and stop it; its files are kept')
-    .argument('<orderer>', 'name of an orderer, or a part that only this name contains')
+    .argument('<orderer>', 'name of an orderer, or a unique part of its name')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', `\nExample:\n  ftl network remove-orderer orderer1\n\n${REPEATABLE}`)
@@ -159,7 +159,7 @@ function migrateCommand(): Command {
   const command = new Command('migrate')
     .description('Migrate a channel of a running network from Kafka to Raft, or from Raft to BFT')
     .argument('<channel>', 'name of the channel')
-    .addOption(new Option('--to <consensus>', 'the new consensus').choices(['raft', 'bft']).default('raft'))
+    .addOption(new Option('--to <consensus>', 'consensus type to migrate to').choices(['raft', 'bft']).default('raft'))
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText(
@@ -196,7 +196,7 @@ function statusCommand(): Command {
 Example:
   ftl network status --json | jq '.nodes[] | {name, state}'
 
-Exit status: 0 if all nodes respond and each channel on Kafka is ordered, 1 otherwise.`,
+Exit status: 0 if all nodes respond and ordering works on every Kafka channel, 1 otherwise.`,
     )
     .action(async () => {
       const { dir, json } = command.opts<{ dir: string; json?: boolean }>();
@@ -239,7 +239,7 @@ function loadCommand(): Command {
     .option('--mix <weights>', 'weights of the operations, such as create=80,read=20; `--mix help` lists them')
     .option('--timeout <seconds>', 'time limit for each transaction to be committed', secondsFrom(0, MAX_TIMEOUT_S), 30)
     .option('--gateway', "send through the peers' gateways, as applications do")
-    .option('--user <name>', "send as this user, such as one of add-user (default: the layout's users)")
+    .option('--user <name>', "send as this user, such as a user created by add-user (default: the layout's users)")
     .addOption(jsonOption())
     .addHelpText(
       'after',

@@ -29,7 +29,7 @@ export function revokeUserCommand(): Command {
   const command = new Command('revoke-user')
     .description("Revoke a user's certificate in all channels of its organisation, on a running network")
     .argument('<name>', 'name of the user, such as alice or alice@org2.example.com')
-    .option('--org <name>', 'organisation (default: the one that has this user)')
+    .option('--org <name>', "organisation (default: the user's organisation)")
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText(

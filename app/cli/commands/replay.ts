@@ -37,17 +37,17 @@ interface Flags {
 export function replayCommand(): Command {
   const command: Command = new Command('replay')
     .description('Run past transactions against a chaincode, and compare the results with their blocks')
-    .argument('<chaincode>', 'its name in the channel')
+    .argument('<chaincode>', 'name of the chaincode on the channel')
     .option('--path <folder>', 'build and start the chaincode in this folder or package: Node, Go or Java')
     .addOption(
       new Option(
         '--address <host:port>',
-        'reach a chaincode that runs as a service; for TLS, its connection.json',
+        'connect to a chaincode that runs as a service; for TLS, give its connection.json instead',
       ).conflicts('path'),
     )
     .option(
       '--with <name=place>',
-      'a chaincode that it calls, with its folder, package or address; may be repeated',
+      'another chaincode that this chaincode calls, with its folder, package or address; may be repeated',
       withPlace,
     )
     .option('--channel <name>', 'only this channel')
@@ -61,7 +61,7 @@ export function replayCommand(): Command {
       'do not run this function; may be repeated',
       (name: string, earlier: string[] | undefined) => [...(earlier ?? []), name],
     )
-    .option('--tx <txid>', 'one transaction with all its steps; at least the first 8 characters of its ID')
+    .option('--tx <txid>', 'show all steps of one transaction; give at least the first 8 characters of its ID')
     .addOption(
       new Option('--wait', 'with --tx: no time limit, and a pause to attach a debugger').conflicts([
         'timeout',
@@ -71,7 +71,7 @@ export function replayCommand(): Command {
     .option('--twice', 'run each transaction twice, to find functions that are not deterministic')
     .option('--strict', 'fail if a transaction is skipped other than by --skip, or if none is compared')
     .option('--timeout <seconds>', 'time limit of one transaction', secondsFrom(0.1, 86_400), 30)
-    .option('--json', 'print one object a line: {txId, function, result, …}')
+    .option('--json', 'print one JSON object per line: {txId, function, result, …}')
     .option('--quiet', 'no progress');
   addOptions(command, OPTIONS)
     .addHelpText(
@@ -82,10 +82,10 @@ Examples:
   ftl replay basic --deliver peers.yaml --address 127.0.0.1:9999 --since 7d
   ftl replay basic --docker --path ./chaincode --tx be8ab01d --wait
 
-Each transaction runs against the state that it read. Nothing is sent to the network. What blocks cannot give is skipped.
+Each transaction runs against the state that it read. Nothing is sent to the network. Transactions that need data from outside the blocks are skipped.
 
 Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could not be completed.
-A change can hide in a skipped transaction, so use --strict in a pipeline: it exits with 3 where skips leave the result open.`,
+A skipped transaction can hide a change, so use --strict in CI. It exits with 3 if skipped transactions make the result inconclusive.`,
     )
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : FAILED))
     .action(async (chaincode: string) => {
@@ -101,7 +101,7 @@ A change can hide in a skipped transaction, so use --strict in a pipeline: it ex
         command.error('error: --wait needs --tx');
       }
       if (flags.with?.some(([name]) => name === chaincode)) {
-        command.error(`error: --with names other chaincodes than ${chaincode}`);
+        command.error(`error: --with must name a chaincode other than ${chaincode}`);
       }
       const [{ runReplay }, { placeOf }] = await Promise.all([
         import('#app/replay/runReplay.ts'),

@@ -12,17 +12,17 @@ const OPTIONS: readonly OptionKey[] = [...STORE_OPTIONS, 'rules'];
 
 export function reportCommand(): Command {
   const command: Command = new Command('report')
-    .description('Write the report of a month, a quarter or any period: two pages of HTML')
-    .option('--month <month>', 'such as 2026-11 (default: the last month that is over)')
-    .option('--quarter <quarter>', 'such as 2026-Q4')
+    .description('Write a two-page HTML report for a month, a quarter or any other period')
+    .option('--month <month>', 'month to report, such as 2026-11 (default: the last complete month)')
+    .option('--quarter <quarter>', 'quarter to report, such as 2026-Q4')
     .option('--from <time>', 'first day of any other period, or a time in ISO 8601')
-    .option('--to <time>', 'its last day, or a time that is not included (default: now)')
+    .option('--to <time>', 'last day of the period, or an exclusive end time (default: now)')
     .option('--channel <name>', 'only this channel')
     .option('--organization <msp-id>', 'only the transactions and incidents of this organisation')
     .option('--target <percent>', `availability target (default: ${DEFAULT_TARGET})`)
     .addOption(new OptionWithValues('--language <language>', 'en or zh (default: en)', REPORT_LANGUAGES))
-    .option('--time-zone <name>', 'such as Asia/Shanghai (default: that of this machine)')
-    .option('--appendix', 'add whole lists, findings, hashes, certificates and failed transactions')
+    .option('--time-zone <name>', 'time zone, such as Asia/Shanghai (default: the local time zone)')
+    .option('--appendix', 'add complete lists, findings, hashes, certificates and failed transactions')
     .option('--out <file>', 'file to write or replace, or - for standard output (default: ftl-report_….html)')
     .option('--json', 'JSON instead of HTML, by default on standard output');
   addOptions(command, OPTIONS)
@@ -34,7 +34,7 @@ Examples:
   ftl report --quarter 2026-Q4 --language zh --time-zone Asia/Shanghai --appendix
   ftl report --from 2026-11-02 --to 2026-11-08 --json | jq .period.availability
 
-It reads the store, and needs no running server. For a PDF, print the file in a browser.
+The command reads the store, and does not need a running server. For a PDF, print the file in a browser.
 
 Exit status: 0, even if the target was missed; 1 for an invalid period or an unknown name.`,
     )

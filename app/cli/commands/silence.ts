@@ -10,7 +10,7 @@ const several = (text: string, earlier: readonly string[] = []) => [...earlier, 
 
 export function silenceCommand(): Command {
   return new Command('silence')
-    .description('Stop notifications for a time, now or in a maintenance window')
+    .description('Mute notifications for a period, now or during a maintenance window')
     .addCommand(listCommand())
     .addCommand(addCommand())
     .addCommand(endCommand());
@@ -19,7 +19,7 @@ export function silenceCommand(): Command {
 function listCommand(): Command {
   const command = new Command('list')
     .description('List the active and scheduled silences')
-    .option('--all', 'also those that have ended')
+    .option('--all', 'also list silences that have ended')
     .option('--json', 'print one JSON object per line');
   return addOptions(command, STORE_OPTIONS).action(async () => (await runs()).listSilences(command));
 }
@@ -29,15 +29,15 @@ function addCommand(): Command {
   const command = new Command('add')
     .description('Add a silence and print its ID')
     .option('--incident <id>', 'this incident', several)
-    .option('--node <name>', 'incidents with no other node at fault', several)
-    .option('--organization <msp>', 'incidents with only its nodes at fault', several)
-    .option('--channel <name>', 'incidents of this channel, but not those of a whole node', several)
+    .option('--node <name>', 'incidents in which only these nodes are at fault', several)
+    .option('--organization <msp>', 'incidents in which only nodes of this organisation are at fault', several)
+    .option('--channel <name>', 'incidents of this channel, except incidents that affect a whole node', several)
     .addOption(kind.argParser(several))
-    .option('--rule <id>', 'the alert of this own rule', several)
-    .option('--all', 'all incidents and own rules')
-    .option('--duration <time>', 'how long it lasts, such as 30min, 2h or 7d')
-    .option('--from <time>', 'a later start: a date or a time in ISO 8601, by default in the local zone', time('start'))
-    .option('--to <time>', 'the end, instead of --duration', time('end'));
+    .option('--rule <id>', 'the alert of this custom rule', several)
+    .option('--all', 'all incidents and custom rules')
+    .option('--duration <time>', 'duration of the silence, such as 30min, 2h or 7d')
+    .option('--from <time>', 'start time: a date or an ISO 8601 time, by default in the local time zone', time('start'))
+    .option('--to <time>', 'end time, instead of --duration', time('end'));
   return addOptions(withDecision(command), [...STORE_OPTIONS, 'accounts', 'rules'])
     .addHelpText(
       'after',
@@ -64,7 +64,7 @@ function endCommand(): Command {
 const withDecision = (command: Command): Command =>
   command
     .option('--note <text>', 'the reason')
-    .option('--by <name>', 'who decides (default: the user of this machine)');
+    .option('--by <name>', 'name to record as the author (default: your user name on this machine)');
 
 /** Other commands read `2h` as two hours ago, which cannot be meant here. */
 const time = (edge: 'start' | 'end') => (text: string) => {

@@ -130,13 +130,13 @@ Examples:
   ftl serve --networks trade=sqlite:trade.db food=sqlite:food.db     several networks, which the page compares
   ftl serve --store sqlite:audit.db --blocks blocks/                 with the blocks for evidence files
 
-The store has no whole blocks. Evidence files take them from --blocks (also a peer's ledger folder) and --deliver. Nothing is collected.`,
+The store does not keep full blocks. Evidence exports read them from --blocks (which may be a peer's ledger folder) and --deliver. Nothing is collected.`,
     )
     .action(async () => {
       const loaded = optionsOf(command);
       const { isPattern } = await import('#collector/sources/listFiles.ts');
       for (const path of loaded.options.blocks.filter((one) => !existsSync(one) && !isPattern(one))) {
-        print(terminalText(`--blocks: ${path} does not exist, so evidence files get no blocks from there.`));
+        print(terminalText(`--blocks: ${path} does not exist, so FTL cannot read blocks for evidence files from it.`));
       }
       await run({ options: loaded.options, networks: networksOf(loaded) }, { collect: false, serve: true });
     });

@@ -18,7 +18,7 @@ const FAILED = 2;
 
 export function statusCommand(): Command {
   const command: Command = new Command('status')
-    .description('Show whether the network is in order, and if not, why and what to do')
+    .description('Show whether the network is in order and, if not, the cause and the remedy')
     .argument('[files...]', 'logs and blocks to read instead of the store, as for import; nothing is written')
     .option('--json', 'print the verdict as JSON, like /api/v1/status')
     .option('--quiet', 'no progress bar');
@@ -32,8 +32,8 @@ Examples:
   ftl status peer0.log orderer.log.gz blocks/
   ftl status --json --store sqlite:/var/lib/ftl/ftl.db | jq -r .state
 
-With --docker, --kubernetes, --profile or --deliver, it reads the running network itself, and writes nothing.
-The verdict is then about now, and also if a collector is reading into the store. Otherwise it is about the end of the records.
+With --docker, --kubernetes, --profile or --deliver, the command reads the running network directly, and writes nothing.
+The verdict describes the present in that case, or while a collector writes to the store. Otherwise it describes the time of the last record.
 
 Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is, 2 if the store, a file or a source cannot be read.`,
     )

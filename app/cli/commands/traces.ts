@@ -38,7 +38,7 @@ export function tracesCommand(): Command {
       ).conflicts(['csv', 'send', 'limit']),
     )
     .addSearch()
-    .option('--strict', 'exit with 1 and list nothing if no record contains a name, such as a misspelt channel')
+    .option('--strict', 'exit with 1 and list nothing if a filter has an unknown name, such as a misspelt channel')
     .addOption(
       new Option('--send', 'send the traces as spans to --otlp-export, instead of listing them').conflicts([
         'json',
@@ -52,7 +52,7 @@ export function tracesCommand(): Command {
 Filters of a search, which must all match:
 ${filterExamples()}
 Other words must appear in the ID, chaincode, function, participants, code or findings, or be a key that the transaction used.
-If contents are collected, a word may also be in them, or test one of their fields: Owner:Zoe, 'Value>1000'.
+If contents are collected, a word may also match the contents, or test one of their fields: Owner:Zoe, 'Value>1000'.
 Separate several values with commas; any of them may match. A minus excludes values: -code:VALID.
 Combine conditions with AND, OR, NOT and brackets.
 Put the whole search in single quotes if it contains >, <, brackets or double quotes.
@@ -71,7 +71,7 @@ Examples:
 Dates and times without an offset are in the time zone of this machine. The list shows times in UTC.
 Options also take several values with commas. Repeat --function, --participant and --not instead.
 
-A name that no record contains matches nothing. A note on standard error lists the known ones.
+A name that appears in no record matches nothing. A note on standard error lists the known names.
 
 Exit status: 0, even if no trace matches; 1 for an invalid filter or an unknown incident, with --strict for an unknown name or filter,
 and with --send if the destination does not accept all traces.`,

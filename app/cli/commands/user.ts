@@ -15,7 +15,7 @@ const EVERYTHING = { organizations: null, channels: null, networks: null } as co
 
 export function userCommand(): Command {
   return new Command('user')
-    .description('Manage the accounts of the people who sign in, and tokens for programs')
+    .description('Manage user accounts and API tokens')
     .addCommand(listCommand())
     .addCommand(addCommand())
     .addCommand(setCommand())
@@ -42,7 +42,7 @@ function listCommand(): Command {
       String(account.tokens),
     ]);
     const headings = ['NAME', 'ROLE', 'MAY SEE', 'LAST SIGN-IN', 'SESSIONS', 'TOKENS'];
-    process.stdout.write(rows.length === 0 ? 'There is no account.\n' : textTable([headings, ...rows]));
+    process.stdout.write(rows.length === 0 ? 'There are no accounts.\n' : textTable([headings, ...rows]));
   }).option('--json', 'print one JSON object per line');
 }
 
@@ -57,7 +57,7 @@ function addCommand(): Command {
     const account = await accounts.add(actor, { name, password: await readNewPassword(name), ...rights });
     print(`Added ${account.name} (${account.role}) to ${file.path}.`);
     if (isFirst) {
-      print('From now on, everybody has to sign in to the FTL that uses this file.');
+      print('From now on, every FTL server that uses this file requires sign-in.');
       await warnWithoutStore(loaded);
     }
     await noteUnknownLimits(loaded, account);
@@ -115,9 +115,9 @@ function setCommand(): Command {
     },
   ).argument('<name>');
   return addRightsFlags(changed)
-    .option('--all', 'remove the limits that are not given')
-    .addOption(new Option('--disable', 'refuse its password and its tokens').conflicts('enable'))
-    .option('--enable', 'accept them again')
+    .option('--all', 'remove all limits that this command does not set')
+    .addOption(new Option('--disable', 'disable the account and its tokens').conflicts('enable'))
+    .option('--enable', 'enable the account again')
     .addHelpText('after', '\nIf anything changes, the account is signed out everywhere.');
 }
 
@@ -150,7 +150,7 @@ function removeCommand(): Command {
 function backupCommand(): Command {
   return accountsCommand(
     'backup',
-    'Copy accounts, tokens and the audit trail to a new file, also while FTL runs',
+    'Copy accounts, tokens and the audit trail to a new file, even while FTL is running',
     ({ file }, path) => {
       file.backUp(path);
       print(`Copied ${file.path} to ${path}. To restore it, copy it back.`);

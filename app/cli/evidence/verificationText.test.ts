@@ -47,7 +47,7 @@ it("says that the exporter's name is unverified when no CA vouches for it", asyn
   const { verification, lines } = await text({ certificates: [], blocks: [] });
   expect(verification.exporter).toMatchObject({ certificate: 'OU=client, CN=client@org1', vouchedBy: null });
   expect(lines[0]).toMatch(
-    /by the holder of key \w{64}, who names itself “OU=client, CN=client@org1”; no CA of the channel or of --trust vouches/,
+    /by the holder of key \w{64}, who claims to be “OU=client, CN=client@org1”; no CA of the channel or of --trust vouches/,
   );
   expect(verification.statements).toContainEqual(expect.objectContaining({ verdict: 'stated', code: 'exporter_name' }));
 });
@@ -60,7 +60,7 @@ it('says which CA vouches for the exporter', async () => {
 
 it('marks the CA that acts for the orderers, and states that the proofs depend on it', async () => {
   const printed = verificationText(await verifyEvidence(evidenceVector('reduced-1.zip')), false);
-  expect(printed).toMatch(/^Proved .* genuine and those that act for the orderers belong to the ordering service$/m);
+  expect(printed).toMatch(/^Proved .* genuine and the CAs that act for the orderers belong to the ordering service$/m);
   expect(printed).toMatch(/^ {2}OrdererMSP .*\n.*\n {4}! acts for the orderers/m);
   expect(printed.match(/! acts for the orderers/g)).toHaveLength(1);
 });
@@ -75,7 +75,7 @@ it('reports the blocks around the period as missing, but not a block for a rejec
   expect(verification.statements).toContainEqual({
     verdict: 'stated',
     code: 'rejected',
-    text: expect.stringContaining("was rejected before it came into a block. This rests on FTL's word alone."),
+    text: expect.stringContaining("was rejected before it reached a block. This rests on FTL's word alone."),
   });
   expect(codesOf(verification, 'missing')).toEqual(['not_complete']);
 });

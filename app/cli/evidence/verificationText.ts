@@ -11,11 +11,11 @@ const HEADINGS: Readonly<Record<ProofStatus, string>> = {
   missing: 'Missing',
 };
 const IF_GENUINE = ', if the CA certificates below are genuine';
-const IF_ORDERERS = ' and those that act for the orderers belong to the ordering service';
+const IF_ORDERERS = ' and the CAs that act for the orderers belong to the ordering service';
 const MARKS: Readonly<Record<ProofStatus, string>> = { failed: '✘', proved: '✔', stated: '·', missing: '?' };
 
 const RESULTS: Readonly<Record<Verification['result'], string>> = {
-  correct: 'Nothing in the file is wrong, and nothing is missing. What is only stated is not proved.',
+  correct: "Nothing in the file is wrong, and nothing is missing. The exporter's statements remain unproved.",
   incomplete: 'Nothing in the file is wrong, but something is missing.',
   wrong: 'The file is WRONG. Do not rely on it.',
 };
@@ -49,7 +49,7 @@ export function verificationText(verification: Verification, isTrustGiven: boole
     }
   }
   if (authorities.length > 0) {
-    lines.push('', 'The proofs rest on these CA certificates', ...authorities.flatMap(authorityLines));
+    lines.push('', 'The proofs depend on these CA certificates', ...authorities.flatMap(authorityLines));
     if (authorities.some(({ trust }) => trust === 'unconfirmed')) {
       lines.push(
         isTrustGiven
@@ -70,13 +70,13 @@ function exporterText({ key, certificate, vouchedBy }: Verification['exporter'])
     return `the holder of key ${key}`;
   }
   return vouchedBy === null
-    ? `the holder of key ${key}, who names itself “${certificate}”; no CA of the channel or of --trust vouches for this certificate`
+    ? `the holder of key ${key}, who claims to be “${certificate}”; no CA of the channel or of --trust vouches for this certificate`
     : `${certificate}. ${authorityName(vouchedBy)} vouches for this certificate`;
 }
 
 const TRUST: Readonly<Record<Authority['trust'], string>> = {
   confirmed: '✔ you trust it',
-  vouched: '✔ named in a configuration that orderers you trust have signed',
+  vouched: '✔ named in a configuration signed by orderers that you trust',
   unconfirmed: '? only this file says that it belongs to the organisation',
 };
 

@@ -21,7 +21,7 @@ export function collectAttribute(text: string, earlier: Attributes = {}): Attrib
 export function collectNames(text: string, earlier: readonly string[] = []): readonly string[] {
   const names = text.split(',').map((name) => name.trim());
   if (names.includes('')) {
-    throw new InvalidArgumentError('Must be a name, or several that are separated by commas.');
+    throw new InvalidArgumentError('Must be a name, or a comma-separated list of names.');
   }
   return [...earlier, ...names];
 }

@@ -114,10 +114,7 @@ function targetOf(
   caller: Caller,
 ): RevocationTarget {
   if ([name, file, serial].filter((one) => one !== undefined).length !== 1) {
-    throw new CaError(
-      'bad_input',
-      'name what to revoke with exactly one of an enrolment ID, --certificate and --serial',
-    );
+    throw new CaError('bad_input', 'specify exactly one of an enrolment ID, --certificate or --serial');
   }
   if (name !== undefined) {
     return { id: name };
@@ -133,7 +130,7 @@ function checkName(name: string): void {
   if (name === '' || name.includes(':') || Buffer.byteLength(name) > 64) {
     throw new CaError(
       'bad_input',
-      'an enrolment ID has 1 to 64 bytes and no colon. Give the secret with --secret-file',
+      'an enrolment ID must have 1 to 64 bytes and no colon. Give the secret with --secret-file',
     );
   }
 }

@@ -12,7 +12,7 @@ export function archiveCommand(): Command {
     .description("List and download a peer's blocks and snapshots in object storage")
     .addHelpText(
       'after',
-      "\nThe store is that of `ftl.archive` in the peer's core.yaml, which is read from FABRIC_CFG_PATH.",
+      "\nThe object store is configured under `ftl.archive` in the peer's core.yaml, which is read from FABRIC_CFG_PATH.",
     )
     .addCommand(listCommand())
     .addCommand(snapshotCommand())
@@ -21,7 +21,7 @@ export function archiveCommand(): Command {
 
 function listCommand(): Command {
   return new Command('list')
-    .description('List the block files and snapshots of a channel by the names of their objects, one JSON line each')
+    .description('List the archived block files and snapshots of a channel by object name, one JSON object per line')
     .requiredOption('--channel <name>', 'channel')
     .action(async ({ channel }: { readonly channel: string }) => {
       const { listBlockObjects, listSnapshots } = await import('#node/ledger/archive/objectKeys.ts');
@@ -40,8 +40,8 @@ function snapshotCommand(): Command {
     .description('Download a snapshot and verify it against its hash')
     .argument('<folder>', 'snapshot folder; must not exist yet')
     .requiredOption('--channel <name>', 'channel')
-    .requiredOption('--hash <hex>', 'its snapshot_hash, from a peer that you trust')
-    .option('--commit-hash <hex>', 'its last_block_commit_hash, which the snapshot hash does not cover')
+    .requiredOption('--hash <hex>', 'expected snapshot_hash, from a peer that you trust')
+    .option('--commit-hash <hex>', 'expected last_block_commit_hash, which the snapshot hash does not cover')
     .action(async (folder: string, options: { channel: string; hash: string; commitHash?: string }) => {
       const { resolve } = await import('node:path');
       const { fetchSnapshot } = await import('#node/ledger/archive/restore.ts');
@@ -51,7 +51,7 @@ function snapshotCommand(): Command {
 
 function restoreCommand(): Command {
   return new Command('restore')
-    .description('Download the block files that a peer has dropped back into its ledger folder')
+    .description('Download the block files that a peer has deleted locally, and restore them to its ledger folder')
     .requiredOption('--ledger <dir>', 'ledger folder')
     .option('--channel <name>', 'channel (default: all)')
     .action(async ({ ledger, channel }: { readonly ledger: string; readonly channel?: string }) => {

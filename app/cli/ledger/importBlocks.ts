@@ -132,7 +132,7 @@ async function* blocksIn(files: readonly string[], channelId: string): AsyncGene
       }
       // A node's folder has the ledger files of all its channels.
       if (offset === 0 && block.channel !== channelId) {
-        throw new BlockFileError(path, `is not of the channel ${channelId}. Name the folder of one channel`);
+        throw new BlockFileError(path, `does not belong to channel ${channelId}. Specify one channel's folder`);
       }
       yield block;
     }

@@ -28,7 +28,7 @@ function table(nodes: readonly NodeStatus[]): string {
       ...(error === null ? [] : [error]),
       ...(health ?? []),
       ...channels.flatMap((one) =>
-        one.kafka === false ? [`${one.name}: not ordering. \`ftl network logs ${name}\` gives the cause`] : [],
+        one.kafka === false ? [`${one.name}: not ordering. \`ftl network logs ${name}\` shows the cause`] : [],
       ),
       ...channels.flatMap((one) => (one.error === null ? [] : [`${one.name}: ${one.error}`])),
     ].map((text) => terminalText(`${name}: ${text}`)),

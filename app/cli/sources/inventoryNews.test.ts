@@ -26,7 +26,7 @@ it('tells what was found, and then each change once', () => {
 it('does not say that it lacks the blocks of a peer without a channel', () => {
   const lacks = { blocks: DELIVER_TEXTS.noChannelYet({ address: 'peer0.org1.example.com' }) };
   expect(new InventoryNews().of([withRenderedTexts(inventoryOf([foundPeer(1, { lacks })]))]).at(-1)).toBe(
-    'peer0.org1.example.com has no channel yet. FTL reads each one that it joins.',
+    'peer0.org1.example.com has no channel yet. FTL will read each channel that it joins.',
   );
 });
 
@@ -35,7 +35,7 @@ it('tells a problem of a source once, and its end', () => {
   const failing = inventoryOf([], { problems: [verbatim('Start Docker.')] });
   expect([failing, failing, inventoryOf([])].flatMap((one) => news.of([one]))).toEqual([
     'Start Docker.',
-    'Docker (engine): the problem has ended.',
+    'Docker (engine): the problem is resolved.',
   ]);
 });
 

@@ -48,7 +48,7 @@ export class InventoryNews {
         which.length === 0 ? [] : [sentence(title, change, which)],
       ),
       ...problems.map(english).filter((problem) => !earlier.has(problem)),
-      ...(hasRecovered ? [`${title}: the problem has ended.`] : []),
+      ...(hasRecovered ? [`${title}: the problem is resolved.`] : []),
     ];
   }
 

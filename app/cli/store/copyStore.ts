@@ -175,7 +175,7 @@ async function verify(source: TraceStore, target: TraceStore, options: CopyOptio
   }
   throw new CopyError(
     'differs',
-    `The stores differ. The source contains ${expected.records} records with hash ${expected.hash}, the target ${found.records} of them with hash ${found.hash}. If a retention deletes records from one of the stores, disable it and copy again.`,
+    `The stores differ. The source contains ${expected.records} records with hash ${expected.hash}, the target ${found.records} of them with hash ${found.hash}. If a retention setting deletes records from one of the stores, disable it and copy again.`,
   );
 }
 
@@ -196,7 +196,7 @@ async function fetchLate(
     if (added > 0) {
       throw new CopyError(
         'differs',
-        'The target did not keep the copied records. Check whether a retention deletes them.',
+        'The target did not keep the copied records. Check whether a retention setting deletes them.',
       );
     }
     for (const record of page) {

@@ -42,14 +42,14 @@ export const COLLECTOR_OPTIONS = {
     fallback: '',
     placeholder: '<file>',
     meaning:
-      'Peers to pull blocks from: a YAML file with a list of `{address, tlsRoots, mspId, msp}`, optionally with `channels`. In the configuration file also the list itself.',
+      'Peers to pull blocks from: a YAML file with a list of `{address, tlsRoots, mspId, msp}`, optionally with `channels`. In the configuration file, the list can be inline.',
   }),
   docker: source({
     carries: 'blocks',
     type: z.stringbool().or(z.boolean()),
     fallback: false,
     meaning:
-      'Find the network among the containers of Docker or Podman, and read their logs and blocks. `DOCKER_HOST` or the current context names the engine.',
+      'Find the network among the containers of Docker or Podman, and read their logs and blocks. `DOCKER_HOST` or the current context selects the engine.',
   }),
   kubernetes: source({
     carries: 'blocks',
@@ -59,13 +59,11 @@ export const COLLECTOR_OPTIONS = {
       'Find the network among the pods of a namespace, and read their logs. Blocks need `wallet` or `useNodeKeys`.',
   }),
   namespace: option({
-    type: z
-      .string()
-      .regex(/^(?:[a-z\d-]{1,63}(?:,[a-z\d-]{1,63})*)?$/, 'must be the name of a namespace, or several with commas'),
+    type: z.string().regex(/^(?:[a-z\d-]{1,63}(?:,[a-z\d-]{1,63})*)?$/, 'must be a comma-separated list of namespaces'),
     fallback: '',
     placeholder: '<name>',
     meaning:
-      "Namespace for `kubernetes`, or several with commas. Empty: that of the current context, or of FTL's own pod.",
+      "Namespaces for `kubernetes`, separated by commas. Empty: the namespace of the current context, or of FTL's own pod.",
   }),
   useNodeKeys: option({
     type: z.stringbool().or(z.boolean()),
@@ -118,26 +116,26 @@ export const COLLECTOR_OPTIONS = {
     placeholder: '<path>',
     list: splitMasks,
     meaning:
-      'Fields of JSON that are masked before contents are stored, such as `Owner` or `basic:buyer.name`. A path has names and dots, and matches at any depth, also in lists.',
+      'JSON fields that are masked before contents are stored, such as `Owner` or `basic:buyer.name`. A path consists of names separated by dots, and matches at any depth, even inside lists.',
   }),
   contentsLimit: option({
     type: z.coerce.number().int().min(64).max(65_536),
     fallback: 8192,
     placeholder: '<bytes>',
-    meaning: 'Values of contents are cut after this many bytes, from 64 to 65536.',
+    meaning: 'Maximum size of a stored value in bytes, from 64 to 65536. Longer values are truncated.',
   }),
   rawLogs: option({
     type: z.enum(['auto', 'on', 'off']),
     fallback: 'auto' as const,
     placeholder: '<mode>',
     meaning:
-      'Keep the lines of logs beside the store, and show them: `on`, `off`, or `auto`, which is off with masks and with Elasticsearch.',
+      'Keep raw log lines next to the store, and show them: `on`, `off` or `auto`. `auto` means off if masks are set or the store is Elasticsearch.',
   }),
   rawLogsLimit: option({
     type: z.coerce.number().int().min(1).max(16_384),
     fallback: 256,
     placeholder: '<MiB>',
-    meaning: 'Disk space for the compressed lines, from 1 to 16384 MiB. The oldest are deleted first.',
+    meaning: 'Disk space for compressed log lines, from 1 to 16384 MiB. The oldest lines are deleted first.',
   }),
   beats: source({
     carries: 'logs',
@@ -164,7 +162,7 @@ export const COLLECTOR_OPTIONS = {
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'CA certificates (PEM) for client certificates of senders. Empty: senders need none.',
+    meaning: 'CA certificates (PEM) for client certificates of senders. Empty: no client certificate is required.',
   }),
   beatsVersions: option({
     type: z.array(z.coerce.string().pipe(z.enum(['1', '2']))).min(1),
@@ -187,7 +185,7 @@ export const COLLECTOR_OPTIONS = {
     placeholder: '<address...>',
     list: splitWords,
     meaning:
-      'Addresses to accept spans and logs of OpenTelemetry, each over OTLP/HTTP and OTLP/gRPC: `HOST:PORT`, such as `127.0.0.1:4318`. With `otlpCertificate`, or with `https://` before it, the address uses TLS. Other machines can use an address without TLS only if it begins with `http://`.',
+      'Addresses that accept OpenTelemetry spans and logs, each over OTLP/HTTP and OTLP/gRPC: `HOST:PORT`, such as `127.0.0.1:4318`. With `otlpCertificate`, or with the prefix `https://`, the address uses TLS. Other machines can use an address without TLS only if it begins with `http://`.',
   }),
   otlpCertificate: option({
     type: z.string(),
@@ -205,13 +203,13 @@ export const COLLECTOR_OPTIONS = {
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'CA certificates (PEM) for client certificates of applications. Empty: they need none.',
+    meaning: 'CA certificates (PEM) for client certificates of applications. Empty: no client certificate is required.',
   }),
   otlpToken: option({
     type: z.string(),
     fallback: '',
     secret: true,
-    meaning: 'Token that applications send as `Authorization: Bearer TOKEN`. Empty: they need none.',
+    meaning: 'Token that applications send as `Authorization: Bearer TOKEN`. Empty: no token is required.',
   }),
   otlpTokenFile: option({
     type: z.string(),
@@ -298,7 +296,7 @@ export const COLLECTOR_OPTIONS = {
       ),
     fallback: '',
     placeholder: '<when>',
-    meaning: 'Leave out the blocks of ledgers before this date (UTC), or older than this duration. Empty: read all.',
+    meaning: 'Skip ledger blocks from before this date (UTC), or older than this duration. Empty: read all blocks.',
   }),
   deadLetters: option({
     type: z.string(),
@@ -315,7 +313,7 @@ export const COLLECTOR_OPTIONS = {
   checkRecords: option({
     type: z.stringbool().or(z.boolean()),
     fallback: true,
-    meaning: "Check the records of FTL's own nodes for missing and altered ones.",
+    meaning: "Check the records of FTL's own nodes for gaps and alterations.",
   }),
 } as const;
 

@@ -7,10 +7,10 @@ const text = (placeholder: string, meaning: string) => option({ type: z.string()
 export const EVIDENCE_OPTIONS = {
   evidenceHsmLibrary: text(
     '<file>',
-    'PKCS#11 library of the HSM whose key signs evidence files. Empty: a key beside the store signs them.',
+    'PKCS#11 library of the HSM whose key signs evidence files. Empty: use a key file next to the store.',
   ),
-  evidenceHsmLabel: text('<label>', 'Label of the token.'),
-  evidenceHsmPin: option({ type: z.string(), fallback: '', secret: true, meaning: 'User PIN of the token.' }),
+  evidenceHsmLabel: text('<label>', 'Label of the HSM token.'),
+  evidenceHsmPin: option({ type: z.string(), fallback: '', secret: true, meaning: 'User PIN of the HSM token.' }),
   evidenceHsmPinFile: text('<file>', 'File with the PIN.'),
   evidenceHsmCertificate: text('<file>', 'Certificate (PEM) of the key in the token.'),
   evidenceHsmKeyId: text(

@@ -11,14 +11,14 @@ export const MONITORING_OPTIONS = {
     placeholder: '<file...>',
     list: splitPaths,
     meaning:
-      "Operations services of the nodes: files (JSON or YAML) of Prometheus' `file_sd_configs` format with the labels `node`, `msp`, `kind` (`peer` or `orderer`) and, if needed, `__scheme__` and `__metrics_path__`.",
+      "Operations services of the nodes: files (JSON or YAML) in Prometheus' `file_sd_configs` format with the labels `node`, `msp`, `kind` (`peer` or `orderer`) and, if needed, `__scheme__` and `__metrics_path__`.",
   }),
   operationsCa: option({
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
     meaning:
-      'CA certificates (PEM) of the operations services. Empty: those of the system. Prometheus and Alertmanager may use either.',
+      "CA certificates (PEM) of the operations services. Empty: the system's CAs. For Prometheus and Alertmanager, FTL trusts both.",
   }),
   operationsCertificate: option({
     type: z.string(),
@@ -42,7 +42,7 @@ export const MONITORING_OPTIONS = {
     type: z.union([z.literal(''), HttpUrl]),
     fallback: '',
     placeholder: '<url>',
-    meaning: 'Alertmanager whose alerts the page shows. Empty: those of `prometheusUrl`, or of FTL itself.',
+    meaning: "Alertmanager whose alerts the page shows. Empty: the alerts of `prometheusUrl`, or FTL's own alerts.",
   }),
   monitoringAuthorization: option({
     type: z.string(),
@@ -54,7 +54,7 @@ export const MONITORING_OPTIONS = {
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'YAML file with own rules: searches whose matches become findings and alerts.',
+    meaning: 'YAML file with custom rules. A rule is a search whose matches become findings and alerts.',
   }),
   receivers: option({
     type: z.union([
@@ -65,14 +65,14 @@ export const MONITORING_OPTIONS = {
     fallback: '',
     placeholder: '<file>',
     meaning:
-      'Where to send alerts: a YAML file with a list of `{format, url}`, for `slack`, `pagerduty`, `dingtalk`, `wecom`, `feishu`, `email`, `alertmanager` and `webhook`. In the configuration file also the list itself.',
+      'Where to send alerts: a YAML file with a list of `{format, url}`, for `slack`, `pagerduty`, `dingtalk`, `wecom`, `feishu`, `email`, `alertmanager` and `webhook`. In the configuration file, the list can be inline.',
   }),
   alertHeartbeat: option({
     mayHoldToken: true,
     type: z.union([z.literal(''), HttpUrl]),
     fallback: '',
     placeholder: '<url>',
-    meaning: 'Dead man’s switch to which FTL posts every minute while it can find incidents and deliver their alerts.',
+    meaning: 'URL of a dead man’s switch. FTL posts every minute while it can detect incidents and deliver alerts.',
   }),
   alertPush: option({
     mayHoldToken: true,
@@ -86,7 +86,7 @@ export const MONITORING_OPTIONS = {
     type: z.enum(['alertmanager', 'webhook']),
     fallback: 'alertmanager',
     placeholder: '<name>',
-    meaning: 'What `alertPush` names: `alertmanager`, or a `webhook` that accepts the notifications of Alertmanager.',
+    meaning: "Type of the `alertPush` receivers: `alertmanager`, or a `webhook` that accepts Alertmanager's format.",
   }),
   alertPushAuthorization: option({
     type: z.string(),
@@ -104,7 +104,7 @@ export const MONITORING_OPTIONS = {
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'CA certificates (PEM) of `alertPush`. Empty: those of the system.',
+    meaning: "CA certificates (PEM) of `alertPush`. Empty: the system's CAs.",
   }),
   alertPushCertificate: option({
     type: z.string(),

@@ -27,13 +27,13 @@ export const OTLP_EXPORT_OPTIONS = {
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'File with the headers for `otlpExport`, separated by commas or in lines.',
+    meaning: 'File with the headers for `otlpExport`, separated by commas or line breaks.',
   }),
   otlpExportCa: option({
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'CA certificates (PEM) of `otlpExport`. Empty: those of the system.',
+    meaning: "CA certificates (PEM) of `otlpExport`. Empty: the system's CAs.",
   }),
   otlpExportCertificate: option({
     type: z.string(),
@@ -51,6 +51,6 @@ export const OTLP_EXPORT_OPTIONS = {
     type: z.enum(['none', 'gzip']),
     fallback: 'none',
     placeholder: '<name>',
-    meaning: 'Compression of what is sent to `otlpExport`: `none` or `gzip`.',
+    meaning: 'Compression of the spans sent to `otlpExport`: `none` or `gzip`.',
   }),
 } as const;

@@ -19,7 +19,7 @@ export const PROCESS_OPTIONS = {
     placeholder: '<name=store...>',
     list: splitNetworks,
     meaning:
-      'Named networks, each with a store of its own: `trade=sqlite:trade.db food=sqlite:food.db`. In the configuration file also a map from the name to the keys of the network.',
+      "Named networks, each with its own store: `trade=sqlite:trade.db food=sqlite:food.db`. In the configuration file, this can be a map from each name to that network's options.",
   }),
   open: option({ type: z.stringbool().or(z.boolean()), fallback: true, meaning: 'Open the page in a browser.' }),
   logLevel: option({

@@ -32,7 +32,7 @@ const WORDING = {
 /** Does not quote an unknown key, because YAML reads `{ secret:abc }` as one. */
 function entry<Shape extends z.ZodRawShape>(own: Shape) {
   const shape = { ...own, ...COMMON };
-  return z.strictObject(shape, { error: `this format has only the keys ${Object.keys(shape).join(', ')}` });
+  return z.strictObject(shape, { error: `this format accepts only the keys ${Object.keys(shape).join(', ')}` });
 }
 
 /** An entry of the option `receivers`. */

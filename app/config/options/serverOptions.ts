@@ -25,13 +25,13 @@ export const SERVER_OPTIONS = {
     type: z.string().min(1),
     fallback: '127.0.0.1',
     placeholder: '<address>',
-    meaning: 'Address to listen on. Before there is an account, everyone who reaches it can read all traces.',
+    meaning: 'Address to listen on. Until an account exists, anyone who can reach this address can read all traces.',
   }),
   port: option({
     type: Port,
     fallback: 3850,
     placeholder: '<number>',
-    meaning: 'Port to listen on. 0 takes a free one.',
+    meaning: 'Port to listen on. 0 selects a free port.',
   }),
   tlsCertificate: option({
     type: z.string(),
@@ -51,7 +51,7 @@ export const SERVER_OPTIONS = {
     fallback: '365d',
     placeholder: '<duration>',
     meaning:
-      'How long browsers use only HTTPS for the host name of the page, on all ports (`Strict-Transport-Security`). `0d`: they forget it. Only with `tlsCertificate`.',
+      'How long browsers use only HTTPS for the host name of the page, on all ports (`Strict-Transport-Security`). `0d` clears the setting in browsers. Requires `tlsCertificate`.',
   }),
   allowedHosts: option({
     type: Strings,
@@ -59,7 +59,7 @@ export const SERVER_OPTIONS = {
     placeholder: '<name...>',
     list: splitWords,
     meaning:
-      'Further host names of the page, for example behind a reverse proxy. Others are refused, as a protection against DNS rebinding.',
+      'Additional host names of the page, for example behind a reverse proxy. Other names are refused to prevent DNS rebinding.',
   }),
   trustedProxies: option({
     type: z.array(z.string().refine(isProxyAddress, 'must be an IP address, or a range such as 10.0.0.0/8')),
@@ -67,33 +67,31 @@ export const SERVER_OPTIONS = {
     placeholder: '<address...>',
     list: splitWords,
     meaning:
-      'Reverse proxies in front of FTL, as IP addresses or ranges. FTL believes their `X-Forwarded-For` and `X-Forwarded-Proto` headers. By default, it believes none.',
+      'Reverse proxies in front of FTL, as IP addresses or ranges. FTL trusts their `X-Forwarded-For` and `X-Forwarded-Proto` headers. By default, it trusts no proxy.',
   }),
   clientRequestRate: option({
     type: Count,
     fallback: 2000,
     placeholder: '<number>',
-    meaning: 'Requests per second of each client on another machine. Further ones get status 429. 0: no limit.',
+    meaning: 'Maximum requests per second for each remote client. Excess requests get status 429. 0: no limit.',
   }),
   clientConcurrentRequests: option({
     type: Count,
     fallback: 100,
     placeholder: '<number>',
-    meaning:
-      'API requests in progress at the same time of each client on another machine. Further ones get status 429. 0: no limit.',
+    meaning: 'Maximum concurrent API requests for each remote client. Excess requests get status 429. 0: no limit.',
   }),
   signIn: option({
     type: z.enum(['auto', 'required']),
     fallback: 'auto',
     placeholder: '<when>',
-    meaning:
-      'When people and programs have to sign in: `auto`, as soon as there is an account, or `required`, from the first start on.',
+    meaning: 'When sign-in is required: `auto` (as soon as an account exists) or `required` (from the first start).',
   }),
   forgetSignIn: option({
     type: z.stringbool().or(z.boolean()),
     fallback: false,
     meaning:
-      'Start without sign-in although the store was served with sign-in before. Needed once, and only if there is no account and no other way to sign in.',
+      'Start without sign-in although this store required it before. Needed only once, and only if no account or other sign-in method exists.',
   }),
   openid: option({
     type: z.union([z.string(), z.array(z.unknown())]),
@@ -101,7 +99,7 @@ export const SERVER_OPTIONS = {
     fallback: '',
     placeholder: '<file>',
     meaning:
-      'OpenID Connect providers with which people can sign in: a YAML file with a list of `{name, title, issuer, clientId, clientSecretFile, rights}`. In the configuration file also the list itself.',
+      'OpenID Connect providers with which people can sign in: a YAML file with a list of `{name, title, issuer, clientId, clientSecretFile, rights}`. In the configuration file, the list can be inline.',
   }),
   certificateSignIn: option({
     type: z.union([z.string(), z.array(z.unknown())]),
@@ -109,14 +107,14 @@ export const SERVER_OPTIONS = {
     fallback: '',
     placeholder: '<file>',
     meaning:
-      'Organisations whose members can sign in with their certificates: a YAML file with a list of `{mspId, msp, role}`. In the configuration file also the list itself. Only with `tlsCertificate`.',
+      'Organisations whose members can sign in with their certificates: a YAML file with a list of `{mspId, msp, role}`. In the configuration file, the list can be inline. Requires `tlsCertificate`.',
   }),
   publicUrl: option({
     type: z.union([z.literal(''), HttpUrl]),
     fallback: '',
     placeholder: '<url>',
     meaning:
-      'Address of the page in browsers, such as `https://ftl.example.com` or `https://example.com/ftl`, to which an OpenID provider returns and sent spans link. Empty: as the browser’s request says. Needed only behind a proxy that changes the `Host` header or serves FTL below a path.',
+      'Public URL of the page, such as `https://ftl.example.com` or `https://example.com/ftl`, used for OpenID redirects and links in exported spans. Empty: taken from the browser’s request. Needed only behind a proxy that changes the `Host` header or serves FTL under a path prefix.',
   }),
   accounts: option({
     type: z.string(),

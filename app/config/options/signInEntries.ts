@@ -35,8 +35,8 @@ const Rule = z
     organizations: Limit,
     channels: Limit,
     networks: Limit,
-    contents: z.boolean().optional().describe('Whether they may see the contents of transactions.'),
-    rawLogs: z.boolean().optional().describe('Whether they may read raw logs. It has no effect with limits.'),
+    contents: z.boolean().optional().describe('Whether these users may see the contents of transactions.'),
+    rawLogs: z.boolean().optional().describe('Whether these users may read raw logs. Ignored if they have limits.'),
   })
   .refine(({ claim, value }) => value === undefined || claim !== undefined, {
     path: ['value'],
@@ -109,12 +109,12 @@ export const CertificateEntry = z
     msp: z.string().min(1).describe('MSP folder with the CA certificates and revocation lists.'),
     role: z.enum(ROLES).default('reader'),
     organizations: Texts.optional().describe(
-      'What its members may see. By default, the part of their own organisation.',
+      "What its members may see. By default, only their own organisation's data.",
     ),
     channels: Texts.optional(),
     networks: Texts.optional(),
     contents: z.boolean().optional().describe('Whether its members may see the contents of transactions.'),
-    rawLogs: z.boolean().optional().describe('Whether they may read raw logs. It has no effect with limits.'),
+    rawLogs: z.boolean().optional().describe('Whether these users may read raw logs. Ignored if they have limits.'),
     nodes: z.boolean().default(false).describe('Whether peers and orderers may sign in too.'),
   })
   .refine(

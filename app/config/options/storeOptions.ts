@@ -8,7 +8,7 @@ export const STORE_OPTIONS = {
     fallback: 'sqlite:ftl-data/ftl.db',
     placeholder: '<url>',
     meaning:
-      'Store of the records: `sqlite:PATH`, `elasticsearch:https://HOST:9200/PREFIX` (several nodes with commas between them), or `elasticsearch:cloud:CLOUD_ID/PREFIX`.',
+      'Store of the records: `sqlite:PATH`, `elasticsearch:https://HOST:9200/PREFIX` (separate several nodes with commas), or `elasticsearch:cloud:CLOUD_ID/PREFIX`.',
   }),
   elasticsearchApiKey: option({
     type: z.string(),
@@ -39,7 +39,7 @@ export const STORE_OPTIONS = {
     type: z.string(),
     fallback: '',
     placeholder: '<file>',
-    meaning: 'CA certificates (PEM) of Elasticsearch. Empty: those of the system.',
+    meaning: "CA certificates (PEM) of Elasticsearch. Empty: the system's CAs.",
   }),
   elasticsearchRolloverAge: option({
     type: Duration,
@@ -51,7 +51,7 @@ export const STORE_OPTIONS = {
     type: z.string().regex(/^[1-9]\d*(mb|gb|tb)$/, 'a number with mb, gb or tb, such as 20gb'),
     fallback: '20gb',
     placeholder: '<size>',
-    meaning: 'Shard size at which an index rolls over earlier.',
+    meaning: 'Shard size at which an index rolls over, regardless of its age.',
   }),
   retention: option({
     type: OptionalDuration,
@@ -63,13 +63,13 @@ export const STORE_OPTIONS = {
     type: OptionalDuration,
     fallback: '',
     placeholder: '<duration>',
-    meaning: 'Delete the contents of transactions older than this, and keep their traces. Empty: like `retention`.',
+    meaning: 'Delete the contents of transactions older than this, and keep their traces. Empty: same as `retention`.',
   }),
   sumsRetention: option({
     type: OptionalDuration,
     fallback: '',
     placeholder: '<duration>',
     meaning:
-      'Keep hourly counts of the transactions that `retention` deletes for this long (SQLite). Empty: keep none.',
+      'How long to keep hourly counts of the transactions that `retention` deletes (SQLite only). Empty: keep no counts.',
   }),
 } as const;

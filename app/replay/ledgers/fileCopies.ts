@@ -97,7 +97,7 @@ async function singleBlockCopies(paths: readonly string[], { signal }: LedgerReq
     const block = await readBlockFile(path);
     const { channel, number } = block;
     if (channel === null) {
-      throw new BlockFileError(path, `block ${number} names no channel`);
+      throw new BlockFileError(path, `block ${number} contains no channel name`);
     }
     const isConfig = block.envelopes.every(isConfiguration);
     const one = {

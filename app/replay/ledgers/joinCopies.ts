@@ -32,7 +32,7 @@ export async function joinCopies(
     (isValidated === false ? orderers : copies).push(copy);
     hasCodes ||= isValidated === true;
   }
-  const remedy = "Use a peer's blocks, because an orderer's do not say which transactions are valid.";
+  const remedy = "Use a peer's blocks, because an orderer's blocks do not say which transactions are valid.";
   if (orderers.length > 0 && !hasCodes) {
     throw new LedgerError(
       'no_validation_codes',
@@ -97,7 +97,7 @@ async function* joinedBlocks(
         best = block === undefined ? best : { copy, number: block.number };
       }
       if (best === undefined) {
-        throw new LedgerError('no_blocks', `Block ${next} of channel ${channel} has vanished during the replay.`);
+        throw new LedgerError('no_blocks', `Block ${next} of channel ${channel} disappeared during the replay.`);
       }
       ({ copy, number: next } = best);
       for await (const block of blocksOf(copy, next, signal)) {
@@ -148,12 +148,14 @@ function check(block: BlockView, last: BlockHeader | undefined, { ledger, restor
     new LedgerError('damaged_block', `${ledger.name}: block ${block.number} of channel ${ledger.channel} ${reason}.`);
   const dialect = dialectOf(block);
   if (dialect === 'fabric_x') {
-    throw damaged(`is of ${FABRIC_X_REFUSED}`);
+    throw damaged(`comes from ${FABRIC_X_REFUSED}`);
   }
   if (dialect === null && restored?.has(block.number) !== true) {
     throw damaged('does not match its data hash. Use the ledger of another peer');
   }
   if (last?.number === block.number - 1 && !hasHeaderHash(last, hex(block.previousHash))) {
-    throw damaged(`does not continue the hash chain of block ${last.number}. One is damaged or of another network`);
+    throw damaged(
+      `does not continue the hash chain of block ${last.number}. A block is damaged or from another network`,
+    );
   }
 }

@@ -62,7 +62,7 @@ export async function containerCopies(platform: Platform, request: LedgerRequest
     break;
   }
   if (peers.length === 0) {
-    throw new LedgerError('no_blocks', `${platform.name} has no container of a peer.`);
+    throw new LedgerError('no_blocks', `${platform.name} has no peer container.`);
   }
   const running = peers.filter(({ container }) => container.run?.exit === null);
   return fromEach(running.length > 0 ? running : peers, request, async function* ({ container, folder }) {

@@ -132,7 +132,7 @@ it('ends at the newest block of the time of opening, and fails if blocks vanish'
   write(FILE, ledgerFile(BLOCKS));
   expect(await numbersOf(opened.ledgers[0]!)).toEqual(range(0, 8));
   rmSync(path);
-  await expect(numbersOf(opened.ledgers[0]!)).rejects.toThrow('vanished');
+  await expect(numbersOf(opened.ledgers[0]!)).rejects.toThrow('disappeared');
 });
 
 it('has no request open while the consumer runs, and continues at another node if one fails', async () => {
@@ -171,7 +171,7 @@ it('reads running peers in containers through a half-written block, and a stoppe
   const path = `/var/hyperledger/production/${FILE}`;
   const numbers = async () =>
     numbersOf(await joinCopies('mychannel', await containerCopies(platform, request()), request()));
-  await expect(numbers()).rejects.toThrow('no container of a peer');
+  await expect(numbers()).rejects.toThrow('no peer container');
   platform.kill(platform.add({ name: 'old' }, { [path]: ledgerFile(OTHER_NETWORK.slice(0, 7)) }));
   expect(await numbers()).toEqual(range(0, 7));
   platform.add({ name: 'peer0' }, { [path]: ledgerFile(BLOCKS).subarray(0, -10) });
