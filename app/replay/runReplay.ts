@@ -64,9 +64,7 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
     }
   }
   if (!isComplete) {
-    tell(
-      'The replay is incomplete, because a chaincode service stayed down. Have it restarted automatically, or use --path.',
-    );
+    tell('The replay is incomplete, because a service stayed down. Make it restart automatically, or use --path.');
   }
   if (summary.total === 0) {
     tell(`${request.chaincode} has no transactions in this time range.`);

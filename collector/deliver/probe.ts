@@ -18,12 +18,7 @@ export async function probeTarget(target: DeliverTarget, timeoutMs: number = TIM
     using connection = new BlockConnection(target);
     const probes: DeliverProbe[] = [];
     if (channels === undefined && target.service === 'orderer') {
-      return [
-        {
-          ok: true,
-          text: `blocks at ${address}: not checked (uses the peers' channels)`,
-        },
-      ];
+      return [{ ok: true, text: `blocks at ${address}: not checked (uses the peers' channels)` }];
     }
     for (const channel of channels ?? (await connection.channels())) {
       probes.push(await probeChannel(connection, target, channel, timeoutMs));

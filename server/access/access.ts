@@ -27,14 +27,14 @@ const TEXTS = defineTexts('access', {
     '请在页面上登录，或在请求头 `Authorization: Bearer …` 中发送令牌。',
   ],
   notRecorded: [
-    'FTL exports nothing that it cannot record. Try again later, or tell the administrator of FTL.',
+    'FTL refuses exports that it cannot record. Try again later, or contact your FTL administrator.',
     'FTL 不会导出无法记录的内容。请稍后重试，或通知 FTL 的管理员。',
   ],
   cannotSignIn: ['This account cannot sign in.', '此账户无法登录。'],
   wrongToken: ['The token is wrong, has expired or was revoked.', '令牌错误、已过期或已被撤销。'],
   wrongPassword: ['The current password is wrong.', '当前密码错误。'],
   invalidLink: [
-    'This link is not valid. The latest start of FTL has printed the valid one, unless there is an account already.',
+    'This link is not valid. Use the link that FTL printed at its latest start, unless an account already exists.',
     '此链接无效。有效的链接由 FTL 在最近一次启动时输出；如果已有账户，则不会输出。',
   ],
   localAccount: [

@@ -13,10 +13,10 @@ const TEXTS = defineTexts('accounts', {
     '必须由 1 到 64 个字母、数字和 . _ @ + - 组成，并以字母或数字开头',
   ],
   firstIsAdministrator: ['must be administrator for the first account', '第一个账户必须是管理员'],
-  exists: ['There is an account “{name}” already.', '账户“{name}”已存在。'],
-  justAdded: ['Somebody has just added an account.', '刚刚有人添加了账户。'],
+  exists: ['The account “{name}” already exists.', '账户“{name}”已存在。'],
+  justAdded: ['Someone else has just added an account.', '刚刚有人添加了账户。'],
   unknown: ['There is no account “{name}”.', '没有账户“{name}”。'],
-  lastAdministrator: ['Make another account administrator first.', '请先将另一个账户设为管理员。'],
+  lastAdministrator: ['Make another account an administrator first.', '请先将另一个账户设为管理员。'],
 });
 
 export interface Account extends Rights {

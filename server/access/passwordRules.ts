@@ -5,7 +5,7 @@ const TEXTS = defineTexts('passwordRules', {
   tooShort: ['must have at least {count} characters', '至少需要 {count} 个字符'],
   tooLong: ['must have at most {count} characters', '最多 {count} 个字符'],
   tooEasy: [
-    'is too easy to guess: it is common, or made of the name or a pattern',
+    'is too easy to guess: it is common, or based on the account name or a simple pattern',
     '太容易猜到：它很常见，或由用户名或规律的字符组成',
   ],
 });

@@ -18,7 +18,7 @@ export const Limits = {
     .array(z.string().min(1).max(40).nullable())
     .max(MAX_NAMES)
     .nullable()
-    .describe('Names of the visible networks, in which null is the unnamed one; null for all'),
+    .describe('Names of the visible networks, or null for all. A null item is the unnamed network'),
 };
 
 export const ContentsRight = z
@@ -63,18 +63,15 @@ export const Session = z.object({
     isRequired: z.boolean().describe('Whether clients have to sign in'),
     isOpenToOthers: z
       .boolean()
-      .describe('Whether other machines can use this FTL without signing in. Pages should warn of it'),
+      .describe('Whether other machines can use this FTL without signing in. Pages should show a warning if so'),
     isFirstAccountMissing: z
       .boolean()
-      .describe('Whether the link that FTL printed at its start is needed to create the first account'),
+      .describe('Whether the link that FTL printed at startup is needed to create the first account'),
     methods: z.array(
       z.object({
         method: z.enum(SIGN_IN_METHODS),
         title: z.string().nullable().describe('The name of the OpenID provider, for example'),
-        path: z
-          .string()
-          .nullable()
-          .describe('Where the browser has to go; null for `password`, for which this API signs in'),
+        path: z.string().nullable().describe('Where the browser has to go; null for `password`, which uses this API'),
       }),
     ),
   }),
@@ -90,10 +87,10 @@ export const Token = z.object({
   label: z.string(),
   scope: z.enum(TOKEN_SCOPES),
   contents: z.boolean().describe('Whether it may see the contents of transactions, as long as its account may'),
-  rawLogs: z.boolean().optional().describe('The same for raw logs. Absent means no'),
+  rawLogs: z.boolean().optional().describe('Whether it may read raw logs, as long as its account may. Absent means no'),
   createdAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
-  lastUsedAt: z.iso.datetime().nullable().describe('Exact to a minute'),
+  lastUsedAt: z.iso.datetime().nullable().describe('Accurate to one minute'),
 });
 
 export const OpenSession = z.object({
@@ -103,6 +100,6 @@ export const OpenSession = z.object({
     .describe('Whether it is an account of FTL. Otherwise another system authenticated the person'),
   via: z.enum(SIGN_IN_METHODS),
   startedAt: z.iso.datetime(),
-  lastUsedAt: z.iso.datetime().describe('Exact to a minute'),
+  lastUsedAt: z.iso.datetime().describe('Accurate to one minute'),
   expiresAt: z.iso.datetime(),
 });

@@ -83,7 +83,7 @@ export class SignInMarker {
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing) {
-        this.#logger.warn({ err: error }, 'failed to note in the store that sign-in is on; set `signIn: required`');
+        this.#logger.warn({ err: error }, 'failed to record in the store that sign-in is on; set `signIn: required`');
       }
       this.#isFailing = true;
     }
@@ -94,7 +94,7 @@ export class SignInMarker {
     try {
       await this.#store.append([], new Map([[SIGN_IN_CHECKPOINT, '']]));
     } catch (error) {
-      this.#logger.warn({ err: error }, 'failed to note in the store that sign-in is off; keep forgetSignIn set');
+      this.#logger.warn({ err: error }, 'failed to record in the store that sign-in is off; keep forgetSignIn set');
     }
   }
 }

@@ -24,7 +24,7 @@ export const getConflicts = jsonOperation({
   id: 'getConflicts',
   path: '/api/v1/conflicts',
   tag: 'traces',
-  summary: 'The keys and prefixes with the most read conflicts, and which function beats which',
+  summary: 'The keys and prefixes with the most read conflicts, and the functions that conflict',
   description: `Analyses the newest ${MAX_CONFLICTS} transactions with the code MVCC_READ_CONFLICT or PHANTOM_READ_CONFLICT. Each list has the ${MAX_GROUPS} entries with the most conflicts. A transaction that lost on several keys counts for each. ${OWN_ONLY}`,
   params: NoInput,
   query: ScopeQuery,
@@ -46,7 +46,9 @@ export const AdviceList = z.object({
   isCut: z.boolean().describe('The time range has older transactions, which were not analysed'),
   since: z.string().nullable().describe('Start of the oldest analysed transaction'),
   items: z.array(Advice),
-  unchecked: z.array(Unchecked).describe('The rules that could not be applied. All others found only `items`'),
+  unchecked: z
+    .array(Unchecked)
+    .describe('The rules that could not be applied. All other rules ran, and `items` has their results'),
   ...NAME_NOTICES,
 });
 

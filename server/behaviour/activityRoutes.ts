@@ -17,7 +17,7 @@ export const getActivity = jsonOperation({
   path: '/api/v1/activity',
   tag: 'traces',
   summary: 'What a client or an organisation did: transactions over time, functions, keys, counterparts and failures',
-  description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote what its newest ${MAX_FOLLOWED} valid transactions read, or that read what these wrote.`,
+  description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote values that its newest ${MAX_FOLLOWED} valid transactions read, or that read values that these transactions wrote.`,
   params: NoInput,
   query: ActivityQuery,
   answer: { name: 'Activity', schema: Activity, description: 'The activity', example: ACTIVITY_EXAMPLE },

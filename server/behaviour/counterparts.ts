@@ -12,8 +12,8 @@ const AT_ONCE = 5;
 export const Counterparts = ranking(
   z.object({
     identity: z.string(),
-    sources: z.int().describe('In how many of the transactions a value of this identity was read'),
-    readers: z.int().describe('Of how many of the transactions this identity read a value'),
+    sources: z.int().describe('Number of the transactions that read a value written by this identity'),
+    readers: z.int().describe('Number of the transactions whose writes this identity read'),
   }),
 ).extend({ transactions: z.int().describe('Number of the newest valid transactions that were followed') });
 type Counterparts = z.infer<typeof Counterparts>;

@@ -6,7 +6,7 @@ import { Iso, Limit } from '../http/schemas.ts';
 import { Counterparts } from './counterparts.ts';
 
 export const ActivityQuery = z.strictObject({
-  identity: z.string().max(512).describe('Whole ID of a client: `Org1MSP/User1@org1.example.com`').optional(),
+  identity: z.string().max(512).describe('Full ID of a client: `Org1MSP/User1@org1.example.com`').optional(),
   organization: z.string().max(256).describe('MSP ID of the organisation that started the transactions').optional(),
   from: Iso.optional(),
   to: Iso.optional(),
@@ -23,7 +23,9 @@ export const UnusualQuery = ActivityQuery.extend({ limit: Limit.describe('Defaul
 export const UnusualList = z.object({
   isComplete: z
     .boolean()
-    .describe('False while FTL reads the history. The list is then empty. Each further request continues the reading'),
+    .describe(
+      'False while FTL reads the history. The list is then empty. Each further request reads more of the history',
+    ),
   items: z.array(Observation).describe('The newest first'),
   total: z.int().describe('Observations in the time range'),
   outside: z.int().describe('Observations outside the time range'),
@@ -35,7 +37,7 @@ export const UnusualList = z.object({
   needed: z.object({ days: z.int(), transactions: z.int() }).describe('The history that an identity needs'),
   identities: z
     .object({ compared: z.int(), tooNew: z.int() })
-    .describe('Of the selected identities, how many have enough history and how many have not'),
-  history: IdentityHistory.nullable().describe('With `identity`, if it has a history'),
+    .describe('Numbers of the selected identities with and without enough history'),
+  history: IdentityHistory.nullable().describe('Present if `identity` is given and has a history'),
   values: z.enum(['compared', 'no_right', 'not_stored']).describe('Whether the values in contents are compared'),
 });

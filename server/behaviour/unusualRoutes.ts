@@ -19,9 +19,9 @@ export const listUnusual = jsonOperation({
   id: 'listUnusual',
   path: '/api/v1/unusual',
   tag: 'traces',
-  summary: 'What clients did that differs from their own history',
+  summary: 'Client behaviour that differs from the client’s own history',
   description:
-    'Each observation has the numbers behind it. Unusual does not mean wrong. `from` and `to` select observations, and do not shorten the history that they are compared with. Observations of the kind `value` need the right to see contents. Repeat the request until `isComplete` is true.',
+    'Each observation includes the figures that it is based on. Unusual does not mean wrong. `from` and `to` select observations, and do not shorten the history that they are compared with. Observations of the kind `value` need the right to see contents. Repeat the request until `isComplete` is true.',
   params: NoInput,
   query: UnusualQuery,
   answer: { name: 'UnusualList', schema: UnusualList, description: 'The observations', example: UNUSUAL_EXAMPLE },

@@ -42,9 +42,9 @@ export const listLedgers = jsonOperation({
   path: '/api/v1/ledgers',
   tag: 'network',
   summary: 'Whether the peers of each channel have the same ledger',
-  description: `Compares the commit hashes that the peers recorded. A commit hash covers the validation codes and state changes of all blocks so far, so peers with the same one had the same state. Changes that somebody made to a peer’s files afterwards do not show.
+  description: `Compares the commit hashes that the peers recorded. A commit hash covers the validation codes and state changes of all blocks so far, so peers with the same commit hash had the same state. Later changes to a peer’s files are not detected.
 
-\`state\` is \`same\` only if the commit hashes of all the channel’s peers are known and equal up to block \`upTo\`. It is \`partly_known\` if those that are known are equal, and \`unknown\` if there are no two to compare. \`different\` means that nodes recorded conflicting hashes or validation codes; \`conflict\` has the first such block, as in the findings \`block_hash_diverges\` and \`codes_diverge\`.`,
+\`state\` is \`same\` only if the commit hashes of all the channel’s peers are known and equal up to block \`upTo\`. It is \`partly_known\` if the known hashes are equal, and \`unknown\` if fewer than two can be compared. \`different\` means that nodes recorded conflicting hashes or validation codes; \`conflict\` has the first such block, as in the findings \`block_hash_diverges\` and \`codes_diverge\`.`,
   params: NoInput,
   query: LedgerListQuery,
   answer: {

@@ -36,7 +36,7 @@ export const Block = z.object({
   settlesAt: z
     .string()
     .nullable()
-    .describe('Until this time, `missing` peers may just be a moment later than the others; null once it has passed'),
+    .describe('Until this time, `missing` peers may just be slightly slower than the others; null once it has passed'),
   missing: z.array(z.string()).describe('Peers of the channel on which the block is missing'),
   unobserved: z.array(z.string()).describe('Peers of the channel whose commit is unknown'),
 });
@@ -74,7 +74,7 @@ export const BlockDetails = Block.extend({
       method: z.enum(['deliver', ...GOSSIP_METHODS]).nullable(),
       sentAt: z.string().nullable(),
       receivedAt: z.string().nullable(),
-      redundant: z.boolean().describe('The peer had the block from another node'),
+      redundant: z.boolean().describe('The peer already had the block from another node'),
       source: z.enum(['record', 'derived']),
     }),
   ),
@@ -82,7 +82,7 @@ export const BlockDetails = Block.extend({
   previousHashMatches: z
     .boolean()
     .nullable()
-    .describe('Whether `previousHash` is the hash of the block before; null if one of them is unknown'),
+    .describe('Whether `previousHash` is the hash of the previous block; null if either hash is unknown'),
   dataHashMatches: z
     .literal(true)
     .nullable()

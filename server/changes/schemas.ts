@@ -6,8 +6,8 @@ import { Iso } from '../http/schemas.ts';
 
 export const ChangeQuery = z.strictObject({
   channel: z.string().min(1).max(249).optional(),
-  from: Iso.describe('Only those at or after this time').optional(),
-  to: Iso.describe('Only those before this time').optional(),
+  from: Iso.describe('Only changes at or after this time').optional(),
+  to: Iso.describe('Only changes before this time').optional(),
   limit: z.coerce.number().int().min(1).max(200).describe('Defaults to 50').optional(),
   cursor: z
     .string()
@@ -32,7 +32,7 @@ export const ChangeList = z.object({
       channel: z.string(),
       block: z.int(),
       at: z.string().describe('The latest timestamp of the block’s transactions'),
-      chaincode: z.string().nullable().describe('Of a chaincode definition; null for a configuration'),
+      chaincode: z.string().nullable().describe('Name of the defined chaincode; null for a configuration'),
       txId: z.string().nullable().describe('Null if the transaction is not in the store, or hidden'),
       author: z.string().nullable().describe('Who requested it; null if unknown or hidden'),
       signers: z

@@ -42,10 +42,8 @@ export const Effects = RecordedContents.extend({
     .describe(
       'The keys whose endorsement policy it set or removed, up to 100 of a chaincode. Absent if there are none',
     ),
-  privateWrites: z.int().describe('Number of known writes of private data, of which blocks have only hashes'),
-  otherChaincodes: z
-    .array(z.string())
-    .describe('Chaincodes to whose keys it also wrote, and whose contents are missing'),
+  privateWrites: z.int().describe('Number of known writes of private data. Blocks contain only their hashes'),
+  otherChaincodes: z.array(z.string()).describe('Other chaincodes whose keys it wrote, and whose contents are missing'),
 });
 export type Effects = z.infer<typeof Effects>;
 

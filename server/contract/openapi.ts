@@ -70,7 +70,7 @@ const TAGS: Readonly<Record<Operation['tag'], string>> = {
   incidents: 'The verdict about the network, and its incidents',
   traces: 'Transactions',
   network: 'Blocks, nodes, channels and leaders',
-  decisions: 'Decisions of people: acknowledged findings, and the follow-up list',
+  decisions: 'Users’ decisions: acknowledged findings, and the follow-up list',
   monitoring: 'Health, metrics and alerts of the nodes',
   live: 'Live changes',
   access: 'Sign-in, accounts, tokens and the audit trail',
@@ -129,7 +129,7 @@ export function buildOpenApi(operations: readonly Operation[], basePath = ''): O
       title: 'FTL',
       version: API_VERSION,
       description:
-        'Traces of the transactions in a Hyperledger Fabric network. Times are in ISO 8601 and UTC, durations are in microseconds, and identities consist of the MSP ID and the common name (`Org1MSP/peer0.org1.example.com`). Errors are problem documents (RFC 9457) with a stable `code`. Responses may gain fields within a version. While answers lack a part of the past, their header `FTL-Complete-From` has the time from which they are complete. A server with several networks has the operations of each named one below `/networks/NAME`, such as `/networks/trade/api/v1/traces`.',
+        'Traces of the transactions in a Hyperledger Fabric network. Times are in ISO 8601 and UTC, durations are in microseconds, and identities consist of the MSP ID and the common name (`Org1MSP/peer0.org1.example.com`). Errors are problem documents (RFC 9457) with a stable `code`. Responses may gain fields within a version. While older data is missing, the response header `FTL-Complete-From` gives the time from which the data is complete. A server with several networks serves the operations of each named network under `/networks/NAME`, such as `/networks/trade/api/v1/traces`.',
       license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
     },
     servers: [

@@ -25,7 +25,7 @@ const TEXTS = defineTexts('acknowledgements', {
 const MAX_ACKNOWLEDGEMENTS = 1000;
 
 const Entry = z.object({
-  acknowledged: z.boolean().describe('False: the previous acknowledgement was taken back'),
+  acknowledged: z.boolean().describe('False: the previous acknowledgement was withdrawn'),
   until: z
     .string()
     .nullable()
@@ -35,17 +35,17 @@ const Entry = z.object({
 });
 const Acknowledgement = z.object({
   subject: FindingSubject,
-  current: Entry.nullable().describe('The acknowledgement that holds; null if none does'),
+  current: Entry.nullable().describe('The current acknowledgement; null if there is none'),
   history: z.array(Entry).describe('All entries, the latest first. Entries are never changed or deleted'),
 });
 export const AcknowledgementList = z.object({ decider: Decider, items: z.array(Acknowledgement) });
 export const NewAcknowledgement = z.strictObject({
   subject: FindingSubject,
-  acknowledged: z.boolean().describe('False takes back the acknowledgement that holds').optional(),
+  acknowledged: z.boolean().describe('False withdraws the current acknowledgement').optional(),
   until: z.iso
     .datetime({ offset: true })
     .describe(
-      'For a kind of finding: start of the last transaction that the person has seen. Later ones stay new. Default: the last one in the store',
+      'For a kind of finding: start of the last transaction that the person has seen. Later findings stay unacknowledged. Default: the last transaction in the store',
     )
     .optional(),
   note: Note,
@@ -72,13 +72,13 @@ export const listAcknowledgements = jsonOperation({
   path: '/api/v1/acknowledgements',
   tag: 'decisions',
   summary: 'Findings and incidents that people have acknowledged, the latest first',
-  description: `At most ${MAX_ACKNOWLEDGEMENTS}. The findings themselves stay as they are.`,
+  description: `At most ${MAX_ACKNOWLEDGEMENTS}. Acknowledging does not change the findings.`,
   params: NoInput,
   query: z.strictObject({
     txId: z
       .string()
       .max(512)
-      .describe('Of the findings of single transactions, only those of this one. Kinds of findings are always included')
+      .describe('Limits per-transaction findings to this transaction. Kinds of findings are always included')
       .optional(),
   }),
   answer: {
@@ -103,9 +103,9 @@ export const addAcknowledgement = jsonOperation({
   path: '/api/v1/acknowledgements',
   method: 'post',
   tag: 'decisions',
-  summary: 'Acknowledge a finding or an incident, or take an acknowledgement back',
+  summary: 'Acknowledge a finding or an incident, or withdraw an acknowledgement',
   description:
-    'Only operators may do so. The name and the time are kept with the note. An acknowledgement of a kind of finding covers the transactions that started until then. Later ones are new again.',
+    'Only operators may do so. The name and the time are kept with the note. An acknowledgement of a kind of finding covers the transactions that started until then. Findings of later transactions are unacknowledged.',
   params: NoInput,
   query: NoInput,
   body: {

@@ -34,7 +34,7 @@ const FollowUpQuery = z.strictObject({
 });
 export const NewFollowUp = z.strictObject({
   subject: Subject,
-  state: State.describe('Default: as before, `open` for a new subject').optional(),
+  state: State.describe('Default: unchanged, or `open` for a new subject').optional(),
   note: Note,
   by: By,
   seen: Seen,
@@ -149,7 +149,7 @@ export const exportFollowUps = rawOperation({
   tag: 'decisions',
   summary: 'The follow-up list as a table, with one line per entry of the history',
   description:
-    'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. An apostrophe precedes text that a spreadsheet would take for a formula.',
+    'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.',
   params: NoInput,
   query: FollowUpQuery,
   answer: { mediaType: 'text/csv', description: 'The follow-up list', example: HEADING.trimStart() + linesOf(EXAMPLE) },

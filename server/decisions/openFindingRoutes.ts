@@ -63,7 +63,7 @@ export const listOpenFindings = jsonOperation({
   id: 'listOpenFindings',
   path: '/api/v1/open-findings',
   tag: 'decisions',
-  summary: 'Findings of a time range by code, with the number that nobody has acknowledged',
+  summary: 'Findings of a time range by code, with the number of unacknowledged findings',
   description: 'In the order of the catalogue, without codes that no transaction of the time range has.',
   params: NoInput,
   query: StatisticsQuery.pick({ from: true, to: true, channel: true, strict: true }).extend({

@@ -18,7 +18,7 @@ import { MAX_COMPARED, selectArea, selectSearch, timedOf } from './selection.ts'
 export const MAX_MAPPED = 10_000;
 
 const sampled = (most: number) =>
-  `Of more than ${most.toLocaleString('en')} transactions, a sample is read that is spread over the time range.`;
+  `Above ${most.toLocaleString('en')} transactions, FTL reads a sample spread over the time range.`;
 
 const counted = ({ total, traces, isEstimated }: Omit<Sample, 'slices'>) => ({
   total,
@@ -40,7 +40,7 @@ export const getLatencyMap = jsonOperation({
   path: '/api/v1/latency-map',
   tag: 'traces',
   summary: 'A heat map of transactions by start and duration',
-  description: `Takes the conditions of a search. Without \`state\`, it counts committed transactions, valid or invalid. Those without a known start or duration are left out. ${sampled(MAX_MAPPED)}`,
+  description: `Takes the conditions of a search. Without \`state\`, it counts committed transactions, valid or invalid. Transactions without a known start or duration are left out. ${sampled(MAX_MAPPED)}`,
   params: NoInput,
   query: LatencyMapQuery,
   answer: {
@@ -74,10 +74,10 @@ export const getDifferences = jsonOperation({
   id: 'getDifferences',
   path: '/api/v1/differences',
   tag: 'traces',
-  summary: 'What is different about some transactions',
+  summary: 'How selected transactions differ from the rest',
   description: `Compares the matches of a search with the other transactions of its time range and channels. With \`slowest\` or \`area.…\`, it compares that part of the search's heat map with the rest of the map.
 
-A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} percentage points or more, and Fisher's exact test rejects chance at ${FALSE_ALARM_RATE * 100} % for all tests together. The transactions of a block count as one observation. A difference is not necessarily a cause. ${sampled(MAX_COMPARED)}`,
+A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} percentage points or more, and Fisher's exact test is significant at the ${FALSE_ALARM_RATE * 100} % level, corrected for multiple tests. The transactions of a block count as one observation. A difference is not necessarily a cause. ${sampled(MAX_COMPARED)}`,
   params: NoInput,
   query: DifferencesQuery,
   answer: {

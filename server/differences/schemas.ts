@@ -18,13 +18,13 @@ export const DifferencesQuery = LatencyMapQuery.extend({
   slowest: z.coerce.number().positive().max(50).describe('Selects the slowest of the matches, in percent').optional(),
   'area.from': Iso.describe('Selects the matches that started at this time or later').optional(),
   'area.to': Iso.describe('Selects the matches that started before this time').optional(),
-  'area.minDurationUs': Micros.describe('Selects the matches that took at least so long').optional(),
-  'area.maxDurationUs': Micros.describe('Selects the matches that took at most so long').optional(),
+  'area.minDurationUs': Micros.describe('Selects the matches that took at least this long').optional(),
+  'area.maxDurationUs': Micros.describe('Selects the matches that took at most this long').optional(),
 });
 
 const Counted = z.object({
   total: z.int().describe('Number of transactions'),
-  read: z.int().describe('Number of those that were read. If it is lower, they are a sample'),
+  read: z.int().describe('Number of transactions read. If it is below `total`, they are a sample'),
   isEstimated: z.literal(true).describe('With `estimate=true`: `total` is scaled up from the sample').optional(),
 });
 
@@ -42,6 +42,6 @@ export const Differences = Comparison.extend({
     })
     .nullable()
     .describe('The selected area, also for `slowest`. Null if all matches are selected'),
-  selectedBy: z.array(z.enum(DIMENSIONS)).describe('Dimensions that are left out, because the search selects by them'),
+  selectedBy: z.array(z.enum(DIMENSIONS)).describe('Dimensions that are left out, because the search filters on them'),
   ...NAME_NOTICES,
 });

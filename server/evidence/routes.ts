@@ -51,7 +51,12 @@ interface EvidenceContext extends RequestContext, ContentsContext {
 const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true })
   .extend({
     txId: z.string().min(1).max(256).describe('Transaction ID, or at least its first 8 characters').optional(),
-    organization: z.string().min(1).max(256).describe('MSP ID: what it started or endorsed').optional(),
+    organization: z
+      .string()
+      .min(1)
+      .max(256)
+      .describe('Selects the transactions that this MSP ID started or endorsed')
+      .optional(),
   })
   .extend(KeyQuery.pick({ chaincode: true, collection: true, key: true }).partial().shape)
   .refine(
@@ -88,7 +93,7 @@ export const exportEvidence = rawOperation({
   path: '/api/v1/evidence.zip',
   tag: 'traces',
   summary: 'Transactions with their proofs',
-  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, like the one of \`ftl evidence export\`: a transaction, what an organisation started or endorsed, the history of a key, or all of a time range. At most ${MAX_TRANSACTIONS} transactions. Only for users who are signed in, and for operators, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these started. If the server cannot complete the file, it breaks the connection off.`,
+  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
   params: NoInput,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
@@ -133,7 +138,7 @@ export const listMissingEvidence = jsonOperation({
   tag: 'traces',
   summary: 'Blocks that an evidence file would lack',
   description:
-    'Takes the parameters of `/api/v1/evidence.zip`, and looks for the blocks without exporting anything. The store has no whole blocks, so the server takes them from its options `blocks` and `deliver`, and from imported files.',
+    'Takes the parameters of `/api/v1/evidence.zip`, and looks for the blocks without exporting anything. The store does not keep full blocks, so the server takes them from its options `blocks` and `deliver`, and from imported files.',
   params: NoInput,
   query: EvidenceQuery,
   answer: {

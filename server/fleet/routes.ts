@@ -33,7 +33,7 @@ const Figures = z.object({
   transactions: z.int(),
   submitted: z
     .int()
-    .describe('Valid or failed, so without queries and unknown outcomes. The share of failures refers to these'),
+    .describe('Valid or failed, so without queries and unknown outcomes. The failure rate is relative to this number'),
   failed: z.int(),
   unknown: z.int().describe('Transactions whose outcome is unknown'),
   newestAt: z.string().nullable(),
@@ -97,7 +97,7 @@ export const listNetworks = jsonOperation({
   scope: 'server',
   summary: 'The networks of this server, with figures to compare them',
   description:
-    '`path` is the prefix of the network’s pages and of its API: `/networks/trade/api/v1/traces`. The unnamed network has an empty one. With `range`, `figures` has the number of transactions that started within it, and more; it is null until it is known. Figures can be a minute old; `at` says when they were read.',
+    '`path` is the prefix of the network’s pages and of its API: `/networks/trade/api/v1/traces`. It is empty for the unnamed network. With `range`, `figures` has the number of transactions that started within the range, among other figures. It is null until the figures have been read. Figures can be a minute old; `at` says when they were read.',
   params: NoInput,
   query: z.strictObject({ range: z.enum(Object.keys(RANGES) as [RangeName, ...RangeName[]]).optional() }),
   answer: {
@@ -171,7 +171,7 @@ export const searchNetworks = jsonOperation({
   path: '/api/v1/networks/search',
   tag: 'service',
   scope: 'server',
-  summary: 'Networks that know a transaction, an organisation or an identity',
+  summary: 'Networks that contain a transaction, an organisation or an identity',
   description:
     '`text` is the beginning of a transaction ID (6 or more characters), or a part of an MSP ID or of the name of a node or client. At most 5 matches of each kind. `unanswered` lists networks that could not be searched.',
   params: NoInput,

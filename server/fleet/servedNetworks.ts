@@ -14,7 +14,7 @@ const TEXTS = defineTexts('servedNetworks', {
   noneNamed: ['There is no network “{name}”.', '没有名为“{name}”的网络。'],
   noVisibleUnnamed: ['There is no network without a name that you may see.', '没有您可查看的未命名网络。'],
   noVisibleNamed: ['There is no network “{name}” that you may see.', '没有您可查看的名为“{name}”的网络。'],
-  visibleAt: ['Those that you may see are at {addresses}.', '您可查看的网络地址：{addresses}。'],
+  visibleAt: ['The networks that you may see are at {addresses}.', '您可查看的网络地址：{addresses}。'],
   networksAt: ['The networks are at {addresses}.', '可用的网络地址：{addresses}。'],
 });
 

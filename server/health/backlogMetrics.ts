@@ -41,12 +41,12 @@ export function createBacklogMetrics(registry: Registry, store: HistoryReader): 
   const declare = gaugesOf(registry, () => store.backlog());
   declare(
     'ftl_summaries_waiting_transactions',
-    'Transactions whose latest records are stored, but not yet in lists and figures. Some thousand are normal under load.',
+    'Transactions whose latest records are stored, but not yet in lists and figures. A few thousand are normal under load.',
     waitingOfPresent,
   );
   declare(
     'ftl_summaries_lag_seconds',
-    'How long the oldest of the waiting transactions has waited; 0 if none waits. Some seconds are normal under load.',
+    'How long the oldest of the waiting transactions has waited; 0 if none waits. A few seconds are normal under load.',
     (backlog) => {
       const waited = waitedMs(backlog, Date.now());
       return waited && waited / 1000;
@@ -54,7 +54,7 @@ export function createBacklogMetrics(registry: Registry, store: HistoryReader): 
   );
   declare(
     'ftl_history_waiting_transactions',
-    'Old transactions that wait for their summaries behind all others. They do not count as a lag.',
+    'Old transactions that are summarised at the lowest priority. They do not count as lag.',
     ({ past }) => past?.transactions ?? 0,
   );
   const declareOfHistory = gaugesOf(registry, async () => ({ completeness: await readCompleteness(store) }));
@@ -65,7 +65,7 @@ export function createBacklogMetrics(registry: Registry, store: HistoryReader): 
   );
   declareOfHistory(
     'ftl_history_complete_from_timestamp_seconds',
-    'The time from which lists and figures are complete; 0 if they lack nothing of the past.',
+    'The time from which lists and figures are complete; 0 if no older data is missing.',
     ({ completeness }) => (completeness === null ? 0 : Date.parse(completeness.from) / 1000),
   );
 }

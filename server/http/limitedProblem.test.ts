@@ -47,7 +47,7 @@ test('returns the same 404 for a hidden and a nonexistent transaction', async ()
         expectProblem(await ask('ann', path.replace('ID', id)), 404, 'trace_not_found'),
       ),
     );
-    expect(hidden?.detail).toBe('There is none that you may see. It is hidden from you, or FTL has no record of it.');
+    expect(hidden?.detail).toBe('Either it is hidden from you, or FTL has no record of it.');
     expect(none).toEqual(hidden);
   }
   const whole = await expectProblem(await ask('all', `traces/${NONE}`), 404, 'trace_not_found');
@@ -59,10 +59,15 @@ test.each([
     'traces?function=',
     'Secret',
     'NoFunction',
-    'function: of what you may see, no transaction is known to call the function …',
+    'function: within the data that you may see, no transaction is known to call the function …',
   ],
-  ['traces?startedBy=', 'Org2MSQ', 'Org8MSP', 'startedBy: of what you may see, no record contains the organisation …'],
-  ['traces?participant=', 'Bob', 'Eve', 'participant: of what you may see, no participant has the name …'],
+  [
+    'traces?startedBy=',
+    'Org2MSQ',
+    'Org8MSP',
+    'startedBy: within the data that you may see, no record contains the organisation …',
+  ],
+  ['traces?participant=', 'Bob', 'Eve', 'participant: within the data that you may see, no participant has the name …'],
 ])('treats the hidden name in %s%s like a nonexistent one', async (path, hidden, none, text) => {
   const [first, second] = await Promise.all(
     [hidden, none].map(async (name) => {

@@ -5,12 +5,9 @@ import type { Principal } from './principal.ts';
 import { ApiProblem, type ProblemCode } from './problems.ts';
 
 const TEXTS = defineTexts('limitedProblem', {
-  hidden: [
-    'There is none that you may see. It is hidden from you, or FTL has no record of it.',
-    '没有您可查看的对应内容。它对您隐藏，或者 FTL 没有它的记录。',
-  ],
+  hidden: ['Either it is hidden from you, or FTL has no record of it.', '该内容对您隐藏，或者 FTL 没有它的记录。'],
   notMonitored: [
-    'FTL monitors no node with this name that you may see. It is hidden from you, or missing in the file that FTL gets with --operations.',
+    'FTL monitors no node with this name that you may see. It is hidden from you, or not listed in the --operations file.',
     'FTL 监控的节点中，没有您可查看的同名节点。它对您隐藏，或者不在通过 --operations 传给 FTL 的文件中。',
   ],
 });

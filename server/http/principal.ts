@@ -8,11 +8,11 @@ const TEXTS = defineTexts('principal', {
   changeNodes: ['change nodes', '更改节点'],
   onlyOperators: ['Only operators can {what}.', '只有运维人员可以 {what}。'],
   noRawLogs: [
-    'This needs an account without limits that has the right to read raw logs. An administrator gives it on the page Accounts.',
+    'This needs an account without limits that has the right to read raw logs. An administrator can grant it on the Accounts page.',
     '需要查看范围不受限制且有权读取原始日志的账户。管理员可以在“账户”页面授予该权限。',
   ],
   noContents: [
-    'This needs the right to see contents. An administrator gives it on the page Accounts.',
+    'This needs the right to see contents. An administrator can grant it on the Accounts page.',
     '此操作需要查看交易内容的权限。管理员可以在“账户”页面授予该权限。',
   ],
 });

@@ -7,7 +7,7 @@ import type { Text, TextValue } from '#trace/texts/text.ts';
 
 const TEXTS = defineTexts('unknownText', {
   visible: ['{limited}. Visible to you: {known}', '{limited}。您可见的有：{known}'],
-  ofVisible: ['of what you may see, {what}', '在您可见的范围内，{what}'],
+  ofVisible: ['within the data that you may see, {what}', '在您可见的范围内，{what}'],
   known: ['{what}. {question}Known: {known}', '{what}。{question}已知：{known}'],
   didYouMean: ['Did you mean {meant}? ', '您是指 {meant} 吗？'],
 });

@@ -20,16 +20,11 @@ export const By = z.string().trim().min(1).max(LONGEST_NAME).optional().meta({
     'The name of the person who decides. Required unless the server authenticates its users, whose names take precedence',
   example: 'Ann Meyer',
 });
-export const Note = z
-  .string()
-  .trim()
-  .max(LONGEST_NOTE)
-  .optional()
-  .meta({ description: 'The reason, for those who read it later' });
+export const Note = z.string().trim().max(LONGEST_NOTE).optional().meta({ description: 'The reason for the decision' });
 
 export const Seen = z.string().nullable().optional().meta({
   description:
-    '`at` of the latest entry in the history that the person has seen; null for none. If there is a later one, nothing is recorded, and the answer is `decided_meanwhile`. Default: do not check',
+    '`at` of the latest entry in the history that the person has seen; null for none. If a later entry exists, nothing is recorded, and the response is `decided_meanwhile`. Default: do not check',
 });
 
 /** @throws ApiProblem `decided_meanwhile` if the person has not seen the latest entry */

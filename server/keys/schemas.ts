@@ -12,7 +12,7 @@ const Cursor = z.string().max(8192).describe('`next` of the previous page').opti
 export const KeyListQuery = z.strictObject({
   channel: Name.optional(),
   chaincode: Name.describe('The chaincode that owns the keys').optional(),
-  prefix: z.string().max(MAX_KEY_LENGTH).describe('The beginning of the keys, as traces show it').optional(),
+  prefix: z.string().max(MAX_KEY_LENGTH).describe('Key prefix, as traces show it').optional(),
   exact: z.enum(['true', 'false']).describe('Selects only the key that equals `prefix`').optional(),
   limit: Limit.optional(),
   cursor: Cursor,
@@ -32,7 +32,7 @@ export const KeyQuery = z.strictObject({
     .int()
     .min(0)
     .max(2 ** 34)
-    .describe('As it was after this block')
+    .describe('Returns the key as it was after this block')
     .optional(),
 });
 
@@ -44,7 +44,9 @@ export const KeyHistoryQuery = KeyQuery.extend({
 
 export const ProvenanceQuery = z.strictObject({
   channel: Name.optional(),
-  direction: z.enum(DIRECTIONS).describe('`sources`: who wrote what it read. `readers`: who read what it wrote'),
+  direction: z
+    .enum(DIRECTIONS)
+    .describe('`sources`: the writers of the values that it read. `readers`: the readers of its writes'),
 });
 
 export const KeyList = page(ListedKey);

@@ -8,7 +8,10 @@ export const LogQuery = z.strictObject({
   at: Iso.optional().describe(
     'The time to read from. Defaults to the start of the transaction, or the end of the logs',
   ),
-  direction: z.enum(['earlier', 'later']).default('earlier').describe('Lines before that time, or from it on'),
+  direction: z
+    .enum(['earlier', 'later'])
+    .default('earlier')
+    .describe('Whether to read the lines before that time, or from that time on'),
   cursor: z
     .string()
     .regex(/^-?\d{1,15}(_\d{1,15}){2}$/)
@@ -23,20 +26,20 @@ export const LogQuery = z.strictObject({
     .describe(
       '`id`: lines that name the transaction. `chaincode`: output of chaincodes, with `txId` only during its endorsement',
     ),
-  search: Name.optional().describe('Text that the lines contain, in any case'),
+  search: Name.optional().describe('Text that the lines must contain; case-insensitive'),
   limit: Limit.default(200),
 });
 export type LogQuery = z.infer<typeof LogQuery>;
 
 const LogLine = z.object({
   id: z.string(),
-  at: z.string().describe('By the clock of its writer. A line without a time has that of the line before'),
+  at: z.string().describe('By the writer’s clock. A line without a timestamp gets the time of the previous line'),
   node: z.string().describe('The ID of a peer or orderer, or the name of a container'),
   kind: z.enum(WRITER_KINDS).describe('`chaincode` also for output that a peer has logged'),
   chaincode: z.string().optional().describe('The label of its package, or the name of its container'),
   tie: z
     .enum(['id', 'time'])
-    .describe('`id`: it has the ID of the transaction, or its first 8 characters. `time`: it may be about anything'),
+    .describe('`id`: it has the ID of the transaction, or its first 8 characters. `time`: it is related only by time'),
   text: z.string(),
 });
 
@@ -45,7 +48,7 @@ export const LogPage = z.object({
   next: z.string().nullable().describe('Null at the end. A long search may return a cursor without lines'),
   readFrom: z.string().nullable().describe('The time from which this page was read. Null for the end of the logs'),
   readTo: z.string().nullable().describe('The time of `next`'),
-  nodes: z.array(z.string()).describe('All whose lines are kept'),
+  nodes: z.array(z.string()).describe('All nodes and containers whose lines are kept'),
   isOn: z.boolean().describe('False if this server shows no lines: see the option `rawLogs`'),
 });
 export type LogPage = z.infer<typeof LogPage>;

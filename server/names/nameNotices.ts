@@ -46,7 +46,7 @@ const HEADER = 'FTL-Notice';
 const MAX_HEADER_TEXT = 300;
 
 /** For the descriptions of files and streams, whose formats have no place for a notice. */
-export const NOTICE_HEADER_DESCRIPTION = `If a parameter has a name that no record contains, the header \`${HEADER}\` of the response says so for the first one, and lists the known names. Characters beyond ASCII and \`%\` are percent-encoded.`;
+export const NOTICE_HEADER_DESCRIPTION = `If a parameter has a name that no record contains, the header \`${HEADER}\` of the response reports the first such name, and lists the known names. Non-ASCII characters and \`%\` are percent-encoded.`;
 
 /** Like `noticesOf`, for files and streams. @throws ApiProblem `invalid_request` if `strict` */
 export function setNoticeHeader(response: Response, unknown: readonly InputIssue[], strict: boolean | undefined): void {

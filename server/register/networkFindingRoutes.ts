@@ -59,9 +59,9 @@ export const listNetworkFindings = jsonOperation({
   id: 'listNetworkFindings',
   path: '/api/v1/network-findings',
   tag: 'network',
-  summary: 'Findings about the network itself, such as changed certificates, the gravest first',
+  summary: 'Findings about the network itself, such as changed certificates, most severe first',
   description:
-    'These findings are not about one transaction. Certificates, configurations and approvals come from blocks, and addresses from the logs of the nodes. What others than those in the register do is also a finding (`/register`).',
+    'These findings are not about one transaction. Certificates, configurations and approvals come from blocks, and addresses from the logs of the nodes. Activity of unregistered participants is also a finding (`/register`).',
   params: NoInput,
   query: NoInput,
   answer: {

@@ -56,8 +56,8 @@ export const getRegister = jsonOperation({
   id: 'getRegister',
   path: '/api/v1/register',
   tag: 'decisions',
-  summary: 'The expected identities, organisations, chaincodes and functions, and what is not among them',
-  description: `What the register does not contain is a finding (\`/network-findings\`), as long as it contains anything of that kind. What was expected until its removal counts only from then on.
+  summary: 'The expected identities, organisations, chaincodes and functions, and the unexpected ones',
+  description: `An unregistered item is a finding (\`/network-findings\`) if the register has at least one item of that kind. For an item that was expected until its removal, only later activity counts.
 
 An identity is matched by its MSP ID and the common name of its certificate. Names of nodes that logs shorten, such as \`peer0.org1\`, also match.`,
   params: NoInput,
@@ -119,8 +119,9 @@ export const addRegisterItems = jsonOperation({
   method: 'post',
   path: '/api/v1/register',
   tag: 'decisions',
-  summary: 'Register what is expected',
-  description: 'Requires the role `operator`. What is registered already only gets the new note, if there is one.',
+  summary: 'Register expected items',
+  description:
+    'Requires the role `operator`. An item that is already registered only gets the new note, if one is given.',
   params: NoInput,
   query: NoInput,
   body: {
@@ -143,7 +144,7 @@ export const registerSeen = jsonOperation({
   path: '/api/v1/register/seen',
   tag: 'decisions',
   summary: 'Register everything that was seen until a time',
-  description: 'Requires the role `operator`. What was removed from the register stays removed.',
+  description: 'Requires the role `operator`. Items that were removed from the register are not added again.',
   params: NoInput,
   query: NoInput,
   body: {
@@ -214,9 +215,9 @@ export const exportRegister = rawOperation({
   id: 'exportRegister',
   path: '/api/v1/register.csv',
   tag: 'decisions',
-  summary: 'The register as a table, which the page can read again',
+  summary: 'The register as a table, which the page can import',
   description:
-    'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. An apostrophe precedes text that a spreadsheet would take for a formula.',
+    'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.',
   params: NoInput,
   query: NoInput,
   answer: {

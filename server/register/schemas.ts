@@ -71,14 +71,14 @@ export const RegisterRemoval = z.strictObject({
   wasExpected: z
     .boolean()
     .optional()
-    .describe('Whether it was expected until now, so that only what it does later is a finding. Defaults to false'),
+    .describe('Whether it was expected until now, so that only its later activity is a finding. Defaults to false'),
   by: By,
 });
 
 export const RegisterChanged = z.object({ changed: z.int().describe('Number of items that were added or removed') });
 
 const SeenFields = {
-  role: z.enum(CERTIFICATE_ROLES).nullable().describe('What an identity is; null if it is unknown'),
+  role: z.enum(CERTIFICATE_ROLES).nullable().describe('The kind of an identity; null if it is unknown'),
   transactions: z.int().nullable().describe('Null for organisations, which take part through their identities'),
   firstSeenAt: z.string().nullable(),
   lastSeenAt: z.string().nullable(),
@@ -89,7 +89,7 @@ export const RegisterState = z.object({
   needsName: z.boolean().describe('Whether a change must have a name in `by`, because there is no login'),
   items: z
     .array(z.object({ ...Item, note: z.string().nullable(), ...DecidedBy, ...SeenFields }))
-    .describe('What is registered. `firstSeenAt` and `lastSeenAt` are null for what no record and no block contains'),
+    .describe('The registered items. `firstSeenAt` and `lastSeenAt` are null if no record or block contains the item'),
   unregistered: z
     .array(
       z.object({
@@ -102,7 +102,7 @@ export const RegisterState = z.object({
           .describe('Its last removal'),
       }),
     )
-    .describe('What records and blocks contain, but the register does not'),
+    .describe('Items that appear in records or blocks, but are not registered'),
   unidentified: z
     .int()
     .describe('Participants that cannot be compared, because logs contain only their address or organisation'),

@@ -34,7 +34,7 @@ export const ReportQuery = z.strictObject({
   month: z
     .string()
     .regex(/^\d{4}-(0[1-9]|1[0-2])$/, issueMessage(TEXTS.month()))
-    .describe('Such as `2026-11`. Without any period, the last month that is over')
+    .describe('Such as `2026-11`. Defaults to the last complete month if no period is given')
     .optional(),
   quarter: z
     .string()
@@ -42,10 +42,10 @@ export const ReportQuery = z.strictObject({
     .describe('Such as `2026-Q4`')
     .optional(),
   from: z.string().max(64).describe('The first day or month, or a time in ISO 8601').optional(),
-  to: z.string().max(64).describe('The last day or month, or a time that is not included. Defaults to now').optional(),
+  to: z.string().max(64).describe('The last day or month, or an exclusive end time. Defaults to now').optional(),
   channel: z.string().min(1).max(249).optional(),
   organization: z.string().min(1).max(249).describe('Only the transactions and incidents of this MSP ID').optional(),
-  timeZone: TimeZone.describe('IANA time zone of days, months and written times. Defaults to UTC'),
+  timeZone: TimeZone.describe('IANA time zone for days, months and displayed times. Defaults to UTC'),
   language: z.enum(REPORT_LANGUAGES).describe('Defaults to `en`').optional(),
   target: z.coerce
     .number(issueMessage(TEXTS.target()))
@@ -53,7 +53,7 @@ export const ReportQuery = z.strictObject({
     .max(100)
     .describe(`Availability in percent. Defaults to ${DEFAULT_TARGET}`)
     .optional(),
-  appendix: z.enum(['true', 'false']).describe('Whether to add the details').optional(),
+  appendix: z.enum(['true', 'false']).describe('Whether to add the appendix').optional(),
 });
 export type ReportQuery = z.output<typeof ReportQuery>;
 

@@ -37,7 +37,7 @@ export const getReport = jsonOperation({
   id: 'getReport',
   path: '/api/v1/report',
   summary: 'The report of a period: availability, transactions, incidents, changes and ledgers',
-  description: 'What `ftl report --json` prints. Time that FTL could not see never counts as available.',
+  description: 'What `ftl report --json` prints. Time that FTL could not observe never counts as available.',
   answer: { name: 'PeriodReport', schema: PeriodReport, description: 'The report', example: REPORT_EXAMPLE },
   async handle(input, context: Context) {
     return { body: await reportFor(input, context) };
@@ -49,7 +49,7 @@ export const exportReport = rawOperation({
   id: 'exportReport',
   path: '/api/v1/report.html',
   summary: 'The report of a period as a self-contained file',
-  answer: { mediaType: 'text/html', description: 'Two pages of A4, and the appendix on request' },
+  answer: { mediaType: 'text/html', description: 'Two A4 pages, and the appendix on request' },
   async handle(input, context: Context, response) {
     const report = await reportFor(input, context);
     const html = reportHtml(report);

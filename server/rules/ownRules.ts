@@ -180,7 +180,7 @@ export class OwnRules {
         : { watch: new RuleWatch(rule, this.storeFor(rule.scope)), wholeAt: -Infinity };
     this.#watches.set(rule.id, known);
     if (earlier === undefined && punctuationNotices(rule.search).length > 0) {
-      logger.warn({ rule: rule.id }, 'a rule may not be read as it was meant. The page Rules says what to change');
+      logger.warn({ rule: rule.id }, 'a rule may not work as intended. The Rules page shows what to change');
     }
     const isWhole = this.#now() - known.wholeAt >= WHOLE_SEARCH_MS;
     try {

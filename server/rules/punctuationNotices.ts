@@ -7,7 +7,7 @@ import type { InputIssue } from '../http/parseInput.ts';
 
 const TEXTS = defineTexts('punctuationNotices', {
   asText: [
-    '{sign} is searched as text, so the rule may miss transactions. Use ASCII signs and commas between values, or put the value in quotes',
+    '{sign} is searched as text, so the rule may miss transactions. Use ASCII punctuation, with commas between values, or put the value in quotes',
     '{sign} 被当作文本搜索，因此规则可能漏掉交易。请使用半角符号并以逗号分隔各值，或给该值加上引号',
   ],
   openList: [

@@ -42,7 +42,7 @@ const TEXTS = defineTexts('ruleRoutes', {
   ],
   sameName: ['another rule has this name', '已有同名规则'],
   ofFile: [
-    'This rule is kept in the file of --rules. Remove it there, or change it there.',
+    'This rule is defined in the --rules file. Change or remove it there.',
     '此规则保存在 --rules 指定的文件中，请在该文件中移除或修改。',
   ],
 });
@@ -81,13 +81,13 @@ export const listRules = jsonOperation({
   tag: 'decisions',
   summary: 'Own rules with their findings',
   description:
-    'A user sees a rule only if they may see all that its author could, and contents if the rule looks into them. `notices` say why a rule cannot match.',
+    'A user sees a rule only if they may see everything that its author could see, including contents if the rule searches them. `notices` say why a rule cannot match.',
   params: NoInput,
   query: RuleListQuery,
   answer: {
     name: 'RuleList',
     schema: RuleList,
-    description: 'The rules of the file, then the saved ones, the oldest first',
+    description: 'The rules from the file, then the saved rules, oldest first',
     example: { decider: { mayDecide: true, name: null }, items: [{ ...RULE, outcome: OUTCOME, hasFailed: false }] },
   },
   problems: ['invalid_request'],
@@ -136,7 +136,7 @@ export const addRule = jsonOperation({
   method: 'post',
   tag: 'decisions',
   summary: 'Save a new or edited rule',
-  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule looks at what its author may see now. An edited rule keeps its ID, scope and acknowledgements if its search and threshold stay the same. Otherwise a new rule takes its place.`,
+  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule covers the data that its author may currently see. An edited rule keeps its ID, scope and acknowledgements if its search and threshold stay the same. Otherwise a new rule takes its place.`,
   params: NoInput,
   query: NoInput,
   body: { name: 'NewRule', schema: NewRule, example: { ...DEFINITION, by: 'Ann Meyer' } },

@@ -24,7 +24,7 @@ export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: numbe
     annotations: {
       summary: usesContents ? `Rule ${id} has new findings` : `Rule “${name}” has new findings: ${recent.length}`,
       summary_zh: usesContents ? `规则 ${id} 有新的问题` : `规则“${name}”有新的问题：${recent.length} 个`,
-      description: 'Review and acknowledge them on the page Rules.',
+      description: 'Review and acknowledge them on the Rules page.',
       description_zh: '请在“规则”页面查看并确认。',
     },
     // The exact time would identify the transaction.

@@ -22,7 +22,7 @@ import { knownOrganizations } from '../traces/writtenNames.ts';
 const TEXTS = defineTexts('ruleSearch', {
   empty: ['must not be empty, unless the rule has a threshold', '不能为空，除非规则设有阈值'],
   timeless: [
-    'a rule holds at all times, so remove since:, until: and incident:',
+    'a rule applies at all times, so remove since:, until: and incident:',
     '规则始终有效，请去掉 since:、until: 和 incident:',
   ],
   misspelt: [

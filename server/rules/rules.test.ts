@@ -108,7 +108,7 @@ test('previews the past, raises findings only from when the rule is saved, and f
   expect((await ask('holder', 'rules/removals', { id })).status).toBe(200);
   const [ofFile, ...others] = await rulesOf('reader');
   expect([ofFile?.saved, ofFile?.outcome?.total, others]).toEqual([null, 3, []]);
-  expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Remove it there');
+  expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Change or remove it there');
 });
 
 test('keeps the ID, scope and acknowledgements of an edited rule with the same search, and adds the past on request', async () => {
@@ -254,7 +254,7 @@ test('evaluates a rule with operators, and checks its conditions below them too'
   const preview = (user: User, search: string) => ask(user, `rules/preview?search=${encodeURIComponent(search)}`);
   expect((await preview('holder', 'org:Org2MSP OR NOT Value>1000')).body).toMatchObject({ matches: 2 });
   expect((await preview('holder', 'org:Org2MSP OR Vaule>1000')).text).toContain('Did you mean Value?');
-  expect((await preview('holder', 'org:Org2MSP OR since:1h')).text).toContain('a rule holds at all times');
+  expect((await preview('holder', 'org:Org2MSP OR since:1h')).text).toContain('a rule applies at all times');
   expect((await preview('org1Plain', 'org:Org2MSP OR NOT Value>1000')).status).toBe(403);
   expect((await preview('org1Plain', 'NOT Zoe')).body).toMatchObject({ matches: 5 });
   await ask('holder', 'rules', { ...LARGE, search: 'state:lost OR Zoe' });

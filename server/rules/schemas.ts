@@ -43,12 +43,14 @@ export const RuleOutcome = z.object({
     .string()
     .nullable()
     .describe(`Start of the oldest match that was examined, if there are more than ${MAX_MATCHES}; otherwise null`),
-  unattributed: z.int().describe('Matches that count for no client or organisation, because it is unknown or hidden'),
+  unattributed: z
+    .int()
+    .describe('Matches that are not counted, because their client or organisation is unknown or hidden'),
   total: z.int().describe('Number of findings'),
-  open: z.int().describe('Of these, those that nobody has acknowledged'),
+  open: z.int().describe('Number of unacknowledged findings'),
   findings: z
     .array(RuleFinding)
-    .describe(`At most ${LISTED_FINDINGS}: the open ones first, each part the latest first`),
+    .describe(`At most ${LISTED_FINDINGS}: open findings first, and newest first within each group`),
   ...NAME_NOTICES,
 });
 
@@ -59,7 +61,7 @@ export const SavedRule = z.object({
   from: z.string().nullable().describe('Findings that end earlier are not raised; null for no limit'),
   scope: z.object({ organizations: Names, channels: Names }).describe('What its author may see; null for all'),
   usesContents: z.boolean().describe('Only users with the right to see contents see the rule'),
-  saved: z.object(DecidedBy).nullable().describe('Null for a rule of the file `--rules`'),
+  saved: z.object(DecidedBy).nullable().describe('Null for a rule from the `--rules` file'),
 });
 
 export const RuleList = z.object({
@@ -73,7 +75,7 @@ export const RuleList = z.object({
 });
 
 export const RuleListQuery = z.strictObject({
-  txId: z.string().min(1).max(256).describe('Only findings with the transaction that has this whole ID').optional(),
+  txId: z.string().min(1).max(256).describe('Only findings with the transaction that has this full ID').optional(),
   channel: z.string().min(1).max(249).describe('With `txId`, its channel').optional(),
   from: Iso.describe('Only findings that were raised at this time or later').optional(),
   to: Iso.describe('Only findings that were raised before this time').optional(),

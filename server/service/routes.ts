@@ -34,7 +34,7 @@ export const healthz = jsonOperation({
   coversEverything: true,
   summary: 'Health of the server',
   description:
-    'Healthy means that the store can be read, that the collector of the same process can write to it, that few summaries wait for an update, and that the audit trail can be written. A server with several networks is healthy as long as one of them is; `failed_checks` contains the others, and `/networks/{network}/healthz` is the health of one. `failed_checks` of a healthy server also contains problems that do not stop it, such as a new TLS certificate that is invalid, or an OTLP export that fails. Operators without limits also get notices about settings, such as a name that matches nothing. Clients that have to sign in first get only the status.',
+    'Healthy means that the store can be read, that the collector of the same process can write to it, that few summaries wait for an update, and that the audit trail can be written. A server with several networks is healthy as long as one network is healthy. `failed_checks` lists the unhealthy networks, and `/networks/{network}/healthz` gives the health of a single network. `failed_checks` of a healthy server also contains problems that do not stop it, such as a new TLS certificate that is invalid, or an OTLP export that fails. Operators without limits also get notices about settings, such as a name that matches nothing. Clients that have to sign in first get only the status.',
   params: NoInput,
   query: NoInput,
   answer: {
@@ -95,7 +95,7 @@ export const readyz = jsonOperation({
   scope: 'server',
   isPublic: true,
   coversEverything: true,
-  summary: 'Whether the server should get requests',
+  summary: 'Whether the server is ready for requests',
   description:
     'For readiness probes and load balancers. The server is ready unless reads fail in the stores of all its networks. A backlog, a slow store or failing writes leave it ready; `/healthz` reports them.',
   params: NoInput,
@@ -118,7 +118,8 @@ export const livez = jsonOperation({
   isPublic: true,
   coversEverything: true,
   summary: 'Whether the process responds',
-  description: 'For liveness probes. A failed probe kills FTL, so the answer depends on no rate limit and no store.',
+  description:
+    'For liveness probes. A failed probe kills FTL, so the response does not depend on rate limits or the store.',
   params: NoInput,
   query: NoInput,
   answer: { name: 'Readiness', schema: Readiness, description: 'The process responds', example: { status: 'OK' } },

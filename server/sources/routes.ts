@@ -25,7 +25,7 @@ export const listSources = jsonOperation({
   id: 'listSources',
   path: '/api/v1/sources',
   tag: 'network',
-  summary: 'What FTL reads of each node (log, blocks, metrics), what it lacks, and the step that adds it',
+  summary: 'The data that FTL reads from each node (log, blocks, metrics), and how to add missing data',
   params: NoInput,
   query: NoInput,
   answer: { name: 'SourceList', schema: SourceList, description: 'The sources and the nodes', example: EXAMPLE },

@@ -5,7 +5,7 @@ const Sentence = z.object({ message: z.string(), translations: Translations.opti
 
 const Coverage = z.object({
   state: z.enum(['read', 'lacking', 'none']).describe('`none`: there is nothing to read, or it is not known yet'),
-  step: Sentence.nullable().describe('What adds it, if it is lacking'),
+  step: Sentence.nullable().describe('How to add this data, if it is missing'),
 });
 
 export const SourceList = z.object({
@@ -18,10 +18,10 @@ export const SourceList = z.object({
       name: z.string(),
       msp: z.string().nullable(),
       kind: z.enum(['peer', 'orderer', 'ca', 'couchdb', 'chaincode']),
-      isExternal: z.boolean().describe('FTL reads nodes of other organisations only, which tell of this one'),
+      isExternal: z.boolean().describe('FTL knows this node only from other organisations’ nodes'),
       log: Coverage.extend({ lastRecordAt: z.string().nullable() }),
       blocks: Coverage.extend({
-        channels: z.array(z.string()).describe('Its channels whose blocks FTL reads, from it or from another node'),
+        channels: z.array(z.string()).describe('The node’s channels whose blocks FTL reads, from any node'),
       }),
       metrics: Coverage,
       container: z.object({ name: z.string(), image: z.string(), isRunning: z.boolean() }).nullable(),

@@ -26,8 +26,8 @@ export const PeerSpeedList = z.object({
     z.object({
       node: z.string(),
       endorse: Measured.describe('Time from a proposal to its endorsement'),
-      commitDelay: Measured.describe('Time from the first peer’s commit of a block to that of this peer'),
-      catchUps: z.int().describe('Number of blocks with which it was catching up. They do not count as delays'),
+      commitDelay: Measured.describe('Delay of this peer’s commit after the first peer’s commit'),
+      catchUps: z.int().describe('Number of blocks committed while catching up. They do not count as delays'),
       slow: z.array(z.enum(SLOWNESS)),
     }),
   ),
@@ -39,8 +39,8 @@ export const listPeerSpeeds = jsonOperation({
   id: 'listPeerSpeeds',
   path: '/api/v1/peer-speeds',
   tag: 'network',
-  summary: 'How fast each peer endorses and commits, beside the others',
-  description: `Compares the last blocks of one day, at most ${MAX_BLOCKS}, and the endorsements since the first of them. \`slow\` names what takes a peer at least twice as long as the others: \`endorse\` by 20 ms or more, \`commit\` by 100 ms or more. \`behind\` means that it was catching up with most of the blocks, also the last one. Endorsement also depends on the chaincode functions that a peer is asked for.`,
+  summary: 'How fast each peer endorses and commits, compared with the other peers',
+  description: `Compares the last blocks of one day, at most ${MAX_BLOCKS}, and the endorsements since the first of them. \`slow\` lists the stages in which a peer takes at least twice as long as the others: \`endorse\` by 20 ms or more, \`commit\` by 100 ms or more. \`behind\` means that it was catching up for most of the blocks, including the last block. Endorsement also depends on the chaincode functions that are called on a peer.`,
   params: NoInput,
   query: PeerSpeedQuery,
   answer: {

@@ -76,7 +76,7 @@ const StageFigures = Percentiles.extend({
 });
 export const LatencyTable = z.object({
   total: z.int().describe('Number of committed transactions whose start is known'),
-  read: z.int().describe('Number of those that were read. If it is lower, they are a sample'),
+  read: z.int().describe('Number of transactions read. If it is below `total`, they are a sample'),
   functions: z.array(
     z.object({
       chaincode: z.string().nullable(),
@@ -122,7 +122,7 @@ export const Statistics = z.object({
   expired: z
     .object({ transactions: z.int(), from: z.string(), to: z.string() })
     .describe(
-      'Deleted transactions that `sumsRetention` still counts, each at the start of its hour. Durations, `edges`, nodes and stages lack them',
+      'Deleted transactions that `sumsRetention` still counts, each at the start of its hour. Durations, `edges`, nodes and stages do not include them',
     )
     .optional(),
   /** Only with `by`. Most transactions first. */

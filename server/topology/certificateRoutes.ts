@@ -92,7 +92,7 @@ export const listCertificates = jsonOperation({
   id: 'listCertificates',
   path: '/api/v1/certificates',
   tag: 'network',
-  summary: 'Certificates of clients, nodes and CAs from blocks, the first to expire first',
+  summary: 'Certificates of clients, nodes and CAs from blocks, earliest expiry first',
   description:
     'Creators and endorsers of transactions, signers of blocks, and the CAs, administrators and TLS certificates of the configuration. If a store lacks them, import its blocks again.',
   params: NoInput,

@@ -16,7 +16,7 @@ const ChannelConfiguration = z.object({
   at: z.string(),
   sequence: z.int(),
   organizations: z.array(ChannelOrganization),
-  ordererAddresses: z.array(z.string()).describe('Of the whole channel, as in older networks'),
+  ordererAddresses: z.array(z.string()).describe('Channel-wide addresses, as older networks have them'),
   consensus: z.string().nullable(),
   orderById: z.literal(true).optional().describe('Present if consensus orders the hashes of envelopes'),
   consenters: z.array(z.object({ address: z.string(), name: z.string().nullable(), msp: z.string().nullable() })),

@@ -51,7 +51,7 @@ export const Leader = z.object({
     .string()
     .nullable()
     .describe(
-      'Null if the term has not ended. If a consensus leader fell silent, the time from which its followers did not hear it',
+      'Null if the term has not ended. For a consensus leader that stopped responding, the time when its followers stopped hearing from it',
     ),
 });
 export const LeaderList = z.object({ items: z.array(Leader), ...NAME_NOTICES });

@@ -24,7 +24,7 @@ export const searchErrorMessages = jsonOperation({
   path: '/api/v1/error-messages',
   tag: 'traces',
   summary: 'Find transactions by an error message',
-  description: `Searches the messages of findings, which include what endorsers and orderers answered, for a text of ${MIN_TEXT_LENGTH} or more characters. Case and the kind of quotation marks do not matter. Only the newest ${MAX_SEARCHED} transactions with a problem are searched, and only for ${LONGEST_MS / 1000} seconds. Returns at most ${MAX_MATCHES}, the newest first.`,
+  description: `Searches the messages of findings, which include the responses of endorsers and orderers, for a text of ${MIN_TEXT_LENGTH} or more characters. Case and the kind of quotation marks do not matter. Only the newest ${MAX_SEARCHED} transactions with a problem are searched, and only for ${LONGEST_MS / 1000} seconds. Returns at most ${MAX_MATCHES}, the newest first.`,
   params: NoInput,
   query: z.strictObject({ text: z.string().trim().min(MIN_TEXT_LENGTH).max(512) }),
   answer: {

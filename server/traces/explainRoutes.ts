@@ -9,8 +9,8 @@ const MAX_LENGTH = 6000;
 const EXAMPLE = 'too many requests for /gateway.Gateway, exceeding concurrency limit (500)';
 
 export const Explanation = ExplainedText.extend({
-  txIds: z.array(z.string()).describe('Transaction IDs in the text, whole or shortened'),
-  traces: z.array(TraceSummary).describe('The transactions among them that the store knows'),
+  txIds: z.array(z.string()).describe('Transaction IDs in the text, full or shortened'),
+  traces: z.array(TraceSummary).describe('The named transactions that are in the store'),
 });
 
 export const explainError = jsonOperation({

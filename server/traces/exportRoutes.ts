@@ -34,16 +34,15 @@ interface Format {
   readonly line: (trace: TraceSummary) => string;
 }
 
-const ALL = `The parameters and the order are those of \`/traces\`, but the response contains all matching transactions. If the server cannot read them
-to the end, it breaks the connection off, so an incomplete file is never taken for a complete one.\n\n${NOTICE_HEADER_DESCRIPTION}`;
+const ALL = `The parameters and the order are the same as for \`/traces\`, but the response contains all matching transactions. If the server cannot read them
+to the end, it aborts the connection, so an incomplete file is never mistaken for a complete one.\n\n${NOTICE_HEADER_DESCRIPTION}`;
 
 const CSV: Format = {
   id: 'exportTracesAsCsv',
   extension: 'csv',
   mediaType: 'text/csv',
   summary: 'Matching transactions as a table',
-  description: `For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. An apostrophe precedes text that a spreadsheet would take for a
-formula.\n\n${ALL}`,
+  description: `For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.\n\n${ALL}`,
   heading: CSV_HEADING,
   line: csvRow,
 };
@@ -62,7 +61,7 @@ export const TimeZone = z
   .string()
   .max(64)
   .refine((name) => timeZoneNamed(name) !== null, issueMessage(TEXTS.timeZone()))
-  .describe('IANA time zone of the time in the name of the file. The times in the file are in UTC')
+  .describe('IANA time zone for the time in the file name. The times in the file are in UTC')
   .optional();
 
 /** `20261121T002043Z`, or `20261121T012043+0100` */

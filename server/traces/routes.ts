@@ -34,7 +34,7 @@ export const searchTraces = jsonOperation({
   summary: 'Search transactions',
   description: `Returns a summary of each transaction, by default the newest first. To get the next page, pass \`next\` from the response as \`cursor\` and keep the other parameters.
 
-All conditions must hold. Of several values of one condition, any may match: \`code=MVCC_READ_CONFLICT,PHANTOM_READ_CONFLICT\`. The prefix \`not.\` excludes values: \`not.code=VALID\`. \`q\` combines conditions: \`q=state:failed OR duration:>2s\`.
+All conditions must hold. If a condition has several values, any of them may match: \`code=MVCC_READ_CONFLICT,PHANTOM_READ_CONFLICT\`. The prefix \`not.\` excludes values: \`not.code=VALID\`. \`q\` combines conditions: \`q=state:failed OR duration:>2s\`.
 
 A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.
 
@@ -141,7 +141,7 @@ export const listSpans = jsonOperation({
   path: '/api/v1/traces/{txId}/spans',
   tag: 'traces',
   summary: 'The spans of the applications of a transaction',
-  description: `The spans of OpenTelemetry that FTL received, with those of all services in the same traces. They are what the applications report. No node of the network confirms them. The list is empty if FTL received none. ${TX_ID_DESCRIPTION}`,
+  description: `The OpenTelemetry spans that FTL received, including the spans of all services in the same traces. The applications report these spans themselves. No node of the network confirms them. The list is empty if FTL received none. ${TX_ID_DESCRIPTION}`,
   params: TraceParams,
   query: TraceRefQuery,
   answer: {

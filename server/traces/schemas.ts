@@ -23,7 +23,7 @@ export const TraceListQuery = z.strictObject({
   partial: z
     .enum(['true', 'false'])
     .describe(
-      'Whether a search that no index answers may stop early. The page then has `searchedTo`, and `next` continues',
+      'Whether a search that cannot use an index may stop early. The page then has `searchedTo`, and `next` resumes the search',
     )
     .transform((value) => value === 'true')
     .optional(),

@@ -55,7 +55,7 @@ test('hides other networks from a user limited to some networks', async () => {
       'network_not_found',
     );
     expect(problem.detail).toBe(
-      `There is no network “${name}” that you may see. Those that you may see are at /networks/trade.`,
+      `There is no network “${name}” that you may see. The networks that you may see are at /networks/trade.`,
     );
   }
   await expectProblem(await get('trader', '/metrics'), 403, 'forbidden');

@@ -25,7 +25,7 @@ import { SAVED_RULES } from '../rules/savedRules.ts';
 
 const TEXTS = defineTexts('visibleDecisions', {
   notVisible: [
-    'You may decide only about what you see. This decision would also concern other organisations.',
+    'You may decide only on data that you can see. This decision would also concern other organisations.',
     '您只能对自己可见的内容作出决定。此决定还会涉及其他组织。',
   ],
 });

@@ -5,7 +5,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Visibility } from '#trace/visibility.ts';
 
 const TEXTS = defineTexts('visibleInventories', {
-  hidden: ['An account without limits sees the reason.', '不受限制的账户可以查看原因。'],
+  hidden: ['Only an account without limits can see the reason.', '不受限制的账户可以查看原因。'],
 });
 
 /** The own peers and orderers. The texts of a source, and the names of other containers, can tell of any node, channel or chaincode. */

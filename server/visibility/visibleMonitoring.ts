@@ -14,7 +14,7 @@ import { ApiProblem } from '../http/problems.ts';
 import { visibleInventories } from './visibleInventories.ts';
 
 const TEXTS = defineTexts('visibleMonitoring', {
-  ownNodes: ['You see the metrics of your own organisations’ nodes.', '您只能查看自己组织的节点的指标。'],
+  ownNodes: ['You can see only the metrics of your own organisations’ nodes.', '您只能查看自己组织的节点的指标。'],
 });
 
 const HIDDEN_CHECK = { component: HIDDEN_TEXT, reason: HIDDEN_TEXT };

@@ -22,16 +22,16 @@ afterAll(async () => {
 test.each([
   {
     locale: 'en-GB',
-    links: ['Transactions', 'Performance', 'What would avoid them?'],
+    links: ['Transactions', 'Performance', 'How to avoid these conflicts'],
     answer: /^The key hot of basic causes \d+ of \d+ conflicts$/,
-    pairs: 'Which function beats which',
+    pairs: 'Conflicts between functions',
     advice: 'If the key hot of basic is a counter, write it as deltas',
   },
   {
     locale: 'zh-CN',
     links: ['交易', '性能', '如何避免？'],
     answer: /^basic 的键 hot 导致了 \d+ 次冲突中的 \d+ 次$/,
-    pairs: '哪个函数胜过哪个函数',
+    pairs: '函数之间的冲突',
     advice: '如果 basic 的键 hot 是计数器，请改为增量写入',
   },
 ])('names the key that causes the conflicts after two clicks, and advice after three, in $locale', async (words) => {

@@ -32,7 +32,7 @@ afterEach(async () => {
 test('lists an identity as unexpected after it is removed from the register', async () => {
   await page.goto(ftl.url);
   await openEntry(page, 'Network', 'Members');
-  await page.getByRole('button', { name: 'Add all that were seen' }).click();
+  await page.getByRole('button', { name: 'Add all seen items' }).click();
   await page.getByLabel('Your name').fill('Ann Meyer');
   await page.getByRole('button', { name: /^Register \d+ items$/ }).click();
   await page.getByText('Nothing unexpected.').waitFor();

@@ -116,7 +116,7 @@ test('the page of a revoked user shows its incident, and the failures that no re
   await using opened = await openPage(browser, troubled.url);
   await opened.page.goto(`${troubled.url}/identities/Org1MSP/User2@org1.example.com`);
   await opened.page.getByRole('link', { name: /The revoked certificate of .*User2/ }).waitFor();
-  expect(await opened.page.getByRole('link', { name: /whose creator no record names/ }).textContent()).toBe('77');
+  expect(await opened.page.getByRole('link', { name: /with an unknown creator/ }).textContent()).toBe('77');
 });
 
 test('the trace of a lost transaction has no green step, and shows the finding of a rule that matches it', async () => {

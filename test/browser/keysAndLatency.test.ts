@@ -36,7 +36,7 @@ describe.each([
     whySlow: 'Why are the slowest 5 % slow?',
     stage: 'Delivery adds the most',
     block: 'block 29',
-    nobody: 'No client, function, node, key or size stands out',
+    nobody: 'No client, function, node, key or size differs significantly',
   },
   {
     locale: 'zh-CN',
@@ -144,7 +144,7 @@ test('finds keys by their beginning under Ledger', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;
   await go(page, '/keys');
-  await page.getByLabel('Beginning of the key').fill('item2');
+  await page.getByLabel('Key prefix').fill('item2');
   await page.keyboard.press('Enter');
   const expected = ['item2', ...Array.from({ length: 10 }, (_, n) => `item2${n}`)];
   await expect.poll(() => page.locator('.key-list td:first-child').allInnerTexts()).toEqual(expected);

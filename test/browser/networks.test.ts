@@ -86,7 +86,7 @@ test('lists and searches networks with the same channel names, and keeps their d
 
   // What this network lacks is elsewhere.
   await page.goto(`${url}/networks/trade/transactions?q=org:FoodMSP`);
-  await page.getByText('Other networks have it:').waitFor();
+  await page.getByText('Found in other networks:').waitFor();
   await page.getByRole('link', { name: 'organisation FoodMSP' }).waitFor();
   expect(complaints).toEqual([]);
 });
@@ -111,7 +111,7 @@ test('cycles through the networks on the wall screen, and warns of old data', as
   await page.getByRole('heading', { name: '贸易联盟' }).waitFor();
   await page
     .getByRole('alert')
-    .getByText(/^Old data: newest record 2026-11-21/)
+    .getByText(/^Stale data: newest record 2026-11-21/)
     .waitFor();
   await page.clock.fastForward(600_000);
   await page.getByRole('heading', { level: 1, name: 'food' }).waitFor();
@@ -127,7 +127,7 @@ test('keeps the first attention item visible below the warnings of the wall scre
   await using opened = await openPage(browser, url, { viewport: { width: 1920, height: 1080 } });
   const { page } = opened;
   await page.goto(`${url}/networks/trade/?wall=1&every=0`);
-  await page.getByText(/^Old data: newest record/).waitFor();
+  await page.getByText(/^Stale data: newest record/).waitFor();
   await page.locator('.attention-list li').first().waitFor();
   await page.waitForLoadState('networkidle');
   // What does not fit continues to the right of the panel, out of sight.

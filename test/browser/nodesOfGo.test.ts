@@ -216,7 +216,7 @@ describe('Go nodes that FTL reads itself', () => {
     await page.getByText('scraped by FTL, last hour only').waitFor();
 
     // One cursor for all charts, by keyboard too.
-    const slider = page.getByRole('slider', { name: 'Time whose values are shown' });
+    const slider = page.getByRole('slider', { name: 'Time of the displayed values' });
     await slider.focus();
     await slider.press('ArrowLeft');
     await page.getByText(/^values at \d\d:\d\d:\d\d$/).waitFor();

@@ -127,7 +127,7 @@ test('a graph that is too large for the window opens in part with texts of 9 px,
   await using opened = await openPage(browser, url, { viewport: LAPTOP });
   const { page, complaints } = opened;
   await page.goto(`${url}/network?channel=${consortiumChannel(6)}&open=all`);
-  const hint = page.getByText('Only a part is shown');
+  const hint = page.getByText('Only part of the graph is shown');
   await hint.waitFor();
   await expect.poll(async () => (await drawnGraph(page)).smallestText).toBe(9);
 

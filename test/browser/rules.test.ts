@@ -20,14 +20,14 @@ afterAll(async () => {
 
 const WORDS = {
   'en-GB': {
-    makeRule: 'Make it a rule',
-    many: 'For too many',
+    makeRule: 'Save as a rule',
+    many: 'Above a threshold',
     moreThan: 'More than',
     preview: 'Show past matches',
     past: /would have raised: [1-9]/,
     name: 'Name of the rule',
     by: 'Your name',
-    includesPast: 'Also raise the findings of the past',
+    includesPast: 'Also raise findings for past transactions',
     save: 'Save rule',
     acknowledge: 'Acknowledge',
     acknowledged: 'Acknowledged',
@@ -36,12 +36,12 @@ const WORDS = {
     remove: 'Remove',
     edit: 'Edit',
     each: 'For each transaction',
-    replaces: /drops the rule’s present findings/,
+    replaces: /discards the rule’s current findings/,
     inReport: 'Findings of custom rules',
   },
   'zh-CN': {
     makeRule: '设为规则',
-    many: '数量过多时',
+    many: '超出阈值时',
     moreThan: '超过',
     preview: '查看历史匹配',
     past: /本会产生的问题：[1-9]/,

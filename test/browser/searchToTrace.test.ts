@@ -274,7 +274,7 @@ test('opens a printable report of a transaction', async () => {
   const trace = await richTrace();
   await page.goto(`${ftl.url.replace(/\/$/, '')}/trace/${trace.txId}`);
   await page.getByRole('link', { name: 'Report' }).click();
-  await page.getByRole('heading', { name: 'Report of a transaction' }).waitFor();
+  await page.getByRole('heading', { name: 'Transaction report' }).waitFor();
   await page.getByRole('heading', { name: 'Integrity of the records' }).waitFor();
   await page.getByText(trace.txId).waitFor();
   await page.emulateMedia({ media: 'print' });

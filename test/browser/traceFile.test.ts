@@ -89,7 +89,7 @@ test('opens a saved trace file, without links if the store does not have the tra
   await choose.setInputFiles({ name: 'log.json', mimeType: 'application/json', buffer: Buffer.from('peer0 | panic') });
   await page.getByRole('heading', { name: 'This file cannot be shown: log.json' }).waitFor();
   await choose.setInputFiles(json);
-  await page.getByRole('link', { name: 'Open its own trace' }).waitFor();
+  await page.getByRole('link', { name: 'Open the stored trace' }).waitFor();
   // As if it came from another network, and an editor had saved it again.
   const other = JSON.parse(readFileSync(json, 'utf8').replaceAll(txId, 'ab'.repeat(32))) as unknown;
   const buffer = Buffer.from(`\uFEFF${JSON.stringify(other, null, 2)}`, 'utf16le');

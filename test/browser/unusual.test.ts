@@ -26,10 +26,10 @@ test.for([
     locale: 'en-GB',
     did: [
       'Called basic.DeleteAsset for the first time',
-      'Acted at 03:00, with 1 transaction in that hour',
+      'Active at 03:00, with 1 transaction in that hour',
       'Called basic.TransferAsset for the first time',
     ],
-    before: 'Its 36 earlier calls were all of one other function.',
+    before: 'Its 36 earlier calls all went to one other function.',
     counterparts: 'Counterparts',
   },
   {

@@ -155,7 +155,7 @@ function check(block: BlockView, last: BlockHeader | undefined, { ledger, restor
   }
   if (last?.number === block.number - 1 && !hasHeaderHash(last, hex(block.previousHash))) {
     throw damaged(
-      `does not continue the hash chain of block ${last.number}. A block is damaged or from another network`,
+      `does not continue the hash chain of block ${last.number}. Either is damaged or from another network`,
     );
   }
 }

@@ -9,16 +9,16 @@ import { type Claims, isVerified } from './verifiedClaims.ts';
 const TEXTS = defineTexts('claimedRights', {
   anyValue: ['a value in the claim “{claim}”', '声明“{claim}”中有值'],
   noAccess: [
-    'Your account of {title} has no access to FTL. It needs {needed}. Ask its administrator.',
+    'Your {title} account has no access to FTL. It needs {needed}. Ask the provider’s administrator.',
     '您在 {title} 的账户无权访问 FTL。需要满足：{needed}。请联系其管理员。',
   ],
   or: [', or ', '，或者'],
   onlyReference: [
-    '{title} sent only a reference in place of the claim “{claim}”, so FTL cannot determine your rights. Microsoft Entra ID does this for members of more than 200 groups (groups overage). Ask its administrator to send only the groups that are assigned to the application, or to use app roles.',
+    '{title} sent only a reference in place of the claim “{claim}”, so FTL cannot determine your rights. Microsoft Entra ID does this for members of more than 200 groups (groups overage). Ask the provider’s administrator to send only the groups that are assigned to the application, or to use app roles.',
     '{title} 只发送了引用，而没有发送声明“{claim}”，因此 FTL 无法确定您的权限。当用户所属的组超过 200 个时，Microsoft Entra ID 会这样做（组超额，groups overage）。请联系其管理员，只发送分配给该应用程序的组，或改用应用角色。',
   ],
   notVerified: [
-    '{title} does not say whether it has verified the claim “{claim}”, so FTL cannot determine your rights. Ask the administrator of FTL to use another claim, or to set assumeVerified if people cannot change this one themselves.',
+    '{title} does not say whether it has verified the claim “{claim}”, so FTL cannot determine your rights. Ask your FTL administrator to use another claim, or to set assumeVerified if users cannot change this claim themselves.',
     '{title} 没有说明是否已验证声明“{claim}”，因此 FTL 无法确定您的权限。请联系 FTL 的管理员改用其他声明；如果用户无法自行更改该声明，也可以设置 assumeVerified。',
   ],
   claim: ['the claim “{name}”', '有声明“{name}”'],

@@ -177,7 +177,7 @@ export class OpenIdClient {
       if (status !== 401 && status !== 403) {
         throw error;
       }
-      this.#warnOnce(`its userinfo endpoint answers ${status}, so only the claims of the ID token count`);
+      this.#warnOnce(`its userinfo endpoint returned ${status}, so FTL uses only the ID token's claims`);
       return {};
     }
   }
@@ -195,7 +195,7 @@ export class OpenIdClient {
         return true;
       }
       this.#warnOnce(
-        'people do not return to FTL after signing out. Register the address of the page /sign-in as a post-logout redirect URI. If it is registered, set returnAfterSignOut to true',
+        'users do not return to FTL after signing out. Register the address of the page /sign-in as a post-logout redirect URI. If it is registered, set returnAfterSignOut to true',
       );
     } catch (error) {
       this.#logger.warn({ err: error }, `failed to reach the OpenID provider ${this.provider.issuer}`);

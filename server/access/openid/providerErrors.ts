@@ -11,12 +11,12 @@ import type { OpenIdProvider } from '#base/settings/openIdProvider.ts';
 
 const TEXTS = defineTexts('providerErrors', {
   scopes: [
-    ' (FTL asks for the scopes {asked}. Its administrator can change them in `scopes`.)',
+    ' (FTL requests the scopes {asked}. Your FTL administrator can change them in `scopes`.)',
     '（FTL 请求的范围是 {asked}。其管理员可以在 `scopes` 中更改。）',
   ],
   refused: ['{title} refused the sign-in: {reason}{hint}', '{title} 拒绝了登录：{reason}{hint}'],
   clientRefused: [
-    '{title} does not accept the client ID or the secret of FTL. Tell the administrator of FTL.',
+    '{title} does not accept FTL’s client ID or secret. Contact your FTL administrator.',
     '{title} 不接受 FTL 的客户端 ID 或密钥。请通知 FTL 的管理员。',
   ],
   clocks: [
@@ -24,7 +24,7 @@ const TEXTS = defineTexts('providerErrors', {
     '{title} 与 FTL 的时钟相差太大。请联系管理员同步时钟。',
   ],
   unusable: [
-    'FTL could not use the answer of {title}. The log of FTL contains the reason.',
+    'FTL could not use the response from {title}. See FTL’s log for the reason.',
     'FTL 无法处理 {title} 的响应。FTL 的日志中有原因。',
   ],
 });

@@ -128,9 +128,7 @@ describe('the client secret', () => {
   });
 
   it('reports a wrong client ID or secret when the provider rejects both authentication methods', async () => {
-    expect(await signIn('ann', 'wrong-secret')).toMatchObject(
-      refusedWith('does not accept the client ID or the secret'),
-    );
+    expect(await signIn('ann', 'wrong-secret')).toMatchObject(refusedWith('client ID or secret. Contact'));
   });
 });
 
@@ -142,12 +140,12 @@ describe('the userinfo endpoint', () => {
     register({ hasClaimsInIdToken: true });
     provider.quirks = { userinfo };
     expect(await signIn('ann')).toMatchObject({ name: 'ann (company)', role: 'reader' });
-    expect(warnings()).toContainEqual(expect.stringContaining('its userinfo endpoint answers 401'));
+    expect(warnings()).toContainEqual(expect.stringContaining('its userinfo endpoint returned 401'));
   });
 
   it('fails the sign-in when userinfo returns 500, so that missing claims cannot match a later rule', async () => {
     provider.quirks = { userinfo: { status: 500 } };
-    expect(await signIn('ann', 'generous')).toMatchObject(refusedWith('could not use the answer'));
+    expect(await signIn('ann', 'generous')).toMatchObject(refusedWith('could not use the response'));
   });
 });
 
@@ -164,7 +162,7 @@ it('tolerates 45 s of clock skew at the provider, and reports a skew of 10 minut
 });
 
 it('lists the requested scopes when the provider refuses one', async () => {
-  expect(await signIn('ann', 'wrong-scope')).toMatchObject(refusedWith('FTL asks for the scopes openid, '));
+  expect(await signIn('ann', 'wrong-scope')).toMatchObject(refusedWith('FTL requests the scopes openid, '));
 });
 
 describe('a publicUrl with a path', () => {

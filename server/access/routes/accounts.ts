@@ -36,7 +36,7 @@ export const listAccounts = jsonOperation({
   answer: {
     name: 'AccountList',
     schema: AccountList,
-    description: 'The accounts by name',
+    description: 'The accounts, sorted by name',
     example: { items: [EXAMPLE] },
   },
   problems: ['invalid_request', 'unauthenticated', 'forbidden'],
@@ -53,8 +53,7 @@ export const addAccount = jsonOperation({
   tag: 'access',
   scope: 'server',
   summary: 'Add an account',
-  description:
-    'Names that differ only in upper and lower case are the same. Administrators cannot be limited to a part of the networks.',
+  description: 'Names are case-insensitive. Administrators cannot be limited to organisations, channels or networks.',
   params: NoInput,
   query: NoInput,
   body: {
@@ -127,7 +126,7 @@ export const removeAccount = jsonOperation({
   tag: 'access',
   scope: 'server',
   summary: 'Remove an account with its sessions and tokens',
-  description: 'Its entries in the audit trail and its decisions stay. The answer is the account as it was.',
+  description: 'Its entries in the audit trail and its decisions are kept. Returns the removed account.',
   params: ByName,
   query: NoInput,
   exampleParams,

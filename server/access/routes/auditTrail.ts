@@ -11,12 +11,12 @@ import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation, rawOperation } from '../../http/operation.ts';
 
 const TEXTS = defineTexts('auditTrail', {
-  invalidCursor: ['must be `next` of a response', '必须是某个响应中的 `next`'],
+  invalidCursor: ['must be the `next` value of a response', '必须是某个响应中的 `next`'],
 });
 
 const Iso = z.iso.datetime({ offset: true });
 const Entry = z.object({
-  seq: z.int().describe('Number of the entry, from 1 without gaps'),
+  seq: z.int().describe('Sequence number of the entry. Numbers start at 1 and have no gaps'),
   at: z.iso.datetime(),
   action: z.enum(AUDIT_ACTIONS),
   by: z.string().nullable().describe('Who did it; null if nobody was signed in'),
@@ -25,7 +25,7 @@ const Entry = z.object({
     .nullable()
     .describe('`password`, `openid`, `certificate`, `token`, `command_line`, `first_account_link` or `retention`'),
   client: z.string().nullable().describe('Address of the client'),
-  subject: z.string().nullable().describe('The account, token or address of the API that it is about'),
+  subject: z.string().nullable().describe('The account, token or API path that the entry refers to'),
   detail: z.string().nullable(),
   chain: z.string().describe('Hash of the trail up to this entry'),
 });
@@ -56,8 +56,8 @@ export const listAuditTrail = jsonOperation({
   path: '/api/v1/audit-trail',
   tag: 'access',
   scope: 'server',
-  summary: 'Who signed in, what was refused, exported and changed',
-  description: `The latest entries first. ${WHO} Nothing is recorded before there is an account.`,
+  summary: 'The audit trail of sign-ins, refused requests, exports and changes',
+  description: `Newest entry first. ${WHO} Nothing is recorded until an account exists.`,
   params: NoInput,
   query: AuditTrailConditions.extend({
     limit: z.coerce.number().int().min(1).max(PAGE).default(100),
@@ -69,7 +69,7 @@ export const listAuditTrail = jsonOperation({
   answer: {
     name: 'AuditTrailPage',
     schema: AuditTrailPage,
-    description: 'A page of the audit trail. `next` is the cursor of the next page, null on the last one',
+    description: 'A page of the audit trail. `next` is the cursor of the next page, null on the last page',
     example: { items: [EXAMPLE], next: null },
   },
   problems: ['invalid_request', 'unauthenticated', 'forbidden'],

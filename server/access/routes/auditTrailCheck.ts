@@ -8,7 +8,7 @@ export const AuditTrailCheck = z.object({
   first: z.int().nullable().describe('Number of the first entry; null if there are none'),
   last: z.int().nullable(),
   chain: z.string().describe('Hash of the last entry. It proves all entries before it'),
-  brokenAt: z.int().nullable().describe('Number of the first entry that does not fit the chain; null if all do'),
+  brokenAt: z.int().nullable().describe('Number of the first entry that breaks the hash chain; null if none does'),
 });
 
 export const checkAuditTrail = jsonOperation({
@@ -16,9 +16,9 @@ export const checkAuditTrail = jsonOperation({
   path: '/api/v1/audit-trail/check',
   tag: 'access',
   scope: 'server',
-  summary: 'Whether the audit trail was changed: the hashes of all entries, calculated again',
+  summary: 'Verify the audit trail by recomputing the hashes of all entries',
   description:
-    'Whoever can write the accounts file can also replace the whole chain. Only a hash that is kept elsewhere proves that this did not happen. Only administrators can read it.',
+    'Anyone who can write to the accounts file can also replace the whole chain. Only a hash that is kept elsewhere proves that this did not happen. Only administrators can read it.',
   params: NoInput,
   query: NoInput,
   answer: {

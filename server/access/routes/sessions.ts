@@ -19,7 +19,7 @@ const EXAMPLE: z.infer<typeof OpenSession> = {
 const answer = {
   name: 'OpenSessionList',
   schema: OpenSessionList,
-  description: 'The sessions, the last used first',
+  description: 'The sessions, most recently used first',
   example: { items: [EXAMPLE] },
 };
 
@@ -28,7 +28,7 @@ export const listSessions = jsonOperation({
   path: '/api/v1/sessions',
   tag: 'access',
   scope: 'server',
-  summary: 'The own open sessions; for administrators, those of everybody',
+  summary: 'Your open sessions; for administrators, all open sessions',
   params: NoInput,
   query: NoInput,
   answer,
@@ -46,7 +46,7 @@ export const endSessions = jsonOperation({
   tag: 'access',
   scope: 'server',
   summary: 'End all sessions of a person',
-  description: 'Only administrators can do this. The answer is the remaining list.',
+  description: 'Only administrators can do this. Returns the remaining sessions.',
   params: z.strictObject({ name: z.string().min(1).max(200) }),
   query: NoInput,
   exampleParams: { name: 'ann.meyer' },

@@ -61,7 +61,7 @@ export const signIn = jsonOperation({
   isPublic: true,
   summary: 'Sign in with name and password',
   description:
-    'The response sets the cookie of the session. After several wrong passwords, further attempts have to wait, up to a minute (`Retry-After`). Programs use tokens instead.',
+    'The response sets the session cookie. After several wrong passwords, further attempts have to wait, up to a minute (`Retry-After`). Programs use tokens instead.',
   params: NoInput,
   query: NoInput,
   body: {
@@ -109,9 +109,9 @@ export const changeOwnPassword = jsonOperation({
   method: 'put',
   tag: 'access',
   scope: 'server',
-  summary: 'Change the own password',
+  summary: 'Change your own password',
   description:
-    'All other sessions of the account end. A password has at least 12 characters and must not be easy to guess. It needs no special kinds of characters.',
+    'All other sessions of the account end. A password has at least 12 characters and must not be easy to guess. Special characters are not required.',
   params: NoInput,
   query: NoInput,
   body: {
@@ -146,7 +146,7 @@ export const createFirstAccount = jsonOperation({
   isPublic: true,
   summary: 'Create the first account, an administrator, and sign it in',
   description:
-    'If sign-in is required and there is no account, FTL prints a link at its start: `/sign-in#first-account=CODE`. The code is valid until there is an account, or until FTL stops.',
+    'If sign-in is required and there is no account, FTL prints a link at startup: `/sign-in#first-account=CODE`. The code is valid until there is an account, or until FTL stops.',
   params: NoInput,
   query: NoInput,
   body: {

@@ -25,7 +25,7 @@ export const listTokens = jsonOperation({
   path: '/api/v1/tokens',
   tag: 'access',
   scope: 'server',
-  summary: 'The own tokens for programs; for administrators, those of all accounts',
+  summary: 'Your API tokens; for administrators, the tokens of all accounts',
   params: NoInput,
   query: NoInput,
   answer: {
@@ -50,18 +50,20 @@ export const addToken = jsonOperation({
   scope: 'server',
   summary: 'Create a token for a program',
   description:
-    'Programs send it in the header `Authorization: Bearer ftl_…`. Its scope is `metrics` (only `/metrics`; for operators and administrators without limits), `read` (what a reader may do), `operate` (what an operator may do) or `administer`. It never allows more than its account.',
+    'Programs send it in the header `Authorization: Bearer ftl_…`. Its scope is `metrics` (only `/metrics`; for operators and administrators without limits), `read` (what a reader may do), `operate` (what an operator may do) or `administer`. A token never has more rights than its account.',
   params: NoInput,
   query: NoInput,
   body: {
     name: 'NewToken',
     schema: z.strictObject({
-      label: z.string().trim().min(1).max(100).describe('What it is for'),
+      label: z.string().trim().min(1).max(100).describe('Purpose of the token'),
       scope: z.enum(TOKEN_SCOPES),
       contents: Token.shape.contents.default(false),
       rawLogs: Token.shape.rawLogs,
-      days: z.int().min(1).max(LONGEST_TOKEN_DAYS).default(90).describe('Days until it expires'),
-      account: AccountName.optional().describe('Another account, for which only administrators can create tokens'),
+      days: z.int().min(1).max(LONGEST_TOKEN_DAYS).default(90).describe('Days until the token expires'),
+      account: AccountName.optional().describe(
+        'The account that owns the token. Only administrators can name another account',
+      ),
     }),
     example: { label: EXAMPLE.label, scope: EXAMPLE.scope, days: 90 },
   },
@@ -98,7 +100,7 @@ export const revokeToken = jsonOperation({
   tag: 'access',
   scope: 'server',
   summary: 'Revoke a token',
-  description: 'Administrators can revoke all tokens, others their own. The answer is the remaining list.',
+  description: 'Administrators can revoke all tokens, other users only their own. Returns the remaining tokens.',
   params: z.strictObject({ id: z.coerce.number().int().min(1) }),
   query: NoInput,
   exampleParams: { id: '3' },

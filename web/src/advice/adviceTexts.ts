@@ -7,21 +7,21 @@ export const adviceTexts = definePageTexts('advice', {
     'Computed from {shown} transaction in blocks.',
   ],
   cut: [
-    'These are the newest ones, since {time}. Choose an earlier time range for the others.',
+    'These are the newest transactions, since {time}. Choose an earlier time range to analyse older ones.',
     '这些是自 {time} 以来最新的交易。要分析其他交易，请选择更早的时间范围。',
   ],
   none: ['No advice for this time range', '此时间范围内没有建议'],
   seen: ['Recorded', '记录显示'],
   effect: ['Expected effect', '预期效果'],
   limits: ['Limits', '局限'],
-  evidence: ['Look at', '查看'],
+  evidence: ['See', '查看'],
 
   timeoutTitle: [
     'Lower BatchTimeout of {channel} from {timeout} to {newTimeout}',
     '将 {channel} 的 BatchTimeout 从 {timeout} 降至 {newTimeout}',
   ],
   timeoutSeen: [
-    '{byTimeout} of {blocks} blocks were cut by the timeout. The median block uses {fill} of {size} places.',
+    '{byTimeout} of {blocks} blocks were cut by the timeout. The median block holds {fill} of at most {size} transactions.',
     '{blocks} 个区块中有 {byTimeout} 个因超时而切分。按中位数，每个区块的 {size} 个位置只用了 {fill} 个。',
   ],
   fullSeen: [
@@ -44,11 +44,11 @@ export const adviceTexts = definePageTexts('advice', {
   conflictsEffect: ['Read conflicts: {to} instead of {from}.', '读取冲突从 {from} 次变为 {to} 次。'],
   blocksEffect: ['Blocks: {to} instead of {from}.', '区块从 {from} 个变为 {to} 个。'],
   batchLimits: [
-    'FTL replayed the recorded transactions. It assumes that clients send the same transactions at the same times, and that a commit takes as long as now. Clients that wait for each commit will send at another rate.',
+    'FTL replayed the recorded transactions. It assumes that clients send the same transactions at the same times, and that a commit takes as long as now. Clients that wait for each commit will send at a different rate.',
     'FTL 重放了记录中的交易，并假定客户端在相同时间发送相同的交易，且提交耗时不变。每次都等待提交结果的客户端，其发送速率会随之改变。',
   ],
   sizeLimits: [
-    'It does not predict the throughput that peers gain. PreferredMaxBytes may cut blocks earlier.',
+    'FTL does not predict how much throughput the peers gain. PreferredMaxBytes may cut blocks earlier.',
     '它不预测节点吞吐量的提升。PreferredMaxBytes 可能使区块提前切分。',
   ],
   clientClocks: [
@@ -83,15 +83,15 @@ export const adviceTexts = definePageTexts('advice', {
     '{updates} 笔交易读取该键后又将其写回（{functions}）。其中 {saved} 笔仅因该键而失败。',
   ],
   counterValueSeen: [
-    'Its values differ only in numbers, as those of a counter do.',
+    'Only numbers change in its value, which is typical of a counter.',
     '它的各个值只有数字不同，与计数器相符。',
   ],
   unknownValueSeen: [
-    'Its values would tell whether it is a counter. That needs contents, and the right to see them.',
+    'To tell whether the key is a counter, FTL needs stored contents, and you need the right to see them.',
     '它的值可以说明它是否为计数器，但这需要收集交易内容并有权查看。',
   ],
   otherValueSeen: [
-    'More than numbers change in its value, so deltas do not fit.',
+    'Non-numeric parts of its value change too, so deltas are not suitable.',
     '它的值中变化的不只是数字，因此不适合增量写入。',
   ],
   deltasEffect: [
@@ -99,7 +99,7 @@ export const adviceTexts = definePageTexts('advice', {
     '如果每笔交易将变化量写入各自的键且不读取总数，这 {saved} 次冲突就会消失。',
   ],
   deltasLimits: [
-    'Deltas fit only if transactions add or subtract. Otherwise send the updates one after the other. With deltas, a transaction cannot check the total, for example against an overdraft, and readers have to add them up.',
+    'Deltas work only if transactions add or subtract. Otherwise send the updates one after the other. With deltas, a transaction cannot check the total, for example against an overdraft, and readers have to add them up.',
     '只有当交易做加减时才适合增量写入，否则请依次发送更新。使用增量后，交易无法检查总数（例如防止透支），读取方必须累加增量。',
   ],
   inTurnEffect: [
@@ -107,13 +107,13 @@ export const adviceTexts = definePageTexts('advice', {
     '如果每次更新都等待上一次更新提交，这 {saved} 次冲突就会消失。',
   ],
   inTurnLimits: [
-    'The key then changes once a block at most. For more, split its value into several keys.',
+    'The key then changes at most once per block. For a higher rate, split its value into several keys.',
     '此后该键每个区块最多修改一次。如需更多，请将其值拆分为多个键。',
   ],
 
   reorderTitle: ['Order {first} before {second}', '将 {first} 排在 {second} 之前'],
   reorderOwnTitle: [
-    'Order the calls of {first} that read a key before those that write it',
+    'Submit the calls of {first} that read a key before the calls that write it',
     '将读取某个键的 {first} 调用排在写入该键的调用之前',
   ],
   reorderSeen: [
@@ -121,11 +121,11 @@ export const adviceTexts = definePageTexts('advice', {
     '{saved} 笔交易失败，只是因为它们排在同一区块的一次写入之后。',
   ],
   reorderEffect: [
-    'Another order within the blocks would have avoided {saved} of {conflicts} read conflicts.',
+    'A different order within the blocks would have avoided {saved} of {conflicts} read conflicts.',
     '调整区块内的顺序，本可避免 {conflicts} 次读取冲突中的 {saved} 次。',
   ],
   reorderLimits: [
-    'Fabric keeps the order of arrival, so the application has to submit the readers first. The saved transactions could cause new conflicts in later blocks.',
+    'Fabric keeps the order of arrival, so the application has to submit the readers first. The transactions that then succeed could cause new conflicts in later blocks.',
     'Fabric 按到达顺序排序，因此应用必须先提交读取方。被挽救的交易可能在之后的区块中引起新的冲突。',
   ],
 
@@ -144,22 +144,22 @@ export const adviceTexts = definePageTexts('advice', {
 
   endorserTitle: ['Speed up the endorser {node}, or ask another peer', '加快背书节点 {node}，或改用其他节点'],
   endorserSeen: [
-    'It was the slowest endorser of {slowest} of {compared} transactions. Its median is {own}, that of the next slowest {others}.',
+    'It was the slowest endorser of {slowest} of {compared} transactions. Its median is {own}, compared with {others} for the next slowest endorser.',
     '在 {compared} 笔交易中，它有 {slowest} 笔是最慢的背书节点。其耗时中位数为 {own}，次慢的节点为 {others}。',
   ],
   endorserEffect: [
-    'If it were as fast as that one, these transactions would be endorsed {saved} sooner on average.',
+    'If it were as fast as the next slowest endorser, these transactions would be endorsed {saved} sooner on average.',
     '如果它和次慢的节点一样快，这些交易的背书平均可提前 {saved} 完成。',
   ],
   endorserLimits: [
-    'The records do not show why: its machine, state database, chaincode container or connection. The endorsement policy may need its organisation.',
+    'The records do not show whether the cause is its machine, state database, chaincode container or connection. The endorsement policy may need its organisation.',
     '记录无法说明原因：可能是其主机、状态数据库、链码容器或连接。背书策略可能需要它所在的组织。',
   ],
 
   indexTitle: ['Add a CouchDB index on {fields}', '为 {fields} 添加 CouchDB 索引'],
   indexUnknownTitle: ['Give a rich query fields that an index can serve', '为富查询提供可以使用索引的字段'],
   indexSeen: [
-    '{nodes} logged that CouchDB has no fitting index for this query, last at {time}.',
+    '{nodes} logged that CouchDB has no matching index for this query, last at {time}.',
     '{nodes} 的日志显示 CouchDB 没有适合此查询的索引，最近一次在 {time}。',
   ],
   indexEffect: [
@@ -167,7 +167,7 @@ export const adviceTexts = definePageTexts('advice', {
     'CouchDB 将只读取匹配的文档。收益随文档数量增长，而记录中没有文档数量，因此 FTL 不给出数字。',
   ],
   indexLimits: [
-    'The warning names neither channel nor chaincode. FTL keeps one such warning of a peer each minute, so there may be other queries. Each index slows commits down.',
+    'The warning names neither channel nor chaincode. FTL keeps one such warning per peer and minute, so there may be other queries. Each index slows commits down.',
     '该警告不含通道和链码。FTL 对每个节点每分钟只保留一条此类警告，因此可能还有其他查询。每个索引都会减慢提交。',
   ],
   indexRecorded: [
@@ -175,15 +175,15 @@ export const adviceTexts = definePageTexts('advice', {
     '{nodes} 没有适合 {chaincode} 的此查询的索引，最近一次在 {time}。执行过它的交易：{transactions} 笔。',
   ],
   indexExamined: [
-    'The last one took {duration} for it. Documents examined: {examined}, returned: {returned}.',
+    'In the latest transaction, the query took {duration}. Documents examined: {examined}, returned: {returned}.',
     '最近一笔为此用时 {duration}。检查的文档：{examined} 个，返回：{returned} 个。',
   ],
   indexReturned: [
-    'The last one took {duration} for it. Documents returned: {returned}.',
+    'In the latest transaction, the query took {duration}. Documents returned: {returned}.',
     '最近一笔为此用时 {duration}。返回的文档：{returned} 个。',
   ],
   indexFewer: [
-    'With an index, CouchDB reads only the documents in its range, instead of all.',
+    'With an index, CouchDB reads only the documents in its range, instead of all documents.',
     '有了索引，CouchDB 只读取索引范围内的文档，而不是全部文档。',
   ],
   indexSorts: [
@@ -191,11 +191,11 @@ export const adviceTexts = definePageTexts('advice', {
     '该查询目前会失败，因为 CouchDB 只能按索引排序。',
   ],
   indexRecordedLimits: [
-    'This covers the newest 100 transactions with such a query, also if the index has been added since. An index changes the order of the results, leaves out documents that lack one of its fields, and slows commits down.',
+    'This covers the newest 100 transactions with such a query, even if the index has been added since. An index changes the order of the results, leaves out documents that lack one of its fields, and slows commits down.',
     '这涵盖含有此类查询的最新 100 笔交易，即使此后已添加索引。索引会改变结果的顺序，略去缺少其任一字段的文档，并减慢提交。',
   ],
   indexInPeer: [
-    'The peer answered it without CouchDB, and judged it by the index files of the chaincode.',
+    'The peer ran the query without CouchDB, and checked it against the chaincode’s index files.',
     '节点未使用 CouchDB 而自行回答了该查询，并依据链码的索引文件作出判断。',
   ],
   query: ['Query', '查询'],
@@ -216,21 +216,21 @@ export const adviceTexts = definePageTexts('advice', {
   index: ['Queries without an index', '没有索引的查询'],
   too_few: ['There are too few transactions in this time range.', '此时间范围内的交易太少。'],
   no_blocks: [
-    'It needs the blocks of a peer, with the configuration of the channel.',
+    'This check needs a peer’s blocks, including the channel configuration.',
     '需要节点的区块，包括通道配置。',
   ],
   no_times: [
-    'It needs transactions with several endorsers, and the logs of these peers.',
+    'This check needs transactions with several endorsers, and the logs of these peers.',
     '需要有多个背书节点的交易，以及这些节点的日志。',
   ],
   no_log: [
-    'No record of FTL’s peers and no log of a Go peer shows one in this time range. Blocks do not show queries.',
+    'No record of FTL’s peers and no log of a Go peer shows such a query in this time range. Blocks do not show queries.',
     '在此时间范围内，FTL 节点的记录和 Go 节点的日志中都没有此类查询。区块中看不到查询。',
   ],
-  consensus: ['BFT cuts blocks by other settings.', 'BFT 按其他设置切分区块。'],
+  consensus: ['BFT uses other settings to cut blocks.', 'BFT 按其他设置切分区块。'],
   model: [
-    'A replay with the current settings does not give the recorded blocks. Blocks may be cut by their bytes, or clocks may differ.',
+    'A replay with the current settings does not reproduce the recorded blocks. Blocks may be cut by size in bytes, or clocks may differ.',
     '按当前设置重放得不到记录中的区块。区块可能按字节数切分，或各时钟不一致。',
   ],
-  hidden: ['It needs the transactions of other organisations.', '需要其他组织的交易。'],
+  hidden: ['This check needs the transactions of other organisations.', '需要其他组织的交易。'],
 });

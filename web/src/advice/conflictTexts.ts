@@ -2,7 +2,7 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const conflictTexts = definePageTexts('conflicts', {
   wider: [
-    'Of the search, only the time range and a single channel apply here.',
+    'This page uses only the search’s time range and a single channel.',
     '搜索条件中，仅时间范围和单个通道在此生效。',
   ],
   range: ['{from} to {to}', '{from} 至 {to}'],
@@ -34,14 +34,14 @@ export const conflictTexts = definePageTexts('conflicts', {
   ],
   newest: ['This page covers the newest {all}.', '本页涵盖最新的 {all} 笔。'],
   byBlock: [
-    '{same} lost to a transaction of the same block, and {earlier} to one of an earlier block.',
+    '{same} lost to a transaction of the same block, and {earlier} to a transaction of an earlier block.',
     '其中 {same} 笔输给了同一区块的交易，{earlier} 笔输给了更早区块的交易。',
   ],
   withoutKey: [
-    'For {part} of {all}, no record shows the key. Their blocks and the blocks before them would. Collect these from a peer.',
+    'For {part} of {all}, no record shows the key. To see the key, collect their blocks and the preceding blocks from a peer.',
     '{all} 笔中有 {part} 笔没有记录表明是哪个键。其所在区块及之前的区块可以说明，请从节点收集这些区块。',
   ],
-  toAdvice: ['What would avoid them?', '如何避免？'],
+  toAdvice: ['How to avoid these conflicts', '如何避免？'],
   keys: ['Keys', '键'],
   someKeys: ['Keys: {shown} of {all}', '键：{all} 个中的 {shown} 个'],
   key: ['Key', '键'],
@@ -49,7 +49,7 @@ export const conflictTexts = definePageTexts('conflicts', {
   prefixes: ['Prefixes', '前缀'],
   prefix: ['Prefix', '前缀'],
   keyCount: ['{count} keys', '{count} 个键', '{count} key'],
-  pairs: ['Which function beats which', '哪个函数胜过哪个函数'],
+  pairs: ['Conflicts between functions', '函数之间的冲突'],
   winner: ['Wrote first', '先写入的函数'],
   loser: ['Failed', '失败的函数'],
   unknownFunction: ['function unknown or hidden', '函数未知或已隐藏'],

@@ -9,7 +9,7 @@ export const auditTrailTexts = definePageTexts('auditTrail', {
     'Intact: {count} entry matches its hash.',
   ],
   shortened: [
-    'The entries before number {first} were deleted, as the settings say.',
+    'The entries before number {first} were deleted by the retention setting.',
     '编号 {first} 之前的条目已按设置删除。',
   ],
   broken: [
@@ -17,7 +17,7 @@ export const auditTrailTexts = definePageTexts('auditTrail', {
     '已被更改：条目 {number} 与其哈希不一致。只有它之前的条目得到证明。',
   ],
   keep: [
-    'Hash of the latest entry. Keep it elsewhere to notice if somebody replaces the whole audit trail.',
+    'Hash of the latest entry. Keep it elsewhere to detect if someone replaces the whole audit trail.',
     '最新条目的哈希。请另行保存，以便发现有人替换整个审计日志。',
   ],
   hash: ['Proof', '证明'],

@@ -16,7 +16,7 @@ export const networkTexts = definePageTexts('network', {
   folded: ['Click to show its members.', '点击以显示其成员。'],
   pairLegend: ['12× calls, ✘ errors', '12× 调用，✘ 错误'],
   busiestPairs: [
-    'Lines without errors that are not drawn: {omitted}. Open an organisation to see all of its lines.',
+    'Error-free lines not drawn: {omitted}. Open an organisation to see all of its lines.',
     '另有 {omitted} 条没有错误的线未画出。展开一个组织可查看它的所有线。',
   ],
   spokenPair: ['{from} and {to}: {number} calls{errors}', '{from} 与 {to}：{number} 次调用{errors}'],
@@ -47,7 +47,7 @@ export const networkTexts = definePageTexts('network', {
   pageTitle: ['FTL: network', 'FTL：网络'],
   channel: ['Channel', '通道'],
   allChannels: ['all channels', '所有通道'],
-  whichCalls: ['Which calls', '调用类型'],
+  whichCalls: ['Call type', '调用类型'],
   show_all: ['all', '全部'],
   show_proposals: ['proposals', '提案'],
   show_ordering: ['ordering', '排序'],

@@ -48,7 +48,7 @@ export const compareTexts = definePageTexts('compare', {
   ],
   notTimed: ['{id}: no collected record shows how long it took.', '{id}：没有已收集的记录表明其耗时。'],
   tooFew: [
-    '{id}: too few transactions of {called} within a day to say what is usual ({count}, at least {least} are needed).',
+    '{id}: too few transactions of {called} within a day to determine the usual duration ({count}, at least {least} are needed).',
     '{id}：一天内 {called} 的交易太少，无法说明通常值（{count} 笔，至少需要 {least} 笔）。',
   ],
 });

@@ -57,7 +57,7 @@ export const differenceTexts = definePageTexts('differences', {
   block: ['block {number}', '区块 {number}'],
   shares: [': {selected} of these, {rest} of the rest.', '：占所选交易的 {selected}，占其余交易的 {rest}。'],
   noDifference: [
-    'No client, function, node, key or size stands out beyond chance. With few blocks, only a large difference can.',
+    'No client, function, node, key or size differs significantly. With few blocks, only large differences are significant.',
     '客户端、函数、节点、键和大小均没有超出偶然范围的差异。区块较少时，只有很大的差异才能显现。',
   ],
   these: ['these', '所选交易'],
@@ -80,15 +80,15 @@ export const differenceTexts = definePageTexts('differences', {
   comma: [', ', '、'],
   noPrefix: ['{namespace}, keys without a prefix', '{namespace}，无前缀的键'],
   sizes: ['{from} to {to}', '{from} 至 {to}'],
-  mayBeChance: ['small, or may be chance', '差异小，或可能是偶然'],
+  mayBeChance: ['small, or not significant', '差异小，或可能是偶然'],
   moreValues: ['{count} more are not shown.', '另有 {count} 项未显示。', '{count} more is not shown.'],
   knownFor: [
     'Known and visible for {selected} of these and {rest} of the rest.',
     '所选交易中 {selected} 笔、其余交易中 {rest} 笔的该项已知且可见。',
   ],
-  alike: ['Small differences, or ones that chance can explain: {names}', '差异很小或可由偶然解释：{names}'],
+  alike: ['Small or insignificant differences: {names}', '差异很小或可由偶然解释：{names}'],
   notKnown: ['Not compared, because unknown or hidden: {names}.', '因未知或已隐藏而未比较：{names}。'],
-  selectedBy: ['Not compared, because the search selects by it: {names}.', '因属于搜索条件而未比较：{names}。'],
+  selectedBy: ['Not compared, because the search filters on it: {names}.', '因属于搜索条件而未比较：{names}。'],
   sampled: [
     'Shares and means come from samples: {selected} of these and {rest} of the rest.',
     '占比和平均值来自样本：所选交易 {selected} 笔，其余交易 {rest} 笔。',

@@ -14,7 +14,7 @@ export const networkTexts = definePageTexts('networks', {
   alerts: ['Alerts', '告警'],
   newest: ['Newest record', '最新记录'],
   same: ['agree', '一致'],
-  partly_known: ['known ones agree', '已知的一致'],
+  partly_known: ['known ledgers agree', '已知的一致'],
   unknown: ['unknown', '未知'],
   different: ['differ: {channels}', '不一致：{channels}'],
   openCount: ['{count} open incidents', '{count} 个未结束的故障', '{count} open incident'],
@@ -47,8 +47,8 @@ export const networkTexts = definePageTexts('networks', {
 
   place: ['{number} of {count}', '第 {number} 个，共 {count} 个'],
   paused: ['Paused ·', '已暂停 ·'],
-  oldRecords: ['Old data: newest record {time}', '数据已过时：最新记录 {time}'],
-  noAnswer: ['Old data: no answer since {time}', '数据已过时：自 {time} 起无响应'],
+  oldRecords: ['Stale data: newest record {time}', '数据已过时：最新记录 {time}'],
+  noAnswer: ['Stale data: no response since {time}', '数据已过时：自 {time} 起无响应'],
   verdict: ['Verdict', '结论'],
   someUnknown: ['state unknown for {count}', '{count} 个状态未知'],
 });

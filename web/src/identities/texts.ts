@@ -11,7 +11,7 @@ export const identitiesTexts = definePageTexts('identities', {
   ],
   fineVisible: ['No certificate that you may see expires within 90 days.', '您可查看的证书在 90 天内均不会到期。'],
   consequence: [
-    'Once a certificate expires, others refuse the signatures and connections of its owner.',
+    'Once a certificate expires, nodes refuse its owner’s signatures and connections.',
     '证书过期后，其他参与方会拒绝其持有者的签名或连接。',
   ],
   period: ['Expires', '到期时间'],

@@ -42,7 +42,7 @@ export const incidentsTexts = definePageTexts('incidents', {
   silent: ['silent', '无响应'],
   down: ['down', '已停止'],
   lanesHint: [
-    'The shaded time is the incident. In a gap, the state of the node is unknown.',
+    'The shaded area marks the incident. In a gap, the state of the node is unknown.',
     '阴影部分是故障时段。空白处节点的状态未知。',
   ],
   evidence: ['Evidence', '证据'],
@@ -66,11 +66,11 @@ export const incidentsTexts = definePageTexts('incidents', {
   transaction: ['Transaction', '交易'],
   outcome: ['Outcome', '结果'],
   firstOf: [
-    'The first {shown} of {count}. The CSV file has all.',
+    'The first {shown} of {count}. The CSV file lists all of them.',
     '共 {count} 笔，列出前 {shown} 笔。CSV 文件包含全部。',
   ],
   derived: [
-    'FTL derives an incident from the logs and blocks that it has read. Transactions that reached none of them are not counted.',
+    'FTL derives an incident from the logs and blocks that it has read. Transactions that appear in neither are not counted.',
     'FTL 根据已读取的日志和区块推导故障。未出现在其中的交易不计入。',
   ],
 });

@@ -6,11 +6,8 @@ export const keyTexts = definePageTexts('keys', {
   key: ['Key', '键'],
   chaincode: ['Chaincode', '链码'],
   channel: ['Channel', '通道'],
-  prefix: ['Beginning of the key', '键的开头'],
-  prefixHint: [
-    'Beginning of the key: item2, or color / blue for a composite key',
-    '键的开头：item2；复合键如 color / blue',
-  ],
+  prefix: ['Key prefix', '键前缀'],
+  prefixHint: ['Key prefix: item2, or color / blue for a composite key', '键前缀：item2；复合键如 color / blue'],
   find: ['Find', '查找'],
   allChaincodes: ['All chaincodes', '全部链码'],
   allChannels: ['All channels', '全部通道'],
@@ -20,7 +17,7 @@ export const keyTexts = definePageTexts('keys', {
   moreKeys: ['Show more keys', '显示更多键'],
   noKeys: ['No keys found', '未找到键'],
   noKeysWhy: [
-    'FTL lists the keys that transactions wrote in the collected blocks. Logs alone contain no writes. Upper and lower case differ.',
+    'FTL lists the keys that transactions wrote in the collected blocks. Logs alone contain no writes. Keys are case-sensitive.',
     'FTL 列出已收集区块中交易写入的键。仅有日志时看不到写入。查找区分大小写。',
   ],
 

@@ -22,7 +22,7 @@ export const logSpecTexts = definePageTexts('logSpec', {
   hours: ['{number} h', '{number} 小时'],
   change: ['Change', '更改'],
   cost: [
-    'Debug logging is expensive: on a Go network, one logger at debug level cost 14 % to 20 % of the throughput and made logs two to three times as large. When the time is over or FTL stops, the previous specification is restored.',
+    'Debug logging is expensive: on a Go network, one logger at debug level cost 14 % to 20 % of the throughput and made logs two to three times as large. When the time expires or FTL stops, the previous specification is restored.',
     '调试日志开销很大：在 Go 网络中，一个调试级别的日志器使吞吐量降低 14 % 至 20 %，日志增大到两至三倍。时间结束或 FTL 停止时，会恢复之前的配置。',
   ],
   endorsements: ['endorsements', '背书'],

@@ -1,7 +1,7 @@
 import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const speedTexts = definePageTexts('peerSpeed', {
-  title: ['Speed beside the other peers', '与其他节点的速度对比'],
+  title: ['Speed compared with other peers', '与其他节点的速度对比'],
   peer: ['Peer', '节点'],
   endorse: ['Endorses in', '背书用时'],
   commit: ['Commits after the first peer', '晚于首个节点提交'],

@@ -44,7 +44,7 @@ export const nodesTexts = definePageTexts('nodes', {
   problems: ['Problems', '问题'],
   logSpec: ['Log specification', '日志级别配置'],
   heights: ['Heights', '高度'],
-  events: ['Problems it logged', '其日志中的问题'],
+  events: ['Problems in its log', '其日志中的问题'],
   stream: ['Record stream', '记录流'],
   noHeight: [
     'Height unknown: neither records nor metrics show a block of this node.',
@@ -91,7 +91,7 @@ export const nodesTexts = definePageTexts('nodes', {
     '要查看更早的指标，请使用 --prometheus-url 启动 FTL',
   ],
   onlyContainers: [
-    'FTL cannot read the node’s own metrics: {problem}. Those of containers are not affected.',
+    'FTL cannot read the node’s own metrics: {problem}. Container metrics are not affected.',
     'FTL 无法读取节点自身的指标：{problem}。容器的指标不受影响。',
   ],
   ofContainers: ['containers: up to 30 days; other metrics: ', '容器：最多 30 天；其他指标：'],

@@ -1,7 +1,10 @@
 import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const organizationsTexts = definePageTexts('organizations', {
-  older: ['No transactions in this time. The newest one began at {time}.', '此时段没有交易。最新一笔开始于 {time}。'],
+  older: [
+    'No transactions in this time range. The newest one started at {time}.',
+    '此时段没有交易。最新一笔开始于 {time}。',
+  ],
   title: ['Organisations', '组织'],
   report: ['Report for an audit', '审计报告'],
   plain: ['Transactions that each organisation started and endorsed.', '各组织发起和背书的交易。'],
@@ -13,13 +16,13 @@ export const organizationsTexts = definePageTexts('organizations', {
   certificates: ['Certificates', '证书'],
   startedPlain: ['Transactions whose creator belongs to the organisation.', '创建者属于该组织的交易。'],
   failedPlain: [
-    'Of those that it started: invalid, rejected or lost.',
+    'Transactions that it started and that were invalid, rejected or lost.',
     '该组织发起的交易中：无效、被拒绝或已丢失的交易。',
   ],
   endorsedPlain: ['Transactions that at least one of its peers endorsed.', '至少由该组织的一个节点背书的交易。'],
   endorsedFailed: ['Endorsed, then failed', '背书后失败'],
   endorsedFailedPlain: [
-    'Of those that it endorsed: invalid, rejected or lost.',
+    'Transactions that it endorsed and that were invalid, rejected or lost.',
     '该组织背书的交易中：无效、被拒绝或已丢失的交易。',
   ],
   expired: ['{count} expired', '{count} 个已过期', '{count} expired'],
@@ -36,11 +39,11 @@ export const organizationsTexts = definePageTexts('organizations', {
   authorities: ['Certificate authorities', '证书颁发机构'],
   noAuthorities: ['No block contains a certificate of its CAs.', '没有区块包含其 CA 的证书。'],
   noNodes: ['No record mentions a node of this organisation.', '没有记录提到该组织的节点。'],
-  configuration: ['Changes of channels', '通道变更'],
+  configuration: ['Channel changes', '通道变更'],
   requested: ['requested', '提出'],
   signed: ['signed', '签名'],
   blockOf: ['{channel}, block {block}', '{channel}，区块 {block}'],
-  allChanges: ['All changes of {channel}', '{channel} 的所有变更'],
+  allChanges: ['All changes to {channel}', '{channel} 的所有变更'],
   more: ['and {count} more', '另有 {count} 个', 'and {count} more'],
   lastSeen: ['last record {at}', '最近记录 {at}'],
 });

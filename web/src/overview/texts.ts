@@ -16,7 +16,7 @@ export const overviewTexts = definePageTexts('overview', {
   ],
   emptyRange: ['No transactions in this time range.', '此时间范围内没有交易。'],
   newest: ['The last one started at {time}.', '最后一笔交易开始于 {time}。'],
-  showNewest: ['Show the time around it', '显示该时间前后'],
+  showNewest: ['Show that time range', '显示该时间前后'],
   failedToLoad: ['The figures below may be outdated.', '以下数据可能已过时。'],
 
   transactions: ['Transactions', '交易'],
@@ -26,7 +26,7 @@ export const overviewTexts = definePageTexts('overview', {
   failed: ['Failed', '失败'],
   duration: ['Median duration', '耗时中位数'],
   p95: ['95 % within {time}', '95% 在 {time} 以内'],
-  perSecond: ['{rate} a second', '每秒 {rate} 笔'],
+  perSecond: ['{rate} per second', '每秒 {rate} 笔'],
   withoutQueries: ['Queries and unknown outcomes are not counted', '不计查询和结果未知的交易'],
   ofCommitted: ['Of committed transactions, from the proposal to the commit', '已提交的交易从提案到提交的用时'],
   ofAll: ['<failed/> of <all/> with a known outcome', '结果已知的 <all/> 笔中有 <failed/> 笔'],
@@ -58,13 +58,13 @@ export const overviewTexts = definePageTexts('overview', {
   silent: ['The records of {peer} end at block {block}', '{peer} 的记录止于区块 {block}'],
   peers: ['Peers', '节点'],
 
-  throughput: ['Transactions a second', '每秒交易数'],
+  throughput: ['Transactions per second', '每秒交易数'],
   throughputPlain: [
-    '{count} transactions, {failed} failed. Highest rate {rate} a second.',
+    '{count} transactions, {failed} failed. Highest rate {rate} per second.',
     '{count} 笔交易，{failed} 笔失败。最高每秒 {rate} 笔。',
   ],
   chartHint: ['Select a bar to see its transactions', '选择柱形以查看其交易'],
-  at: ['{time}: {rate} a second', '{time}：每秒 {rate} 笔'],
+  at: ['{time}: {rate} per second', '{time}：每秒 {rate} 笔'],
   outcomes: ['Outcomes', '结果'],
 
   stages: ['Where the time goes', '各阶段耗时'],
@@ -73,7 +73,7 @@ export const overviewTexts = definePageTexts('overview', {
   deliver: ['Delivery', '分发'],
   commit: ['Commit', '提交'],
   unassigned: [
-    'The total minus the stages: pauses of clients, stages without records, and the fact that medians do not add up',
+    'The total minus the stages. It includes client pauses and unrecorded stages. Also, medians do not add up exactly',
     '总计减去各阶段：客户端的停顿、没有记录的阶段，以及中位数不可相加造成的差值',
   ],
   total: ['In total', '总计'],
@@ -96,7 +96,7 @@ export const overviewTexts = definePageTexts('overview', {
   endorseMedian: ['Endorsement', '背书耗时'],
   commitMedian: ['Commit', '提交耗时'],
   knownCalls: [
-    'Counts only calls whose sender is known, which info logs do not tell. A Go peer does not log a chaincode’s error if a client calls it without a gateway.',
+    'Counts only calls whose sender is known. Logs at info level do not name the sender. A Go peer does not log a chaincode’s error if a client calls it without a gateway.',
     '仅统计发送方已知的调用，info 级别的日志不含发送方。客户端不经网关直接调用时，Go 节点不记录链码的错误。',
   ],
   allPeers: ['Compare the speed of all peers', '比较所有节点的速度'],
@@ -118,7 +118,7 @@ export const overviewTexts = definePageTexts('overview', {
   ofNetwork: ['About the network itself', '关于网络本身'],
   andMore: ['and {count} more', '另有 {count} 项'],
   certificates: ['Certificates', '证书'],
-  allCertificates: ['All that expire within {days} days', '所有将在 {days} 天内过期的证书'],
+  allCertificates: ['All certificates that expire within {days} days', '所有将在 {days} 天内过期的证书'],
   attention: ['Findings and alerts', '问题与告警'],
   unrecognized: ['Errors that FTL cannot explain', 'FTL 无法解释的错误'],
   ledgersDifferent: ['Ledgers that differ', '不一致的账本'],

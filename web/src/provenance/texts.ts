@@ -5,13 +5,13 @@ export const provenanceTexts = definePageTexts('provenance', {
   title: ['Provenance', '溯源'],
   toTrace: ['Open the trace', '打开交易轨迹'],
   help: [
-    'An arrow leads from the transaction that wrote a key to one that read it. Select a box with + to follow it. A read shows what a transaction could use, not what it did with it.',
+    'An arrow leads from the transaction that wrote a key to a transaction that read it. Select a box with + to follow it. A read shows what a transaction could use, not what it did with it.',
     '箭头从写入某个键的交易指向读取它的交易。点击带 + 的方框可继续追踪。读取只说明交易可以使用该值，并不说明如何使用。',
   ],
   graph: [
-    'Graph of {count} transactions. The tables below it say the same.',
+    'Graph of {count} transactions. The tables below contain the same data.',
     '{count} 笔交易的关系图。下方的表格包含相同内容。',
-    'Graph of {count} transaction. The tables below it say the same.',
+    'Graph of {count} transaction. The tables below contain the same data.',
   ],
   full: [
     'The graph draws at most {nodes} transactions, and follows {followed} in each direction. To go further, choose “start here” in a table.',
@@ -23,7 +23,7 @@ export const provenanceTexts = definePageTexts('provenance', {
     '⚠ 1 read has no arrow, because its writer is unknown or hidden. The table below lists it.',
   ],
   step_sources: ['← One step back', '← 向来源追踪一步'],
-  step_readers: ['One step on →', '向去向追踪一步 →'],
+  step_readers: ['One step forward →', '向去向追踪一步 →'],
   block: ['block {block}', '区块 {block}'],
   unknown: ['unknown', '未知'],
   invalid: ['✘ invalid', '✘ 无效'],
@@ -41,7 +41,7 @@ export const provenanceTexts = definePageTexts('provenance', {
   close: ['Close', '收起'],
   startHere: ['start here', '从此开始'],
   none_sources: ['No read of a key is recorded, so the trail begins here.', '没有读取键的记录，来源到此为止。'],
-  none_readers: ['It left no value that others could read.', '它没有留下可供其他交易读取的值。'],
+  none_readers: ['It wrote no value that other transactions could read.', '它没有留下可供其他交易读取的值。'],
   didNotExist: ['nobody: the key did not exist', '无：当时该键不存在'],
   writerUnknown: [
     'a transaction in block {block} that FTL has not collected, or that you may not see',
@@ -52,7 +52,7 @@ export const provenanceTexts = definePageTexts('provenance', {
     '没有已知的交易。查询不会在账本中留下记录。',
   ],
   moreReaders: [
-    'There may be more readers. The history of the key lists those that wrote it or failed.',
+    'There may be more readers. The history of the key lists the readers that also wrote it, or that failed.',
     '可能还有更多读取者。该键的历史列出了其中写入它或失败的交易。',
   ],
   possibleReader: [

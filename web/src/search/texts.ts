@@ -42,13 +42,13 @@ export const searchTexts = definePageTexts('search', {
     '已搜索至 {place}。其余交易中可能有匹配项，搜索需要更长时间。',
   ],
   stopped: [
-    'Searched a part of the transactions. The rest may have matches, and takes longer to search.',
+    'Searched only some transactions. The rest may have matches, and takes longer to search.',
     '已搜索部分交易。其余交易中可能有匹配项，搜索需要更长时间。',
   ],
   stoppedBlock: ['block {number}', '区块 {number}'],
   searchRest: ['Search the rest', '搜索其余交易'],
   totalOver: ['more than {number} transactions', '超过 {number} 笔交易'],
-  saveAsRule: ['Make it a rule', '设为规则'],
+  saveAsRule: ['Save as a rule', '设为规则'],
   csv: ['Download CSV', '下载 CSV'],
   ndjson: ['NDJSON', 'NDJSON'],
   ndjsonHint: [
@@ -66,7 +66,7 @@ export const searchTexts = definePageTexts('search', {
   unknownError: ['FTL does not know this error', 'FTL 不认识此错误'],
   unknownLastError: ['FTL does not know the last error of this log', 'FTL 不认识此日志的最后一个错误'],
   unknownErrorHint: [
-    'If it is part of a longer one, paste the whole text, with the details of a gateway error.',
+    'If this is part of a longer message, paste the whole text, including the details of a gateway error.',
     '若它是更长错误的一部分，请粘贴完整文本，包括网关错误的详情。',
   ],
   similarError: ['A similar known error, which may not apply: {title}', '相似的已知错误（未必适用）：{title}'],

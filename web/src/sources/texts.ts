@@ -2,7 +2,10 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const sourcesTexts = definePageTexts('sources', {
   title: ['Sources', '数据源'],
-  plain: ['What FTL reads of each node, and what it lacks.', 'FTL 从每个节点读取了什么，还缺少什么。'],
+  plain: [
+    'The data that FTL reads from each node, and the data that is missing.',
+    'FTL 从每个节点读取了什么，还缺少什么。',
+  ],
   noNodes: ['No nodes yet', '尚无节点'],
   connect: ['One of these commands connects FTL to your network:', '以下任一命令可将 FTL 连接到您的网络：'],
   node: ['Node', '节点'],
@@ -17,7 +20,7 @@ export const sourcesTexts = definePageTexts('sources', {
   running: ['running', '运行中'],
   stopped: ['stopped', '已停止'],
   external: [
-    'FTL reads no node of {msp}. It knows this one from blocks, other logs or discovery.',
+    'FTL reads no node of {msp}. It knows this node from blocks, other logs or discovery.',
     'FTL 未读取 {msp} 的任何节点。该节点来自区块、其他日志或服务发现。',
   ],
   peer: ['peer', '节点'],

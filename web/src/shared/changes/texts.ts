@@ -4,9 +4,9 @@ export const changesTexts = definePageTexts('changes', {
   title: ['Changes of the rules', '规则变更'],
   count: ['The rules changed {count} times.', '规则变更了 {count} 次。', 'The rules changed once.'],
   weakenings: ['{count} changes weakened a policy.', '其中 {count} 次放宽了策略。', 'One change weakened a policy.'],
-  none: ['No change of the rules is in the collected blocks.', '已收集的区块中没有规则变更。'],
+  none: ['The collected blocks contain no change to the rules.', '已收集的区块中没有规则变更。'],
   noneInRange: [
-    'No change of the rules is in the collected blocks of this time range.',
+    'The collected blocks of this time range contain no change to the rules.',
     '此时间范围内已收集的区块中没有规则变更。',
   ],
   onlyNewest: [

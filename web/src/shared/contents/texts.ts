@@ -3,7 +3,7 @@ import { definePageTexts } from '../i18n/pageTexts.ts';
 export const contentsTexts = definePageTexts('contents', {
   bytes: ['{size} bytes', '{size} 字节', '{size} byte'],
   hex: ['hex, {bytes}', '十六进制，{bytes}'],
-  cut: ['cut, {bytes} in all', '已截断，共 {bytes}'],
+  cut: ['truncated, {bytes} in total', '已截断，共 {bytes}'],
   cutHint: [
     'FTL stores only the beginning of large values. The ledger has the whole value.',
     '对于较大的值，FTL 只保存开头部分。完整的值在账本中。',
@@ -31,7 +31,7 @@ export const contentsTexts = definePageTexts('contents', {
   showFields: ['Show {count} more fields', '显示另外 {count} 个字段', 'Show {count} more field'],
 
   no_right: [
-    'You do not have the right to see contents, such as arguments and written values. An administrator can give it on the page Accounts.',
+    'You do not have the right to see contents, such as arguments and written values. An administrator can grant it on the Accounts page.',
     '您没有查看交易内容（如参数和写入的值）的权限。管理员可以在“账户”页面授予该权限。',
   ],
   hidden: [
@@ -39,7 +39,7 @@ export const contentsTexts = definePageTexts('contents', {
     '此交易由其他组织发起，因此其内容已隐藏。',
   ],
   not_stored: [
-    'Arguments and values are not stored: contents are off for this chaincode, not read yet, or past their retention. To collect them, also from earlier blocks, start FTL with <flag/>.',
+    'Arguments and values are not stored: contents are off for this chaincode, not read yet, or past their retention. To collect them, including from earlier blocks, start FTL with <flag/>.',
     '未保存参数和值：该链码未启用内容收集、尚未读取，或已超过保留期。如需收集（包括之前的区块），请使用 <flag/> 启动 FTL。',
   ],
 });

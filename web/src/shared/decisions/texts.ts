@@ -14,11 +14,11 @@ export const decisionTexts = definePageTexts('decisions', {
   acknowledgeHint: ['Record that somebody has looked at it', '记录已有人查看'],
   acknowledged: ['Acknowledged', '已确认'],
   acknowledgedBy: ['Acknowledged by {name}, {time}', '{name} 于 {time} 确认'],
-  takeBack: ['Take back', '撤回'],
-  takenBack: ['Taken back', '已撤回'],
+  takeBack: ['Withdraw', '撤回'],
+  takenBack: ['Withdrawn', '已撤回'],
   coversOne: ['This covers the finding of this transaction only.', '仅适用于这笔交易的这一问题。'],
   coversKind: [
-    'This covers all transactions with this finding up to {time}. Later ones are new again.',
+    'This covers all transactions with this finding up to {time}. Later findings are not acknowledged.',
     '适用于截至 {time} 有此问题的所有交易。之后的重新视为新问题。',
   ],
   coversNetwork: ['This covers this finding only.', '仅适用于这一问题。'],
@@ -45,7 +45,7 @@ export const decisionTexts = definePageTexts('decisions', {
   notVerified: ['name not verified', '姓名未验证'],
   onlyOperators: ['Only operators can record decisions.', '只有运维人员可以记录决定。'],
   onlyHere: [
-    'Without a login, FTL accepts them only while other machines cannot reach it.',
+    'Without a login, FTL accepts decisions only while other machines cannot reach it.',
     '没有登录时，只有在其他机器无法访问 FTL 的情况下，它才接受决定。',
   ],
   close: ['Close', '关闭'],

@@ -3,7 +3,7 @@ import { definePageTexts } from '../i18n/pageTexts.ts';
 export const evidenceTexts = definePageTexts('evidence', {
   button: ['Evidence file', '证据文件'],
   hint: [
-    'Save the transactions with their blocks, signatures and certificates as one file. `ftl evidence verify` checks it offline. It can contain transactions of others.',
+    'Save the transactions with their blocks, signatures and certificates as one file. `ftl evidence verify` checks it offline. The file can contain unrelated transactions.',
     '将交易连同其区块、签名和证书保存为一个文件。`ftl evidence verify` 可以离线验证它。文件中可能包含他人的交易。',
   ],
   saving: ['Collecting the evidence', '正在收集证据'],
@@ -21,7 +21,7 @@ export const evidenceTexts = definePageTexts('evidence', {
     '连接区块与其配置的区块头缺失，或数量超出服务器的上限。',
   ],
   remedy: [
-    "FTL's store has no whole blocks. To add them, restart the server with a folder of blocks or a peer's ledger folder (--blocks), or with peers that deliver them (--deliver). You can also export in a terminal:",
+    "FTL's store does not keep full blocks. To add them, restart the server with a folder of blocks or a peer's ledger folder (--blocks), or with peers that deliver them (--deliver). You can also export in a terminal:",
     'FTL 的存储中没有完整的区块。如需添加，请重启服务器，并指定区块文件夹或节点的账本文件夹（--blocks），或指定可提供区块的节点（--deliver）。也可以在终端中导出：',
   ],
   saveAnyway: ['Save incomplete file', '保存不完整的文件'],

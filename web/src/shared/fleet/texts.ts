@@ -8,7 +8,7 @@ export const networksTexts = definePageTexts('networksShared', {
   networkIs: ['Network: {name}', '网络：{name}'],
   failed: ['failed', '故障'],
   choose: ['Choose a network:', '请选择网络：'],
-  elsewhere: ['Other networks have it:', '其他网络中有：'],
+  elsewhere: ['Found in other networks:', '其他网络中有：'],
   organisation: ['organisation {name}', '组织 {name}'],
   inChannel: ['in channel {channel}', '通道 {channel}'],
 });

@@ -21,7 +21,7 @@ export const frameTexts = definePageTexts('frame', {
   language: ['Language', '语言'],
   timeZone: ['Time zone', '时区'],
   timesIn: ['All times are in {zone}', '所有时间均为 {zone}'],
-  browserTimeZone: ['As this browser: {zone}', '与浏览器一致：{zone}'],
+  browserTimeZone: ['Same as browser: {zone}', '与浏览器一致：{zone}'],
   noTimeZone: ['No such time zone', '没有此时区'],
   skip: ['Skip to content', '跳到正文'],
   pageNotFound: ['Page not found', '页面不存在'],
@@ -44,9 +44,9 @@ export const frameTexts = definePageTexts('frame', {
   readingFor: ['It has been catching up with its sources for {duration}.', '它已追赶数据来源 {duration}。'],
   unreadBytes: ['{megabytes} MB of logs are unread.', '还有 {megabytes} MB 日志未读取。'],
   waiting: [
-    '{shown} transactions wait to be summarised.',
+    '{shown} transactions are waiting to be summarised.',
     '{shown} 笔交易正在等待生成摘要。',
-    '{shown} transaction waits to be summarised.',
+    '{shown} transaction is waiting to be summarised.',
   ],
   waitingFor: ['The oldest summary is {duration} late.', '最早的摘要已延迟 {duration}。'],
   listsBehind: [

@@ -44,7 +44,7 @@ export const logTexts = definePageTexts('logs', {
     '原始日志已关闭；设置了脱敏规则或使用 Elasticsearch 时默认关闭。请使用 `--raw-logs on` 启动 FTL。',
   ],
   noRight: [
-    'This needs an account without limits that has the right to read raw logs. An administrator gives it on the page Accounts.',
+    'This needs an account without limits that has the right to read raw logs. An administrator can grant it on the Accounts page.',
     '需要查看范围不受限制且有权读取原始日志的账户。管理员可以在“账户”页面授予该权限。',
   ],
 });

@@ -7,7 +7,7 @@ export const metricsTexts = definePageTexts('metrics', {
   loading: ['Loading the metrics', '正在加载指标'],
   latestValues: ['latest values', '最新值'],
   valuesAt: ['values at {time}', '{time} 的值'],
-  cursor: ['Time whose values are shown', '显示哪一时刻的值'],
+  cursor: ['Time of the displayed values', '显示哪一时刻的值'],
   cursorLatest: ['the latest values', '最新值'],
   silent: ['No values in this time range: <panels/>.', '此时间范围内没有值：<panels/>。'],
   since: ['since {time}', '自 {time} 起'],
@@ -51,7 +51,7 @@ export const metricsTexts = definePageTexts('metrics', {
   ],
   notMonitored: ['These nodes are not monitored', '这些节点未受监控'],
   notListed: [
-    'Their operations services are not listed in --operations, so FTL has no metrics of them.',
+    'Their operations services are not listed in --operations, so FTL has no metrics for them.',
     '它们的运维服务未在 --operations 中列出，因此 FTL 没有其指标。',
   ],
   startWithOperations: [

@@ -15,7 +15,7 @@ export const hiddenTexts = definePageTexts('hidden', {
     '其他组织的节点和交易的详情已对您隐藏。',
   ],
   values: [
-    'The values that the endorsers returned are hidden. They need the right to see contents, and masks hide them from everybody.',
+    'The values that the endorsers returned are hidden. Viewing them requires the right to see contents, and masks hide them from everyone.',
     '背书节点返回的值已隐藏。查看这些值需要查看交易内容的权限；设有屏蔽规则时，对所有人隐藏。',
   ],
   keys: [

@@ -4,7 +4,7 @@ import { formatMinute } from '../model/time.ts';
 
 const expiredTexts = definePageTexts('expiredNote', {
   note: [
-    'Of the deleted transactions from {from} to {time}, only counts are kept, each at the start of its hour (UTC). Durations, calls, lists, searches and incidents lack them.',
+    'Transactions from {from} to {time} were deleted. Only their hourly counts are kept, shown at the start of each hour (UTC). Durations, calls, lists, searches and incidents do not include them.',
     '{from} 至 {time} 已删除的交易仅保留计数，均计入其所在小时（UTC）的起点。耗时、调用、列表、搜索和故障不含这些交易。',
   ],
 });

@@ -29,10 +29,7 @@ export const partsTexts = definePageTexts('parts', {
     'No collected record of channel {channel} mentions <id/>.',
     '通道 {channel} 已收集的记录中没有 <id/>。',
   ],
-  noneVisible: [
-    'There is none that you may see. It is hidden from you, or FTL has no record of it.',
-    '没有您可查看的对应内容。它对您隐藏，或者 FTL 没有它的记录。',
-  ],
+  noneVisible: ['Either it is hidden from you, or FTL has no record of it.', '该内容对您隐藏，或者 FTL 没有它的记录。'],
   checkId: ['Check the ID. Its first 8 characters are enough.', '请检查 ID，只需前 8 个字符。'],
   mayArrive: [
     'If it was sent moments ago, its log lines may arrive soon. This page then updates itself.',

@@ -4,7 +4,7 @@ export const ruleTexts = definePageTexts('rules', {
   pageTitle: ['FTL: Rules', 'FTL：规则'],
   title: ['Rules', '自定义规则'],
   intro: [
-    'A rule is a saved search. What it matches becomes a finding, and new findings raise an alert.',
+    'A rule is a saved search. Each match becomes a finding, and new findings raise an alert.',
     '规则是保存下来的搜索。与之匹配的交易会成为问题，新的问题会触发告警。',
   ],
   newRule: ['New rule', '新建规则'],
@@ -16,12 +16,12 @@ export const ruleTexts = definePageTexts('rules', {
 
   search: ['Search', '搜索条件'],
   searchHint: [
-    'As on the page Transactions, for example function:TransferAsset state:valid Value>1000',
+    'As on the Transactions page, for example function:TransferAsset state:valid Value>1000',
     '写法与“交易”页面相同，例如 function:TransferAsset state:valid Value>1000',
   ],
   raise: ['Raise a finding', '何时产生问题'],
   each: ['For each transaction', '每笔交易'],
-  many: ['For too many', '数量过多时'],
+  many: ['Above a threshold', '超出阈值时'],
   moreThan: ['More than', '超过'],
   within: ['Within', '时间窗口'],
   per: ['By', '发起方'],
@@ -29,7 +29,7 @@ export const ruleTexts = definePageTexts('rules', {
   organization: ['one organisation', '同一组织'],
   all: ['all clients together', '所有客户端合计'],
   preview: ['Show past matches', '查看历史匹配'],
-  past: ['In the past', '历史匹配'],
+  past: ['Past matches', '历史匹配'],
   pastOutcome: [
     'Matching transactions: {matches}. Findings that the rule would have raised: {total}.',
     '匹配的交易：{matches} 笔。此规则本会产生的问题：{total} 个。',
@@ -37,11 +37,11 @@ export const ruleTexts = definePageTexts('rules', {
   previewFirst: ['Look at the past matches first. Then you can save the rule.', '请先查看历史匹配，然后即可保存规则。'],
   name: ['Name of the rule', '规则名称'],
   nameHint: [
-    'Alerts contain the name, unless the rule looks into contents.',
+    'Alerts contain the name, unless the rule searches contents.',
     '告警中会包含此名称，除非规则涉及交易内容。',
   ],
   severity: ['Severity', '严重程度'],
-  includesPast: ['Also raise the findings of the past', '同时产生历史问题'],
+  includesPast: ['Also raise findings for past transactions', '同时产生历史问题'],
   save: ['Save rule', '保存规则'],
   cancel: ['Cancel', '取消'],
 
@@ -55,7 +55,7 @@ export const ruleTexts = definePageTexts('rules', {
   since: ['Findings since {time}', '自 {time} 起产生问题'],
   savedBy: ['Saved by', '保存者：'],
   ofFile: ['From the rules file', '来自规则文件'],
-  usesContents: ['Looks into contents', '涉及交易内容'],
+  usesContents: ['Searches contents', '涉及交易内容'],
   limited: ['Covers only {limits}, and sends no alerts', '仅涵盖 {limits}，且不发送告警'],
   open: ['{count} open findings', '{count} 个未确认的问题', '{count} open finding'],
   allAcknowledged: ['All acknowledged', '已全部确认'],
@@ -66,7 +66,7 @@ export const ruleTexts = definePageTexts('rules', {
     '此规则最近一次搜索失败，可能缺少部分问题。',
   ],
   incomplete: [
-    'Too many transactions match. Those before {time} were not examined.',
+    'Too many transactions match. Transactions before {time} were not examined.',
     '匹配的交易过多，未检查 {time} 之前的交易。',
   ],
   unattributed: [
@@ -79,7 +79,7 @@ export const ruleTexts = definePageTexts('rules', {
   edit: ['Edit', '编辑'],
   editRule: ['Edit rule', '编辑规则'],
   replacesFindings: [
-    'Another search or threshold drops the rule’s present findings, acknowledgements and silences.',
+    'Changing the search or threshold discards the rule’s current findings, acknowledgements and silences.',
     '更改搜索条件或阈值后，此规则现有的问题、确认和静默将不再保留。',
   ],
   remove: ['Remove', '移除'],

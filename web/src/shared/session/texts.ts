@@ -20,7 +20,7 @@ export const sessionTexts = definePageTexts('session', {
   signOut: ['Sign out', '退出登录'],
   signOutFailed: ['Signing out failed: {reason}', '退出登录失败：{reason}'],
   openToOthers: [
-    '<b>Everybody who can reach this address can read all data of FTL.</b> To require sign-in, add an account on the machine that runs FTL: <code>{command}</code>',
+    '<b>Anyone who can reach this address can read all of FTL’s data.</b> To require sign-in, add an account on the machine that runs FTL: <code>{command}</code>',
     '<b>能访问此地址的任何人都可以读取 FTL 的全部数据。</b>如需要求登录，请在运行 FTL 的机器上添加账户：<code>{command}</code>',
   ],
 });

@@ -6,12 +6,15 @@ export const silenceTexts = definePageTexts('silences', {
     'A silence stops FTL’s notifications. Incidents and the verdict stay as they are.',
     '静默会停止 FTL 的通知，故障和总体结论保持不变。',
   ],
-  noReceivers: ['This server sends none, because it has no receivers.', '此服务器未设置 receivers，因此不发送通知。'],
+  noReceivers: [
+    'This server sends no notifications, because it has no receivers.',
+    '此服务器未设置 receivers，因此不发送通知。',
+  ],
   repeated: [
-    'An alert that Alertmanager already has needs a silence there.',
+    'If Alertmanager has already received an alert, silence it there too.',
     'Alertmanager 已收到的告警需要在 Alertmanager 中静默。',
   ],
-  none: ['None is active or scheduled.', '没有生效中或计划中的静默。'],
+  none: ['No active or scheduled silences.', '没有生效中或计划中的静默。'],
   add: ['New silence', '新建静默'],
   silence: ['Silence', '静默'],
   until: ['Silenced until {time}', '静默至 {time}'],

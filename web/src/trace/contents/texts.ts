@@ -47,9 +47,9 @@ export const effectTexts = definePageTexts('effects', {
   noWrites: ['No values written.', '没有写入任何值。'],
   moreWrites: ['Show {count} more keys', '显示另外 {count} 个键', 'Show {count} more key'],
   privateWrites: [
-    '{count} keys of private data, of which blocks have only hashes.',
+    '{count} keys of private data. Blocks contain only hashes.',
     '{count} 个私有数据键，区块中只有其哈希。',
-    '{count} key of private data, of which blocks have only hashes.',
+    '{count} key of private data. Blocks contain only hashes.',
   ],
   otherChaincodes: ['Also keys of {names}, whose contents are not stored.', '还涉及 {names} 的键，其内容未保存。'],
   omitted: [

@@ -24,7 +24,7 @@ export const fileTexts = definePageTexts('file', {
     '显示为 � 的字符已丢失。请索取原始文件，或将其另存为 UTF-8。',
   ],
   known: ['This FTL has the transaction too.', '此 FTL 也有这笔交易。'],
-  openHere: ['Open its own trace', '打开其自身的追踪'],
+  openHere: ['Open the stored trace', '打开其自身的追踪'],
   cannot: ['This file cannot be shown: {name}', '无法显示此文件：{name}'],
   problem_empty: ['The file is empty.', '文件为空。'],
   problem_tooLarge: ['The file is larger than 200 MB.', '文件大于 200 MB。'],
@@ -53,6 +53,6 @@ export const fileTexts = definePageTexts('file', {
     'It is one line of a list of transactions, without the steps. Open the transaction there and save it as JSON.',
     '它是交易列表中的一行，不包含步骤。请在原处打开该交易并保存为 JSON。',
   ],
-  problem_notTrace: ['It is JSON, but not a trace of FTL.', '它是 JSON，但不是 FTL 的追踪。'],
+  problem_notTrace: ['It is JSON, but not an FTL trace.', '它是 JSON，但不是 FTL 的追踪。'],
   problem_damaged: ['It is a trace, but this part is missing or damaged:', '它是追踪，但以下部分缺失或损坏：'],
 });

@@ -45,7 +45,9 @@ test('redundant copies are counted, but not shown', () => {
   expect(timelineOf(gossipTrace).rows.flatMap(({ bars }) => bars.map(({ seq }) => seq))).not.toContain(copy?.seq);
   const sentences = sentencesOf(gossipTrace);
   expect(sentences.map(({ seq }) => seq)).not.toContain(copy?.seq);
-  expect(sentences.at(-1)?.text).toBe('Not shown: a copy of the block for a peer that had it from another node.');
+  expect(sentences.at(-1)?.text).toBe(
+    'Not shown: a copy of the block for a peer that already had the block from another node.',
+  );
   expect(selectedEdge(gossipTrace, String(copy?.seq))).toBeNull();
 });
 

@@ -28,18 +28,18 @@ export const sentenceTexts = definePageTexts('traceSentences', {
     '{from} 将交易转发给任期 {term} 的领导者 {to}。',
   ],
   forwardToItself: [
-    '{to} took it on itself, as the leader in term {term}.',
+    '{to} handled it directly, as the leader in term {term}.',
     '{to} 作为任期 {term} 的领导者自行处理该交易。',
   ],
   forwardToBftLeader: ['{from} forwarded it to {to}, the leader.', '{from} 将交易转发给领导者 {to}。'],
   heldOverdue: [' It had waited {duration} for a block.', '此前它已等待区块 {duration}。'],
   heldNoLeader: [' It had waited {duration} for a leader.', '此前它等待领导者 {duration}。'],
   heldLeaderChanged: [
-    ' No block of the former leader had it after {duration}.',
+    ' The former leader had not put it in a block after {duration}.',
     '{duration} 之后，前任领导者的区块仍未包含它。',
   ],
   heldRetry: [
-    ' This was a new attempt, after {duration} without a block that had it.',
+    ' This was a retry, because no block contained it after {duration}.',
     '交易尚未进入区块，因此在 {duration} 之后再次转交。',
   ],
   heldRestart: [' It had restarted, and read the transaction from its disk.', '此前它已重启，并从磁盘读出该交易。'],
@@ -93,9 +93,9 @@ export const sentenceTexts = definePageTexts('traceSentences', {
   becameLeader: ['{to} became the leader of {whom}.', '{to} 成为{whom}的领导者。'],
   becameLeaderAfter: ['{to} became the leader of {whom} after {from}.', '{to} 接替 {from} 成为{whom}的领导者。'],
   notShown: [
-    'Not shown: {count} copies of the block for peers that had it from another node.',
+    'Not shown: {count} copies of the block for peers that already had the block from another node.',
     '未显示：向已从其他节点获得区块的节点发送的 {count} 份区块副本。',
-    'Not shown: a copy of the block for a peer that had it from another node.',
+    'Not shown: a copy of the block for a peer that already had the block from another node.',
   ],
   hasNotCommitted: ['{peer} has not committed it.', '{peer} 未提交。'],
   notCommittedYet: ['{peer} has not committed it yet.', '{peer} 尚未提交。'],

@@ -1,7 +1,7 @@
 import { definePageTexts } from '../../shared/i18n/pageTexts.ts';
 
 export const reportTexts = definePageTexts('report', {
-  title: ['Report of a transaction', '交易报告'],
+  title: ['Transaction report', '交易报告'],
   back: ['Back to the transaction', '返回交易'],
   transaction: ['Transaction', '交易'],
   id: ['Transaction ID', '交易 ID'],
@@ -65,11 +65,11 @@ export const reportTexts = definePageTexts('report', {
     '其他组织的节点的记录是否缺失或被更改，对该账户隐藏。',
   ],
   intact: [
-    'No chained records are missing or altered in the time of this transaction.',
+    'No chained records are missing or altered during this transaction.',
     '在这笔交易期间，哈希链中的记录没有缺失或更改。',
   ],
   broken: [
-    'Records of these nodes are missing or altered in the time of this transaction: {nodes}.',
+    'Records of these nodes are missing or altered during this transaction: {nodes}.',
     '在这笔交易期间，以下节点的记录有缺失或更改：{nodes}。',
   ],
   notFinal: [
