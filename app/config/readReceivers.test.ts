@@ -38,7 +38,7 @@ test.each([
   ['[{ format: feishu, secret: *HIDDEN }]', /alias/],
   ['[{ format: teams }]', /one of the formats/],
   [`[{ ${SLACK}, secret:HIDDEN }]`, /only the keys/],
-  [`[{ ${SLACK} }, { ${SLACK} }]`, /entry 2.*own `name`/],
+  [`[{ ${SLACK} }, { ${SLACK} }]`, /entry 2.*unique `name`/],
   [`[{ ${SLACK}, timeZone: Mars }]`, /time zone/],
   [`[{ ${SLACK}, urlFile: a }]`, /not both/],
   [`[{ ${SLACK}, proxy: 'socks5://a:HIDDEN@proxy.example' }]`, /HTTP proxy/],

@@ -55,7 +55,7 @@ export const FTL_ITSELF: DashboardSpec = {
           unit: 's',
         },
         {
-          title: 'Losses of the collector',
+          title: 'Collector losses',
           about:
             'In the last hour. Dead letters are kept, so you can read them. Deleted files and dropped records are lost.',
           queries: [

@@ -27,7 +27,7 @@ export const GOSSIP: DashboardSpec = {
         },
         {
           title: 'Known peers',
-          about: 'Live members of the channel that each peer knows, without itself.',
+          about: 'Live members of the channel that each peer knows, excluding itself.',
           queries: [[`gossip_membership_total_peers_known${CHANNEL}`, '{{node}} {{channel}}']],
         },
       ],
@@ -69,7 +69,7 @@ export const GOSSIP: DashboardSpec = {
         },
         {
           title: 'Time to commit',
-          about: 'Average time of the validation, and of committing the block and private data.',
+          about: 'Average time to validate a block, and to commit the block and its private data.',
           queries: [
             [mean('gossip_privdata_validation_duration', 'node', CHANNEL), '{{node}} validation'],
             [mean('gossip_privdata_commit_block_duration', 'node', CHANNEL), '{{node}} block and private data'],

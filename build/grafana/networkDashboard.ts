@@ -34,13 +34,13 @@ export const NETWORK: DashboardSpec = {
         },
         {
           title: 'Transactions per second',
-          about: 'Valid and invalid transactions, average of five minutes.',
+          about: 'Valid and invalid transactions, averaged over five minutes.',
           queries: [[`channel:ledger_transaction_count:rate5m${CHANNEL}`, '{{channel}}']],
           kind: 'number',
         },
         {
           title: 'Read conflicts',
-          about: 'Share of transactions that are invalid because another one changed data that they had read.',
+          about: 'Share of transactions that are invalid because another transaction changed data that they had read.',
           queries: [[`channel:ledger_transaction_count:conflict_ratio5m${CHANNEL}`, '{{channel}}']],
           unit: 'percentunit',
           kind: 'number',
@@ -145,7 +145,7 @@ export const NETWORK: DashboardSpec = {
         },
         {
           title: 'Results',
-          about: 'Transactions per second, by validation code. Each one counts once.',
+          about: 'Transactions per second, by validation code. Each transaction counts once.',
           queries: [
             [
               `sum by (channel, code) (rate(ftl_transactions_total${CHANNEL}[$__rate_interval]))`,
@@ -192,7 +192,7 @@ export const NETWORK: DashboardSpec = {
         {
           title: 'Incomplete transactions',
           about:
-            'Transactions of the last day that were endorsed but are in no block, those of them that were sent to an orderer, and those that are still missing on some peers after a minute.',
+            'Transactions of the last day in three groups: endorsed but not in a block, the subset that was sent to an orderer, and still missing on some peers after a minute.',
           queries: [
             [`ftl_endorsed_never_ordered${CHANNEL}`, 'never ordered {{channel}}'],
             [`ftl_sent_never_ordered${CHANNEL}`, 'sent but never ordered {{channel}}'],

@@ -16,7 +16,7 @@ describe('locateConfig', () => {
   });
 
   it('says what is missing instead of trying another cluster', () => {
-    expect(() => locateConfig({ ...IN_POD, KUBECONFIG: 'a' }, 'home', onlyToken)).toThrow('no kubeconfig at a:');
+    expect(() => locateConfig({ ...IN_POD, KUBECONFIG: 'a' }, 'home', onlyToken)).toThrow('no kubeconfig at a.');
     expect(() => locateConfig({}, 'home', () => false)).toThrow('Set KUBECONFIG');
     expect(() => locateConfig(IN_POD, 'home', () => false)).toThrow('automountServiceAccountToken');
   });

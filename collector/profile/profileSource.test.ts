@@ -159,7 +159,7 @@ describe('a target without channels', () => {
     const rig = openRig();
     const probe = async (status: number) => probeTarget(profileTargets(writeFiles(rig, await peer(2, status)))[0]!);
     expect(await probe(200)).toEqual([{ ok: true, text: expect.stringMatching(/mychannel .* 0 to 1/) }]);
-    expect(await probe(500)).toEqual([{ ok: false, text: expect.stringContaining('its channels. Give --wallet') }]);
+    expect(await probe(500)).toEqual([{ ok: false, text: expect.stringContaining('refuses to list its channels') }]);
   });
 
   it('gets its channels from the metrics if the peer refuses', async () => {

@@ -291,7 +291,7 @@ describe('connection profiles', () => {
 
   it.each<[string, Files, RegExp]>([
     ['a missing file', {}, /profile does not exist/],
-    ['broken JSON', { profile: JSON.stringify({ key: KEY }).slice(0, -2) }, /correct line 1/],
+    ['broken JSON', { profile: JSON.stringify({ key: KEY }).slice(0, -2) }, /Correct line 1/],
     ['broken YAML', { profile: `key: |\n  ${KEY}a: b` }, /neither JSON nor YAML/],
     ['a key as the profile', { profile: KEY }, /lists no peers/],
     [
@@ -343,7 +343,7 @@ describe('connection profiles', () => {
   it('explains a failed connection without the time of the attempt, so that it is reported once', () => {
     const [target] = reading({ ...WALLET, profile: PROFILE }).targets;
     const error = new RpcError('UNAVAILABLE', 'Failed to connect (2026-01-30T04:33:51.358Z)');
-    expect(explain(error, target!, null).message).toContain('(Failed to connect):');
+    expect(explain(error, target!, null).message).toContain('(Failed to connect). Check');
     expect(explain(error, { ...target!, msp: 'msp' }, null).message).toMatch(/Failed to connect$/);
   });
 
