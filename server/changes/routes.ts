@@ -32,7 +32,7 @@ export const listChanges = jsonOperation({
   id: 'listChanges',
   path: '/api/v1/changes',
   tag: 'network',
-  summary: 'Changes of the rules, newest first, with who signed them',
+  summary: 'Changes to the rules, newest first, with who signed them',
   description:
     'Each item is a configuration block or a chaincode definition, with what it changed: policies, versions, members, consenters, revocations, collections and settings. Only collected blocks count.',
   params: NoInput,

@@ -32,7 +32,7 @@ export const FindingSubject = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('incident'), id: Name.describe('As in `/incidents`') }).describe('An incident'),
   z
     .strictObject({ type: z.literal('rule_finding'), id: Name.describe('As in `/rules`') })
-    .describe('A finding of an own rule'),
+    .describe('A finding of a custom rule'),
 ]);
 export const Subject = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('transaction'), ...transaction }),

@@ -35,7 +35,7 @@ export const listAlerts = jsonOperation({
   tag: 'monitoring',
   summary: 'Active alerts, the most severe first',
   description:
-    'One alert for each open incident and for each own rule with new findings, and the alerts of rules: from Alertmanager, else from Prometheus, else from built-in rules (a node is unreachable, unhealthy, or behind in height). If a rule reports the same fault as an incident, its alert has the ID in `incident` and stands for both.',
+    'One alert for each open incident and for each custom rule with new findings, and the alerts of rules: from Alertmanager, else from Prometheus, else from built-in rules (a node is unreachable, unhealthy, or behind in height). If a rule reports the same fault as an incident, its alert has the ID in `incident` and stands for both.',
   params: NoInput,
   query: AlertQuery,
   answer: {

@@ -79,7 +79,7 @@ export const listRules = jsonOperation({
   id: 'listRules',
   path: '/api/v1/rules',
   tag: 'decisions',
-  summary: 'Own rules with their findings',
+  summary: 'Custom rules with their findings',
   description:
     'A user sees a rule only if they may see everything that its author could see, including contents if the rule searches them. `notices` say why a rule cannot match.',
   params: NoInput,

@@ -41,7 +41,7 @@ export const MAX_SILENCES = 200;
 interface Sources {
   readonly store: UserStore;
   readonly journal: Journal;
-  /** IDs of the own rules that the user sees. */
+  /** IDs of the custom rules that the user sees. */
   readonly ruleIds: readonly string[];
 }
 

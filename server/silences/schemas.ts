@@ -13,9 +13,9 @@ export const SilenceMatch = z
     channel: anyOf('Channels. An incident of a whole node has none'),
     node: anyOf('IDs or names of nodes. All nodes at fault must be among them'),
     organization: anyOf('MSP IDs. All nodes at fault must belong to them'),
-    rule: anyOf('IDs of own rules. Cannot be combined with other fields'),
+    rule: anyOf('IDs of custom rules. Cannot be combined with other fields'),
   })
-  .describe('All fields must match. `{}` matches all incidents and own rules');
+  .describe('All fields must match. `{}` matches all incidents and custom rules');
 export type SilenceMatch = z.infer<typeof SilenceMatch>;
 export type MatchField = keyof SilenceMatch;
 export const MATCH_FIELDS = SilenceMatch.keyof().options;
@@ -52,7 +52,7 @@ export const SilenceList = z.object({
   items: z.array(
     Silence.extend({
       incidents: z.array(z.string()).describe('IDs of the open incidents that it silences now'),
-      rules: z.array(z.string()).describe('The same for own rules'),
+      rules: z.array(z.string()).describe('The same for custom rules'),
     }),
   ),
 });

@@ -35,7 +35,7 @@ function monthSearch(now: number, monthsLater: number): string {
   return `?from=${day(monthsLater, 1)}&to=${day(monthsLater + 1, 0)}`;
 }
 
-/** `/changes?range=7d`: the changes of the rules on all channels. */
+/** `/changes?range=7d`: the changes to the rules on all channels. */
 export function ChangesPage() {
   const text = changesTexts.useText();
   const [params] = useSearchParams();

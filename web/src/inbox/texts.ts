@@ -30,7 +30,7 @@ export const inboxTexts = definePageTexts('inbox', {
   incident: ['Incident', '故障'],
   alert: ['Alert', '告警'],
   finding: ['Finding', '问题'],
-  rule: ['Own rule', '自定义规则'],
+  rule: ['Custom rule', '自定义规则'],
   followUp: ['Follow-up', '跟进'],
   whose: ['Whose:', '归属：'],
   concerns: ['Concerns:', '涉及：'],

@@ -10,7 +10,7 @@ import { RulePanel } from './rulePanel.tsx';
 import './rules.css';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
-/** `/rules?rule=ID`, or `/rules?search=…` for a new one: own rules with their findings. */
+/** `/rules?rule=ID`, or `/rules?search=…` for a new one: custom rules with their findings. */
 export function RulesPage() {
   const text = ruleTexts.useText();
   const [params] = useSearchParams();

@@ -8,7 +8,7 @@ export type RuleUpdate = ChangeList['items'][number];
 const PAGE = 200;
 const MAX_CHANGES = 1000;
 
-/** The changes of the rules in a time range, newest first. Beyond 1,000, `next` is not null. */
+/** The changes to the rules in a time range, newest first. Beyond 1,000, `next` is not null. */
 export function useRuleChanges(range: { readonly from?: string; readonly to?: string }) {
   return useQuery<ChangeList, ApiError>({
     queryKey: ['channels', { changes: range }],
