@@ -21,6 +21,11 @@ export function* load<T>(rows: Loaded<T>): Task<T> {
   return rows instanceof Promise ? ((yield rows) as T) : rows;
 }
 
+/** A read of several steps. A synchronous back end implements it as a task, and an asynchronous back end as a promise. */
+export type Pending<T> = Task<T> | Promise<T>;
+
+export const complete = <T>(pending: Pending<T>): Task<T> => (pending instanceof Promise ? load(pending) : pending);
+
 /** Runs tasks that do not pause, all at the same time if the back end is asynchronous. */
 export function* together<T>(tasks: readonly Task<T>[]): Task<T[]> {
   const results = tasks.map((task): Loaded<T> => {

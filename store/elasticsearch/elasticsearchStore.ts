@@ -157,7 +157,7 @@ class ElasticsearchBackend implements Backend {
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
-    return this.#open().source.countStates(query);
+    return this.#open().statistics.countStates(query);
   }
 
   async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {

@@ -1,4 +1,3 @@
-import { SliceCache } from '../core/statistics/sliceCache.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
 import { Appended } from './appended.ts';
 import { Cluster } from './cluster.ts';
@@ -28,7 +27,7 @@ export class Parts {
     this.facts = new Facts(this.cluster);
     this.sumIndex = new SumIndex(this.cluster);
     this.source = new ElasticsearchTraceSource(this.cluster, this.sumIndex, () => this.now());
-    this.statistics = new TraceStatistics(new SliceCache(this.source, 128 * 2 ** 20));
+    this.statistics = new TraceStatistics(this.source);
   }
 
   /** Microseconds since 1970. */

@@ -269,7 +269,7 @@ class SqliteBackend implements Backend {
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
-    return this.#do(() => this.#current).source.countStates(query);
+    return this.#do(() => this.#current).statistics.countStates(query);
   }
 
   async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {

@@ -15,7 +15,6 @@ import { Parts as SqliteParts } from '#store/sqlite/parts.ts';
 import { refreshChunk } from '#store/sqlite/refresh.ts';
 import { SqliteTraceSource } from '#store/sqlite/statistics/traceSource.ts';
 import { TraceStatistics } from '#store/core/statistics/traceStatistics.ts';
-import { SliceCache, type SliceSource } from '#store/core/statistics/sliceCache.ts';
 import { BREAKDOWNS, type Statistics } from '#trace/statistics.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { finalValues, recordedState } from '#test/kit/blocks/finalValues.ts';
@@ -151,9 +150,6 @@ test('does not let a concurrent process delete carried-over records as duplicate
   await forgetful.close();
 });
 
-const sampling = (source: SliceSource, exactUpTo: number) =>
-  new TraceStatistics(new SliceCache(source, 2 ** 24), exactUpTo);
-
 test('gives the same statistics as SQLite for a network with many peers', async () => {
   const records = [...largeNetworkRecords(5)];
   const view = { organizations: ['Org1MSP', 'Org7MSP'], channels: null, orderers: [] };
@@ -175,7 +171,7 @@ test('chooses the same sample as SQLite, also after more transactions lower the 
   const db = openDatabase(':memory:');
   const ofSqlite = new SqliteParts(db);
   const connection = new Connection(parseElasticsearchUrl(place.url));
-  const sampled = sampling(new Parts(connection).source, 40);
+  const sampled = new TraceStatistics(new Parts(connection).source, 40);
   const source = new SqliteTraceSource(ofSqlite, (work) => db.read(work));
   // Commits that take different times, so that another sample would have other medians.
   const records = [...largeNetworkRecords(8, false)].map(({ id, record: one }, n) => ({
@@ -199,7 +195,7 @@ test('chooses the same sample as SQLite, also after more transactions lower the 
 test('does not thin out the durations of a few days with logs for months of blocks without', async () => {
   await both(partlyLogged(20, 97, 98, 99));
   const connection = new Connection(parseElasticsearchUrl(place.url));
-  const sampled = sampling(new Parts(connection).source, 20);
+  const sampled = new TraceStatistics(new Parts(connection).source, 20);
   const view = { organizations: ['Org1MSP'], channels: null, orderers: [] };
   for (const query of [{ by: BREAKDOWNS }, { channel: 'mychannel' }, { view }]) {
     const exact = await sqlite.statistics(query);
@@ -232,7 +228,7 @@ test('gives the same statistics and pages as SQLite for thousands of traces', as
     expect({ query, found: await elasticsearch.statistics(query) }).toEqual({ query, found: expected });
   }
   const connection = new Connection(parseElasticsearchUrl(place.url));
-  const sampled = await sampling(new Parts(connection).source, 100).statistics({});
+  const sampled = await new TraceStatistics(new Parts(connection).source, 100).statistics({});
   await connection.close();
   const all = await sqlite.statistics({});
   expect(countsOf(sampled)).toEqual(countsOf(all));

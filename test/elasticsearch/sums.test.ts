@@ -64,7 +64,10 @@ async function setUp() {
 /** Returns the number of summed summaries. */
 async function expectNoGarbage({ cluster, sumIndex }: Parts): Promise<number> {
   const { roots } = (await sumIndex.directory()).directory;
-  const periods = await sumIndex.descend(roots, async (level) => ({ taken: [...level], opened: [...level] }));
+  const periods = [];
+  for (let level = roots; level.length > 0; level = await sumIndex.partsOf(level)) {
+    periods.push(...level);
+  }
   await cluster.refresh(cluster.names.sums);
   const hits = await cluster.all(cluster.names.sums, { _source: false });
   expect(new Set(hits.map(({ id }) => id))).toEqual(new Set(['directory', ...periods.flatMap(documentsOf)]));

@@ -1,55 +1,64 @@
+import { complete, type Task } from '../task.ts';
 import { type Durations, durationsOf, sampleSizeFor } from './durationSample.ts';
+import { loadCounts, loadSamples } from './loadFigures.ts';
+import { type Buckets, bucketsBetween, type Ends } from './slices.ts';
 import { TraceCounts } from './traceCounts.ts';
-import type { Ends, SelectedTraces, TraceFigures } from './traceSource.ts';
+import type { SelectedTraces } from './traceSource.ts';
 
-/** Each costs requests of its own. */
+/** The most periods with durations that are sampled separately. Each period costs additional requests. */
 const MAX_PERIODS = 4;
-/** Between two periods, in buckets. */
+/** The shortest gap between two such periods, in buckets. */
 const MIN_GAP = 0.1;
-/** Periods with a larger share of the traces would hardly get a denser sample. */
+/** If the periods have a larger share of all traces, sampling only these periods would hardly give a denser sample. */
 const MAX_SHARE = 0.5;
-/** So far above `MAX_SHARE` that the error of an estimate changes no answer. */
+/** The limit for an estimate of that share. It is so far above `MAX_SHARE` that the error of the estimate changes no answer. */
 const MAX_ESTIMATED_SHARE = 0.75;
-
-interface Question {
-  readonly selected: SelectedTraces;
-  readonly bucketUs: number;
-  readonly traces: TraceFigures;
-  readonly counts: TraceCounts;
-}
 
 /** The traces from which a sample is chosen. */
 interface Population {
-  readonly parts: readonly TraceFigures[];
+  readonly parts: readonly Buckets[];
   readonly counts: TraceCounts;
 }
 
-/** @param exactUpTo number of traces up to which all are chosen */
-export async function loadDurations(question: Question, exactUpTo: number): Promise<Durations> {
-  const { parts, counts } = await populationOf(question, exactUpTo);
-  const size = sampleSizeFor(counts, exactUpTo);
+/**
+ * @param counts the counts of all selected traces in the buckets
+ * @param exactUpTo the number of traces up to which all traces are chosen
+ */
+export function* loadDurations(
+  traces: SelectedTraces,
+  buckets: Buckets,
+  counts: TraceCounts,
+  exactUpTo: number,
+): Task<Durations> {
+  const population = yield* populationOf(traces, buckets, counts, exactUpTo);
+  const size = sampleSizeFor(population.counts, exactUpTo);
   const samples = [];
-  for (const part of parts) {
-    samples.push(...(await part.samples(size)));
+  for (const part of population.parts) {
+    samples.push(...(yield* loadSamples(traces, part, size)));
   }
   const sampled = samples.reduce((sum, sample) => sum + sample.traces, 0);
-  return durationsOf(samples, size, size.every === 1 ? 1 : counts.traces / Math.max(1, sampled));
+  return durationsOf(samples, size, size.every === 1 ? 1 : population.counts.traces / Math.max(1, sampled));
 }
 
-/** Blocks tell no durations, so years of them would thin out the sample of a few days with logs. */
-async function populationOf({ selected, bucketUs, traces, counts }: Question, exactUpTo: number): Promise<Population> {
-  const all = { parts: [traces], counts };
+/** Traces that are known only from blocks have no durations, so years of blocks would thin out the sample of a few days with logs. */
+function* populationOf(
+  traces: SelectedTraces,
+  buckets: Buckets,
+  counts: TraceCounts,
+  exactUpTo: number,
+): Task<Population> {
+  const { range, bucketUs } = buckets;
+  const all = { parts: [buckets], counts };
   const { every } = sampleSizeFor(counts, exactUpTo);
-  if (every === 1 || (await traces.countTimed(every)) > MAX_ESTIMATED_SHARE * counts.traces) {
+  if (every === 1 || (yield* complete(traces.countTimed(range, every))) > MAX_ESTIMATED_SHARE * counts.traces) {
     return all;
   }
-  const timed = { parts: [] as TraceFigures[], counts: new TraceCounts() };
-  for (const ends of periodsOf(await traces.timedEnds(), bucketUs)) {
-    const part = await selected.within({ range: { from: ends.first, to: ends.last + 1 }, ends, bucketUs });
-    timed.parts.push(part);
-    timed.counts.addAll(await part.counts());
+  const periods = periodsOf(yield* complete(traces.timedEnds(buckets)), bucketUs);
+  const timed = { parts: periods.map((ends) => bucketsBetween(ends, bucketUs)), counts: new TraceCounts() };
+  for (const part of timed.parts) {
+    timed.counts.addAll(yield* loadCounts(traces, part));
   }
-  // Logs in mixed time zones give durations to calls, and to no trace.
+  // With logs in mixed time zones, calls have durations although no trace has one.
   return timed.parts.length === 0 || timed.counts.traces > MAX_SHARE * counts.traces ? all : timed;
 }
 

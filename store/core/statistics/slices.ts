@@ -4,29 +4,42 @@ import { timeBounds } from '../searchQuery.ts';
 import type { Bucket } from './traceCounts.ts';
 
 const MAX_BUCKETS = 2000;
-/** A slice has at most this many buckets, and several intervals only up to this many traces. */
+/** The widest and the narrowest window of a slice, in buckets. */
 const MAX_SLICE_BUCKETS = 8;
+const MIN_SLICE_BUCKETS = 1 / 8;
+/** A slice with more traces is divided further. */
 const MAX_SLICE_TRACES = 200_000;
-/** So many of the last buckets still change while a network runs. */
-const RECENT_BUCKETS = 2;
 
-/** Start times in microseconds: [from, to). Traces without a start time have a negative one. */
+/** Start times in microseconds. `to` is exclusive. Traces without a start time have a negative time. */
 export interface TimeRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** A bucket that has traces, or a part of it. */
+/** The first and the last start time of some traces. */
+export interface Ends {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The time range of a question, the start times of its first and last trace, and the width of its buckets. */
+export interface Buckets {
+  readonly range: TimeRange;
+  readonly ends: Ends | null;
+  readonly bucketUs: number;
+}
+
+/** The smallest unit that is read: a period with stored sums, or a part of a bucket whose summaries are scanned. */
 export interface Interval extends TimeRange {
-  /** At least the number of selected traces. */
+  /** The number of traces, or 0 if the back end does not know it. */
   readonly traces: number;
-  /** Differs after any of its traces has changed. Null if they may change unnoticed. */
+  /** Changes when one of its traces changes, unless the back end has a `ChangeLog`. Null if its figures must not be cached. */
   readonly version: string | null;
 }
 
-/** Neighbouring intervals, whose figures are loaded and kept together. */
-export interface Slice extends Interval {
-  readonly intervals: readonly Interval[];
+/** Neighbouring intervals whose figures are read and cached together. */
+export interface Slice<Part extends Interval = Interval> extends Interval {
+  readonly intervals: readonly Part[];
 }
 
 /** Without a time range, traces without a start time count too. @throws StoreError `invalid_query` */
@@ -38,42 +51,87 @@ export function rangeOf(query: Pick<StatisticsQuery, 'from' | 'to'>): TimeRange 
 
 export const bucketAt = (time: number, bucketUs: number): Bucket => (time < 0 ? null : Math.floor(time / bucketUs));
 
-/**
- * Every slice repeats the names of all clients and calls, so few slices load faster. But a change makes its whole slice load again. Slices
- * are therefore wide in the past and narrow near the end. They are aligned, so that most stay the same while a time range moves.
- * @param intervals ascending
- */
-export function slicesOf(intervals: readonly Interval[], bucketUs: number): Slice[] {
-  const recent = (intervals.at(-1)?.to ?? 0) - RECENT_BUCKETS * bucketUs;
-  const divide = (all: readonly Interval[], buckets: number): Slice[] =>
-    buckets < 1
-      ? all.map((interval) => sliceOf([interval]))
-      : [...Map.groupBy(all, ({ from }) => bucketAt(from, buckets * bucketUs)).values()].flatMap((own) => {
-          const slice = sliceOf(own);
-          const isStable = slice.to <= recent && slice.version !== null && slice.traces <= MAX_SLICE_TRACES;
-          return isStable ? slice : divide(own, buckets / 2);
-        });
-  return divide(intervals, MAX_SLICE_BUCKETS);
+/** For a question that needs only totals. */
+export const withoutBuckets = (range: TimeRange): Buckets => ({ range, ends: null, bucketUs: Infinity });
+
+export const bucketsBetween = (ends: Ends, bucketUs: number): Buckets => ({
+  range: { from: ends.first, to: ends.last + 1 },
+  ends,
+  bucketUs,
+});
+
+export const tracesIn = (intervals: readonly Interval[]): number =>
+  intervals.reduce((sum, { traces }) => sum + traces, 0);
+
+/** Returns the parts of a question's range that can have traces: the negative times, and the buckets from its first to its last trace. */
+export function rangesWithTraces({ range, ends, bucketUs }: Buckets): TimeRange[] {
+  if (bucketUs === Infinity) {
+    return [range].filter(({ from, to }) => from < to);
+  }
+  const ranges = [{ from: range.from, to: Math.min(0, range.to) }];
+  if (ends !== null) {
+    const from = Math.max(range.from, bucketStart(ends.first, bucketUs));
+    ranges.push({ from, to: Math.min(range.to, bucketStart(ends.last, bucketUs) + bucketUs) });
+  }
+  return ranges.filter(({ from, to }) => from < to);
 }
 
-function sliceOf(intervals: readonly Interval[]): Slice {
-  const versions = intervals.map(({ version }) => version);
+/** Divides ranges at the borders of buckets. All negative times belong to one bucket. */
+export function cutAtBuckets(ranges: readonly TimeRange[], bucketUs: number): TimeRange[] {
+  const parts: TimeRange[] = [];
+  for (const range of ranges) {
+    for (let { from } = range; from < range.to; from = parts.at(-1)!.to) {
+      parts.push({ from, to: Math.min(range.to, from < 0 ? 0 : bucketStart(from, bucketUs) + bucketUs) });
+    }
+  }
+  return parts;
+}
+
+const bucketStart = (time: number, bucketUs: number): number => time - (time % bucketUs);
+
+/**
+ * Groups ascending intervals into slices. Every slice repeats the names of all clients and calls, so a few wide slices load faster. But a
+ * change makes its whole slice load again. Slices are therefore wide in the middle of a time range and narrow at its ends. Their windows
+ * are aligned, so that most slices stay the same while the range moves.
+ * @param recentBuckets the number of buckets at the end whose intervals are still expected to change
+ */
+export function slicesOf<Part extends Interval>(
+  intervals: readonly Part[],
+  { range, bucketUs }: Pick<Buckets, 'range' | 'bucketUs'>,
+  recentBuckets: number,
+): Slice<Part>[] {
+  const stableUntil = (intervals.at(-1)?.to ?? 0) - recentBuckets * bucketUs;
+  const isStable = (window: Bucket, width: number, parts: readonly Part[]) =>
+    window !== null &&
+    window * width >= range.from &&
+    (window + 1) * width <= stableUntil &&
+    parts.every(({ version }) => version !== null) &&
+    tracesIn(parts) <= MAX_SLICE_TRACES;
+  const divide = (all: readonly Part[], width: number): Slice<Part>[] =>
+    [...Map.groupBy(all, ({ from }) => bucketAt(from, width))].flatMap(([window, parts]) =>
+      width <= MIN_SLICE_BUCKETS * bucketUs || isStable(window, width, parts) ? sliceOf(parts) : divide(parts, width / 2),
+    );
+  return divide(intervals, MAX_SLICE_BUCKETS * bucketUs);
+}
+
+function sliceOf<Part extends Interval>(intervals: readonly Part[]): Slice<Part> {
+  const hasVersion = intervals.every(({ version }) => version !== null);
   return {
     intervals,
     from: intervals[0]!.from,
     to: intervals.at(-1)!.to,
-    traces: intervals.reduce((sum, { traces }) => sum + traces, 0),
-    version: versions.includes(null) ? null : versions.join(),
+    traces: tracesIn(intervals),
+    // The times are part of the version, because new sums change which parts of a slice are summed and which are scanned.
+    version: hasVersion ? intervals.map(({ from, to, version }) => `${from} ${to} ${version}`).join() : null,
   };
 }
 
 /**
- * Returns the width of a bucket in microseconds. Without a requested width, there are about 60 buckets. `first` and `last` are the times to
- * cover.
+ * Returns the width of a bucket in microseconds. Without a requested width, there are about 60 buckets.
  * @throws StoreError `invalid_query` if the requested width would result in too many buckets
  */
-export function bucketWidth(query: StatisticsQuery, first: number | null, last: number | null): number {
-  const span = first === null || last === null ? 0 : last - first + 1;
+export function bucketWidth(query: StatisticsQuery, ends: Ends | null): number {
+  const span = ends === null ? 0 : ends.last - ends.first + 1;
   if (query.bucketUs !== undefined) {
     const asked = Math.max(1, Math.round(query.bucketUs));
     if (!Number.isSafeInteger(asked) || span / asked > MAX_BUCKETS) {

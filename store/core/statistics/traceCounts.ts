@@ -123,10 +123,15 @@ export class TraceCounts {
     return sumOf(this.states.totals());
   }
 
-  /** Estimated. */
-  get bytes(): number {
+  /** The number of separate counts. The memory of a row is counted as three. */
+  get size(): number {
     const rows = this.#tables().flatMap((table) => table.rows.values().toArray());
-    return BYTES_PER_COUNT * rows.reduce((sum, { size }) => sum + 3 + size, 1);
+    return rows.reduce((sum, { size }) => sum + 3 + size, 0);
+  }
+
+  /** The estimated size in memory. */
+  get bytes(): number {
+    return BYTES_PER_COUNT * this.size;
   }
 
   #tables(): CountTable<unknown, unknown>[] {

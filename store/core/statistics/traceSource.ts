@@ -1,41 +1,69 @@
 import type { StatisticsQuery } from '#trace/statistics.ts';
+import type { PeriodLevels } from '../sums/coverRanges.ts';
+import type { Measure, StoredSum } from '../sums/sum.ts';
+import type { Pending, Task } from '../task.ts';
 import type { ActivityTotals } from './activityTotals.ts';
 import type { DurationSample, SampleSize } from './durationSample.ts';
-import type { TimeRange } from './slices.ts';
+import type { RangeCache, SliceReader } from './rangeCache.ts';
+import type { Buckets, Ends, Interval, TimeRange } from './slices.ts';
 import type { TraceCounts, TraceKind } from './traceCounts.ts';
 
-/** The traces that a question is about, apart from their time. */
+/** The conditions of a question other than its time range. */
 export type Selection = Pick<StatisticsQuery, 'channel' | 'view'>;
 
-/** The first and the last start time of some traces. */
-export interface Ends {
-  readonly first: number;
-  readonly last: number;
+/** The traces of a question that no sum counts: all traces in the gaps, and the unsettled traces of the whole range. */
+export interface Unsummed extends Buckets {
+  /** In ascending order. */
+  readonly gaps: readonly TimeRange[];
 }
 
-/** The time of a question. */
-export interface Buckets {
-  readonly range: TimeRange;
-  readonly ends: Ends | null;
-  readonly bucketUs: number;
-}
-
-/** What a back end loads for statistics. */
+/** The part of statistics that a back end implements. */
 export interface TraceSource {
-  /** Differs after any summary has changed, also by the passing of time. */
+  /** Returns a text that changes whenever a summary changes, including when an unsettled summary expires. */
   version(): Promise<string>;
-  select(selection: Selection): Promise<SelectedTraces>;
+  run<T>(task: Task<T>): Promise<T>;
+  select(selection: Selection): SelectedTraces;
 }
 
-/** Summaries as they are now. What is written while a question is answered may or may not be included. */
-export interface SelectedTraces {
-  /** Null if no trace of the range has a start time. */
-  ends(range: TimeRange): Promise<Ends | null>;
-  within(buckets: Buckets): Promise<TraceFigures>;
-  /** Only in a back end that counts the traces that retention deletes. */
-  expired?(range: TimeRange): Promise<ExpiredCounts>;
-  /** The traces among those that have a summary again. */
-  eachReread?(range: TimeRange, use: (trace: TimedCount) => void): Promise<void>;
+/** Loads the sums and scans the summaries of one selection. Traces that are written meanwhile may or may not be included. */
+export interface SelectedTraces<Period extends Interval = Interval> {
+  readonly selection: Selection;
+  /** The cache that all questions to this back end share. */
+  readonly cache: RangeCache;
+  /** Limits the runs of adjacent periods that a question uses, and thereby the gaps of a scan. */
+  readonly maxRuns: number;
+
+  /** Returns the periods with stored sums. A period has no version if its sums cannot answer for this measure and selection. */
+  periods(measure: Measure, range: TimeRange): Pending<PeriodLevels<Period>>;
+  /** Calls `add` with the selected sums of each period, unless they were deleted meanwhile. `add` returns the number of their terms. */
+  readSums(
+    measure: Measure,
+    periods: readonly Period[],
+    add: (period: Period, sums: readonly StoredSum[]) => number,
+  ): Pending<void>;
+
+  /** Divides unsummed traces into ascending intervals, each within one bucket. @param every only one in so many traces will be read */
+  intervals(unsummed: Unsummed, every: number): Pending<Interval[]>;
+  /** Counts everything except the calls. The counts include names that the view hides, and `figuresOf` removes these names. */
+  scanKinds(unsummed: Unsummed): SliceReader<TraceCounts>;
+  scanCalls(unsummed: Unsummed): SliceReader<TraceCounts>;
+  /** Leaves out the names that the view hides. */
+  scanActivity(unsummed: Unsummed): SliceReader<ActivityTotals>;
+  scanSample(unsummed: Unsummed, size: SampleSize): SliceReader<DurationSample>;
+  /** Counts at least the states, without dividing the traces into slices. */
+  scanStates(unsummed: Unsummed): Pending<TraceCounts>;
+
+  /** Returns null if no trace in the range has a start time. */
+  ends(range: TimeRange): Pending<Ends | null>;
+  /** Counts the traces that have a duration. The number may be estimated from one in `every` traces. */
+  countTimed(range: TimeRange, every: number): Pending<number>;
+  /** Returns the first and last start of the traces that have a duration, for each bucket with such traces, in ascending order. */
+  timedEnds(buckets: Buckets): Pending<Ends[]>;
+
+  /** Returns the counts of traces that retention has deleted. Absent if the back end does not keep such counts. */
+  expired?(range: TimeRange): Task<ExpiredCounts>;
+  /** Calls `use` for each trace that `expired` counts and that has a summary again, because its records were read again. */
+  eachReread?(range: TimeRange, use: (trace: TimedCount) => void): Task;
 }
 
 export interface TimedCount {
@@ -46,19 +74,6 @@ export interface TimedCount {
 
 export interface ExpiredCounts {
   readonly periodUs: number;
-  /** At the starts of their periods, ascending. */
+  /** In ascending order. The time of a count is the start of its period. */
   readonly counts: readonly TimedCount[];
-}
-
-export interface TraceFigures {
-  /** With all names. Those that a view hides are removed afterwards. */
-  counts(): Promise<TraceCounts>;
-  /** The number of traces with a duration. It may be estimated from one in `every`. */
-  countTimed(every: number): Promise<number>;
-  /** Of the traces with a duration, for each bucket that has any, ascending. */
-  timedEnds(): Promise<Ends[]>;
-  /** Together they have each chosen trace once. */
-  samples(size: SampleSize): Promise<readonly DurationSample[]>;
-  /** As the view shows it. */
-  activity(): Promise<ActivityTotals>;
 }

@@ -2,29 +2,39 @@ import { LRUCache } from 'lru-cache';
 import { formatTime } from '#base/timestamps.ts';
 import { DAY_US } from '#base/timeUnits.ts';
 import type { View } from '#trace/search/view.ts';
-import type { Activity, LoggedPeriod, LoggedQuery, Statistics, StatisticsQuery } from '#trace/statistics.ts';
+import type {
+  Activity,
+  LoggedPeriod,
+  LoggedQuery,
+  StateCounts,
+  Statistics,
+  StatisticsQuery,
+} from '#trace/statistics.ts';
+import { complete, type Task } from '../task.ts';
 import { SAMPLE } from './durationSample.ts';
 import { figuresOf } from './figures.ts';
 import { loadDurations } from './loadDurations.ts';
-import { bucketAt, bucketWidth, rangeOf } from './slices.ts';
-import type { Ends, ExpiredCounts, TraceSource } from './traceSource.ts';
+import { loadActivity, loadCounts, loadStates } from './loadFigures.ts';
+import { bucketAt, bucketsBetween, bucketWidth, type Ends, rangeOf } from './slices.ts';
+import { recordOf } from './traceCounts.ts';
+import type { ExpiredCounts, Selection, TraceSource } from './traceSource.ts';
 
-/** Number of questions whose answers are kept. */
+/** The number of questions whose answers are cached. */
 const MAX_ANSWERS = 32;
 const NONE_EXPIRED: ExpiredCounts = { periodUs: 0, counts: [] };
 
-interface Kept<Value> {
+interface CachedAnswer {
   readonly version: string;
-  readonly value: Value;
+  readonly answer: Promise<unknown>;
 }
 
-/** Answers from the numbers that a back end loads, and keeps whole answers. */
+/** Answers questions about statistics for any back end, and caches whole answers until a summary changes. */
 export class TraceStatistics {
   readonly #source: TraceSource;
   readonly #exactUpTo: number;
-  readonly #answers = new LRUCache<string, Kept<Promise<unknown>>>({ max: MAX_ANSWERS });
+  readonly #answers = new LRUCache<string, CachedAnswer>({ max: MAX_ANSWERS });
 
-  /** @param exactUpTo number of traces up to which percentiles and medians are exact */
+  /** @param exactUpTo the number of traces up to which percentiles and medians are exact */
   constructor(source: TraceSource, exactUpTo = SAMPLE) {
     this.#source = source;
     this.#exactUpTo = exactUpTo;
@@ -32,81 +42,91 @@ export class TraceStatistics {
 
   /** @throws StoreError `invalid_query` */
   async statistics(query: StatisticsQuery): Promise<Statistics> {
-    return this.#answer(['statistics', query], async () => {
-      const { selected, range, ends: stored } = await this.#select(query);
-      // Before the summaries, so that a trace that is deleted meanwhile does not count twice.
-      const expired = (await selected.expired?.(range)) ?? NONE_EXPIRED;
-      const ends = endsWith(stored, expired);
-      const bucketUs = bucketWidth(query, ends?.first ?? null, ends?.last ?? null);
-      const traces = await selected.within({ range, ends: stored, bucketUs });
-      const counts = await traces.counts();
-      const durations = await loadDurations({ selected, bucketUs, traces, counts }, this.#exactUpTo);
-      expired.counts.forEach(({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, count));
-      await selected.eachReread?.(range, ({ at, kind, count }) =>
-        counts.addTraces(bucketAt(at, bucketUs), kind, -count),
-      );
-      return {
-        from: query.from ?? (ends && formatTime(ends.first)),
-        to: query.to ?? (ends && formatTime(ends.last)),
-        ...figuresOf(query, { bucketUs, counts, durations }),
-        ...noteOf(expired),
-      };
-    });
+    return this.#answer(['statistics', query], this.#statistics(query));
   }
 
   async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {
-    return this.#answer(['logged', query], async () => {
-      const { selected, ends: all } = await this.#select(query);
-      const timedEnds = async (ends: Ends, bucketUs: number) =>
-        (await selected.within({ range: { from: ends.first, to: ends.last + 1 }, ends, bucketUs })).timedEnds();
-      const periods: Ends[] = [];
-      // Days first, so that years of blocks without logs cost only their sums.
-      for (const day of all === null ? [] : await timedEnds(all, DAY_US)) {
-        // No longer pause fits into such a bucket.
-        for (const { first, last } of await timedEnds(day, query.maxPauseUs)) {
-          const continues = first - (periods.at(-1)?.last ?? -Infinity) <= query.maxPauseUs;
-          periods.push({ first: continues ? periods.pop()!.first : first, last });
-        }
-      }
-      return periods;
-    });
+    return this.#answer(['logged', query], this.#loggedPeriods(query));
   }
 
   async activity(view?: View): Promise<Activity> {
-    return this.#answer(['activity', view], async () => {
-      const { selected, range, ends } = await this.#select(view === undefined ? {} : { view });
-      const traces = await selected.within({
-        range,
-        ends,
-        bucketUs: bucketWidth({}, ends?.first ?? null, ends?.last ?? null),
-      });
-      return (await traces.activity()).result();
-    });
+    return this.#answer(['activity', view], this.#activity(view));
   }
 
-  /** Those who ask the same while no summary changes share one answer, also before it is ready. */
-  async #answer<Answer>(question: object, compute: () => Promise<Answer>): Promise<Answer> {
+  /** This answer is not cached, because checking its version would cost about as much as counting. */
+  async countStates(query: Pick<StatisticsQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
+    const counts = await this.#source.run(loadStates(this.#source.select(selectionOf(query)), rangeOf(query)));
+    return recordOf(counts.states.totals());
+  }
+
+  *#statistics(query: StatisticsQuery): Task<Statistics> {
+    const { traces, range, ends: stored } = yield* this.#select(query);
+    // Expired counts are read before the summaries, so that a trace that is deleted meanwhile does not count twice.
+    const expired = traces.expired ? yield* traces.expired(range) : NONE_EXPIRED;
+    const ends = endsWith(stored, expired);
+    const bucketUs = bucketWidth(query, ends);
+    const buckets = { range, ends: stored, bucketUs };
+    const counts = yield* loadCounts(traces, buckets);
+    const durations = yield* loadDurations(traces, buckets, counts, this.#exactUpTo);
+    expired.counts.forEach(({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, count));
+    if (traces.eachReread) {
+      yield* traces.eachReread(range, ({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, -count));
+    }
+    return {
+      from: query.from ?? (ends && formatTime(ends.first)),
+      to: query.to ?? (ends && formatTime(ends.last)),
+      ...figuresOf(query, { bucketUs, counts, durations }),
+      ...noteOf(expired),
+    };
+  }
+
+  *#loggedPeriods(query: LoggedQuery): Task<LoggedPeriod[]> {
+    const { traces, ends: all } = yield* this.#select(query);
+    const timedEnds = (ends: Ends, bucketUs: number) => complete(traces.timedEnds(bucketsBetween(ends, bucketUs)));
+    const periods: Ends[] = [];
+    // Days are examined first, so that years of blocks without logs cost only the reading of their sums.
+    for (const day of all === null ? [] : yield* timedEnds(all, DAY_US)) {
+      // A pause of more than `maxPauseUs` cannot lie within one bucket of that width.
+      for (const { first, last } of yield* timedEnds(day, query.maxPauseUs)) {
+        const continues = first - (periods.at(-1)?.last ?? -Infinity) <= query.maxPauseUs;
+        periods.push({ first: continues ? periods.pop()!.first : first, last });
+      }
+    }
+    return periods;
+  }
+
+  *#activity(view: View | undefined): Task<Activity> {
+    const { traces, range, ends } = yield* this.#select(view === undefined ? {} : { view });
+    return (yield* loadActivity(traces, { range, ends, bucketUs: bucketWidth({}, ends) })).result();
+  }
+
+  /** Equal questions share one answer until a summary changes, even while that answer is still being computed. */
+  async #answer<Answer>(question: object, compute: Task<Answer>): Promise<Answer> {
     const key = JSON.stringify(question);
     const version = await this.#source.version();
     const known = this.#answers.get(key);
-    const kept = known?.version === version ? known : { version, value: compute() };
-    this.#answers.set(key, kept);
+    const cached = known?.version === version ? known : { version, answer: this.#source.run(compute) };
+    this.#answers.set(key, cached);
     try {
-      return (await kept.value) as Answer;
+      return (await cached.answer) as Answer;
     } catch (error) {
       this.#answers.delete(key);
       throw error;
     }
   }
 
-  async #select(query: StatisticsQuery) {
+  *#select(query: StatisticsQuery) {
     const range = rangeOf(query);
-    const { channel, view } = query;
-    const selected = await this.#source.select({ ...(channel !== undefined && { channel }), ...(view && { view }) });
-    const ends = await selected.ends({ ...range, from: Math.max(0, range.from) });
-    return { selected, range, ends };
+    const traces = this.#source.select(selectionOf(query));
+    const ends = yield* complete(traces.ends({ ...range, from: Math.max(0, range.from) }));
+    return { traces, range, ends };
   }
 }
+
+const selectionOf = ({ channel, view }: StatisticsQuery): Selection => ({
+  ...(channel !== undefined && { channel }),
+  ...(view && { view }),
+});
 
 function endsWith(stored: Ends | null, { counts }: ExpiredCounts): Ends | null {
   const times = [stored?.first, stored?.last, counts[0]?.at, counts.at(-1)?.at].filter((time) => time !== undefined);

@@ -34,13 +34,20 @@ export class Sum {
     }
   }
 
-  /** Returns the number of its terms. */
+  /** Returns the number of terms that were added. */
   addStored(stored: StoredSum): number {
     const entries = JSON.parse(typeof stored === 'string' ? stored : zstdDecompressSync(stored).toString()) as Entry[];
     for (const [term, count, first = NO_TIME, length = 0] of entries) {
       addTally(this.#tallies, term, { count, first, last: first + length });
     }
     return entries.length;
+  }
+
+  /** Returns the number of terms that were added. */
+  addSum(other: Sum): number {
+    const tallies = other.tallies();
+    tallies.forEach((tally, term) => addTally(this.#tallies, term, tally));
+    return tallies.size;
   }
 
   tallies(): ReadonlyMap<string, Tally> {

@@ -1,8 +1,9 @@
 import { randomInt } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { TimeRange } from '../../core/statistics/slices.ts';
+import { byTime, gapsIn } from '../../core/sums/coverRanges.ts';
 import type { Parts } from '../parts.ts';
-import { byTime, type Column, documentId, documentsOf, gapsIn, type Period, startedIn, summariesIn } from './period.ts';
+import { type Column, documentId, documentsOf, type Period, startedIn, summariesIn } from './period.ts';
 import { type SummedTrace, sumsOfParts, sumsOfTraces } from './periodSums.ts';
 import { summedTraces } from './summedTraces.ts';
 

@@ -28,15 +28,6 @@ export const summariesIn = (periods: readonly Period[]): number =>
   periods.reduce((sum, { summaries }) => sum + summaries, 0);
 
 export const startedIn = ({ from, to }: TimeRange): Clause => ({ range: { started: { gte: from, lt: to } } });
-export const overlap = (a: TimeRange, b: TimeRange): boolean => a.from < b.to && b.from < a.to;
-export const byTime = (a: TimeRange, b: TimeRange): number => a.from - b.from;
 
 /** The summaries that depend on the clock. No sum includes them. */
 export const UNSETTLED = anyOf([{ exists: { field: 'until' } }, { exists: { field: 'from' } }]);
-
-/** What the periods leave of a range that contains them. @param periods ascending */
-export function gapsIn(range: TimeRange, periods: readonly TimeRange[]): TimeRange[] {
-  return [range.from, ...periods.map(({ to }) => to)]
-    .map((from, n) => ({ from, to: periods[n]?.from ?? range.to }))
-    .filter(({ from, to }) => from < to);
-}

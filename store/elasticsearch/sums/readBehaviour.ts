@@ -9,8 +9,8 @@ import { ValidPeriods } from './validPeriods.ts';
 export async function behaviourPeriods({ cluster, sumIndex }: Parts): Promise<SummedPeriod[]> {
   const { directory } = await sumIndex.directory();
   const valid = await new ValidPeriods(cluster, sumIndex).byContentsToo(directory);
-  const periods = await sumIndex.descend(valid, async (level) =>
-    Object.groupBy(level, ({ columns }) => (columns.includes('behaviour') ? 'taken' : 'opened')),
+  const periods = await sumIndex.widest(valid, async (level) =>
+    level.filter(({ columns }) => columns.includes('behaviour')),
   );
   return periods.map(({ from, to, id }) => ({ from: from / 1000, to: to / 1000, stamp: id }));
 }

@@ -1,8 +1,10 @@
 import { LRUCache } from 'lru-cache';
 import { inBatches } from '#base/inBatches.ts';
+import { coverRanges, type PeriodLevels, SINCE_1970 } from '../../core/sums/coverRanges.ts';
+import { runAsync } from '../../core/task.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Positions } from '../unread.ts';
-import { byTime, documentId, type Period } from './period.ts';
+import { documentId, type Period } from './period.ts';
 
 const DIRECTORY_ID = 'directory';
 const AT_ONCE = 250;
@@ -79,20 +81,33 @@ export class SumIndex {
     return ids.map((id) => found.get(id));
   }
 
-  /** The widest periods that `choose` takes, ascending. It gets one level at a time, and returns those whose parts it wants next. */
-  async descend(
+  /** Returns the periods from which these periods were joined. */
+  async partsOf(periods: readonly Period[]): Promise<Period[]> {
+    const joined = periods.filter(({ columns }) => columns.includes('parts'));
+    const parts = await this.read(joined.map(({ id }) => documentId(id, 'parts')));
+    return parts.flatMap((data = '[]') => JSON.parse(data) as Period[]);
+  }
+
+  /** The first level has the roots, and each further level has the parts of the periods that were rejected. */
+  levels<Described extends Period>(
     roots: readonly Period[],
-    choose: (level: readonly Period[]) => Promise<{ readonly taken?: Period[]; readonly opened?: Period[] }>,
-  ): Promise<Period[]> {
-    const levels: Period[][] = [];
-    for (let level = roots; level.length > 0; ) {
-      const { taken = [], opened = [] } = await choose(level);
-      levels.push(taken);
-      const joined = opened.filter(({ columns }) => columns.includes('parts'));
-      const parts = await this.read(joined.map(({ id }) => documentId(id, 'parts')));
-      level = parts.flatMap((data = '[]') => JSON.parse(data) as Period[]);
-    }
-    return levels.flat().toSorted(byTime);
+    describe: (period: Period) => Described,
+  ): PeriodLevels<Described> {
+    return {
+      level: async (depth, _gaps, rejected) => {
+        const periods = depth === 0 ? roots : await this.partsOf(rejected);
+        return periods.length === 0 ? null : periods.map(describe);
+      },
+    };
+  }
+
+  /** Returns the widest periods that `choose` accepts among the roots and their parts, in ascending order. */
+  async widest(
+    roots: readonly Period[],
+    choose: (level: readonly Period[]) => Promise<readonly Period[]>,
+  ): Promise<readonly Period[]> {
+    const levels = this.levels(roots, (period) => period);
+    return (await runAsync(coverRanges(levels, [SINCE_1970], choose))).periods;
   }
 
   async write(documents: ReadonlyMap<string, string>): Promise<void> {

@@ -22,13 +22,13 @@ export class ValidPeriods {
   }
 
   /** A new or changed summary has a later revision. Without one, a summary that was deleted or has moved away lowers the count. */
-  async bySummaries({ roots, revision }: Directory): Promise<Period[]> {
+  async bySummaries({ roots, revision }: Directory): Promise<readonly Period[]> {
     await this.#cluster.show(this.#cluster.names.traces);
     return this.#without(roots, { range: { revision: { gt: revision } } });
   }
 
   /** Contents have no revision. New and masked ones have later sequence numbers, and retention deletes the oldest first. */
-  async byContentsToo(directory: Directory): Promise<Period[]> {
+  async byContentsToo(directory: Directory): Promise<readonly Period[]> {
     const cluster = this.#cluster;
     let periods = await this.bySummaries(directory);
     await cluster.show(cluster.names.contents);
@@ -54,16 +54,15 @@ export class ValidPeriods {
   }
 
   /** @param test whether each period holds, and with it all its parts */
-  async where(periods: readonly Period[], test: (level: readonly Period[]) => Promise<boolean[]>): Promise<Period[]> {
-    return this.#index.descend(periods, async (level) => {
+  async where(periods: readonly Period[], test: (level: readonly Period[]) => Promise<boolean[]>): Promise<readonly Period[]> {
+    return this.#index.widest(periods, async (level) => {
       const holds = await test(level);
-      const groups = Object.groupBy(level, (_, n) => (holds[n] ? 'taken' : 'opened'));
-      groups.opened?.forEach((period) => this.outdated.push(period));
-      return groups;
+      level.filter((_, n) => !holds[n]).forEach((period) => this.outdated.push(period));
+      return level.filter((_, n) => holds[n]);
     });
   }
 
-  async #without(periods: readonly Period[], changed: Clause): Promise<Period[]> {
+  async #without(periods: readonly Period[], changed: Clause): Promise<readonly Period[]> {
     const { traces: index } = this.#cluster.names;
     return this.where(periods, async (level) => {
       const holds: boolean[] = [];

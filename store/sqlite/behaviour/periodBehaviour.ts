@@ -16,8 +16,8 @@ import { runSync, type Task } from '../../core/task.ts';
 import { storedContentsOf } from '../contents.ts';
 import type { Parts } from '../parts.ts';
 import { rowsOf } from '../rows.ts';
-import { coverRange, type RangeReader, TERM_WORK } from '../sums/coverRange.ts';
 import { IN_RANGE } from '../sums/pieces.ts';
+import { IN_LEVEL, type PartReader, readParts, storedPeriods, TERM_WORK } from '../sums/storedPeriods.ts';
 import type { Level } from '../sums/sumTables.ts';
 import { ID_TEXT } from '../txId.ts';
 import { decodeBehaviour, encodeBehaviour, type Presence } from '../../core/sums/behaviourCodec.ts';
@@ -34,7 +34,7 @@ const COLUMNS = ['started', 'shape', 'block', 'deletions', ID_TEXT].map((one) =>
 type OpenAct = { -readonly [Name in keyof Act]: Act[Name] };
 
 /** Adds up what clients did in one period. */
-export class PeriodBehaviour implements RangeReader {
+export class PeriodBehaviour implements PartReader {
   readonly #parts: Parts;
   readonly #presences = new Map<string, Presence>();
   #hours: Hour[] = [];
@@ -49,7 +49,9 @@ export class PeriodBehaviour implements RangeReader {
     if (period.from < 0) {
       return null;
     }
-    for (const work of coverRange(this.#parts.db, finer, period, PIECE, this)) {
+    const { db } = this.#parts;
+    const shorter = storedPeriods(db, finer, `behaviour_sum WHERE ${IN_LEVEL}`);
+    for (const work of readParts(db, shorter, period, PIECE, this)) {
       if (this.#entries > 2 * MAX_ENTRIES && !this.#join()) {
         return null;
       }

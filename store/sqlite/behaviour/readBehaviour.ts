@@ -1,30 +1,22 @@
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { View } from '#trace/search/view.ts';
 import { shownBehaviour } from '../../core/sums/behaviour.ts';
+import { decodeBehaviour } from '../../core/sums/behaviourCodec.ts';
+import { coverRanges, SINCE_1970 } from '../../core/sums/coverRanges.ts';
+import { load, runSync } from '../../core/task.ts';
 import type { Parts } from '../parts.ts';
 import { UnsettledTimes } from '../statistics/unsettledTimes.ts';
-import type { Level } from '../sums/sumTables.ts';
-import { decodeBehaviour } from '../../core/sums/behaviourCodec.ts';
+import { IN_LEVEL, storedPeriods } from '../sums/storedPeriods.ts';
 
-/** Requires a snapshot. */
+/** Returns the widest periods that have sums of behaviour and no unsettled traces. Requires a snapshot. */
 export function behaviourPeriods({ db, counts }: Parts): SummedPeriod[] {
-  const unsettled = new UnsettledTimes(db);
-  const sql = 'SELECT start, stamp FROM behaviour_sum WHERE width = ? AND start >= ? AND start < ? ORDER BY start';
-  function* within([level, ...finer]: readonly Level[], from: number, to: number): Generator<SummedPeriod> {
-    if (level === undefined || from === to) {
-      return;
-    }
-    let gap = from;
-    for (const [start, stamp] of db.all(sql, level.width, from, to) as [number, number][]) {
-      if (!unsettled.isAnyIn({ from: start, to: start + level.width })) {
-        yield* within(finer, gap, start);
-        gap = start + level.width;
-        yield { from: start / 1000, to: gap / 1000, stamp };
-      }
-    }
-    yield* within(finer, gap, to);
-  }
-  return [...within(counts.levels, 0, Infinity)];
+  const hasUnsettled = new UnsettledTimes(db).currentTest();
+  const levels = storedPeriods(db, counts.levels, `behaviour_sum WHERE ${IN_LEVEL}`);
+  const { periods } = runSync(
+    coverRanges(levels, [SINCE_1970], (candidates) => load(candidates.filter((period) => !hasUnsettled(period)))),
+  );
+  const sql = 'SELECT stamp FROM behaviour_sum WHERE width = ? AND start = ?';
+  return periods.map(({ from, to }) => ({ from: from / 1000, to: to / 1000, stamp: db.number(sql, to - from, from) }));
 }
 
 /** Requires a snapshot. */

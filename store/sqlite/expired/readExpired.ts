@@ -1,11 +1,11 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
-import type { ExpiredCounts, Selection, TimedCount } from '../../core/statistics/traceSource.ts';
+import type { ExpiredCounts, TimedCount } from '../../core/statistics/traceSource.ts';
 import { type StoredSum, Sum } from '../../core/sums/sum.ts';
 import type { Task } from '../../core/task.ts';
 import type { Parts } from '../parts.ts';
-import type { SelectedSums } from '../statistics/selectedSums.ts';
-import { TERM_WORK } from '../sums/coverRange.ts';
+import type { Selector } from '../statistics/selector.ts';
+import { TERM_WORK } from '../sums/storedPeriods.ts';
 import { IN_RANGE, piecesOf } from '../sums/pieces.ts';
 import type { ExpiredKind } from './countExpired.ts';
 import { HOUR_US } from './expiredTables.ts';
@@ -18,15 +18,15 @@ const TRACES_AT_ONCE = 2000;
 /** The counts of the hours that begin in a range. */
 export function* readExpired(
   { db }: Parts,
-  { view }: Selection,
-  sums: SelectedSums,
+  selector: Selector,
   range: TimeRange,
 ): Task<ExpiredCounts> {
+  const { view } = selector.selection;
   const kinds = new Map<string, ExpiredKind>();
   const counts: TimedCount[] = [];
   for (const { from, to } of piecesOf(db, HOURS, range, HOURS_AT_ONCE)) {
     const rows = db.all(`SELECT * FROM ${HOURS} ORDER BY started`, from, to) as [number, string, StoredSum][];
-    for (const [at, , stored] of rows.filter(([, channel]) => sums.selectsChannel(channel))) {
+    for (const [at, , stored] of rows.filter(([, channel]) => selector.selectsChannel(channel))) {
       const sum = new Sum();
       yield ROW_WORK + TERM_WORK * sum.addStored(stored);
       for (const [term, { count }] of sum.tallies()) {
@@ -43,7 +43,7 @@ export function* readExpired(
 /** Calls `use` for each selected summary that `expired_sum` counts already. */
 export function* eachReread(
   parts: Parts,
-  sums: SelectedSums,
+  selector: Selector,
   range: TimeRange,
   use: (trace: TimedCount) => void,
 ): Task {
@@ -52,7 +52,7 @@ export function* eachReread(
     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE summary.tx IN (SELECT tx FROM ${reread})`;
   for (const { from, to } of piecesOf(parts.db, reread, range, TRACES_AT_ONCE)) {
     const rows = parts.db.all(sql, parts.now(), from, to) as [number, number][];
-    for (const [at, shape] of rows.filter(([, key]) => sums.selectsShape(key))) {
+    for (const [at, shape] of rows.filter(([, key]) => selector.selectsShape(key))) {
       use({ at, kind: parts.meanings.kindOf(shape), count: 1 });
     }
     yield TERM_WORK * rows.length;

@@ -1,7 +1,9 @@
 import { conditionOf } from '../../core/searchQuery.ts';
 import { type DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
-import { slicesOf, type TimeRange } from '../../core/statistics/slices.ts';
-import type { Buckets, Selection } from '../../core/statistics/traceSource.ts';
+import type { SliceReader } from '../../core/statistics/rangeCache.ts';
+import type { TimeRange } from '../../core/statistics/slices.ts';
+import type { Selection } from '../../core/statistics/traceSource.ts';
+import { runsOf } from '../../core/sums/coverRanges.ts';
 import type { Task } from '../../core/task.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import type { Parts } from '../parts.ts';
@@ -10,8 +12,7 @@ import { BY_START, IN_RANGE, piecesOf } from '../sums/pieces.ts';
 import { DEPTHS, MIN_DEPTH } from '../sums/sumTables.ts';
 import { isAnyUnsettled, NOT_UNSETTLED } from '../unsettled.ts';
 import { SampleLoading } from './sampleLoading.ts';
-import { rangesOf, selectsAll } from './selectedSums.ts';
-import type { KeptFigures } from './keptFigures.ts';
+import { selectsAll } from './selector.ts';
 
 /** The work of decoding a summary. */
 const TRACE_WORK = 10;
@@ -30,32 +31,15 @@ interface Wanted {
 /** Some rows for `FROM`, with a `WHERE`, and the work of finding them. */
 type Candidates = Sql & { readonly work: number };
 
-/** A sample for each slice of time. Neighbours that are not kept are read together. */
-export function* readSamples(
-  parts: Parts,
-  kept: KeptFigures,
-  buckets: Buckets,
-  wanted: Omit<Wanted, 'range'>,
-): Task<DurationSample[]> {
-  const intervals = rangesOf(buckets)
-    .filter(({ from, to }) => from < to)
-    .map(({ from, to }) => ({ from, to, traces: 0, version: '' }));
-  const slices = slicesOf([...intervals], buckets.bucketUs);
-  const slots = slices.map((slice) => kept.slot<DurationSample>([wanted.size, wanted.selection], slice));
-  const samples: DurationSample[] = [];
-  while (samples.length < slices.length) {
-    const first = samples.length;
-    const next = slots.findIndex(({ known }, n) => n >= first && known !== undefined);
-    if (next === first) {
-      samples.push(slots[first]!.known!);
-      continue;
+/** Reads a sample for each slice. Adjacent slices are read together, because each read passes several tables or all selected shapes. */
+export function sampleReader(parts: Parts, wanted: Omit<Wanted, 'range'>): SliceReader<DurationSample> {
+  return function* (slices, use) {
+    for (const run of runsOf(slices)) {
+      const range = { from: run[0]!.from, to: run.at(-1)!.to };
+      const samples = yield* readSlices(parts, run, { ...wanted, range });
+      samples.forEach((sample, n) => use(run[n]!, sample));
     }
-    const lacking = slices.slice(first, next === -1 ? undefined : next);
-    const range = { from: lacking[0]!.from, to: lacking.at(-1)!.to };
-    const read = yield* readSlices(parts, lacking, { ...wanted, range });
-    samples.push(...read.map((sample, n) => slots[first + n]!.keep(sample, sample.bytes)));
-  }
-  return samples;
+  };
 }
 
 /** Reads the durations of the chosen traces, without passing all others of a long history. */

@@ -16,7 +16,12 @@ export class UnsettledTimes {
     this.#db = db;
   }
 
-  isAnyIn({ from, to }: TimeRange): boolean {
+  isAnyIn(range: TimeRange): boolean {
+    return this.currentTest()(range);
+  }
+
+  /** Returns `isAnyIn` for the current snapshot, to test many ranges without further queries. */
+  currentTest(): (range: TimeRange) => boolean {
     const version = writeVersion(this.#db);
     if (version !== this.#version) {
       const sql = `SELECT started / ${SECOND} FROM unsettled UNION
@@ -24,8 +29,8 @@ export class UnsettledTimes {
       this.#seconds = this.#db.all(sql).flat() as number[];
       this.#version = version;
     }
-    return this.#seconds.some(
-      (second) => second >= Math.trunc(from / SECOND) && second <= Math.trunc((to - 1) / SECOND),
-    );
+    const seconds = this.#seconds;
+    return ({ from, to }) =>
+      seconds.some((second) => second >= Math.trunc(from / SECOND) && second <= Math.trunc((to - 1) / SECOND));
   }
 }

@@ -3,7 +3,7 @@ import { audienceOf } from '#trace/search/view.ts';
 import { callKey, kindOf, type TraceKind } from '../../core/statistics/traceCounts.ts';
 import { activityTerms, callTerm, nodeTerm } from '../../core/sums/terms.ts';
 import type { Shapes } from '../shapes.ts';
-import type { CountedRow } from './coverRange.ts';
+import type { CountedRow } from './eachSummary.ts';
 import { type Measure, NO_TIME, type Sum, type Terms } from '../../core/sums/sum.ts';
 
 /** A term of `kinds` as JSON. */
@@ -53,6 +53,11 @@ export class Meanings {
 
   constructor(shapes: Shapes) {
     this.#shapes = shapes;
+  }
+
+  /** Parses a term of the measure `kinds`. */
+  kindOfTerm(term: string): SummedKind {
+    return this.#kind(term);
   }
 
   /** Adds a summary to a sum. */

@@ -1,7 +1,8 @@
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Parts } from '../parts.ts';
-import { coverRange, eachSummary, type RangeReader, TERM_WORK } from './coverRange.ts';
+import { eachSummary } from './eachSummary.ts';
 import { BY_START } from './pieces.ts';
+import { IN_LEVEL, type PartReader, readParts, storedPeriods, TERM_WORK } from './storedPeriods.ts';
 import { MEASURES, type StoredSum, Sum } from '../../core/sums/sum.ts';
 import type { Task } from '../../core/task.ts';
 import type { Level } from './sumTables.ts';
@@ -25,7 +26,7 @@ interface Group {
 }
 
 /** Adds up one period, for each channel and for each of its audiences. */
-export class PeriodSums implements RangeReader {
+export class PeriodSums implements PartReader {
   readonly #parts: Parts;
   readonly #channels = new Map<string, Group>();
   /** Null once there are too many. */
@@ -37,7 +38,9 @@ export class PeriodSums implements RangeReader {
 
   /** No rows if there are too many terms. */
   *rowsOf(period: TimeRange, finer: readonly Level[]): Task<SumRow[]> {
-    for (const work of coverRange(this.#parts.db, finer, period, PIECE, this)) {
+    const { db } = this.#parts;
+    const shorter = storedPeriods(db, finer, `period_sum WHERE ${IN_LEVEL}`);
+    for (const work of readParts(db, shorter, period, PIECE, this)) {
       if (termsIn(this.#channels.values()) > MAX_TERMS) {
         return [];
       }
@@ -54,9 +57,12 @@ export class PeriodSums implements RangeReader {
     return rows;
   }
 
-  period(width: number, start: number): number {
+  period(width: number, start: number): number | null {
     const sql = `SELECT audience, channel, ${MEASURES.join()} FROM period_sum WHERE width = ? AND start = ?`;
     const rows = this.#parts.db.all(sql, width, start) as SumRow[];
+    if (rows.length === 0) {
+      return null;
+    }
     if (rows.every(([audience]) => audience === WHOLE)) {
       this.#audiences = null;
     }

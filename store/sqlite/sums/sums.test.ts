@@ -20,9 +20,11 @@ import {
 import { partlyLogged } from '../../conformance/partlyLogged.ts';
 import { ActivityTotals } from '../../core/statistics/activityTotals.ts';
 import { percentilesOf, sampleBound } from '../../core/statistics/durationSample.ts';
+import { loadActivity, loadCounts, loadSamples } from '../../core/statistics/loadFigures.ts';
 import { bucketAt, rangeOf } from '../../core/statistics/slices.ts';
 import { callKey, kindOf, recordOf, TraceCounts } from '../../core/statistics/traceCounts.ts';
 import { TraceStatistics } from '../../core/statistics/traceStatistics.ts';
+import type { Task } from '../../core/task.ts';
 import { Appender } from '../append.ts';
 import { stepBackfill } from '../migrations/backfill.ts';
 import { continueBackfills, countsBackfill } from '../migrations/continueBackfills.ts';
@@ -142,16 +144,17 @@ async function expectCounted(store: Store, query: StatisticsQuery): Promise<void
   const { from: _from, to: _to, bucketUs = 16_000_000, ...selection } = query;
   const { counts, activity, traces } = countSummaries(store, query, bucketUs);
   const range = rangeOf(query);
-  const selected = await store.source.select(selection);
-  const ends = await selected.ends({ ...range, from: Math.max(0, range.from) });
+  const run = async <T>(task: Task<T>) => store.source.run(task);
+  const selected = store.source.select(selection);
+  const ends = await run(selected.ends({ ...range, from: Math.max(0, range.from) }));
   const times = traces.map(({ started }) => started).filter((started) => started >= 0);
   expect(ends).toEqual(times.length === 0 ? null : { first: Math.min(...times), last: Math.max(...times) });
-  const figures = await selected.within({ range, ends, bucketUs });
-  expect(await figures.counts()).toEqual(counts);
-  expect((await figures.activity()).result()).toEqual(activity);
-  expect(await store.source.countStates(query)).toEqual(recordOf(counts.states.totals()));
+  const buckets = { range, ends, bucketUs };
+  expect(await run(loadCounts(selected, buckets))).toEqual(counts);
+  expect((await run(loadActivity(selected, buckets))).result()).toEqual(activity);
+  expect(await new TraceStatistics(store.source).countStates(query)).toEqual(recordOf(counts.states.totals()));
   for (const every of [1, 8, 32]) {
-    const samples = await figures.samples({ every, everyWithBlock: every });
+    const samples = await run(loadSamples(selected, buckets, { every, everyWithBlock: every }));
     expect(samples.reduce((sum, sample) => sum + sample.traces, 0)).toBe(
       traces.filter(({ tie }) => tie < sampleBound(every)).length,
     );
