@@ -1,3 +1,4 @@
+import { cellsOf, DELIMITERS, MAX_CELLS } from '#base/readCsv.ts';
 import type { Wrapper } from './wrapper.ts';
 
 /** Rows of a CSV export from a spreadsheet or log service. The line is in one cell, with doubled quotation marks. */
@@ -48,46 +49,4 @@ export function cellNamed(saved: string): Wrapper | undefined {
   return saved.startsWith(NAMED) && DELIMITERS.some((one) => one === delimiter) && at >= 0 && at < MAX_CELLS
     ? cellAt(delimiter, at)
     : undefined;
-}
-
-export const DELIMITERS = [',', ';', '\t'] as const;
-const MAX_CELLS = 256;
-
-/**
- * Splits a row into cells; undefined if a quotation mark is not closed. An unquoted cell may contain the delimiter, so the last cell
- * contains the rest.
- */
-export function cellsOf(line: string, delimiter: string): string[] | undefined {
-  const cells: string[] = [];
-  let at = 0;
-  while (at <= line.length && cells.length < MAX_CELLS) {
-    if (line.charCodeAt(at) === 34) {
-      const end = endOfQuoted(line, at + 1);
-      if (end === -1) {
-        return undefined;
-      }
-      cells.push(line.slice(at + 1, end).replaceAll('""', '"'));
-      at = end + 1;
-      if (at < line.length && line[at] !== delimiter) {
-        return undefined;
-      }
-      at += 1;
-    } else {
-      const end = line.indexOf(delimiter, at);
-      cells.push(line.slice(at, end === -1 ? undefined : end));
-      if (end === -1) {
-        break;
-      }
-      at = end + 1;
-    }
-  }
-  return cells;
-}
-
-function endOfQuoted(line: string, from: number): number {
-  let at = line.indexOf('"', from);
-  while (at !== -1 && line.charCodeAt(at + 1) === 34) {
-    at = line.indexOf('"', at + 2);
-  }
-  return at;
 }

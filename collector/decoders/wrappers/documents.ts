@@ -1,8 +1,8 @@
 import { isObject } from '#base/json.ts';
+import { DELIMITERS, type StrictRow, strictRows } from '#base/readCsv.ts';
 import { CustomFormat } from '../fabricLog/customFormat.ts';
 import { chooseDecoder, isKnownLine } from '../registry.ts';
 import { unbrokenLines } from './brokenLines.ts';
-import { cellsOf, DELIMITERS } from './cells.ts';
 import { type Json, parseObject } from './entryFields.ts';
 import { insideObject } from './objects.ts';
 import { isNewestFirst, oldestFirst } from './rowOrder.ts';
@@ -135,7 +135,7 @@ function csvRows(text: string): Rows | undefined {
     return undefined;
   }
   for (const delimiter of DELIMITERS) {
-    const sample = records(text, delimiter, SAMPLE).filter((row) => typeof row !== 'string');
+    const sample = strictRows(text, delimiter, SAMPLE).filter((row) => typeof row !== 'string');
     const [first] = sample;
     if (first === undefined || (first.length < 2 && !text.startsWith('"'))) {
       continue;
@@ -146,7 +146,7 @@ function csvRows(text: string): Rows | undefined {
     const isHeader = !first.some(isEntry);
     const names = isHeader ? first : isPapertrail(first) ? PAPERTRAIL : [];
     const nameAt = (at: number) => names[at] ?? `column${at}`;
-    const rows = records(text, delimiter);
+    const rows = strictRows(text, delimiter);
     if (!readsMore(rows, first.length)) {
       continue;
     }
@@ -165,7 +165,7 @@ function csvRows(text: string): Rows | undefined {
  * Returns whether the text is better read as a table than line by line. A single column gains nothing over that, so any entry outside
  * its cells shows that the quotation marks have another cause.
  */
-function readsMore(rows: readonly Row[], columns: number): boolean {
+function readsMore(rows: readonly StrictRow[], columns: number): boolean {
   const outside = rows.filter((row) => typeof row === 'string' && isKnownLine(row)).length;
   return outside === 0 || (columns > 1 && outside * 2 < rows.length);
 }
@@ -183,48 +183,3 @@ function isPapertrail(cells: readonly string[]): boolean {
 function isEntry(line: string): boolean {
   return chooseDecoder(line) !== null;
 }
-
-/** The cells of a row, or a line that does not start a valid row. */
-type Row = readonly string[] | string;
-
-/** Splits a table into rows. Quoted cells may contain line feeds. A stray quotation mark only affects its own line. */
-function records(text: string, delimiter: string, max = Infinity): Row[] {
-  const rows: Row[] = [];
-  for (let at = 0; at < text.length && rows.length < max; ) {
-    let end = endOfLine(text, at);
-    const line = text.slice(at, end).replace(/\r$/, '');
-    let cells = cellsOf(line, delimiter);
-    if (cells === undefined) {
-      const rowEnd = endOfQuotes(text, at);
-      const row = text.slice(at, rowEnd).replaceAll(/\r(?=\n|$)/g, '');
-      cells = cellsOf(row, delimiter);
-      end = cells === undefined ? end : rowEnd;
-    }
-    if (line !== '') {
-      rows.push(cells ?? line);
-    }
-    at = end + 1;
-  }
-  return rows;
-}
-
-function endOfLine(text: string, from: number): number {
-  const feed = text.indexOf('\n', from);
-  return feed === -1 ? text.length : feed;
-}
-
-/** Returns the end of the first line at which all quotation marks since `from` are closed. */
-function endOfQuotes(text: string, from: number): number {
-  const limit = Math.min(text.length, from + MAX_ROW);
-  let isOpen = false;
-  for (let at = from; at < limit; at++) {
-    if (text[at] === '"') {
-      isOpen = !isOpen;
-    } else if (text[at] === '\n' && !isOpen) {
-      return at;
-    }
-  }
-  return limit;
-}
-
-const MAX_ROW = 1_000_000;

@@ -1,5 +1,5 @@
+import { cellsOf, DELIMITERS } from '#base/readCsv.ts';
 import { wholeLineFields } from '../fabricLog/logfmt.ts';
-import { cellsOf, DELIMITERS } from './cells.ts';
 import type { Wrapper } from './wrapper.ts';
 
 /**

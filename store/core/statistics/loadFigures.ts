@@ -114,7 +114,9 @@ function sumReader(
 ): SliceReader<BucketSums> {
   return function* (slices, use) {
     const sums = slices.map(() => new BucketSums(bucketUs));
-    const unread = new Map(slices.flatMap(({ intervals }, n) => intervals.map((period) => [period, sums[n]!] as const)));
+    const unread = new Map(
+      slices.flatMap(({ intervals }, n) => intervals.map((period) => [period, sums[n]!] as const)),
+    );
     const add = (period: Interval, stored: readonly StoredSum[]) => {
       const sum = unread.get(period)!.at(period.from);
       unread.delete(period);

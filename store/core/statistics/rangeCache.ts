@@ -65,7 +65,11 @@ export class RangeCache {
       const position = this.#changes.position(slice);
       const entry = this.#entries.get(keyOf(slice));
       positions.set(slice, position);
-      if (position !== null && entry?.version === slice.version && !this.#changes.mayHaveChanged(entry.position, slice)) {
+      if (
+        position !== null &&
+        entry?.version === slice.version &&
+        !this.#changes.mayHaveChanged(entry.position, slice)
+      ) {
         entry.position = position;
         found.set(slice, entry.figures as Figures);
       }

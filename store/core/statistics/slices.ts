@@ -109,7 +109,9 @@ export function slicesOf<Part extends Interval>(
     tracesIn(parts) <= MAX_SLICE_TRACES;
   const divide = (all: readonly Part[], width: number): Slice<Part>[] =>
     [...Map.groupBy(all, ({ from }) => bucketAt(from, width))].flatMap(([window, parts]) =>
-      width <= MIN_SLICE_BUCKETS * bucketUs || isStable(window, width, parts) ? sliceOf(parts) : divide(parts, width / 2),
+      width <= MIN_SLICE_BUCKETS * bucketUs || isStable(window, width, parts)
+        ? sliceOf(parts)
+        : divide(parts, width / 2),
     );
   return divide(intervals, MAX_SLICE_BUCKETS * bucketUs);
 }

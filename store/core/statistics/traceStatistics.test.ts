@@ -12,7 +12,13 @@ import type { TraceSource } from './traceSource.ts';
 import { TraceStatistics } from './traceStatistics.ts';
 
 const BUCKET_US = 10;
-const VALID: TraceKind = { code: 'VALID', state: 'valid', findings: [], starter: null, origin: originKey(null, null, null) };
+const VALID: TraceKind = {
+  code: 'VALID',
+  state: 'valid',
+  findings: [],
+  starter: null,
+  origin: originKey(null, null, null),
+};
 
 const intervalsOf = (first: number, end: number): Interval[] =>
   Array.from({ length: end - first }, (_, n) => {
@@ -67,7 +73,9 @@ function setUp(maxBytes = 2 ** 20, maxRuns = Infinity) {
       maxRuns,
       periods: async () => ({
         level: (depth, gaps) =>
-          load(state.levels[depth]?.filter(({ from }) => gaps.some((gap) => from >= gap.from && from < gap.to)) ?? null),
+          load(
+            state.levels[depth]?.filter(({ from }) => gaps.some((gap) => from >= gap.from && from < gap.to)) ?? null,
+          ),
       }),
       async readSums(_measure, periods, add) {
         for (const period of periods.filter((one) => !state.deleted.includes(one))) {

@@ -126,7 +126,9 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
   }
 
   scanCalls({ gaps }: Unsummed): SliceReader<TraceCounts> {
-    return this.#reader(gaps, async (traces, slice) => checked(callsOf(traces, this.#context.blockEdges), traces, slice));
+    return this.#reader(gaps, async (traces, slice) =>
+      checked(callsOf(traces, this.#context.blockEdges), traces, slice),
+    );
   }
 
   scanActivity({ gaps }: Unsummed): SliceReader<ActivityTotals> {

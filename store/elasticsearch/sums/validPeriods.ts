@@ -54,7 +54,10 @@ export class ValidPeriods {
   }
 
   /** @param test whether each period holds, and with it all its parts */
-  async where(periods: readonly Period[], test: (level: readonly Period[]) => Promise<boolean[]>): Promise<readonly Period[]> {
+  async where(
+    periods: readonly Period[],
+    test: (level: readonly Period[]) => Promise<boolean[]>,
+  ): Promise<readonly Period[]> {
     return this.#index.widest(periods, async (level) => {
       const holds = await test(level);
       level.filter((_, n) => !holds[n]).forEach((period) => this.outdated.push(period));

@@ -13,7 +13,13 @@ import {
   withoutBuckets,
 } from '../../core/statistics/slices.ts';
 import { TraceCounts } from '../../core/statistics/traceCounts.ts';
-import type { ExpiredCounts, SelectedTraces, Selection, TimedCount, Unsummed } from '../../core/statistics/traceSource.ts';
+import type {
+  ExpiredCounts,
+  SelectedTraces,
+  Selection,
+  TimedCount,
+  Unsummed,
+} from '../../core/statistics/traceSource.ts';
 import { BucketSums } from '../../core/sums/bucketSums.ts';
 import type { PeriodLevels } from '../../core/sums/coverRanges.ts';
 import type { Measure, StoredSum } from '../../core/sums/sum.ts';

@@ -1,4 +1,4 @@
-import { type CsvRow, readCsv, SEPARATORS } from './readCsv.ts';
+import { type CsvRow, DELIMITERS, readCsv } from '#base/readCsv.ts';
 import { kindOf, kindOfName } from './registerItem.ts';
 
 /** Headings of the columns, in lower case and without spaces, hyphens and the like. */
@@ -47,8 +47,8 @@ const MAX_TITLE_ROWS = 20;
 
 /** Finds the table below the first row whose cells are known headings; null if there is none. */
 export function tableWithHeadings(text: string): TableColumns | null {
-  for (const separator of SEPARATORS) {
-    const rows = readCsv(text, separator);
+  for (const delimiter of DELIMITERS) {
+    const rows = readCsv(text, delimiter);
     const at = rows.slice(0, MAX_TITLE_ROWS).findIndex(({ cells }, n) => isHeading(cells, rows[n + 1]?.cells));
     if (at !== -1) {
       return { columns: rows[at]!.cells.map(columnOf), rows: rows.slice(at + 1) };
