@@ -1,6 +1,6 @@
+import { median } from '#base/quantile.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
-import { median } from '#trace/topology/peerSpeeds.ts';
 import type { FromBlock } from '#trace/topology/summaries.ts';
 import type { BatchOutcome, AdviceResult } from './advice.ts';
 import { blocksOf, mean, MVCC, type OrderedTransaction } from './orderedTransaction.ts';
@@ -47,8 +47,10 @@ export function batchAdvice(
     return 'too_few';
   }
   const summaries = timed.map(({ summary }) => summary);
-  const commitUs = median(summaries.flatMap(({ stages }) => stages.commit ?? []));
-  const commitDelayUs = (commitUs ?? 0) + (median(summaries.flatMap(({ stages }) => stages.deliver ?? [])) ?? 0);
+  const commits = summaries.flatMap(({ stages }) => stages.commit ?? []);
+  const deliveries = summaries.flatMap(({ stages }) => stages.deliver ?? []);
+  const commitUs = median(commits, 'higher');
+  const commitDelayUs = (commitUs ?? 0) + (median(deliveries, 'higher') ?? 0);
   const arrivals = timed.toSorted((a, b) => a.arrivedAt - b.arrivedAt);
   const base = replayBatches(arrivals, settings, commitDelayUs);
   if (!isClose(base.blocks, blocks.length)) {
@@ -74,7 +76,7 @@ export function batchAdvice(
   const recorded = { ...outcomeOf(settings), blocks: blocks.length, conflicts: hasCodes ? conflicts : null };
 
   const fills = blocks.map((block) => block.at(-1)!.index + 1);
-  const medianFill = median(fills)!;
+  const medianFill = median(fills, 'higher')!;
   const cutByCount = fills.filter((fill) => fill >= settings.maxMessageCount).length;
   const starts = blocks.map((block) => block.reduce((first, { arrivedAt }) => Math.min(first, arrivedAt), Infinity));
   const intervals = starts.slice(1).map((start, n) => start - starts[n]!);
@@ -84,7 +86,7 @@ export function batchAdvice(
   ).length;
   const isFull = cutByCount >= MIN_FULL_SHARE * blocks.length;
   const alternatives = otherSettings(settings, medianFill, isFull).map(outcomeOf);
-  const isBusy = isFull && commitUs !== null && commitUs >= BUSY * median(intervals)!;
+  const isBusy = isFull && commitUs !== null && commitUs >= BUSY * median(intervals, 'higher')!;
   const recommended = isBusy ? largerBlocks(recorded, alternatives) : shorterTimeout(recorded, alternatives, commitUs);
   if (recommended === undefined) {
     return [];

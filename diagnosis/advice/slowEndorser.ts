@@ -1,4 +1,5 @@
-import { isSlow, MIN_EXCESS_US, median } from '#trace/topology/peerSpeeds.ts';
+import { median } from '#base/quantile.ts';
+import { isSlow, MIN_EXCESS_US } from '#trace/topology/peerSpeeds.ts';
 import type { Trace } from '#trace/trace.ts';
 import type { AdviceOf, AdviceResult } from './advice.ts';
 import { mean } from './orderedTransaction.ts';
@@ -21,8 +22,8 @@ export function slowEndorsers(traces: readonly Endorsed[]): AdviceResult<'slow_e
   }
   return byNode.flatMap(([node, own]): AdviceOf<'slow_endorser'>[] => {
     const slowest = own.filter(({ ownUs, othersUs }) => ownUs > othersUs);
-    const medianUs = Math.round(median(own.map((one) => one.ownUs))!);
-    const othersUs = Math.round(median(own.map((one) => one.othersUs))!);
+    const medianUs = roundedMedian(own.map((one) => one.ownUs));
+    const othersUs = roundedMedian(own.map((one) => one.othersUs));
     const isAlways = slowest.length >= MIN_SLOWEST_SHARE * own.length;
     if (!isAlways || !isSlow({ count: own.length, medianUs, othersUs }, MIN_EXCESS_US.endorse)) {
       return [];
@@ -58,3 +59,5 @@ function comparisonsOf({ channel, txId, edges }: Endorsed) {
     example: { channel, txId },
   }));
 }
+
+const roundedMedian = (values: readonly number[]): number => Math.round(median(values, 'higher')!);

@@ -1,3 +1,4 @@
+import { median } from '#base/quantile.ts';
 import { MINUTE, runsOf } from '../signals/time.ts';
 import type { Moment } from '../signals/timeline.ts';
 import { NOTICE_MS } from './durations.ts';
@@ -19,7 +20,8 @@ export function repetitionsOf<T extends Moment>(all: readonly T[], now: number):
   const gaps = all.slice(1).map(({ at }, index) => ({ index, ms: at - all[index]!.at }));
   return runsOf(gaps, (a, b) => isApart(a.ms, b.ms)).flatMap((run) => {
     const events = all.slice(run[0]!.index, run.at(-1)!.index + 2);
-    const everyMs = run.map(({ ms }) => ms).toSorted((a, b) => a - b)[run.length >> 1]!;
+    const pauses = run.map(({ ms }) => ms);
+    const everyMs = median(pauses, 'higher')!;
     const needed = Math.min(6, Math.max(3, 2 + everyMs / NOTICE_MS));
     const isOpen = now - events.at(-1)!.at <= Math.max(NOTICE_MS, MAX_RATIO * run.at(-1)!.ms);
     return events.length >= needed && everyMs <= 10 * MINUTE ? { events, everyMs, isOpen } : [];

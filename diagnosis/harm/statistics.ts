@@ -1,6 +1,8 @@
-/** Zero without values. */
+import { quantile as quantileOrNull } from '#base/quantile.ts';
+
+/** The thresholds of the checks assume the method `lower`. Returns zero if there are no values. */
 export const quantile = (values: readonly number[], share: number): number =>
-  values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)] ?? 0;
+  quantileOrNull(values, share, 'lower') ?? 0;
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5);
 

@@ -1,3 +1,4 @@
+import { median } from '#base/quantile.ts';
 import { isUnknownNode } from '#trace/record/identity.ts';
 import { commitsOfMost } from '#trace/topology/commitsOfMost.ts';
 import type { BlockWork } from './blockWork.ts';
@@ -147,12 +148,13 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
     ) {
       return;
     }
+    const offsets = run.map(({ offset }) => offset);
     const others = [...last.block.times.keys()].filter((id) => id !== node);
     found.push({
       node,
       comparedWith: others.length === 1 ? others[0]! : null,
       channel,
-      offset: run.map(({ offset }) => offset).toSorted((a, b) => a - b)[run.length >> 1]!,
+      offset: median(offsets, 'higher')!,
       first: first.block.work.number,
       last: last.block.work.number,
       from: first.usual,
@@ -161,8 +163,7 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
     });
   };
   for (const block of timed.filter(({ times }) => times.size > 1)) {
-    const sorted = [...block.times.values()].toSorted((a, b) => a - b);
-    const usual = sorted[(sorted.length - 1) >> 1]!;
+    const usual = median([...block.times.values()])!;
     for (const [node, at] of block.times) {
       const offset = at - usual;
       const isOff = Math.abs(offset) >= MIN_OFFSET_MS;

@@ -1,7 +1,8 @@
+import { quantile } from '#base/quantile.ts';
 import { type Estimator, type Sample, sampleTraces } from '#store/sampleTraces.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { TIMED_STATES } from '#store/core/statistics/timedStates.ts';
-import { type Groups, percentileOf } from '#trace/differences/compareGroups.ts';
+import type { Groups } from '#trace/differences/compareGroups.ts';
 import type { Dimension } from '#trace/differences/schemas.ts';
 import type { TraceSearch } from '#trace/reader.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
@@ -60,7 +61,7 @@ export async function selectArea(
   const timed = timedOf(search);
   const all = await sampleTraces(store, timed, MAX_COMPARED, estimate);
   const durations = all.traces.flatMap(({ durationUs }) => durationUs ?? []);
-  const limit = slowest === undefined ? null : percentileOf(durations, 1 - slowest / 100);
+  const limit = slowest === undefined ? null : quantile(durations, 1 - slowest / 100);
   const area = limit === null ? drawn : within(drawn, { minDurationUs: Math.round(limit) + 1 });
   return { ...(await split(store, { ...timed, ...within(timed, area) }, all, estimate)), area, selectedBy: [] };
 }

@@ -1,3 +1,4 @@
+import { median } from '#base/quantile.ts';
 import { assemble } from '#test/kit/trace/assemble.ts';
 import {
   blockRecords,
@@ -50,7 +51,7 @@ function measure<T>(list: readonly T[], run: (one: T) => unknown): number {
     }
     return (user + system) / list.length;
   });
-  return times.toSorted((a, b) => a - b)[ROUNDS >> 1]!;
+  return median(times)!;
 }
 
 const FORMS = {

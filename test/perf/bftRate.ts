@@ -5,6 +5,7 @@
  *     node test/perf/bftRate.ts [--transactions 5000] [--rounds 4] [--size 2000]
  */
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { allOrderers } from '#localnet/orderers.ts';
 import { createProposal } from '#fabric/client/proposal.ts';
@@ -16,7 +17,6 @@ import { joinOrderer } from '../interop/channel.ts';
 import { GoTools } from '../interop/goTools.ts';
 import { CHANNEL, type Maker, ordererHosts } from '../interop/interopLayout.ts';
 import { InteropNetwork } from '../interop/interopNetwork.ts';
-import { median } from './median.ts';
 import { residentMb, treeCpuMs } from './processUse.ts';
 
 const { values } = parseArgs({
@@ -120,6 +120,6 @@ for (let round = 0; round < Number(values.rounds); round++) {
   }
 }
 for (const figure of ['rate', 'cpuMs', 'memoryMb'] as const) {
-  const [go = 0, own = 0] = sides.map(({ runs }) => median(runs.map((one) => one[figure])));
+  const [go = 0, own = 0] = sides.map(({ runs }) => median(runs.map((one) => one[figure])) ?? NaN);
   console.log(`median ${figure}: Go ${go.toFixed(2)}, FTL ${own.toFixed(2)}, ratio ${(own / go).toFixed(2)}`);
 }

@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
@@ -85,11 +86,10 @@ try {
       await downNetwork(folder);
     }
     const peers = organizations.find(({ name }) => name === 'Org1')?.peers ?? [];
-    const sorted = spreads(peers.map(({ host }) => folder.node(host).records)).toSorted((one, other) => one - other);
-    const [median, most] = [sorted[Math.floor(sorted.length / 2)] ?? Number.NaN, sorted.at(-1) ?? Number.NaN];
+    const times = spreads(peers.map(({ host }) => folder.node(host).records));
     process.stdout.write(
-      `${gossip ? 'by gossip' : 'each from the orderer'}: ${sorted.length} blocks of ${TRANSACTIONS} transactions, ` +
-        `at all 4 peers after ${median.toFixed(0)} ms (median), ${most.toFixed(0)} ms (longest)\n`,
+      `${gossip ? 'by gossip' : 'each from the orderer'}: ${times.length} blocks of ${TRANSACTIONS} transactions, ` +
+        `at all 4 peers after ${median(times)?.toFixed(0)} ms (median), ${Math.max(...times).toFixed(0)} ms (longest)\n`,
     );
   }
 } finally {

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { median } from '#base/quantile.ts';
 import { ReadOnlyBlockStore } from '#fabric/blockFiles/goLedger.ts';
 import { encodeRecord } from '#fabric/blockFiles/blockRecord.ts';
 import { type BlockDurability, BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import { generatedChain, generatedTxId } from '#test/kit/blocks/generatedChain.ts';
-import { median } from './median.ts';
 
 /**
  * What storing and finding blocks costs, over a generated chain (blocks of 100 transactions of 3.5 kB): blocks and MB a second,
@@ -118,8 +118,8 @@ console.log(
   `${count} blocks of ${TRANSACTIONS} transactions, ${(bytes / 1e6).toFixed(1)} MB; medians of ${rounds} rounds`,
 );
 for (const [index, [name]] of contenders.entries()) {
-  const seconds = median((samples[index] as Sample[]).map((sample) => sample.seconds));
-  const cpu = median((samples[index] as Sample[]).map((sample) => sample.cpu));
+  const seconds = median((samples[index] as Sample[]).map((sample) => sample.seconds)) ?? NaN;
+  const cpu = median((samples[index] as Sample[]).map((sample) => sample.cpu)) ?? NaN;
   const rate = `${(count / seconds).toFixed(0).padStart(7)} blocks/s ${(bytes / 1e6 / seconds).toFixed(0).padStart(6)} MB/s`;
   console.log(`${name.padEnd(36)} ${rate} ${((cpu / count) * 1e6).toFixed(0).padStart(7)} µs CPU/block`);
 }

@@ -1,8 +1,8 @@
 import { common, ledger, msp, peer } from '@hyperledger/fabric-protos';
+import { median } from '#base/quantile.ts';
 import { BlockSource } from '#collector/blocks/blockSource.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { vendoredBlocks, VERSIONS } from '#test/kit/blocks/recordedBlocks.ts';
-import { median } from './median.ts';
 
 /**
  * What decoding a block costs, in CPU-microseconds a transaction, over the vendored blocks of real networks (without the rare
@@ -93,7 +93,7 @@ for (let round = -10; round < rounds; round++) {
 }
 
 console.log(`${blocks.length} blocks, ${transactions} transactions, ${rounds} rounds (${sink} things seen)`);
-const medians = times.map(median);
+const medians = times.map((own) => median(own) ?? NaN);
 for (const [which, [name]] of contenders.entries()) {
   const micros = medians[which] as number;
   console.log(

@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Browser } from 'playwright-core';
+import { median } from '#base/quantile.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { openStore } from '#store/openStore.ts';
 import { launchChromium } from '../browser/chromium.ts';
@@ -145,8 +146,7 @@ async function load(browser: Browser, url: string, [path, shown]: readonly [stri
 
 /** The first time, the median and the longest. */
 function columns(times: readonly number[]): string {
-  const sorted = times.toSorted((a, b) => a - b);
-  return [times[0], sorted[Math.floor(times.length / 2)], sorted.at(-1)]
+  return [times[0], median(times) ?? undefined, Math.max(...times)]
     .map((ms = Number.NaN) => ms.toFixed(1).padStart(8))
     .join('  ');
 }

@@ -6,6 +6,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { parseElasticsearchUrl } from '#store/elasticsearch/address.ts';
 import { Batch } from '#store/elasticsearch/batch.ts';
 import { Connection } from '#store/elasticsearch/connection.ts';
@@ -47,7 +48,7 @@ try {
     runs.push(await plan());
   }
   const each = (name: 'wallUs' | 'leaderUs' | 'clusterUs') =>
-    `${runs.map((run) => Math.round(run[name] / run.ids)).toSorted((a, b) => a - b)[runs.length >> 1]} µs`;
+    `${median(runs.map((run) => Math.round(run[name] / run.ids)))} µs`;
   console.log(
     `planning ${runs[0]?.ids} transactions takes ${each('wallUs')} for each,`,
     `with ${each('leaderUs')} of CPU in the leader's thread and ${each('clusterUs')} in Elasticsearch`,

@@ -3,6 +3,7 @@
  * [--url http://…]. Records go in as a collector appends them, then their summaries are made; each look-up is of another transaction.
  */
 import { parseArgs } from 'node:util';
+import { quantile } from '#base/quantile.ts';
 import { parseElasticsearchUrl } from '#store/elasticsearch/address.ts';
 import { Connection } from '#store/elasticsearch/connection.ts';
 import { openElasticsearchStore } from '#store/elasticsearch/elasticsearchStore.ts';
@@ -89,11 +90,11 @@ async function timesOf(rounds: number, ask: (txId: string) => Promise<unknown>, 
       times.push(performance.now() - begin);
     }
   }
-  return times.toSorted((a, b) => a - b);
+  return times;
 }
 
-function show(name: string, sorted: readonly number[]): void {
-  const at = (part: number) => (sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0).toFixed(1);
+function show(name: string, times: readonly number[]): void {
+  const at = (part: number) => (quantile(times, part) ?? 0).toFixed(1);
   console.log(`${name.padEnd(22)} p50 ${at(0.5)} ms, p99 ${at(0.99)} ms`);
 }
 

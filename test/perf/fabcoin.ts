@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
@@ -28,7 +29,6 @@ import { upNetwork } from '#localnet/upNetwork.ts';
 import { deliverBlocks } from '#fabric/client/deliverClient.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import type { LatencyTable } from '#server/statistics/schemas.ts';
-import { median } from '#trace/topology/peerSpeeds.ts';
 import { processUse, totalOf } from './processUse.ts';
 
 const { values } = parseArgs({
@@ -180,7 +180,11 @@ async function measureRates(connections: NetworkConnections): Promise<RateRow[]>
       const own = blocks.get(kind) ?? [];
       const sizes = own.flat();
       const txBytes = sizes.reduce((sum, bytes) => sum + bytes, 0) / sizes.length;
-      const txPerBlock = median(own.map(({ length }) => length)) ?? 0;
+      const txPerBlock =
+        median(
+          own.map(({ length }) => length),
+          'higher',
+        ) ?? 0;
       // Like the paper, this leaves out the tail: the last block waits for the batch timeout.
       rates.push({ mb, kind, ...upTo(own.slice(0, -1).flat().length, samples), peerCpuMs, txBytes, txPerBlock });
     }

@@ -7,13 +7,13 @@
  * `--external` the organisations know each other, too, which takes several times as long and shows what else peers tell each other.
  */
 import { parseArgs } from 'node:util';
+import { median, quantile } from '#base/quantile.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { GO_SETTINGS } from '../kit/gossip/goSettings.ts';
 import { liveBytes } from '../kit/gossip/liveBytes.ts';
 import { ScriptedMember } from '../kit/gossip/scriptedMember.ts';
 import type { SimulatedPeer } from '../kit/gossip/simulatedPeer.ts';
 import { CHANNEL, Simulation } from '../kit/gossip/simulation.ts';
-import { median } from './median.ts';
 
 const { values } = parseArgs({
   options: {
@@ -94,8 +94,8 @@ async function measureSpread(fanOut: number): Promise<void> {
     await network.clock.run(BLOCK_EVERY_MS);
     for (let organization = 1; organization <= ORGANIZATIONS; organization++) {
       const peers = network.of(`Org${organization}`);
-      const sorted = peers.map((peer) => (arrivals.get(peer) ?? Number.POSITIVE_INFINITY) - ordered);
-      times.push(sorted.toSorted((one, other) => one - other)[Math.ceil(0.99 * peers.length) - 1] as number);
+      const delays = peers.map((peer) => (arrivals.get(peer) ?? Number.POSITIVE_INFINITY) - ordered);
+      times.push(quantile(delays, 0.99)!);
     }
   }
   const receivers = (PEERS - leaders) * count;
@@ -103,7 +103,7 @@ async function measureSpread(fanOut: number): Promise<void> {
   print(`fan-out ${fanOut}, ${PEERS} peers of ${ORGANIZATIONS} organisations, blocks of ${BLOCK_BYTES / 1e6} MB:`);
   print(`  peers know each other after ${(complete - begin) / 1000} s; ${leaders} lead`);
   print(
-    `  99 % of an organisation have a block after ${median(times).toFixed(0)} ms (median), ${Math.max(...times).toFixed(0)} ms (worst)`,
+    `  99 % of an organisation have a block after ${median(times)?.toFixed(0)} ms (median), ${Math.max(...times).toFixed(0)} ms (worst)`,
   );
   print(`  ${((100 * pushed) / receivers).toFixed(1)} % of the peers get a block by push, the others by pull`);
   print(

@@ -17,6 +17,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import pino from 'pino';
+import { quantile } from '#base/quantile.ts';
 import { Accounts } from '#server/access/accounts.ts';
 import { AccountsFile } from '#server/access/accountsFile.ts';
 import { startServer } from '#server/httpServer.ts';
@@ -288,8 +289,7 @@ async function fetchOne(agent: Agent, url: string, { encoding, cookie }: Load): 
 }
 
 function percentile(values: readonly number[], share: number): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;
+  return quantile(values, share) ?? Number.NaN;
 }
 
 function print(

@@ -8,6 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { keyHistoryPage } from '#server/keys/keyPages.ts';
 import { txIdOf } from '#store/conformance/exampleRecords.ts';
 import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from '#store/conformance/keyBlocks.ts';
@@ -52,9 +53,9 @@ async function show(name: string, ask: () => Promise<unknown>): Promise<void> {
     times.push(performance.now() - start);
   }
   const { user, system } = process.cpuUsage(cpu);
-  const figures = [times[0]!, times.toSorted((a, b) => a - b)[RUNS >> 1]!, (user + system) / 1000 / RUNS];
-  const [first, median, own] = figures.map((ms) => ms.toFixed(0).padStart(5));
-  console.log(`${name.padEnd(32)} first ${first} ms, median ${median} ms, CPU of this process ${own} ms`);
+  const figures = [times[0]!, median(times)!, (user + system) / 1000 / RUNS];
+  const [first, middle, own] = figures.map((ms) => ms.toFixed(0).padStart(5));
+  console.log(`${name.padEnd(32)} first ${first} ms, median ${middle} ms, CPU of this process ${own} ms`);
 }
 
 async function fill(): Promise<void> {

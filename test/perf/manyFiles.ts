@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { quantile } from '#base/quantile.ts';
 import { processUse, residentMb, totalOf } from './processUse.ts';
 
 const { values } = parseArgs({
@@ -190,8 +191,7 @@ function recordLine(key: string): string {
 }
 
 function at(times: readonly number[], share: number): string {
-  const sorted = times.toSorted((a, b) => a - b);
-  return (sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? Number.NaN).toFixed(0);
+  return (quantile(times, share) ?? Number.NaN).toFixed(0);
 }
 
 function peakMb(pid: number): number {

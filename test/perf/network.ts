@@ -19,6 +19,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
@@ -27,7 +28,6 @@ import { runningProcess } from '#localnet/processes.ts';
 import { upNetwork } from '#localnet/upNetwork.ts';
 import type { LoadResult, LoadRun } from './networkLoad.ts';
 import { type ProcessUse, processUse, residentMb, THREADS, totalOf } from './processUse.ts';
-import { median } from './median.ts';
 
 const { values } = parseArgs({
   options: {
@@ -181,7 +181,7 @@ const COMPARED: readonly (readonly [string, (measured: Measured) => number])[] =
 
 function spread(numbers: readonly number[], digits: number): string {
   const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
-  return `${median(numbers).toFixed(digits)} (${least.toFixed(digits)} to ${most.toFixed(digits)})`;
+  return `${median(numbers)?.toFixed(digits)} (${least.toFixed(digits)} to ${most.toFixed(digits)})`;
 }
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -263,7 +263,7 @@ try {
         3,
       );
       const threads = THREADS.map(
-        (thread) => `${thread} ${median(runs.map(({ use }) => use[part][thread])).toFixed(3)}`,
+        (thread) => `${thread} ${median(runs.map(({ use }) => use[part][thread]))?.toFixed(3)}`,
       );
       const resident = (benches.get(name) as Bench).resident(part).map((mb) => mb.toFixed(0));
       print(

@@ -10,9 +10,9 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { linesFileOf } from '#store/lines/linesFile.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
-import { median } from './median.ts';
 import { writeOwnLog } from './ownLog.ts';
 
 const { values, positionals } = parseArgs({
@@ -55,7 +55,7 @@ try {
       off: run(paths, 'off'),
       on: run(paths, 'on'),
     }));
-    const ms = (mode: 'on' | 'off') => Math.round(median(rounds.map((round) => round[mode].ms)) - startMs);
+    const ms = (mode: 'on' | 'off') => Math.round(median(rounds.map((round) => round[mode].ms))! - startMs);
     const { lines, bytes } = rounds[0]!.on;
     console.log(
       `${name}, ${lines} lines: ${ms('off')} ms of CPU without, ${ms('on')} ms with (${(100 * (ms('on') / ms('off') - 1)).toFixed(1)} % more), ${Math.round(bytes / lines)} bytes per line`,

@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { quantile } from '#base/quantile.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 import { writeOwnLog } from './ownLog.ts';
 import { treeCpuMs, treeResidentMb } from './processUse.ts';
@@ -42,8 +43,7 @@ async function measure(checkout: string, index: number): Promise<string> {
       megabytes = Math.max(megabytes, treeResidentMb(ftl.pid));
       await delay(100);
     }
-    const sorted = times.toSorted((a, b) => a - b);
-    const latency = [0.5, 0.95, 1].map((share) => sorted[Math.ceil(share * sorted.length) - 1]!);
+    const latency = [0.5, 0.95, 1].map((share) => quantile(times, share)!);
     const figures = [...latency, performance.now() - began, treeCpuMs(ftl.pid) - cpu, megabytes];
     return `| ${checkout} | ${figures.map(Math.round).join(' | ')} |`;
   } finally {

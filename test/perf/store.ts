@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { parseArgs } from 'node:util';
+import { quantile } from '#base/quantile.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { BLOCKS_PER, storeRecords, TXS_PER_BLOCK, txIdAt } from './storeRecords.ts';
@@ -54,9 +55,6 @@ async function timed(
   return { cpu: cpuUs() - cpu, wall: performance.now() - wall };
 }
 
-const percentile = (sorted: readonly number[], part: number) =>
-  sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0;
-
 async function lookups(look: (txId: string) => Promise<unknown>): Promise<string> {
   const times: number[] = [];
   for (let n = 0; n < 2200; n++) {
@@ -71,8 +69,7 @@ async function lookups(look: (txId: string) => Promise<unknown>): Promise<string
       times.push(performance.now() - begin);
     }
   }
-  times.sort((a, b) => a - b);
-  return `p50 ${percentile(times, 0.5).toFixed(2)} ms, p99 ${percentile(times, 0.99).toFixed(2)} ms`;
+  return `p50 ${quantile(times, 0.5)?.toFixed(2)} ms, p99 ${quantile(times, 0.99)?.toFixed(2)} ms`;
 }
 
 function sizeOf(path: string): number {

@@ -1,3 +1,4 @@
+import { median } from '#base/quantile.ts';
 import { inBatches } from '#base/inBatches.ts';
 import { STAGE_NAMES, type TraceSummary } from '../trace.ts';
 import { chanceOfAtLeast, type Proportion } from './fisherTest.ts';
@@ -107,7 +108,7 @@ function stageDifference(stage: StageDifference['stage'], groups: Groups, level:
   const durationOf = ({ trace }: Compared) => (stage === 'total' ? trace.durationUs : trace.stages[stage]);
   const own = groups.selected.flatMap((one) => durationOf(one) ?? []);
   const others = groups.rest.flatMap((one) => durationOf(one) ?? []);
-  const medianUs = { selected: percentileOf(own, 0.5), rest: percentileOf(others, 0.5) };
+  const medianUs = { selected: median(own), rest: median(others) };
   const meanUs = { selected: meanOf(own), rest: meanOf(others) };
   if (medianUs.selected === null || medianUs.rest === null || medianUs.selected <= medianUs.rest) {
     return { stage, medianUs, meanUs, isSignificant: false };
@@ -119,10 +120,6 @@ function stageDifference(stage: StageDifference['stage'], groups: Groups, level:
   });
   return { stage, medianUs, meanUs, isSignificant: chanceOfMore('longer', selected, rest) < level };
 }
-
-/** The lowest value that this share of the values does not exceed; null without values. */
-export const percentileOf = (values: readonly number[], share: number): number | null =>
-  Float64Array.from(values).toSorted()[Math.max(0, Math.ceil(values.length * share) - 1)] ?? null;
 
 const meanOf = (values: readonly number[]): number | null =>
   values.length === 0 ? null : Math.round(values.reduce((sum, value) => sum + value) / values.length);

@@ -1,3 +1,4 @@
+import { median } from '#base/quantile.ts';
 import type { BlockDetails } from '../block.ts';
 import type { NodeFigures } from '../statistics.ts';
 
@@ -56,7 +57,7 @@ export function peerSpeeds(
     return {
       node,
       endorse: { count: endorse?.count ?? 0, medianUs: endorse?.p50 ?? null },
-      commitDelay: { count: delays.length, medianUs: median(delays) },
+      commitDelay: { count: delays.length, medianUs: median(delays, 'higher') },
       catchUps,
       isBehind: own.length >= MIN_COUNT && catchUps * 2 > own.length && own.at(-1)?.catchUp === true,
     };
@@ -93,10 +94,6 @@ export function isSlow(
 }
 
 function medianOf(measured: readonly Measured[]): number | null {
-  return median(measured.filter(({ count }) => count >= MIN_COUNT).flatMap(({ medianUs }) => medianUs ?? []));
-}
-
-export function median(values: readonly number[]): number | null {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] ?? null;
+  const medians = measured.filter(({ count }) => count >= MIN_COUNT).flatMap(({ medianUs }) => medianUs ?? []);
+  return median(medians, 'higher');
 }

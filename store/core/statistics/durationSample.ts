@@ -1,8 +1,8 @@
+import { quantilesInPlace } from '#base/quantile.ts';
 import { TX_STATES, type TxState } from '#trace/states.ts';
 import type { Percentiles, Statistics } from '#trace/statistics.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
 import { GroupedValues } from './groupedValues.ts';
-import { quickselect } from './quickselect.ts';
 import { TIMED_STATES } from './timedStates.ts';
 import type { TraceCounts } from './traceCounts.ts';
 
@@ -120,7 +120,7 @@ export function percentilesOf(lists: readonly ArrayLike<number>[], every = 1, we
     values.set(list, end);
     end += list.length;
   }
-  const [p50 = null, p95 = null, p99 = null] = nearestRanks(values, [0.5, 0.95, 0.99]);
+  const [p50 = null, p95 = null, p99 = null] = quantilesInPlace(values, [0.5, 0.95, 0.99]);
   return {
     count: Math.round(end * weight),
     p50,
@@ -128,16 +128,4 @@ export function percentilesOf(lists: readonly ArrayLike<number>[], every = 1, we
     p99,
     ...errorOf(end, every),
   };
-}
-
-/** For each of the ascending fractions, the lowest value that so many don't exceed. Empty without values. Reorders the values. */
-export function nearestRanks(values: Float64Array, fractions: readonly number[]): number[] {
-  let below = 0;
-  return (values.length === 0 ? [] : fractions).map((fraction) => {
-    const rank = Math.ceil(values.length * fraction) - 1;
-    // The selection before has moved all lower values to the front.
-    quickselect(values, rank, below);
-    below = rank;
-    return values[rank]!;
-  });
 }

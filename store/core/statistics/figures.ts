@@ -1,3 +1,4 @@
+import { quantilesInPlace } from '#base/quantile.ts';
 import { countOf } from '#trace/figures.ts';
 import { isOfBlock } from '#trace/assemble/edgeOutcome.ts';
 import { formatTime } from '#base/timestamps.ts';
@@ -12,7 +13,7 @@ import {
   type StatisticsQuery,
 } from '#trace/statistics.ts';
 import type { Finding } from '#trace/trace.ts';
-import { type Durations, errorOf, latencyOf, nearestRanks, percentilesOf } from './durationSample.ts';
+import { type Durations, errorOf, latencyOf, percentilesOf } from './durationSample.ts';
 import { type Bucket, callKey, CountTable, type Origin, recordOf, sumOf, type TraceCounts } from './traceCounts.ts';
 
 type Call = Statistics['edges'][number];
@@ -62,7 +63,7 @@ function callsOf({ counts, durations }: Loaded): Call[] {
   return [...totals.keys()].toSorted().map((key) => {
     const [point = '', from = '', to = ''] = key.split('\0');
     const values = durations.calls.get(key) ?? NO_VALUES;
-    const medianUs = nearestRanks(values, [0.5])[0] ?? null;
+    const medianUs = quantilesInPlace(values, [0.5])[0] ?? null;
     const error = errorOf(values.length, durations.size[isOfBlock({ point }) ? 'everyWithBlock' : 'every']);
     return Object.assign({ point, from, to, count: totals.get(key)!, errors: failed.get(key) ?? 0, medianUs }, error);
   });

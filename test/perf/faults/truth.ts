@@ -1,8 +1,8 @@
 // Derives the truth from the clients' notes, the blocks and the text of the logs. It uses nothing of the tracer.
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { median } from '#base/quantile.ts';
 import { readBlock } from '../../truth/make/readBlocks.ts';
-import { median } from '../median.ts';
 import { scenarioOf } from './plan.ts';
 import {
   type Call,
@@ -35,7 +35,7 @@ export function attributeHarm({ calls, injections }: Pick<Notes, 'calls' | 'inje
   const load = calls.filter(({ tag }) => tag === 'load');
   const healthy = load.filter((call) => !hasFailed(call) && !faults.some(({ from, to }) => overlaps(call, from, to)));
   const medianOf = (query: boolean): number =>
-    median(healthy.filter((call) => isQuery(call.function) === query).map(durationOf));
+    median(healthy.filter((call) => isQuery(call.function) === query).map(durationOf)) ?? NaN;
   const healthyMedianMs = { query: medianOf(true), submit: medianOf(false) };
   const harmed = load.filter((call) => {
     const usual = healthyMedianMs[isQuery(call.function) ? 'query' : 'submit'];

@@ -1,6 +1,7 @@
 /** What an event costs after a long crash loop. Alone: `node test/perf/history/facts.ts RESTARTS`. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { median } from '#base/quantile.ts';
 import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
 import {
   at,
@@ -18,7 +19,6 @@ import {
 } from '#store/conformance/exampleRecords.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
-import { median } from '../median.ts';
 import type { Figure } from './table.ts';
 
 const TRANSACTIONS_PER_RESTART = 100;
@@ -105,7 +105,7 @@ async function measure(restarts: number, history: keyof typeof HISTORIES): Promi
       ms += PAUSE_MS;
       costs.push(await cost(round));
     }
-    figures.push({ name: `${history}: ${name}`, value: 1000 * median(costs), unit: 'µs', goal: 'twice' });
+    figures.push({ name: `${history}: ${name}`, value: 1000 * median(costs)!, unit: 'µs', goal: 'twice' });
   };
   for (const [name, event] of Object.entries({ restart, 'renewed certificate': renewal, election })) {
     await repeat(name, async (round) => cpuMsOf(async () => collect(event(ms, round))));

@@ -1,4 +1,4 @@
-import { median } from '#trace/topology/peerSpeeds.ts';
+import { median } from '#base/quantile.ts';
 import type { Figures } from '../commit.ts';
 import type { OrdererRow } from '../ordererRate.ts';
 import type { RoleRow } from '../roles.ts';
@@ -19,7 +19,8 @@ export const PEER_STEPS = [
   { phase: 'bound-threads', name: 'signatures only', published: null },
 ] as const;
 
-const middle = <Row>(rows: readonly Row[], value: (row: Row) => number): number => median(rows.map(value)) ?? NaN;
+const middle = <Row>(rows: readonly Row[], value: (row: Row) => number): number =>
+  median(rows.map(value), 'higher') ?? NaN;
 
 /** The median, with the lowest and the highest. */
 function spread<Row>(rows: readonly Row[], value: (row: Row) => number): string {

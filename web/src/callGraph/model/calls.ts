@@ -1,3 +1,4 @@
+import { weightedMedian } from '#base/quantile.ts';
 import type { Identity, NetworkNode, Statistics } from '../../shared/api/types.ts';
 import { commonName, mspOf, organisation } from '../../shared/model/names.ts';
 
@@ -181,16 +182,7 @@ const sum = (edges: readonly CountedEdge[], what: 'count' | 'errors') =>
 
 /** The median of one edge; for several edges, the median of their medians, weighted by their counts. */
 function middle(edges: readonly CountedEdge[]): number | null {
-  const timed = edges.flatMap(({ count, medianUs }) => (medianUs === null ? [] : [{ count, medianUs }]));
-  const half = timed.reduce((total, { count }) => total + count, 0) / 2;
-  let passed = 0;
-  for (const { count, medianUs } of timed.toSorted((a, b) => a.medianUs - b.medianUs)) {
-    passed += count;
-    if (passed >= half) {
-      return medianUs;
-    }
-  }
-  return null;
+  return weightedMedian(edges.flatMap(({ count, medianUs }) => (medianUs === null ? [] : { count, value: medianUs })));
 }
 
 /** Share of errors from which a line is marked as failing: one in twenty. */

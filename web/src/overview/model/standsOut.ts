@@ -1,3 +1,4 @@
+import { weightedMedian } from '#base/quantile.ts';
 import { STAGES, type StageName } from '#trace/figures.ts';
 import type { Statistics } from '../../shared/api/types.ts';
 
@@ -43,14 +44,14 @@ export interface Median {
 
 /** Whether the group's median is at least 1.5 times that of the others, and 5 ms longer: their median, weighted by their numbers. */
 export function isSlower(group: Median, groups: readonly Median[]): boolean {
-  const others = groups.filter((one) => one !== group && one.p50 !== null && one.count > 0);
-  const count = others.reduce((sum, one) => sum + one.count, 0);
-  if (group.count < MIN_COUNT || count < MIN_COUNT || group.p50 === null) {
+  const others = groups
+    .filter((one) => one !== group && one.count > 0)
+    .flatMap(({ count, p50 }) => (p50 === null ? [] : { count, value: p50 }));
+  const ofOthers = others.reduce((sum, one) => sum + one.count, 0);
+  if (group.count < MIN_COUNT || ofOthers < MIN_COUNT || group.p50 === null) {
     return false;
   }
-  let seen = 0;
-  const middle = others.toSorted((a, b) => (a.p50 ?? 0) - (b.p50 ?? 0)).find((one) => (seen += one.count) >= count / 2);
-  const usual = middle?.p50 ?? Infinity;
+  const usual = weightedMedian(others) ?? Infinity;
   return group.p50 >= SLOWER_TIMES * usual && group.p50 - usual >= MIN_SLOWER_US;
 }
 

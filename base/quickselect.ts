@@ -1,12 +1,13 @@
 /**
- * Moves the value with this rank to its place in the sorted order, lower values before it, and higher ones after it. Those before `from`
- * must be the lowest already. This is Hoare's algorithm. A general one with a comparator takes longer to compile than this one to run.
+ * Moves the value with this rank to its place in the sorted order, with all lower values before it and all higher values after it. The
+ * values before `from` must already be the lowest. This is Hoare's algorithm, written for numbers because a general version with a
+ * comparator takes longer to compile than this version takes to run.
  */
 export function quickselect(values: Float64Array, rank: number, from: number): void {
   let left = from;
   let right = values.length - 1;
   while (left < right) {
-    // Random, so that no order of the values takes quadratic time.
+    // The pivot is random, so that no order of the values takes quadratic time.
     const split = partition(values, left, right, left + Math.floor(Math.random() * (right - left)));
     if (rank <= split) {
       right = split;
