@@ -192,7 +192,7 @@ test('chooses the same sample as SQLite, also after more transactions lower the 
   db.close();
 });
 
-test('does not thin out the durations of a few days with logs for months of blocks without', async () => {
+test('samples a few days with logs densely although months of blocks have no logs', async () => {
   await both(partlyLogged(20, 97, 98, 99));
   const connection = new Connection(parseElasticsearchUrl(place.url));
   const sampled = new TraceStatistics(new Parts(connection).source, 20);

@@ -2,7 +2,7 @@ import { compareText } from '#base/compareText.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { Activity, ActivityFigures } from '#trace/statistics.ts';
 
-/** Number of traces, and their first and last start time in microseconds. The times are negative if the traces have none. */
+/** The number of some traces, and their first and last start time in microseconds. The times are negative if no trace has a start time. */
 export interface Tally {
   count: number;
   first: number;
@@ -11,17 +11,17 @@ export interface Tally {
 
 const BYTES_PER_TALLY = 150;
 
-/** Who took part in some traces, and what they called. A back end fills it for a slice of time. */
+/** Counts the traces of each participant and of each chaincode function. */
 export class ActivityTotals {
   readonly #participants = new Map<string, Tally>();
-  /** By chaincode and function, as JSON. */
+  /** The key is the JSON of `[chaincode, function]`. */
   readonly #functions = new Map<string, Tally>();
 
   addParticipant(id: string, tally: Tally): void {
     addTally(this.#participants, id, tally);
   }
 
-  /** Null is unknown. Traces without a chaincode don't count. */
+  /** A null name means that it is unknown. Traces without a known chaincode are not counted. */
   addFunction(chaincode: string | null, name: string | null, tally: Tally): void {
     if (chaincode !== null) {
       addTally(this.#functions, JSON.stringify([chaincode, name]), tally);
@@ -34,12 +34,12 @@ export class ActivityTotals {
     return this;
   }
 
-  /** Estimated. */
+  /** The estimated size in memory. */
   get bytes(): number {
     return BYTES_PER_TALLY * (1 + this.#participants.size + this.#functions.size);
   }
 
-  /** Sorted by name. */
+  /** Returns the participants and functions, sorted by name. */
   result(): Activity {
     const participants = Array.from(this.#participants, ([id, tally]) => ({ id, ...figuresOf(tally) }));
     const functions = Array.from(this.#functions, ([key, tally]) => {

@@ -8,48 +8,48 @@ import type { TraceCounts } from './traceCounts.ts';
 
 /** Percentiles and medians are exact for up to this many traces. For more, they come from a sample of about this size. */
 export const SAMPLE = 20_000;
-/** Deliveries and commits that a full sample may have for each trace. If there are more, their medians come from fewer traces. */
+/** The most deliveries and commits per trace that a full sample reads. If traces have more, these medians come from fewer traces. */
 const BLOCK_CALLS_PER_TRACE = 25;
 
-/** The durations of the stages of a trace, then its own. */
+/** A trace has one duration for each stage, followed by its total duration. */
 const COLUMNS = [...STAGE_NAMES, 'total'] as const;
-/** The positions in `COLUMNS` that count for a trace. */
+/** For each state, the positions in `COLUMNS` whose durations are counted. */
 const TIMED_COLUMNS = new Map(
   TX_STATES.map((state) => [state, COLUMNS.flatMap((name, n) => (TIMED_STATES[name].includes(state) ? n : []))]),
 );
 
-/** One in `every` traces is chosen, and one in `everyWithBlock` with the calls of its block too. Both are powers of two. */
+/** One in `every` traces is sampled. The calls of the block are sampled for one in `everyWithBlock` traces. Both are powers of two. */
 export interface SampleSize {
   readonly every: number;
   readonly everyWithBlock: number;
 }
 
-/** @param exactUpTo number of traces up to which all are chosen */
+/** @param exactUpTo the number of traces up to which all traces are chosen */
 export function sampleSizeFor({ traces, blockCalls }: TraceCounts, exactUpTo: number): SampleSize {
   const every = thinning(traces / exactUpTo);
   return { every, everyWithBlock: every * thinning(blockCalls / every / (BLOCK_CALLS_PER_TRACE * exactUpTo)) };
 }
 
-/** Without an excess 1, otherwise the closest power of two, but at least 2. */
+/** Returns 1 if the sample is not too large. Otherwise returns the power of two that is closest to the excess factor, but at least 2. */
 const thinning = (excess: number): number => (excess <= 1 ? 1 : 2 ** Math.max(1, Math.round(Math.log2(excess))));
 
 /**
- * A trace is one of `every` if the first 48 bits of its trace ID are below this number. IDs are hashes, so the choice is random, and the same
- * in any store and order of arrival.
+ * A sample of one in `every` traces contains the traces whose first 48 bits of the trace ID are below this number. IDs are hashes, so the
+ * choice is random, but it does not depend on the back end or on the order in which records arrive.
  */
 export const sampleBound = (every: number): number => 2 ** 48 / every;
 
-/** Durations of the chosen traces, in microseconds. A back end fills them for a slice of time. */
+/** The durations of the sampled traces of one slice, in microseconds. */
 export class DurationSample {
-  /** One for each of `COLUMNS`, by `originKey`. */
+  /** The durations for each of `COLUMNS`, grouped by `originKey`. */
   readonly stages = COLUMNS.map(() => new GroupedValues());
-  /** By `callKey`. */
+  /** The durations of calls, grouped by `callKey`. */
   readonly calls = new GroupedValues();
   traces = 0;
-  /** The group of an origin in each of `stages`. */
+  /** For each origin, the number of its group in each element of `stages`. */
   readonly #groups = new Map<string, readonly number[]>();
 
-  /** @param durations those of `STAGE_NAMES`, then the total; null or negative if unknown */
+  /** @param durations one for each of `COLUMNS`. An unknown duration is null or negative */
   addTrace(origin: string, state: TxState, durations: readonly (number | null)[]): void {
     const groups = this.#groups.get(origin) ?? this.#addOrigin(origin);
     const columns = TIMED_COLUMNS.get(state) ?? [];
@@ -63,7 +63,7 @@ export class DurationSample {
     this.traces++;
   }
 
-  /** Estimated. */
+  /** The estimated size in memory. */
   get bytes(): number {
     return this.stages.reduce((sum, { bytes }) => sum + bytes, this.calls.bytes);
   }
@@ -75,7 +75,7 @@ export class DurationSample {
   }
 }
 
-/** The durations of several samples together, with the keys of `DurationSample`. */
+/** The merged durations of several samples. The keys are the same as in `DurationSample`. */
 export interface Durations {
   readonly stages: readonly ReadonlyMap<string, Float64Array>[];
   readonly calls: ReadonlyMap<string, Float64Array>;
@@ -93,7 +93,7 @@ export function durationsOf(samples: readonly DurationSample[], size: SampleSize
   };
 }
 
-/** Without `origins`, of all traces. */
+/** Returns the percentiles of each stage for the traces with these origins, or by default for all traces. */
 export function latencyOf({ stages, size, weight }: Durations, origins?: readonly string[]): Statistics['latency'] {
   const [endorse, order, deliver, commit, total] = stages.map((stage) =>
     percentilesOf(origins?.map((origin) => stage.get(origin) ?? []) ?? [...stage.values()], size.every, weight),
@@ -102,17 +102,17 @@ export function latencyOf({ stages, size, weight }: Durations, origins?: readonl
 }
 
 /**
- * With a probability of 95 %, no percentile of a sample of this size is further from its true rank (Dvoretzky–Kiefer–Wolfowitz
- * inequality). Rounded up.
+ * Returns how far a percentile of a sample of this size may be from its true rank, with 95 % confidence (Dvoretzky–Kiefer–Wolfowitz
+ * inequality). The result is rounded up.
  */
 const rankErrorOf = (size: number): number =>
   Math.min(1, Math.ceil(1000 * Math.sqrt(Math.log(2 / 0.05) / (2 * size))) / 1000);
 
-/** Of a percentile of so many values, which are those of one in `every` traces. */
+/** Returns the `rankError` of percentiles of `size` values that come from one in `every` traces. Exact percentiles have no error. */
 export const errorOf = (size: number, every: number): Pick<Percentiles, 'rankError'> =>
   every > 1 && size > 0 ? { rankError: rankErrorOf(size) } : {};
 
-/** Of the values of all lists together, which are those of one in `every` traces. */
+/** Returns the percentiles of all lists together. The values come from one in `every` traces. */
 export function percentilesOf(lists: readonly ArrayLike<number>[], every = 1, weight = 1): Percentiles {
   const values = new Float64Array(lists.reduce((sum, { length }) => sum + length, 0));
   let end = 0;

@@ -20,14 +20,14 @@ type Call = Statistics['edges'][number];
 
 const NO_VALUES = new Float64Array(0);
 
-/** What a back end has loaded for a query. */
+/** The counts and durations that were loaded for a query. */
 interface Loaded {
   readonly bucketUs: number;
   readonly counts: TraceCounts;
   readonly durations: Durations;
 }
 
-/** Traces without a start time count in everything except the buckets. */
+/** Builds the answer. Traces without a start time are counted everywhere except in the buckets. */
 export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): Omit<Statistics, 'from' | 'to'> {
   const { bucketUs, counts, durations } = loaded;
   const calls = callsOf(loaded);
@@ -56,7 +56,7 @@ export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): O
   };
 }
 
-/** Sorted by point, caller and callee. */
+/** Returns the calls, sorted by trace point, caller and callee. */
 function callsOf({ counts, durations }: Loaded): Call[] {
   const failed = counts.calls.row(true);
   const totals = counts.calls.totals();
@@ -72,7 +72,7 @@ function callsOf({ counts, durations }: Loaded): Call[] {
 /** Hidden and unknown functions of a chaincode share a group. */
 function functionsOf(loaded: Loaded, view: StatisticsQuery['view']): FunctionFigures[] {
   const isShown = (starter: string | null) => view === undefined || isOwn(view, starter);
-  const ofOthers = new Set(
+  const withHiddenFunctions = new Set(
     sizesOf(loaded.counts.origins).flatMap(([origin, count]) => {
       const [chaincode, , starter] = JSON.parse(origin) as Origin;
       return count === 0 || isShown(starter) ? [] : [chaincode];
@@ -82,13 +82,13 @@ function functionsOf(loaded: Loaded, view: StatisticsQuery['view']): FunctionFig
     chaincode,
     function: isShown(starter) ? name : null,
   })).map((group) =>
-    group.function === null && group.chaincode !== null && ofOthers.has(group.chaincode)
+    group.function === null && group.chaincode !== null && withHiddenFunctions.has(group.chaincode)
       ? Object.assign(group, { hidden: ['function'] as const })
       : group,
   );
 }
 
-/** @param groupOf the names that the traces of a group share */
+/** Returns the largest groups of traces. @param groupOf returns the names that identify the group of an origin */
 function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: (origin: Origin) => Names) {
   const keyOf = (origin: string) => JSON.stringify(groupOf(JSON.parse(origin) as Origin));
   const groups = new CountTable<string, TxState>().addAll(counts.origins, keyOf);
@@ -100,7 +100,7 @@ function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: 
   });
 }
 
-/** The nodes that endorsed or committed, those with the most transactions first. */
+/** Returns the nodes that endorsed or committed, starting with the node that has the most transactions. */
 function nodesOf(calls: readonly Call[], durations: Durations) {
   const byNode = Map.groupBy(calls, ({ to }) => to);
   const callsTo = (node: string, point: string) => byNode.get(node)?.filter((call) => call.point === point) ?? [];
@@ -125,7 +125,7 @@ function nodesOf(calls: readonly Call[], durations: Durations) {
   });
 }
 
-/** The most frequent kind first. */
+/** Returns the figures of each kind of finding, starting with the most frequent kind. */
 function findingsOf({ counts, bucketUs }: Loaded): FindingFigures[] {
   return largest(sizesOf(counts.findingTimes), Infinity).map(([kind, total]) => {
     const [code, severity] = kind.split(' ') as [FindingCode, Finding['severity']];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { GroupedValues } from './groupedValues.ts';
 
-it('merges grouped values by key, across chunks and whatever order the keys first came in', () => {
+it('merges values by key across chunks, regardless of the order in which the keys were added', () => {
   const expected = new Map<string, number[]>();
   const all = [20_000, 0, 1, 65].map((count, slice) => {
     const grouped = new GroupedValues();
@@ -13,7 +13,7 @@ it('merges grouped values by key, across chunks and whatever order the keys firs
     return grouped;
   });
   const merged = () => new Map(Array.from(GroupedValues.merge(all), ([key, values]) => [key, [...values]]));
-  // Percentiles reorder the result, while the slices are kept for later questions.
+  // Percentiles reorder the result, which must not change the slices that are cached for later questions.
   GroupedValues.merge(all).forEach((values) => values.fill(0));
   expect(merged()).toEqual(expected);
 });

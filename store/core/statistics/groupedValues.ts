@@ -9,20 +9,20 @@ interface Chunk {
   length: number;
 }
 
-const NO_ROOM = newChunk(0);
+const EMPTY_CHUNK = newChunk(0);
 
 /**
- * Numbers by key, in the order in which they were added. A large network has thousands of keys in each slice. With a growing array for each,
- * copying and collecting them takes longer than computing their percentiles.
+ * Collects numbers by key, in shared chunks. A large network has thousands of keys in each slice. With a growing array for each key, copying
+ * the arrays and collecting their garbage would take longer than computing the percentiles.
  */
 export class GroupedValues {
   readonly #groups = new Map<string, number>();
-  /** By group. */
+  /** The number of values in each group. */
   readonly #sizes: number[] = [];
-  #last = NO_ROOM;
+  #last = EMPTY_CHUNK;
   readonly #chunks: Chunk[] = [];
 
-  /** The values that all have for each key. The result shares no memory with them. */
+  /** Returns the values of all collections by key. The result shares no memory with the collections. */
   static merge(all: readonly GroupedValues[]): Map<string, Float64Array> {
     const merged = new GroupedValues();
     const groups = all.map((one) => merged.#addSizes(one));
@@ -38,7 +38,7 @@ export class GroupedValues {
     return byKey;
   }
 
-  /** The number that `add` takes for a key. */
+  /** Returns the number of a key's group, which `add` expects. */
   groupOf(key: string): number {
     let group = this.#groups.get(key);
     if (group === undefined) {
@@ -58,13 +58,13 @@ export class GroupedValues {
     this.#sizes[group]!++;
   }
 
-  /** Estimated. */
+  /** The estimated size in memory. */
   get bytes(): number {
-    const room = this.#chunks.reduce((sum, { values }) => sum + values.length, 0);
-    return BYTES_PER_VALUE * room + BYTES_PER_GROUP * this.#groups.size;
+    const capacity = this.#chunks.reduce((sum, { values }) => sum + values.length, 0);
+    return BYTES_PER_VALUE * capacity + BYTES_PER_GROUP * this.#groups.size;
   }
 
-  /** Returns the own group for each group of the other. */
+  /** Adds the group sizes of another collection. Returns this collection's group number for each of the other's groups. */
   #addSizes(other: GroupedValues): Uint32Array {
     const own = new Uint32Array(other.#sizes.length);
     other.#groups.forEach((group, key) => {

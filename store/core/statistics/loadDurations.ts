@@ -62,7 +62,7 @@ function* populationOf(
   return timed.parts.length === 0 || timed.counts.traces > MAX_SHARE * counts.traces ? all : timed;
 }
 
-/** Joins the times of ascending buckets, except across the longest gaps. */
+/** Joins the first and last times of ascending buckets into a few periods, which the longest gaps separate. */
 export function periodsOf(buckets: readonly Ends[], bucketUs: number): Ends[] {
   const starts = buckets
     .map(({ first }, at) => ({ at, gap: first - (buckets[at - 1]?.last ?? -Infinity) }))

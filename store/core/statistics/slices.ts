@@ -42,7 +42,7 @@ export interface Slice<Part extends Interval = Interval> extends Interval {
   readonly intervals: readonly Part[];
 }
 
-/** Without a time range, traces without a start time count too. @throws StoreError `invalid_query` */
+/** If the query has no time range, the result also includes traces without a start time. @throws StoreError `invalid_query` */
 export function rangeOf(query: Pick<StatisticsQuery, 'from' | 'to'>): TimeRange {
   const { from, to } = timeBounds(query);
   const isAll = from === undefined && to === undefined;

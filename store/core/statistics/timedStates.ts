@@ -4,8 +4,8 @@ import type { Statistics } from '#trace/statistics.ts';
 const COMMITTED: readonly TxState[] = ['valid', 'invalid'];
 
 /**
- * The states of the transactions whose durations statistics count. Queries and refusals take milliseconds, so they would shorten the total
- * when a network fails. Logs without blocks tell of most transactions only how long their endorsement took.
+ * For each stage, the states of the transactions whose durations are counted. Queries and refusals take milliseconds, so they would shorten
+ * the total when a network fails. Endorsement counts in more states, because for most transactions, logs without blocks show no other stage.
  */
 export const TIMED_STATES: Readonly<Record<keyof Statistics['latency'], readonly TxState[]>> = {
   endorse: TX_STATES.filter((state) => state !== 'query'),

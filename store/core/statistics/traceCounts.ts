@@ -2,12 +2,12 @@ import { starterOf } from '#trace/organizationOf.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Finding, TraceSummary } from '#trace/trace.ts';
 
-/** Position of a bucket of time, counted from 1970; null for traces without a start time. */
+/** The index of a bucket of time, counted from 1970. Null is the bucket of traces without a start time. */
 export type Bucket = number | null;
 /** Chaincode, function and the MSP ID of the organisation that started a trace. Each is null if unknown. */
 export type Origin = readonly [chaincode: string | null, name: string | null, starter: string | null];
 
-/** Outcome of traces that were never committed. */
+/** The outcome of traces that were never committed. */
 const NO_CODE = 'NONE';
 const BYTES_PER_COUNT = 60;
 
@@ -17,7 +17,7 @@ export const callKey = (point: string, from: string, to: string): string => `${p
 /** Identifies a kind of finding. A single finding can have a different severity than others with its code. */
 export const findingKind = ({ code, severity }: Pick<Finding, 'code' | 'severity'>): string => `${code} ${severity}`;
 
-/** What statistics tell apart of a trace, besides its time and its calls. */
+/** The attributes by which statistics group traces, apart from their time and their calls. */
 export interface TraceKind extends Pick<TraceSummary, 'code' | 'state' | 'findings'> {
   readonly origin: string;
   readonly starter: string | null;
@@ -38,15 +38,15 @@ export function increase<Key>(counts: Map<Key, number>, key: Key, count: number)
 export const sumOf = (counts: ReadonlyMap<unknown, number>): number =>
   counts.values().reduce((sum, count) => sum + count, 0);
 
-/** Sorted by name, without zeros. */
+/** Returns the counts that are not zero, sorted by name. */
 export const recordOf = (counts: Iterable<readonly [string, number]>): Record<string, number> =>
   Object.fromEntries([...counts].filter(([, count]) => count > 0).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
-/** Numbers by two keys. */
+/** A table of counts, with a key for the row and a key for the column. */
 export class CountTable<Row, Column> {
   readonly rows = new Map<Row, Map<Column, number>>();
 
-  /** Creates it if necessary. */
+  /** Returns a row, and creates it if it does not exist. */
   row(key: Row): Map<Column, number> {
     let row = this.rows.get(key);
     if (row === undefined) {
@@ -59,7 +59,7 @@ export class CountTable<Row, Column> {
     increase(this.row(row), column, count);
   }
 
-  /** @param rowOf the row of this table that gets a row of the other */
+  /** Adds another table. @param rowOf maps a row of the other table to the row of this table that it is added to */
   addAll<Other>(other: CountTable<Other, Column>, rowOf: (row: Other) => Row): this {
     for (const [key, columns] of other.rows) {
       const row = this.row(rowOf(key));
@@ -68,27 +68,27 @@ export class CountTable<Row, Column> {
     return this;
   }
 
-  /** The sum of each column. */
+  /** Returns the sum of each column. */
   totals(): Map<Column, number> {
     return new CountTable<null, Column>().addAll(this, () => null).row(null);
   }
 }
 
-/** The exact counts of some traces. A back end fills them for a slice of time. */
+/** The exact counts of the traces of a slice or of a whole question. */
 export class TraceCounts {
   readonly outcomes = new CountTable<Bucket, string>();
   readonly states = new CountTable<Bucket, TxState>();
-  /** By `originKey`. */
+  /** The key of a row is an `originKey`. */
   readonly origins = new CountTable<string, TxState>();
-  /** These three by `findingKind`. */
+  /** In the three tables of findings, the key of a row is a `findingKind`. */
   readonly findingTimes = new CountTable<string, Bucket>();
   readonly findingStarters = new CountTable<string, string | null>();
   readonly findingIdentities = new CountTable<string, string>();
-  /** By whether they failed, and `callKey`. */
+  /** The row says whether the calls failed, and the key of a column is a `callKey`. */
   readonly calls = new CountTable<boolean, string>();
-  /** Number of calls of their blocks that all traces have together. */
+  /** The total number of block calls (deliveries and commits) in all traces. */
   blockCalls = 0;
-  /** Set by a back end that notices that the slice has changed since it told its version. */
+  /** A back end sets this flag if the slice has changed since the back end reported its version. */
   isOutdated = false;
 
   addOutcome(bucket: Bucket, { code, state }: Pick<TraceKind, 'code' | 'state'>, count: number): void {

@@ -109,7 +109,7 @@ function setUp(maxBytes = 2 ** 20, maxRuns = Infinity) {
   return { state, ask, loadedAfterChange, countValid };
 }
 
-test('uses wide aligned slices for old buckets, and one slice for each of the latest', () => {
+test('uses wide aligned slices for old buckets, and a separate slice for each of the latest buckets', () => {
   expect(widthsOf(intervalsOf(3, 32))).toEqual([5, 8, 8, 4, 2, 1, 1]);
 });
 
@@ -167,13 +167,13 @@ test('loads only the slices whose version has changed or is unknown', async () =
   expect(await loadedAfterChange()).toEqual([8, 19]);
 });
 
-test('does not keep a slice that changed while it was loaded', async () => {
+test('does not cache a slice that changed while it was loaded', async () => {
   const { state, loadedAfterChange } = setUp();
   state.isOutdated = true;
   expect(await loadedAfterChange()).toEqual(await loadedAfterChange());
 });
 
-test('drops the least recently used slices when the memory is full', async () => {
+test('drops the least recently used slices when the cache is full', async () => {
   const { loadedAfterChange } = setUp(12_500);
   for (const channel of ['a', 'b', 'a', 'c']) {
     await loadedAfterChange(channel);
@@ -204,7 +204,7 @@ const periodsAt = (...starts: number[]) =>
     BUCKET_US,
   ).map(({ first, last }) => `${first}-${last}`);
 
-test('divides the times with durations at their three longest gaps, and not between neighbouring buckets', () => {
+test('splits the buckets that have durations at the three longest gaps, but never between adjacent buckets', () => {
   expect(periodsAt()).toEqual([]);
   expect(periodsAt(0, 10, 20)).toEqual(['0-29']);
   expect(periodsAt(0, 100, 120, 500, 530, 700)).toEqual(['0-9', '100-129', '500-539', '700-709']);

@@ -6,10 +6,10 @@ import type { Shape } from '#trace/search/attributes.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
 import type { Presence, StoredBehaviour } from './behaviourCodec.ts';
 
-/** A period is read and written in one step. One with more entries has no sums, and its parts are read instead. */
+/** The sums of a period are read and written in one step, so a period with more entries gets no sums. Its parts are read instead. */
 export const MAX_ENTRIES = 20_000;
 
-/** The same for the transactions of a presence. */
+/** Returns the key under which transactions are grouped into a `Presence`. */
 export const presenceName = (audience: string, shape: Shape): string =>
   `${audience} ${clientOf(shape) === null ? shape.creator : ''}`;
 

@@ -2,23 +2,23 @@ import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { HOUR_MS } from '#base/timeUnits.ts';
 import { addValues, type Hour, type Moment } from '#trace/behaviour/hours.ts';
 
-/** Transactions that the same views show, and whose creators they name or hide alike. */
+/** Counts a group of transactions that every view treats alike: it shows all or none of them, and all or none of their creators. */
 export interface Presence<Shape = number> {
-  /** Stands for all of them. */
+  /** The shape of one transaction, which represents the whole group. */
   readonly shape: Shape;
   transactions: number;
   oldestAt: number;
   readonly days: number[];
 }
 
-/** What clients did in a period. SQLite stores the keys of shapes. */
+/** The behaviour of clients in a period. SQLite stores the key of each shape, and Elasticsearch stores the shape itself. */
 export interface StoredBehaviour<Shape = number> {
   readonly presences: readonly Presence<Shape>[];
-  /** Each is of one channel. */
+  /** Each entry belongs to one channel. */
   readonly hours: readonly Hour[];
 }
 
-/** Hours are one flat list of numbers, which is parsed several times faster than objects. Texts are positions in `texts`. */
+/** Hours are stored as a flat list of numbers, which parses several times faster than objects. A text is stored as its index in `texts`. */
 type Json<Shape> = readonly [
   presences: readonly Presence<Shape>[],
   texts: readonly string[],

@@ -5,8 +5,8 @@ export const NO_DELETIONS = 0;
 const NO_KEYS = 1;
 
 /**
- * Stored with a summary, so that sums need not decode the records of most transactions again. Null if the transaction's key set
- * has to tell, as for the summaries of earlier formats.
+ * Says that a transaction deletes no keys, or that its keys are unknown. The hint is stored with the summary, so that sums need not decode
+ * the records of most transactions again. If it is null, the transaction's key set must be read to count its deletions.
  */
 export type DeletionHint = typeof NO_DELETIONS | typeof NO_KEYS | null;
 

@@ -1,30 +1,30 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { addTally, type Tally } from '../statistics/activityTotals.ts';
 
-/** What is summed. A term of `kinds` is a `TraceKind` as JSON, and terms.ts defines the others. */
+/** A period has one sum for each measure. A term of `kinds` is a `TraceKind` as JSON, and terms.ts defines the terms of the other measures. */
 export const MEASURES = ['kinds', 'calls', 'activity'] as const;
 export type Measure = (typeof MEASURES)[number];
 
-/** What a trace counts for in a measure. Combinations of names can be nearly unique, so a sum has single names as its terms. */
+/** The terms that a trace adds to a sum. Each term is a single name, because combinations of names can be nearly unique to a trace. */
 export interface Terms {
   readonly own: readonly string[];
-  /** More terms, which many traces have in common. */
+  /** Further terms that many traces have in common. */
   readonly shared: Terms | null;
 }
 
-/** JSON, in Zstandard if it is long. */
+/** JSON, which is compressed with Zstandard if it is long. */
 export type StoredSum = string | Uint8Array;
 type Entry = readonly [term: string, count: number, first?: number, length?: number];
 
 const MAX_PLAIN = 1000;
 const MAX_PENDING = 20_000;
-/** The time of a trace in a sum that needs none. */
+/** The start time to pass for a measure that does not record times. */
 export const NO_TIME = -1;
 
-/** How many traces have each term, and when the first and the last of them started. */
+/** Counts the traces that have each term, and records when the first and the last of these traces started. */
 export class Sum {
   readonly #tallies = new Map<string, Tally>();
-  /** Traces with the same terms are counted together first. */
+  /** Traces with the same `Terms` object are counted here first, so that each term is updated only once for all of them. */
   #pending = new Map<Terms, Tally>();
 
   addTrace(terms: Terms, started: number): void {

@@ -4,7 +4,7 @@ import { isOwn, shownClient, type View, withoutNames } from '#trace/search/view.
 import { ActivityTotals, type Tally } from '../statistics/activityTotals.ts';
 import type { TraceCounts } from '../statistics/traceCounts.ts';
 
-/** A term of `calls`. */
+/** Returns the term of a call in the measure `calls`. */
 export const callTerm = (key: string, hasFailed: boolean, isOfBlock: boolean): string =>
   `${+hasFailed}${+isOfBlock}${key}`;
 
@@ -16,7 +16,7 @@ export function addCalls(counts: TraceCounts, calls: ReadonlyMap<string, Tally>)
   return counts;
 }
 
-/** A term of `activity` as JSON: a function or a participant, with what decides whether a view hides its name. */
+/** A parsed term of `activity`. It names a function or a participant, and the attributes that decide whether a view hides that name. */
 interface Names {
   readonly starter?: string | null;
   readonly chaincode?: string | null;
@@ -29,11 +29,11 @@ const NO_NAMES = { chaincode: null, function: null, creator: null, participants:
 const namesTerm = (names: Names) => JSON.stringify(names);
 export const nodeTerm = (id: string): string => namesTerm({ participants: [id] });
 
-/** The terms of a trace's function and client, and the IDs for `nodeTerm`. */
+/** Returns the terms of a trace's function and client, and the IDs of its nodes for `nodeTerm`. */
 export function activityTerms(shape: Shape): { readonly own: string[]; readonly nodes: string[] } {
   const { chaincode, creator, participants } = shape;
   const starter = starterOf(shape);
-  // These become one participant if the creator's name is hidden.
+  // These IDs become one participant if a view hides the creator's name.
   const clients = creator === null ? [] : [creator, ...shownClient(creator)];
   return {
     own: [
@@ -44,7 +44,7 @@ export function activityTerms(shape: Shape): { readonly own: string[]; readonly 
   };
 }
 
-/** @param activity of traces that the view shows */
+/** Removes the names that the view hides. @param activity must count only traces that the view shows */
 export function shownActivity(activity: ReadonlyMap<string, Tally>, view: View | undefined): ActivityTotals {
   const totals = new ActivityTotals();
   for (const [term, tally] of activity) {

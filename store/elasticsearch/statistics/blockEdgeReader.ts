@@ -7,7 +7,7 @@ import { type Buckets, type Counted, known, type TraceSet } from './traceSet.ts'
 
 /** The edges of a block, as statistics need them. */
 interface BlockEdges {
-  /** As `callKey` returns them. */
+  /** The `callKey` of each edge. */
   readonly calls: string[];
   readonly failed: boolean[];
   /** Microseconds; negative if unknown. */
@@ -16,25 +16,25 @@ interface BlockEdges {
 
 type CountedEdges = readonly (readonly [edges: BlockEdges, traces: number])[];
 
-/** Number of summaries from which edges are read per request. */
+/** The number of summaries whose edges one request reads. */
 const AT_ONCE = 250;
-/** Number of edges that are kept in memory, each in some 25 bytes. */
+/** The number of cached edges. Each takes about 25 bytes. */
 const MAX_EDGES = 2_000_000;
 /** How often to count again if summaries have changed in the meantime. */
 const ATTEMPTS = 3;
 
-/** Reads the edges of blocks by ID, and keeps them. The ID is a hash of the edges, so they never change. */
+/** Reads the edges of blocks by ID, and caches them. The ID is a hash of the edges, so they never change. */
 export class BlockEdgeReader {
   readonly #cluster: Cluster;
   readonly #kept = new LRUCache<string, BlockEdges>({ maxSize: MAX_EDGES, sizeCalculation: ({ us }) => 1 + us.length });
-  /** One string for each call, which the edges of many blocks share. */
+  /** Interns the keys of calls, because the edges of many blocks have the same calls. */
   readonly #calls = new LRUCache<string, string>({ max: 50_000, memoMethod: (key) => key });
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
-  /** The edges of the traces' blocks. */
+  /** Returns the edges of each block of these traces, with the number of its traces. */
   async withDurations(traces: TraceSet): Promise<CountedEdges> {
     return this.#read(async () => {
       const groups = await traces.groups<[id: string]>([known('blockEdges.id')]);
@@ -42,7 +42,7 @@ export class BlockEdgeReader {
     });
   }
 
-  /** Edges with the same shape differ only in their durations, so any of them stands for all. */
+  /** Edges with the same shape differ only in their durations, so one block is read for each shape. */
   async byShape(traces: TraceSet): Promise<CountedEdges> {
     return this.#read(async () => {
       const groups = await traces.groups<[shape: string], { readonly example: Buckets<Counted<string>> }>(

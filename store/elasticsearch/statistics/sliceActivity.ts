@@ -4,12 +4,12 @@ import { not } from '../clause.ts';
 import { clauseOf } from '../conditionClauses.ts';
 import { type Buckets, type Counted, known, type TraceSet } from './traceSet.ts';
 
-/** Up to this many names are counted by their terms, which takes a quarter of the time that pages of them take. */
+/** Up to this many names are counted with a terms aggregation, which is four times faster than a composite aggregation. */
 const MAX_TERMS = 10_000;
 const ENDS = { first: { min: { field: 'started' } }, last: { max: { field: 'started' } } };
 type Ends = Readonly<Record<keyof typeof ENDS, { readonly value: number }>>;
 
-/** Corresponds to counting what `seenBy` returns. */
+/** Counts participants and functions, and hides the same names as `seenBy`. */
 export async function activityOf(traces: TraceSet, view: View | undefined): Promise<ActivityTotals> {
   const totals = new ActivityTotals();
   const whole = view === undefined || view.organizations === null ? null : clauseOf(shownWhole(view));
@@ -40,7 +40,7 @@ async function addWithoutNames(totals: ActivityTotals, traces: TraceSet, { order
       continue;
     }
     shownClient(id).forEach((client) => totals.addParticipant(client, created));
-    // Its name is hidden only in the transactions that it created.
+    // The participant's name is hidden only in the transactions that it created.
     if (created.count < tally.count) {
       const others = traces.where(not({ term: { creator: id } }));
       const filter = { term: { participants: id } };

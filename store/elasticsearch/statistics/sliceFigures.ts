@@ -68,7 +68,7 @@ export async function callsOf(traces: TraceSet, blockEdges: BlockEdgeReader): Pr
   return counts;
 }
 
-/** Reads durations as groups, which costs the cluster a fraction of what as many hits would. */
+/** Reads durations with aggregations, which cost the cluster much less than returning each summary as a hit. */
 export async function sampleOf(
   chosen: TraceSet,
   blockEdges: BlockEdgeReader,

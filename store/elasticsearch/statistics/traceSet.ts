@@ -1,7 +1,7 @@
 import { mspIdOf, unnamedClient } from '#trace/organizationOf.ts';
 import { type Hit, PAGE } from '../cluster.ts';
 
-/** Answers a search of the summaries that match all clauses with its aggregations. */
+/** Runs aggregations over the summaries that match all clauses, and returns their results. */
 export type Aggregate = (filter: readonly object[], aggs: object) => Promise<Readonly<Record<string, unknown>>>;
 
 /** Returns the doc values of each summary that matches all clauses. */
@@ -22,12 +22,12 @@ export interface Buckets<Bucket> {
 }
 
 export const has = (field: string): object => ({ exists: { field } });
-/** As a field of groups, leaves out the summaries without a value. */
+/** A field for `groups` that leaves out the summaries without a value. */
 export const known = (field: string): object => ({ terms: { field } });
 const UNNAMED = { bool: { must_not: [has('creator')] } };
 const UNNAMED_CLIENTS = { terms: { field: 'participants', include: unnamedClient('[^/]+'), size: 1000 } };
 
-/** Some summaries, which the cluster counts in groups. */
+/** A filtered set of summaries, on which the cluster runs aggregations. */
 export class TraceSet {
   readonly #aggregate: Aggregate;
   readonly #values: ReadValues;
@@ -62,7 +62,7 @@ export class TraceSet {
     return (await this.#waiting.answer)[name] as Result;
   }
 
-  /** The nested edges of these summaries. They cannot be narrowed with `where`. */
+  /** Returns the nested edges of these summaries. The edges cannot be narrowed with `where`. */
   edges(): Pick<TraceSet, 'groups'> {
     return new TraceSet(async (_filter, aggs) => this.aggregate({ nested: { path: 'edges' }, aggs }), [], this.#values);
   }
@@ -91,7 +91,7 @@ export class TraceSet {
     }
   }
 
-  /** Like `groups`, and also by the organisation that `starterOf` returns. A group can occur several times. */
+  /** Like `groups`, but also groups by the organisation that `starterOf` returns. A group can occur several times. */
   async groupsByStarter<Key extends Values>(
     fields: readonly Field[],
   ): Promise<(readonly [key: Key, starter: string | null, count: number])[]> {
@@ -106,7 +106,7 @@ export class TraceSet {
     });
     for (const { key, doc_count: traces, clients } of unnamed) {
       let rest = traces;
-      // Each trace counts once, also if it names the clients of two organisations, or none.
+      // Each trace counts once, even if it names the clients of two organisations, or none.
       for (const client of [...clients.buckets, { key: '', doc_count: traces }]) {
         const count = Math.min(client.doc_count, rest);
         rest -= count;

@@ -10,38 +10,38 @@ import { summedTraces } from './summedTraces.ts';
 /** A joined period has at least this many times the traces of each part, which limits the depth of the tree. */
 const GROWTH = 4;
 const MAX_PARTS = 32;
-/** Summaries that one step reads. */
+/** The number of summaries that one step reads. */
 const STEP = 4000;
-/** Younger traces still get records. */
+/** Traces are summed only at this age, because younger traces still get records. */
 const DELAY_US = 60_000_000;
 
 const nextMillisecond = (us: number) => (Math.floor(us / 1000) + 1) * 1000;
 
-/** Computes the periods of one step. */
+/** Computes the new periods of one step of the `SumWriter`. */
 export class NewPeriods {
   readonly #parts: Parts;
   readonly #size: number;
   readonly roots: Period[];
-  /** Their data by ID. */
+  /** The data of the new periods' documents, by document ID. */
   readonly documents = new Map<string, string>();
 
-  /** @param size number of traces in the shortest periods */
+  /** @param size the number of traces in the shortest periods */
   constructor(parts: Parts, size: number, valid: readonly Period[]) {
     this.#parts = parts;
     this.#size = size;
     this.roots = [...valid];
   }
 
-  /** Sums some of the traces between and after the periods. Returns whether more may be left. */
+  /** Sums some of the traces between and after the periods. Returns whether more traces may be left. */
   async fill(): Promise<boolean> {
     const { cluster } = this.#parts;
     const end = this.roots.at(-1)?.to ?? 0;
-    let room = STEP;
+    let budget = STEP;
     for (const gap of gapsIn({ from: 0, to: nextMillisecond(this.#parts.now() - DELAY_US) }, this.roots)) {
       const { total, hits } = await cluster.search(cluster.names.traces, {
         query: startedIn(gap),
         sort: ['started'],
-        from: room - 1,
+        from: budget - 1,
         size: 1,
         stored_fields: '_none_',
         track_total_hits: this.#size,
@@ -53,8 +53,8 @@ export class NewPeriods {
       const to = hits[0] === undefined ? gap.to : nextMillisecond(Number(hits[0].sort?.[0]));
       const traces = await summedTraces(this.#parts, { from: gap.from, to });
       await this.#divide({ from: gap.from, to: isOpen ? nextMillisecond(traces.at(-1)?.started ?? end) : to }, traces);
-      room -= Math.max(this.#size, traces.length);
-      if (room < this.#size) {
+      budget -= Math.max(this.#size, traces.length);
+      if (budget < this.#size) {
         return true;
       }
     }
@@ -87,7 +87,7 @@ export class NewPeriods {
     }
   }
 
-  /** The smallest run of periods without a gap that is large enough. */
+  /** Returns the smallest run of adjacent periods that has enough traces to be joined. */
   #joinable(): Period[] | null {
     let [best, fewest]: [Period[] | null, number] = [null, Infinity];
     for (const first of this.roots.keys()) {

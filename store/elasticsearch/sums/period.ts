@@ -2,22 +2,22 @@ import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Measure } from '../../core/sums/sum.ts';
 import { anyOf, type Clause } from '../clause.ts';
 
-/** A sum is of all traces of a channel, or of an audience. */
+/** A sum counts either all traces of a channel or the traces of one audience. */
 export const SCOPES = ['channel', 'audience'] as const;
 export type Scope = (typeof SCOPES)[number];
 
-/** A period has a document for each. `parts` lists the periods that it was joined from. */
+/** A period has one document for each column. The column `parts` lists the shorter periods from which it was joined. */
 export type Column = `${Measure}-${Scope}` | 'behaviour' | 'parts';
 
-/** A time range of whole milliseconds with stored sums. It never changes: after a change of its traces, another one replaces it. */
+/** A time range of whole milliseconds with stored sums. A period never changes. When its traces change, a new period replaces it. */
 export interface Period extends TimeRange {
-  /** Random. */
+  /** A random number. */
   readonly id: number;
-  /** Number of documents of summaries that started in it. */
+  /** The number of summary documents whose traces started in the period. */
   readonly summaries: number;
-  /** The earliest time of the contents that it has read; null without any. */
+  /** The time of the oldest contents that its sums include, or null if they include no contents. */
   readonly oldestContents: number | null;
-  /** Sums that would be too large are absent. */
+  /** The columns that are stored. A column is left out if its sums would be too large. */
   readonly columns: readonly Column[];
 }
 
@@ -29,5 +29,5 @@ export const summariesIn = (periods: readonly Period[]): number =>
 
 export const startedIn = ({ from, to }: TimeRange): Clause => ({ range: { started: { gte: from, lt: to } } });
 
-/** The summaries that depend on the clock. No sum includes them. */
+/** Matches the summaries that are valid only before or after a certain time. No sum includes them. */
 export const UNSETTLED = anyOf([{ exists: { field: 'until' } }, { exists: { field: 'from' } }]);

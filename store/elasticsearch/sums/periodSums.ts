@@ -19,21 +19,21 @@ import { eachBlockEdge } from '../blockEdges.ts';
 import type { BlockEdgesDocument, EdgeDocument, SummaryDocument } from '../documents.ts';
 import { type Column, type Scope, SCOPES } from './period.ts';
 
-/** Terms in all sums of a column. With more, its parts are read instead. */
+/** The most terms in all sums of a column. A larger column is not stored, and the period's parts are read instead. */
 const MAX_TERMS = 50_000;
-/** Characters of a document. Many proxies refuse longer requests. */
+/** The most characters in a document. Many proxies refuse longer requests. */
 const MAX_LENGTH = 1_000_000;
 
-/** What sums need of a summary's document. */
+/** The fields of a summary's document that sums depend on. */
 export interface SummedTrace extends Pick<SummaryDocument, 'summary' | 'started' | 'blockEdges'> {
   readonly edges: readonly EdgeDocument[];
   readonly isSettled: boolean;
   readonly act: Act | null;
-  /** Microseconds; infinite without contents. */
+  /** The time of the trace's oldest contents in microseconds, or infinity if it has no contents. */
   readonly oldestContents: number;
 }
 
-/** The sum of a channel or an audience as JSON, and a trace that stands for all of its traces. */
+/** The sum of a channel or an audience as JSON, after the shape of one trace that represents all its traces. */
 type Row = readonly [shape: Shape, sum: string];
 
 export const rowsIn = (data: string): Row[] =>
@@ -45,7 +45,7 @@ export const behaviourIn = (data: string, withValues: boolean): StoredBehaviour<
 interface ColumnSums {
   addTraces(alike: Alike): void;
   addStored(data: string): void;
-  /** Null if it cannot be stored. */
+  /** Returns null if the column is too large to be stored. */
   encode(): Uint8Array | null;
 }
 
@@ -68,7 +68,7 @@ export function sumsOfTraces(traces: readonly SummedTrace[]): Map<Column, string
     shape: JSON.parse(json) as Shape,
     traces: own,
   }));
-  // Statistics add the unsettled traces themselves, but profiles take a period whole.
+  // Statistics scan unsettled traces separately. Profiles do not, so a period with unsettled traces gets no sums of behaviour.
   const columns = [...COLUMNS.keys()].filter((column) => column !== 'behaviour' || settled.length === traces.length);
   return dataOf(columns, (sums) => groups.forEach((alike) => sums.addTraces(alike)));
 }

@@ -12,15 +12,15 @@ const MAX_KEPT_BYTES = 16 << 20;
 
 /** The only document of the index that changes. */
 export interface Directory {
-  /** The widest periods, ascending. They include all changes up to this revision and these sequence numbers of contents. */
+  /** The widest periods in ascending order. Their sums include all changes up to `revision` and the sequence numbers in `contents`. */
   readonly roots: readonly Period[];
   readonly revision: number;
   readonly contents: Positions;
-  /** Documents that may exist although no period has them. After a crash, the next writer deletes them. */
+  /** Documents that may exist although they belong to no period. After a crash, the next writer deletes them. */
   readonly garbage: readonly string[];
 }
 
-/** The parameters with which a write succeeds only if nobody else has written. */
+/** Request parameters that make a write fail if another process has written the directory meanwhile. */
 export type Precondition = Readonly<Record<string, string | number>>;
 export const IS_ABSENT: Precondition = { op_type: 'create' };
 
@@ -44,7 +44,7 @@ export class SumIndex {
     this.#cluster = cluster;
   }
 
-  /** It is empty without the index, or without the privilege to read it. */
+  /** Returns an empty directory if the index does not exist or the user may not read it. */
   async directory(): Promise<{ readonly directory: Directory; readonly precondition: Precondition }> {
     const path = `/${this.#cluster.names.sums}/_doc/${DIRECTORY_ID}`;
     const { body } = await this.#cluster.send<Found>({ method: 'GET', path, accept: [403, 404] });
@@ -54,7 +54,7 @@ export class SumIndex {
       : { directory: JSON.parse(source.data) as Directory, precondition: isUnchanged(body) };
   }
 
-  /** Null if another process was faster. */
+  /** Returns the precondition for the next write, or null if another process has written first. */
   async save(directory: Directory, precondition: Precondition): Promise<Precondition | null> {
     const { sums } = this.#cluster.names;
     const { status, body } = await this.#cluster.send<Found>({
@@ -67,7 +67,7 @@ export class SumIndex {
     return status === 409 ? null : isUnchanged(body);
   }
 
-  /** The data of each document; undefined if it was deleted meanwhile. */
+  /** Returns the data of each document, or undefined for a document that was deleted meanwhile. */
   async read(ids: readonly string[]): Promise<(string | undefined)[]> {
     const found = new Map(ids.map((id) => [id, this.#kept.get(id)]));
     const missing = ids.filter((id) => found.get(id) === undefined);

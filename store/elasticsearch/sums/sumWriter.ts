@@ -12,18 +12,18 @@ import { documentsOf, summariesIn } from './period.ts';
 import { type Directory, IS_ABSENT, type Precondition } from './sumIndex.ts';
 import { ValidPeriods } from './validPeriods.ts';
 
-/** A question counts about this many summaries for each of its buckets. */
+/** The size of the shortest periods. A question therefore scans about this many summaries for each of its buckets. */
 const TRACES_PER_PERIOD = 500;
 const EVERY_MS = 30_000;
 
 const progressOf = ({ roots, revision, contents }: Directory) => [summariesIn(roots), revision, contents];
 
-/** Replaces outdated sums and adds new ones. It needs no lease: of two processes that do so at once, one discards its result. */
+/** Replaces outdated sums and adds new sums. It needs no lease, because if two processes write at once, the slower discards its result. */
 export class SumWriter {
   readonly #parts: Parts;
   readonly #size: number;
   readonly #turn = pLimit(1);
-  /** By `performance.now`. */
+  /** When the next step is due, on the clock of `performance.now`. */
   #dueAt = 0;
 
   constructor(parts: Parts, tracesPerPeriod = TRACES_PER_PERIOD) {
@@ -31,7 +31,7 @@ export class SumWriter {
     this.#size = tracesPerPeriod;
   }
 
-  /** Takes an occasional step, or all steps if nothing else waits. Returns whether the next one is due at once. */
+  /** A limited refresh takes one step if it is due. An unlimited or bulk refresh takes all steps. Returns whether another step is due now. */
   async refresh({ limit = Infinity, isBulk = false }: RefreshOptions): Promise<boolean> {
     if (limit < Infinity && !isBulk) {
       return limit > 0 && performance.now() >= this.#dueAt && this.step();
@@ -42,7 +42,7 @@ export class SumWriter {
     return false;
   }
 
-  /** Deletes all outdated sums, and writes some. Returns whether more are left. */
+  /** Deletes all outdated sums, and writes some new sums. Returns whether more sums are left to write. */
   async step(): Promise<boolean> {
     this.#dueAt = performance.now() + EVERY_MS;
     try {
@@ -50,7 +50,7 @@ export class SumWriter {
       this.#dueAt = hasMore ? 0 : this.#dueAt;
       return hasMore;
     } catch (error) {
-      // Answers are right without sums.
+      // A refused write is not an error, because answers are also correct without sums.
       ignoreRefusal(error);
       this.#dueAt += 10 * EVERY_MS;
       return false;
@@ -60,13 +60,13 @@ export class SumWriter {
   async #update(): Promise<boolean> {
     const { cluster, sumIndex } = this.#parts;
     const { directory, precondition } = await sumIndex.directory();
-    // The positions come first, so that a change during this step is after them.
+    // The positions are read first, so that any change during this step has a later position and outdates the new sums.
     const revision = await newestRevision(this.#parts);
     const isEmpty = directory.roots.length + directory.garbage.length === 0;
     if (isEmpty && revision < this.#size) {
       return false;
     }
-    // A pattern, because somebody may have deleted the index.
+    // The name is a pattern, so that the request succeeds even if the index was deleted.
     const contents = await headsOf(cluster, [`${cluster.names.contents}*`]);
     if (!isDeepStrictEqual(contents, directory.contents)) {
       await cluster.refresh(cluster.names.contents);
@@ -84,12 +84,12 @@ export class SumWriter {
     const garbage = [...directory.garbage, ...check.outdated.flatMap(documentsOf)];
     const next = { roots: periods.roots, revision, contents, garbage };
     const isNeedless = isEmpty ? next.roots.length === 0 : garbage.length === 0 && isDeepStrictEqual(next, directory);
-    // The summaries of a batch that a killed leader has not published outdate their sums again and again.
+    // If a leader was killed before it published a batch, that batch outdates its sums in every step. Further steps would not help.
     const isStuck = isDeepStrictEqual(progressOf(next), progressOf(directory));
     return !isNeedless && (await this.#commit(directory, precondition, next, periods.documents)) && hasMore && !isStuck;
   }
 
-  /** The directory names each document before it is written and until it is deleted, so that none escapes retention after a crash. */
+  /** The directory names each document before it is written and until it is deleted, so that no document escapes retention after a crash. */
   async #commit(
     before: Directory,
     precondition: Precondition,
@@ -111,7 +111,7 @@ export class SumWriter {
     await sumIndex.write(documents);
     const saved = await sumIndex.save(next, announced);
     if (saved === null) {
-      // A request whose response was lost conflicts with itself.
+      // A retried request conflicts with its own first attempt if the response was lost. The new documents are then in use and must stay.
       const { roots } = (await sumIndex.directory()).directory;
       await sumIndex.delete(roots.flatMap(documentsOf).some((id) => documents.has(id)) ? [] : ids);
     } else if (next.garbage.length > 0) {

@@ -16,7 +16,7 @@ import { toSummary } from '../validity.ts';
 import { startedIn } from './period.ts';
 import type { SummedTrace } from './periodSums.ts';
 
-/** Ascending. Whole documents cost the cluster less than some of their fields. */
+/** Returns the traces of a range in ascending order. It reads whole documents, which costs the cluster less than selecting fields. */
 export async function summedTraces(parts: Parts, range: TimeRange): Promise<SummedTrace[]> {
   const { cluster } = parts;
   const rows = rowsOf(parts);

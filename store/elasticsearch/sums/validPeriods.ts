@@ -9,11 +9,11 @@ import type { Directory, SumIndex } from './sumIndex.ts';
 
 const AT_ONCE = 200;
 
-/** Finds the widest periods whose sums still hold. No writer of summaries or contents has to announce a change. */
+/** Finds the widest periods whose sums are still correct, so that writers of summaries and contents need not invalidate sums. */
 export class ValidPeriods {
   readonly #cluster: Cluster;
   readonly #index: SumIndex;
-  /** The periods that were found to be wrong. */
+  /** The periods whose sums were found to be outdated. */
   readonly outdated: Period[] = [];
 
   constructor(cluster: Cluster, index: SumIndex) {
@@ -21,13 +21,13 @@ export class ValidPeriods {
     this.#index = index;
   }
 
-  /** A new or changed summary has a later revision. Without one, a summary that was deleted or has moved away lowers the count. */
+  /** A new or changed summary has a later revision. A summary that was deleted or has moved to another period lowers the period's count. */
   async bySummaries({ roots, revision }: Directory): Promise<readonly Period[]> {
     await this.#cluster.show(this.#cluster.names.traces);
     return this.#without(roots, { range: { revision: { gt: revision } } });
   }
 
-  /** Contents have no revision. New and masked ones have later sequence numbers, and retention deletes the oldest first. */
+  /** Contents have no revision. New and masked contents have later sequence numbers, and retention deletes the oldest contents first. */
   async byContentsToo(directory: Directory): Promise<readonly Period[]> {
     const cluster = this.#cluster;
     let periods = await this.bySummaries(directory);
@@ -53,7 +53,7 @@ export class ValidPeriods {
     );
   }
 
-  /** @param test whether each period holds, and with it all its parts */
+  /** Returns the widest valid periods. @param test says for each period whether it is valid, in which case all its parts are valid too */
   async where(
     periods: readonly Period[],
     test: (level: readonly Period[]) => Promise<boolean[]>,
@@ -73,7 +73,7 @@ export class ValidPeriods {
         const aggs = { periods: { range: { field: 'started', ranges: some.map(({ from, to }) => ({ from, to })) } } };
         const [first, ...counts] = await this.#cluster.searches([
           { index, body: { size: 0, track_total_hits: false, query: changed, aggs } },
-          // An aggregation would test each summary, and leave the cluster's cache whenever a period is added.
+          // Each period is counted by its own search. One aggregation would visit each summary, and miss the cluster's cache after each new period.
           ...some.map((period) => ({ index, body: { size: 0, track_total_hits: true, query: startedIn(period) } })),
         ]);
         const changes = (first?.aggregations['periods'] as Buckets<Counted<string>> | undefined)?.buckets;

@@ -44,7 +44,7 @@ export class PeriodBehaviour implements PartReader {
     this.#parts = parts;
   }
 
-  /** Null if there are too many entries, and before 1970, where the transactions without a time are. */
+  /** Returns null if there are too many entries, and for periods before 1970, which hold the transactions without a time. */
   *dataOf(period: TimeRange, finer: readonly Level[]): Task<Uint8Array | null> {
     if (period.from < 0) {
       return null;
@@ -79,7 +79,7 @@ export class PeriodBehaviour implements PartReader {
     const [times, shapes, blocks, hints, ids] = columns as unknown as Columns;
     const meanings = new Map([...new Set(shapes)].map((shape) => [shape, this.#meaningOf(shape)]));
     const [acts, inBlocks, withoutHint]: [OpenAct[], OpenAct[], OpenAct[]] = [[], [], []];
-    // The newest first, as transactions are read where no sums exist.
+    // The newest transaction comes first, which is also the order in which periods without sums are read.
     for (let n = times.length - 1; n >= 0; n--) {
       const { presence, identity, channel, call, outcome } = meanings.get(shapes[n]!)!;
       const at = Math.floor(times[n]! / 1000);
@@ -140,7 +140,7 @@ export class PeriodBehaviour implements PartReader {
     return presence;
   }
 
-  /** Returns the number of their entries. */
+  /** Adds hours, and returns the number of their entries. */
   #add(hours: readonly Hour[]): number {
     const entries = entriesOf(hours);
     hours.forEach((hour) => this.#hours.push(hour));

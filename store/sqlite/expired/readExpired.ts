@@ -15,7 +15,7 @@ const HOURS_AT_ONCE = 100;
 const ROW_WORK = 50;
 const TRACES_AT_ONCE = 2000;
 
-/** The counts of the hours that begin in a range. */
+/** Returns the counts of deleted traces for the hours that begin in a range. */
 export function* readExpired({ db }: Parts, selector: Selector, range: TimeRange): Task<ExpiredCounts> {
   const { view } = selector.selection;
   const kinds = new Map<string, ExpiredKind>();

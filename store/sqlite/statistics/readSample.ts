@@ -16,9 +16,10 @@ import { selectsAll } from './selector.ts';
 
 /** The work of decoding a summary. */
 const TRACE_WORK = 10;
-/** Up to this thinning, a selection has so few traces that finding them by their shapes is faster than passing those of others. */
+/** If at least one in this many traces is sampled, the selection is small, and finding its traces by shape is faster than scanning by time. */
 const MAX_BY_SHAPE = 16;
-const MAX_PASSED = 100_000;
+/** Scanning up to this many rows of `sampled` is faster than finding traces by shape. */
+const MAX_SCANNED = 100_000;
 const SHAPES_AT_ONCE = 200;
 
 interface Wanted {
@@ -28,10 +29,10 @@ interface Wanted {
   readonly step: number;
 }
 
-/** Some rows for `FROM`, with a `WHERE`, and the work of finding them. */
+/** SQL that follows `FROM` and ends in a `WHERE` clause, and the work of finding its rows. */
 type Candidates = Sql & { readonly work: number };
 
-/** Reads a sample for each slice. Adjacent slices are read together, because each read passes several tables or all selected shapes. */
+/** Reads a sample for each slice. Adjacent slices are read together, because each read queries several depths or all selected shapes. */
 export function sampleReader(parts: Parts, wanted: Omit<Wanted, 'range'>): SliceReader<DurationSample> {
   return function* (slices, use) {
     for (const run of runsOf(slices)) {
@@ -42,7 +43,7 @@ export function sampleReader(parts: Parts, wanted: Omit<Wanted, 'range'>): Slice
   };
 }
 
-/** Reads the durations of the chosen traces, without passing all others of a long history. */
+/** Reads the durations of the sampled traces, without scanning the other traces of a long history. */
 function* readSlices(parts: Parts, slices: readonly TimeRange[], wanted: Wanted): Task<DurationSample[]> {
   const { db } = parts;
   const { selection, range, size, step } = wanted;
@@ -55,7 +56,7 @@ function* readSlices(parts: Parts, slices: readonly TimeRange[], wanted: Wanted)
     shapes === undefined ? rows : and(rows, `+shape IN (${shapes.sql})`, ...shapes.values);
   const loading = new SampleLoading(parts, size, slices);
   const now = parts.now();
-  const isByShape = shapes !== undefined && size.every <= MAX_BY_SHAPE && !isLargeShare(parts, size);
+  const isByShape = shapes !== undefined && size.every <= MAX_BY_SHAPE && !isCheapToScan(parts, size);
   for (const found of isByShape ? byShape(db, shapes, wanted) : byTime(parts, wanted)) {
     const rows = isByShape ? found : selected(found);
     yield found.work + TRACE_WORK * loading.add(isAnyUnsettled(db, now) ? and(rows, NOT_UNSETTLED, now) : rows);
@@ -64,9 +65,9 @@ function* readSlices(parts: Parts, slices: readonly TimeRange[], wanted: Wanted)
   return loading.result();
 }
 
-/** Whether few of the copies in `sampled` are those of traces that are not selected. */
-const isLargeShare = ({ counts }: Parts, { every }: SampleSize): boolean =>
-  every >= 2 ** MIN_DEPTH && counts.isComplete() && counts.total() / every <= MAX_PASSED;
+/** Whether the table `sampled` has few enough rows for this sample that scanning unselected traces costs little. */
+const isCheapToScan = ({ counts }: Parts, { every }: SampleSize): boolean =>
+  every >= 2 ** MIN_DEPTH && counts.isComplete() && counts.total() / every <= MAX_SCANNED;
 
 const and = ({ sql, values }: Sql, condition: string, ...more: Sql['values']): Sql => ({
   sql: `${sql} AND ${condition}`,
@@ -74,10 +75,10 @@ const and = ({ sql, values }: Sql, condition: string, ...more: Sql['values']): S
 });
 
 function* byTime({ db, counts }: Parts, { range, size, step }: Wanted): Generator<Candidates> {
-  const least = Math.min(Math.log2(size.every), DEPTHS.at(-1)!);
+  const minDepth = Math.min(Math.log2(size.every), DEPTHS.at(-1)!);
   const tables =
-    least >= MIN_DEPTH && counts.isComplete()
-      ? DEPTHS.filter((depth) => depth >= least).map(
+    minDepth >= MIN_DEPTH && counts.isComplete()
+      ? DEPTHS.filter((depth) => depth >= minDepth).map(
           (depth) => `sampled AS summary WHERE depth = ${depth} AND ${IN_RANGE}`,
         )
       : [BY_START];
@@ -99,7 +100,7 @@ function* byShape(db: Database, shapes: Sql, { range, size, step }: Wanted): Gen
     const some = JSON.stringify(all.slice(n, n + SHAPES_AT_ONCE));
     const keys = listOf(find, some, range.from, range.to, sampleBound(size.every));
     for (let at = 0; at <= keys.length; at += rows) {
-      // After a pause, a key may be that of another trace.
+      // The shape is tested again, because after a pause a key may belong to another trace.
       const sql = `summary WHERE tx ${IN_LIST} AND +shape ${IN_LIST}`;
       yield { sql, values: [JSON.stringify(keys.slice(at, at + rows)), some], work: SHAPES_AT_ONCE };
     }

@@ -5,33 +5,33 @@ import type { Parts } from '../parts.ts';
 import type { Sql } from '../shapeSql.ts';
 import type { Calls } from '../sums/meanings.ts';
 
-/** Numbers for each trace: shape, edges, duration, whether the calls of its block are chosen, the length of its data, and its start. */
-const NUMBERS = 6;
+/** Each trace is read as six numbers: shape, edges, duration, whether its block's calls are sampled, length of its data, and start. */
+const NUMBERS_PER_TRACE = 6;
 const UNKNOWN_CALLER = -1;
 const NO_GROUPS = new Int32Array(0);
 
 interface Slice extends TimeRange {
   readonly sample: DurationSample;
-  /** The group of each call in the sample. */
+  /** For each row of `edges`, the group number of each of its calls in the sample. */
   readonly groups: Map<Calls, Int32Array>;
 }
 
-/** Reads the durations of chosen traces. */
+/** Decodes the durations of sampled traces, and adds them to the sample of their slice. */
 export class SampleLoading {
   readonly #parts: Parts;
   readonly #size: SampleSize;
   readonly #slices: readonly Slice[];
 
-  /** @param slices ascending */
+  /** @param slices in ascending order */
   constructor(parts: Parts, size: SampleSize, slices: readonly TimeRange[]) {
     this.#slices = slices.map(({ from, to }) => ({ from, to, sample: new DurationSample(), groups: new Map() }));
     this.#parts = parts;
     this.#size = size;
   }
 
-  /** Takes rows for `FROM`, with a `WHERE`. Returns how many were chosen. */
+  /** Adds the sampled traces among some rows, and returns their number. The SQL follows `FROM` and ends in a `WHERE` clause. */
   add({ sql, values }: Sql): number {
-    // One row, because an array and a buffer for each trace cost more than decoding it.
+    // All traces are read as one row, because creating an array and a buffer for each trace would cost more than decoding the trace.
     const [text, bytes] = this.#parts.db.get(
       `SELECT group_concat(concat_ws(',', shape, edges, duration, tie < ?, length(data), started)), CAST(group_concat(data, '') AS BLOB)
        FROM ${sql} AND tie < ?`,
@@ -44,7 +44,7 @@ export class SampleLoading {
     }
     const numbers = JSON.parse(`[${text}]`) as number[];
     const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    for (let n = 0, at = 0; n < numbers.length; n += NUMBERS) {
+    for (let n = 0, at = 0; n < numbers.length; n += NUMBERS_PER_TRACE) {
       const own = data.subarray(at, (at += numbers[n + 4]!));
       const started = numbers[n + 5]!;
       const slice = this.#slices[countUntil(this.#slices, ({ to }) => to <= started)];
@@ -52,7 +52,7 @@ export class SampleLoading {
         this.#addTrace(slice, numbers[n]!, numbers[n + 1]!, numbers[n + 2]!, numbers[n + 3] === 1, own);
       }
     }
-    return numbers.length / NUMBERS;
+    return numbers.length / NUMBERS_PER_TRACE;
   }
 
   result(): DurationSample[] {

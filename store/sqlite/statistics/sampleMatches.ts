@@ -12,19 +12,19 @@ import { IN_RANGE, piecesOf } from '../sums/pieces.ts';
 import { DEPTHS } from '../sums/sumTables.ts';
 import { NOT_UNSETTLED } from '../unsettled.ts';
 
-/** Summaries that are decoded in a step. */
+/** The number of summaries that are decoded in one step. */
 const DECODED = 1000;
 
-/** Whether the table `sampled` has all that a condition tests. */
+/** Whether the table `sampled` has every attribute that a condition tests. */
 export const isOfSample = (condition: Condition): boolean =>
   testsOf(condition).every((test) => ['started', 'duration'].includes(test.attribute) || isOfShapes(test));
 
-/** The matches in the densest stored sample that has at most `most`. The work depends on their share, and not on their number. */
+/** Returns the matches of the densest stored sample that has at most `limit` matches. The work does not grow with the length of history. */
 export function* sampleMatches(
   parts: Parts,
   condition: Condition,
   range: TimeRange,
-  most: number,
+  limit: number,
 ): Task<ThinSample<TraceSummary>> {
   const { db, shapeSets } = parts;
   while (shapeConditionsIn(condition).some((one) => shapeSets.of(one).step())) {
@@ -41,7 +41,7 @@ export function* sampleMatches(
       denser = denser.concat(found.flat() as number[]);
       yield STEP;
     }
-    if (denser.length > most) {
+    if (denser.length > limit) {
       break;
     }
     [keys, oneIn] = [denser, 2 ** depth];

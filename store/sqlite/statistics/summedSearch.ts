@@ -6,7 +6,7 @@ import { conditionOf, valuesOf } from '../../core/searchQuery.ts';
 import type { Selection } from '../../core/statistics/traceSource.ts';
 import type { SummedKind } from '../sums/meanings.ts';
 
-/** No view hides them. */
+/** The attributes of a trace's outcome, which no view hides. */
 const OUTCOME = new Set(['state', 'code', 'findings', 'severities', 'findingKinds']);
 const NAMES = new Set(['chaincode', 'function']);
 
@@ -16,7 +16,7 @@ interface SummedSearch {
   matches(kind: SummedKind): boolean;
 }
 
-/** A search without its time range, in the terms of sums; null if these do not tell its conditions apart. */
+/** Translates a search, apart from its time range, into a test of summed kinds. Returns null if sums lack an attribute that it tests. */
 export function summedSearch(query: TraceConditions): SummedSearch | null {
   const { from: _from, to: _to, channel: channels, view, minDurationUs, ...rest } = query;
   const condition = conditionOf(rest);

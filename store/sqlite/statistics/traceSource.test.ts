@@ -20,7 +20,7 @@ beforeEach(() => {
   for (const channel of ['mychannel', 'other']) {
     for (let number = 10; number < 50; number++) {
       const code = number % 7 === 0 ? 'MVCC_READ_CONFLICT' : 'VALID';
-      // Both channels begin theirs at the same microseconds.
+      // The transactions of both channels start at the same microseconds.
       appender.append(
         blockRecords({
           number,
@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 afterEach(() => db.close());
 
-/** Without answers of earlier runs. @param between runs whenever others have their turn */
+/** Computes statistics with empty caches. @param between is called after each step */
 async function run(query: StatisticsQuery, step = 20_000, exactUpTo = 20_000, between = (_steps: number) => {}) {
   const source = new SqliteTraceSource(new Parts(db), (work) => db.read(work), step);
   let steps = 1;
@@ -58,8 +58,8 @@ test.each<StatisticsQuery>([
   { from: at(99_000_000) },
 ])('gives the same statistics in small steps as in one: %j', async (query) => {
   const { result } = await run(query);
-  for (const most of [1, 2, 7, 50]) {
-    expect((await run(query, most)).result).toEqual(result);
+  for (const step of [1, 2, 7, 50]) {
+    expect((await run(query, step)).result).toEqual(result);
   }
 });
 
@@ -68,7 +68,7 @@ test('yields to the event loop after each full step of statistics', async () => 
   expect(traces).toBeGreaterThan(160);
   expect((await run({})).steps).toBe(1);
   expect((await run({}, 10)).steps).toBeGreaterThan(traces / 10);
-  // Many of the same microsecond do not make it go on for ever.
+  // Traces that start in the same microsecond do not cause an endless loop.
   expect((await run({}, 1)).steps).toBeLessThanOrEqual(3 * traces + 2);
 });
 
@@ -103,7 +103,7 @@ test('sorts outcomes, states, findings, edges and buckets', async () => {
   for (const names of [
     Object.keys(outcomes),
     Object.keys(states),
-    // Frequent ones first.
+    // The most frequent finding comes first.
     findings.map(({ count, code }) => `${1000 - count} ${code}`),
     edges.map(({ point, from, to }) => `${point} ${from} ${to}`),
     throughput.map((bucket) => bucket.at),

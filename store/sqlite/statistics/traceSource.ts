@@ -52,7 +52,7 @@ export class SqliteTraceSource implements TraceSource {
     return new SqliteSelectedTraces(this.#context, selection);
   }
 
-  /** The number of a search's matches; null if sums do not tell its conditions apart. */
+  /** Counts the matches of a search from sums. Returns null if sums lack an attribute that the search tests. */
   async countTraces(query: TraceConditions): Promise<number | null> {
     const summed = summedSearch(query);
     if (summed === null) {
@@ -63,8 +63,8 @@ export class SqliteTraceSource implements TraceSource {
   }
 
   /**
-   * The same search by duration, without the time before and after all traces that have one, such as years of blocks without logs. Null
-   * for other searches, and if sums do not tell.
+   * Narrows a search by duration to the time range in which traces have durations, so that it skips years of blocks without logs. Returns
+   * null for other searches, and if the sums cannot give that range.
    */
   async withinTimed(query: TraceQuery): Promise<TraceQuery | null> {
     if (
@@ -77,7 +77,7 @@ export class SqliteTraceSource implements TraceSource {
     if (ends === null) {
       return { ...query, among: [] };
     }
-    // No time range includes the latest time.
+    // The end of a range is exclusive, so no range can include `LATEST_TIME`.
     return ends.last >= LATEST_TIME ? null : { ...query, from: formatTime(ends.first), to: formatTime(ends.last + 1) };
   }
 
@@ -85,10 +85,10 @@ export class SqliteTraceSource implements TraceSource {
     return this.run(readOutcomes(this.#parts, conditionOf({ hasProblem: true }), limit));
   }
 
-  async thinSample(query: TraceConditions, most: number): Promise<ThinSample<TraceSummary> | null> {
+  async thinSample(query: TraceConditions, limit: number): Promise<ThinSample<TraceSummary> | null> {
     const condition = conditionOf(query);
     return summedSearch(query) === null && isOfSample(condition) && this.#read(() => this.#parts.counts.isComplete())
-      ? this.run(sampleMatches(this.#parts, condition, rangeOf(query), most))
+      ? this.run(sampleMatches(this.#parts, condition, rangeOf(query), limit))
       : null;
   }
 }

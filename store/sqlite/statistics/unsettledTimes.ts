@@ -3,10 +3,10 @@ import type { Database } from '../database.ts';
 
 const SECOND = 1_000_000;
 
-/** Differs after any write. */
+/** Returns a text that changes with every write, by this or another connection. */
 export const writeVersion = (db: Database): string => `${db.dataVersion()} ${db.number('SELECT total_changes()')}`;
 
-/** When the traces started that have a second summary (unsettled.ts), which no sum counts. Calls must be within a snapshot. */
+/** Knows the start times of unsettled traces, whose current summary no sum counts (see unsettled.ts). Each call requires a snapshot. */
 export class UnsettledTimes {
   readonly #db: Database;
   #version = '';

@@ -6,24 +6,24 @@ import type { Shapes } from '../shapes.ts';
 import type { CountedRow } from './eachSummary.ts';
 import { type Measure, NO_TIME, type Sum, type Terms } from '../../core/sums/sum.ts';
 
-/** A term of `kinds` as JSON. */
+/** A parsed term of the measure `kinds`. */
 export type SummedKind = TraceKind & { readonly hasDuration?: true };
 type Kind = SummedKind & Terms;
 
-/** A row of `edges`. Those of the block are `shared`. */
+/** The calls in a row of `edges`. The calls of the trace's block are in `shared`. */
 export interface Calls extends Terms {
   /** The `callKey` of each edge; null if the caller is unknown. */
   readonly keys: readonly (string | null)[];
   readonly shared: Calls | null;
 }
 
-/** Traces that the same views show. */
+/** A group of traces of which every view shows either all or none. */
 export interface Audience {
   readonly channel: string;
   readonly key: string;
 }
 
-/** Keeps what the keys of shapes and edges stand for in statistics. Keys are never used again, so nothing becomes wrong. */
+/** Translates the keys of shapes and edges into terms of sums, and caches them. Keys are never reused, so no entry becomes stale. */
 export class Meanings {
   readonly #shapes: Shapes;
   readonly kindOf = cached(50_000, (shape: number) => this.#kind(JSON.stringify(kindOf(this.#shapes.outline(shape)))));
@@ -34,7 +34,7 @@ export class Meanings {
   });
   readonly #blockCallsOf = cached(2000, (edges: number) => this.#readCalls(edges, true));
   readonly #activityOf = cached(10_000, (shape: number) => this.#readActivity(shape));
-  // Many shapes share a kind and their nodes, and many edges a call.
+  // These caches intern values, because many shapes have the same kind and nodes, and many rows of edges have the same calls.
   readonly #kind = cached(
     50_000,
     (json: string): Kind => ({ ...(JSON.parse(json) as TraceKind), own: [json], shared: null }),

@@ -7,12 +7,12 @@ import { MEASURES, type StoredSum, Sum } from '../../core/sums/sum.ts';
 import type { Task } from '../../core/task.ts';
 import type { Level } from './sumTables.ts';
 
-/** With more in a channel, their sums would take more room than the summaries. The period then has only those of whole channels. */
+/** With more audiences in a channel, their sums would be larger than the summaries. The period then gets sums only for whole channels. */
 export const MAX_AUDIENCES = 64;
-/** Limits memory and the time to read a period, because clients choose names. */
+/** Limits memory and the time to read a period, because clients can create any number of names. */
 const MAX_TERMS = 200_000;
 const PIECE = 2000;
-/** `audience` of the sums of a whole channel. */
+/** The value of the column `audience` for the sums of a whole channel. */
 export const WHOLE = 0;
 
 /** A row of `period_sum` without its period. */
@@ -21,7 +21,7 @@ export type SumRow = [audience: number, channel: string, ...measures: StoredSum[
 interface Group {
   readonly audience: number;
   readonly channel: string;
-  /** One for each of `MEASURES`. */
+  /** One sum for each of `MEASURES`. */
   readonly sums: readonly Sum[];
 }
 
@@ -29,14 +29,14 @@ interface Group {
 export class PeriodSums implements PartReader {
   readonly #parts: Parts;
   readonly #channels = new Map<string, Group>();
-  /** Null once there are too many. */
+  /** Becomes null when there are too many audiences. */
   #audiences: Map<string, Group> | null = new Map();
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  /** No rows if there are too many terms. */
+  /** Returns no rows if the period has too many terms. */
   *rowsOf(period: TimeRange, finer: readonly Level[]): Task<SumRow[]> {
     const { db } = this.#parts;
     const shorter = storedPeriods(db, finer, `period_sum WHERE ${IN_LEVEL}`);

@@ -6,7 +6,7 @@ export const BY_START = `summary INDEXED BY summary_started WHERE ${IN_RANGE}`;
 
 /**
  * Divides a time range into pieces of at most `size` rows. Rows of the same microsecond stay together.
- * @param rows for `FROM`, with the range as its parameters
+ * @param rows SQL that follows `FROM`, with the start and end of the range as its parameters
  */
 export function* piecesOf(db: Database, rows: string, range: TimeRange, size: number): Generator<TimeRange> {
   const sql = `SELECT started FROM ${rows} ORDER BY started LIMIT 1 OFFSET ?`;

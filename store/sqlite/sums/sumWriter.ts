@@ -5,7 +5,7 @@ import { PeriodSums, type SumRow } from './periodSums.ts';
 
 /** A period gets its sums this long after its end, when most of its records have arrived. */
 const DELAY_US = 30_000_000;
-/** While summaries wait or records keep coming, they probably change the same periods again. So sums are written only after every so many. */
+/** During a backlog, the same periods will probably change again. Sums are then written only once per this many refreshed traces. */
 const BACKLOG_TRACES = 10_000;
 /** The work of a write transaction. */
 const WRITE_WORK = 500;
@@ -18,15 +18,15 @@ interface Sums {
   readonly behaviour: Uint8Array | null;
 }
 
-/** Gives sums to the periods in `unsummed`. It adds up without the write lock, and discards the result if the period changed meanwhile. */
+/** Writes the sums of the periods in `unsummed`. It computes them without the write lock, and discards them if the period changed meanwhile. */
 export class SumWriter {
   readonly #parts: Parts;
   readonly #step: number;
   #begun: { readonly mark: Mark; readonly task: Task<Sums> } | null = null;
   #last = BEFORE_ALL;
-  /** Since nothing was left to do. */
+  /** The number of traces that were refreshed since the writer last had nothing to do. */
   #refreshed = 0;
-  /** An earlier run or a conversion may have left any amount of work. */
+  /** False until the writer has once finished all work, because an earlier run or a migration may have left many periods without sums. */
   #hasCaughtUp = false;
 
   constructor(parts: Parts, step = STEP) {
@@ -50,7 +50,7 @@ export class SumWriter {
     }
     for (let left = this.#step; left > 0; left -= WRITE_WORK) {
       const period = this.#begun ?? this.#next();
-      // After an error, the period begins again.
+      // If this step throws, the period is later added up from the start.
       this.#begun = null;
       if (period === null) {
         this.#refreshed = 0;
@@ -73,7 +73,7 @@ export class SumWriter {
       'SELECT until, width, stamp FROM unsummed WHERE (until, width) > (?, ?) AND until <= ? ORDER BY until, width LIMIT 1';
     const after = ([until, width]: Mark) =>
       this.#parts.db.get(sql, until, width, this.#parts.now() - DELAY_US) as Mark | undefined;
-    // In rounds, so that a period that keeps changing does not hold up the later ones.
+    // Periods take turns, so that a period that keeps changing does not hold up later periods.
     const mark = after(this.#last) ?? after(BEFORE_ALL);
     this.#last = mark ?? BEFORE_ALL;
     return mark === undefined ? null : { mark, task: this.#addUp(mark) };
@@ -82,7 +82,7 @@ export class SumWriter {
   *#addUp([until, width]: Mark): Task<Sums> {
     const { counts } = this.#parts;
     const [level, ...finer] = counts.levels.filter((one) => one.width <= width);
-    // A change of a period with fewer traces leaves its stamp as it is.
+    // A period with too few traces must not get sums, because changes to such a period do not update its stamp.
     if (level === undefined || !counts.isWorthSumming(level, until - width)) {
       return { rows: [], behaviour: null };
     }

@@ -38,7 +38,7 @@ import { NOT_UNSETTLED } from '../unsettled.ts';
 import { MAX_AUDIENCES } from './periodSums.ts';
 import { SumWriter } from './sumWriter.ts';
 
-/** So small that a few traces reach every level. */
+/** These levels are so small that a few traces give sums at every level. */
 const LEVELS = [
   { width: 16_000_000, minTraces: 1 },
   { width: 4_000_000, minTraces: 2 },
@@ -168,7 +168,7 @@ async function expectCounted(store: Store, query: StatisticsQuery): Promise<void
 afterEach(() => void vi.restoreAllMocks());
 
 const PARTS = 5;
-/** Some records of each transaction, so that later ones change its summary and its start. */
+/** Returns only some records of each transaction, so that later parts change its summary and its start. */
 const partOf = (n: number) => RECORDS.filter((_, index) => index % PARTS === n % PARTS);
 
 function crash({ parts, append }: Store, n: number): void {
@@ -224,7 +224,7 @@ const step = fc.record({
   ),
 });
 
-test('answers as counting the summaries does, after late records, settling, retention, crashes and a migration', async () => {
+test('gives the same counts as reading every summary, after late records, settling, retention, crashes and a migration', async () => {
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(START + 35_000, LATER), fc.array(step, { minLength: 8 }), async (now, steps) => {
       using store = setUp(now);
@@ -244,7 +244,7 @@ test('answers as counting the summaries does, after late records, settling, rete
   );
 });
 
-test('counts no summary for periods that have sums, also for a limited account', async () => {
+test('reads no summary in periods that have sums, even for a limited account', async () => {
   using store = setUp(LATER);
   store.append(RECORDS);
   store.sumAll();
@@ -255,7 +255,7 @@ test('counts no summary for periods that have sums, also for a limited account',
   expect(count).not.toHaveBeenCalled();
 });
 
-test('counts the matches of a search as the search does, with and without sums', async () => {
+test('counts the same number of matches as a search, with and without sums', async () => {
   using store = setUp(LATER);
   store.append(RECORDS);
   const queries: TraceConditions[] = [
@@ -285,7 +285,7 @@ test.each<TraceQuery>([
   { minDurationUs: 0, limit: 1000 },
   { maxDurationUs: 1_238_000, order: 'asc', limit: 2 },
   { minDurationUs: 0, to: at(100_000) },
-])('a search by duration skips the blocks from before the logs, and finds the same: %j', async (query) => {
+])('skips the blocks before the first log in a search by duration, and finds the same traces: %j', async (query) => {
   using store = setUp(LATER);
   const ofBlock = { point: 'block.tx', source: 'block', channel: 'mychannel', tx_index: 0, code: 'VALID' } as const;
   store.append([
@@ -320,7 +320,7 @@ test('discards the sums of a period that changed while they were added up', asyn
   await expectCounted(store, {});
 });
 
-test('answers a limited account from shorter periods if a long one has too many audiences', async () => {
+test('answers a limited account from shorter periods if a long period has too many audiences', async () => {
   using store = setUp(LATER);
   store.append(numbers(MAX_AUDIENCES + 10).flatMap((n) => proposal(n, 50 * n, `Org${n}MSP`)));
   store.sumAll();
@@ -347,7 +347,7 @@ test('states the error of percentiles only if they come from a sample', async ()
   expect(percentilesOf([numbers(20_000)], 2).rankError).toBe(0.01);
 });
 
-test('writes sums under load only after many traces, once those of an earlier run are written', () => {
+test('delays sums under load until many traces were refreshed, except for sums that an earlier run left unwritten', () => {
   const db = openDatabase(':memory:', {});
   const writer = new SumWriter(new Parts(db));
   expect(writer.isDueAfter(1, 0, true)).toBe(true);
@@ -369,7 +369,7 @@ test('states the error of each median of calls only if it comes from a sample', 
   expect(sampled.filter((edge) => 'rankError' in edge)).toEqual(sampled.filter(({ medianUs }) => medianUs !== null));
 });
 
-test('reads the sample of a range that has moved only at its ends, and where a summary has changed', async () => {
+test('rereads the sample only at the ends of a moved range and where a summary has changed', async () => {
   using store = setUp(LATER);
   store.append(RECORDS);
   const decoded = vi.spyOn(store.parts.summaries, 'durations');
@@ -387,7 +387,7 @@ test('reads the sample of a range that has moved only at its ends, and where a s
   expect(await costFrom(500)).toBeLessThan(first / 3);
 });
 
-test('does not thin out the durations of a few days with logs for months of blocks without', async () => {
+test('samples a few days with logs densely although months of blocks have no logs', async () => {
   using store = setUp(LATER);
   store.append(partlyLogged(20, 97, 98, 99));
   store.sumAll();
