@@ -12,7 +12,7 @@ export interface ExplainedError extends Pick<NodeEvent, 'node' | 'to' | 'message
   readonly cause: Cause;
 }
 
-/** They are not errors, a check of the configuration shows them, or they are an incident unless they have passed. */
+/** They are not errors, a configuration finding shows them, or they are an incident unless they have passed. */
 const NOT_SHOWN: ReadonlySet<NodeEventKind> = new Set([
   'stopped',
   'consenter_removed',

@@ -59,7 +59,7 @@ const HEALTHY: VerdictEvidence = {
   leaders: [],
   ledgers: [ledger()],
   certificates: [],
-  checks: [],
+  configurationFindings: [],
   hasTransactions: true,
   calls: calls(10),
   proposals: null,
@@ -88,7 +88,9 @@ function withError(
   };
   return { nodes: [node(ORDERER), node(PEER, { starts, events: [event as NodeEvent] })] };
 }
-const check = (severity: NetworkFinding['severity']) => ({ checks: [{ severity } as NetworkFinding] });
+const misconfigured = (severity: NetworkFinding['severity']) => ({
+  configurationFindings: [{ severity } as NetworkFinding],
+});
 const CONFLICT = { block: 7, at: null, finding: null, txId: null, severalNetworks: false, sides: [] };
 const LACKING = { lastBlock: 50, lacksSince: at(-60) };
 
@@ -152,10 +154,10 @@ test.for<[string, Partial<VerdictEvidence>, string]>([
     { ledgers: [ledger({}, { state: 'different', conflict: CONFLICT })] },
     'incident: The ledgers of trade differ, starting at block 7',
   ],
-  ['an error in the configuration', check('error'), 'unknown: No open incident, but the configuration'],
+  ['an error in the configuration', misconfigured('error'), 'unknown: No open incident, but the configuration'],
   [
     'a warning about the configuration',
-    check('warning'),
+    misconfigured('warning'),
     'ok: The network is in order. The configuration checks found warnings',
   ],
 ])('judges %s', ([, evidence, expected]) => {

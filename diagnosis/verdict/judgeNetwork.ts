@@ -27,7 +27,7 @@ type Facts = Omit<Verdict, keyof Conclusion | 'areas'> & { readonly areas: reado
 
 /** The verdict about now, or about the end of the records. Pure. */
 export function judgeNetwork(evidence: VerdictEvidence): Verdict {
-  const { report, nodes, ledgers, hasTransactions, checks, lag } = evidence;
+  const { report, nodes, ledgers, hasTransactions, configurationFindings, lag } = evidence;
   const times = nodes.flatMap(({ lastSeenAt }) => lastSeenAt ?? []);
   const read = {
     nodes: nodes.filter(({ observed }) => observed).length,
@@ -47,7 +47,9 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     open,
     ended: report.incidents.filter(({ to }) => to !== null),
     unrecognized,
-    checks: checks.toSorted((a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity)),
+    configurationFindings: configurationFindings.toSorted(
+      (a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity),
+    ),
     lag,
     read,
   };
@@ -173,7 +175,7 @@ function conclude(
   errors: readonly ExplainedError[],
   inconclusive: Incident | undefined,
 ): Conclusion {
-  const { about, open, areas, unrecognized, checks, lag, read } = facts;
+  const { about, open, areas, unrecognized, configurationFindings, lag, read } = facts;
   const failed = open[0]?.title ?? areas.find(({ state }) => state === 'incident')?.summary;
   if (failed !== undefined) {
     return {
@@ -209,7 +211,7 @@ function conclude(
   if (doubt !== undefined) {
     return unknown(TEXTS.doubt({ summary: doubt.summary }), detailOf(doubt.hint, ...mentions(errors)));
   }
-  if (checks.some(({ severity }) => severity === 'error' || severity === 'critical')) {
+  if (configurationFindings.some(({ severity }) => severity === 'error' || severity === 'critical')) {
     return unknown(TEXTS.misconfigured(), detailOf(...mentions(errors)));
   }
   if (!isWorking(facts)) {
@@ -218,7 +220,7 @@ function conclude(
   }
   const silence = silenceOf(facts);
   const notes = [
-    checks.some(({ severity }) => severity === 'warning') ? TEXTS.hasWarnings() : null,
+    configurationFindings.some(({ severity }) => severity === 'warning') ? TEXTS.hasWarnings() : null,
     read.hasTransactions ? null : TEXTS.noTransactions(),
     silence > IDLE_MS ? TEXTS.idle({ duration: inMinutes(silence) }) : null,
   ];

@@ -34,18 +34,18 @@ export async function readVerdict(
     readCalls(store),
     readLastFailure(store),
   ]);
-  const beats = readHeartbeats(heartbeats.values()).map(({ until }) => until);
+  const beats = readHeartbeats(heartbeats.values());
   return judgeNetwork({
     report,
-    readUntil: beats.length === 0 ? null : new Date(Math.max(...beats)).toISOString(),
-    isCollecting: readHeartbeats(heartbeats.values()).some(({ at = 0 }) => Date.now() - at < STOPPED_AFTER_MS),
+    readUntil: beats.length === 0 ? null : new Date(Math.max(...beats.map(({ until }) => until))).toISOString(),
+    isCollecting: beats.some(({ at = 0 }) => Date.now() - at < STOPPED_AFTER_MS),
     lag,
     isProbing,
     nodes,
     leaders,
     ledgers,
     certificates,
-    checks: await checkConfiguration(store, report.at === null ? Date.now() : Date.parse(report.at)),
+    configurationFindings: await checkConfiguration(store, report.at === null ? Date.now() : Date.parse(report.at)),
     hasTransactions: traces > 0,
     isAllLeftOut: traces === 0 && (await hasLeftOutBlocks(store)),
     calls,

@@ -64,8 +64,8 @@ export interface Verdict {
   readonly ended: readonly Incident[];
   /** Current ones first, then the latest. */
   readonly unrecognized: readonly UnrecognizedError[];
-  /** Failed checks of the configuration, the most severe first. */
-  readonly checks: readonly NetworkFinding[];
+  /** The findings about the channels' configuration, the most severe first. The API calls them `checks`. */
+  readonly configurationFindings: readonly NetworkFinding[];
   /** How far FTL itself is behind; null while it keeps up. */
   readonly lag: Lag | null;
   /** What was read. A network can have logs and no transactions. */

@@ -22,7 +22,8 @@ const MAX_LISTED = 20;
 
 /** A verdict as the API and the command line give it. */
 export function describeVerdict(verdict: Verdict, acknowledgements: Acknowledgements): StatusJson {
-  const { state, about, at, headline, detail, areas, open, ended, unrecognized, checks, lag, read } = verdict;
+  const { state, about, at, headline, detail, areas, open, ended, unrecognized, configurationFindings, lag, read } =
+    verdict;
   return {
     state,
     about,
@@ -33,7 +34,9 @@ export function describeVerdict(verdict: Verdict, acknowledgements: Acknowledgem
     ended: ended.slice(0, MAX_LISTED).map((incident) => summarizeIncident(incident, acknowledgements)),
     endedCount: ended.length,
     unrecognized: unrecognized.flatMap(({ cause, ...error }) => (cause === null ? [error] : [])).slice(0, MAX_LISTED),
-    checks: checks.map(({ id, code, severity, text }) => Object.assign({ id, code, severity }, messageOf(text))),
+    checks: configurationFindings.map(({ id, code, severity, text }) =>
+      Object.assign({ id, code, severity }, messageOf(text)),
+    ),
     ...(lag !== null && { lag }),
     read,
   };
