@@ -66,7 +66,6 @@ export function* loadSums(
   const sums = new BucketSums(bucketUs);
   const summed: Interval[] = [];
   const deleted = new Map<string, Interval>();
-  const nameOf = ({ from, to }: TimeRange) => `${from} ${to}`;
   const isDeleted = (period: Interval) => deleted.has(nameOf(period));
   const isUsable = (period: Interval) =>
     period.version !== null &&
@@ -104,6 +103,8 @@ export function* scan<Figures extends SliceFigures>(
   const intervals = yield* complete(traces.intervals(unsummed, every));
   return yield* traces.cache.load([question, traces.selection], slicesOf(intervals, unsummed, RECENT_BUCKETS), read);
 }
+
+const nameOf = ({ from, to }: TimeRange) => `${from} ${to}`;
 
 /** Reads slices whose intervals are periods. */
 function sumReader(

@@ -13,7 +13,7 @@ import { periodStart } from '../sums/sumTables.ts';
 import { ID_TEXT } from '../txId.ts';
 import { DAY_US, HOUR_US, IS_COUNTED } from './expiredTables.ts';
 
-/** Characters of an ID that Go Fabric logs. */
+/** Go Fabric logs only this many characters of a transaction ID. */
 const LOGGED_LENGTH = 8;
 
 /** A term of `expired_sum` as JSON. It names organisations and nodes, but no client. */
@@ -23,12 +23,12 @@ export interface ExpiredKind extends TraceKind {
 }
 
 export interface KeptSums {
-  /** Microseconds. The sums of earlier days are deleted. */
+  /** The sums of days before this time, in microseconds, are deleted. */
   readonly since: number;
   readonly nodes: readonly NodeSummary[];
 }
 
-/** Adds summaries to `expired_sum`, in the transaction that deletes them. @param keys of `tx`, as JSON */
+/** Adds summaries to `expired_sum`, in the transaction that deletes them. @param keys a JSON list of keys of `tx` */
 export function countExpired({ db, shapes }: Parts, keys: string, { since, nodes }: KeptSums): void {
   const uncounted = `SELECT started, shape, tie, (SELECT ${ID_TEXT} FROM tx WHERE key = summary.tx)
     FROM summary WHERE tx ${IN_LIST} AND +started >= ? AND NOT ${IS_COUNTED}`;

@@ -62,7 +62,7 @@ const countsOf = async (store: TraceStore) =>
     }),
   );
 
-test('keeps the counts of deleted transactions for each account, also while and after they are read again', async () => {
+test('keeps the counts of deleted transactions for each account, even while and after their records are read again', async () => {
   const store = await storeOf();
   const expected = await countsOf(store);
   for (const cut of [DAY + 300_000, 2 * DAY, 9 * DAY]) {
@@ -76,7 +76,7 @@ test('keeps the counts of deleted transactions for each account, also while and 
   expect(await store.statistics(viewOf(['Org9MSP']))).not.toHaveProperty('expired');
 });
 
-test('counts a transaction once if it returns with another start, and adds one that arrives late', async () => {
+test('counts a transaction once if it is read again with a different start, and counts a late transaction', async () => {
   const store = await storeOf(block(20, DAY));
   await store.dropBefore(at(9 * DAY), at(0));
   await store.append([...block(20, 2 * DAY), ...block(21, DAY)]);
@@ -104,7 +104,7 @@ test('counts a deleted transaction once if a log brings back only its shortened 
   expect((await store.statistics({})).states).toEqual(expected);
 });
 
-test('calls the function of another organisation’s deleted transaction hidden, and not unknown', async () => {
+test('reports the function of another organisation’s deleted transaction as hidden rather than unknown', async () => {
   const store = await storeOf(block(20, DAY));
   await store.dropBefore(at(9 * DAY), at(0));
   const functionsFor = async (msp: string) =>
@@ -113,7 +113,7 @@ test('calls the function of another organisation’s deleted transaction hidden,
   expect((await functionsFor('Org1MSP'))?.map(({ hidden }) => hidden)).toEqual([undefined, undefined]);
 });
 
-test('deletes the sums after their own time, and all of them without one', async () => {
+test('deletes the counts after their own retention time, and all counts if none is set', async () => {
   const store = await storeOf();
   await store.dropBefore(at(9 * DAY), at(0));
   await store.dropBefore(at(9 * DAY), at(3 * DAY));
@@ -122,7 +122,7 @@ test('deletes the sums after their own time, and all of them without one', async
   expect((await store.statistics({})).states).toEqual({});
 });
 
-test('waits for the summaries of old transactions, and keeps no name of a client', () => {
+test('waits for the summaries of old transactions, and keeps no client names', () => {
   const db = openDatabase(':memory:');
   onTestFinished(() => db.close());
   const parts = new Parts(db, clock);

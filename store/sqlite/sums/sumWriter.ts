@@ -26,7 +26,7 @@ export class SumWriter {
   #last = BEFORE_ALL;
   /** The number of traces that were refreshed since the writer last had nothing to do. */
   #refreshed = 0;
-  /** False until the writer has once finished all work, because an earlier run or a migration may have left many periods without sums. */
+  /** Until the writer has caught up once, it works even under load, because an earlier run may have left many periods without sums. */
   #hasCaughtUp = false;
 
   constructor(parts: Parts, step = STEP) {

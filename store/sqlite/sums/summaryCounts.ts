@@ -15,7 +15,7 @@ const SAMPLED = `FROM summary WHERE tx ${IN_LIST}`;
 
 const startsOf = (some: readonly number[], width: number) => [...new Set(some.map((us) => periodStart(us, width)))];
 
-/** Keeps the sums, samples and totals true to the table `summary`. Whatever inserts or deletes summaries tells it in the same transaction. */
+/** Keeps sums, samples and totals consistent with `summary`. Code that inserts or deletes summaries must call it in the same transaction. */
 export class SummaryCounts {
   readonly levels: readonly Level[];
   readonly scan: TotalsScan;
@@ -27,14 +27,14 @@ export class SummaryCounts {
     this.levels = levels;
   }
 
-  /** @param keys of `tx`, as JSON */
+  /** @param keys a JSON list of keys of `tx` */
   afterInsert(keys: string): void {
     const copy = `INSERT INTO sampled SELECT ${DEPTH}, started, tx, tie, duration, shape, edges, data ${SAMPLED}`;
     this.#change(keys, 1, copy);
     widenBlockPeriods(this.#db, keys);
   }
 
-  /** @param keys of `tx`, as JSON */
+  /** @param keys a JSON list of keys of `tx` */
   beforeDelete(keys: string): void {
     this.#change(
       keys,
@@ -43,7 +43,7 @@ export class SummaryCounts {
     );
   }
 
-  /** For a change of what is summed besides the summaries. @param keys of `tx`, as JSON */
+  /** Deletes the sums of traces whose contents changed while their summaries did not. @param keys a JSON list of keys of `tx` */
   touch(keys: string): void {
     const times = this.#db.all(`SELECT started FROM summary WHERE ${CHANGED}`, keys).flat() as number[];
     if (times.length > 0) {
@@ -56,7 +56,7 @@ export class SummaryCounts {
     return !isBackfilling(this.#db, 'counts');
   }
 
-  /** Number of traces by the key of their channel. */
+  /** Returns the number of traces by the key of their channel. */
   byChannel(): Map<number, number> {
     return this.isComplete()
       ? new Map(this.#db.all('SELECT channel, traces FROM channel_total') as [number, number][])

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { openDatabase } from '../openDatabase.ts';
 import { TotalsScan } from './totalsScan.ts';
 
-test('counts the traces of each channel in steps, and reuses only a long count', () => {
+test('counts the traces of each channel in steps, and reuses only a count that took several steps', () => {
   const db = openDatabase(':memory:');
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   onTestFinished(() => {

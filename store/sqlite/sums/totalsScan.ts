@@ -1,8 +1,8 @@
 import type { Database } from '../database.ts';
 
-/** Entries of the index per step, which takes some 20 ms. */
+/** The number of index entries that one step reads, in about 20 ms. */
 const STEP = 100_000;
-/** A count of more than a step is reused for this long per trace, so counting takes a few percent of the time. */
+/** A count that took several steps is reused for this long per trace, so that counting takes only a few percent of the time. */
 const VALID_MS = 0.005;
 
 type Totals = Map<number, number>;
@@ -25,7 +25,7 @@ export class TotalsScan {
     this.#step = step;
   }
 
-  /** Whether the last count was long, and so answers until `step` has finished the next one. */
+  /** Whether the last count took several steps. Its result is then used until `step` has finished the next count. */
   get isReused(): boolean {
     return this.#last.validUntil > -Infinity;
   }
@@ -48,7 +48,7 @@ export class TotalsScan {
     return end !== undefined;
   }
 
-  /** By the key of the channel. */
+  /** Returns the number of traces by the key of their channel. */
   byChannel(): Totals {
     while (!this.isReused && this.step()) {}
     return this.#last.totals;
