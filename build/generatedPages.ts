@@ -10,6 +10,7 @@ import { figuresPage } from './figuresPage.ts';
 import { findingsPage } from './findingsPage.ts';
 import { architecturePage } from './architecturePage.ts';
 import { recordSchemaPage, tracePointsPage } from './recordPages.ts';
+import { alertmanagerFile } from './alertmanagerFile.ts';
 import { alertsPage } from './alertsPage.ts';
 import { causesPage } from './causesPage.ts';
 import { ftlMetricsPage } from './ftlMetricsPage.ts';
@@ -42,4 +43,5 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'docs/reference/record.schema.json': recordSchemaPage,
   'docs/reference/search.md': searchPage,
   'docs/reference/trace-points.md': tracePointsPage,
+  'grafana/alertmanager/alertmanager.yml': alertmanagerFile,
 };

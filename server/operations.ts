@@ -22,6 +22,7 @@ import { listFindings } from './traces/findingRoutes.ts';
 import { addFollowUp, exportFollowUps, listFollowUps } from './decisions/followUpRoutes.ts';
 import { listLedgers } from './blocks/ledgerRoutes.ts';
 import { listCertificates } from './topology/certificateRoutes.ts';
+import { getInbox } from './inbox/routes.ts';
 import { getIncident, getStatus, listIncidents } from './incidents/routes.ts';
 import { exportKeyHistory, getKeyHistory, getKeyValue, getProvenance, listKeys } from './keys/routes.ts';
 import { listLogLines } from './logs/routes.ts';
@@ -62,6 +63,7 @@ import { getTrace, listRecords, listSpans, searchTraces } from './traces/routes.
 
 const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = [
   getStatus,
+  getInbox,
   listIncidents,
   getIncident,
   getReport,

@@ -1,6 +1,6 @@
 import { HEARTBEAT_PREFIX } from './checkpoints/heartbeats.ts';
 import { readUnreadMarks } from './checkpoints/unreadMarks.ts';
-import type { Backlog, WholeReader } from './reader.ts';
+import { type AnyReader, type Backlog, isLimited, type WholeReader } from './reader.ts';
 import type { Lag } from './lagSchema.ts';
 
 /** Shorter delays are normal under load, because a transaction is summarised when its records are complete. */
@@ -19,6 +19,9 @@ export function waitedMs(backlog: Backlog, now: number): number | null {
   }
   return oldestAt === null ? null : Math.max(0, now - Date.parse(oldestAt));
 }
+
+/** The lag that a store shows, whether it is limited or not. */
+export const shownLag = (store: AnyReader): Promise<Lag | null> => (isLimited(store) ? store.lag() : readLag(store));
 
 /** Null while FTL keeps up. */
 export async function readLag(

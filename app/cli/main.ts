@@ -12,6 +12,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   collect: async () => (await import('./commands/start.ts')).collectCommand(),
   serve: async () => (await import('./commands/start.ts')).serveCommand(),
   status: async () => (await import('./commands/status.ts')).statusCommand(),
+  inbox: async () => (await import('./commands/inbox.ts')).inboxCommand(),
   incidents: async () => (await import('./commands/incidents.ts')).incidentsCommand(),
   silence: async () => (await import('./commands/silence.ts')).silenceCommand(),
   report: async () => (await import('./commands/report.ts')).reportCommand(),
@@ -36,7 +37,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
 };
 
 /** Their advice is about the settings of the running FTL. That of other commands is about the flags that the user has just typed. */
-const ABOUT_THE_SERVICE = new Set(['start', 'status', 'incidents', 'report', 'trace', 'traces', 'key']);
+const ABOUT_THE_SERVICE = new Set(['start', 'status', 'inbox', 'incidents', 'report', 'trace', 'traces', 'key']);
 
 /** Loading all commands takes longer than running most of them. Help, suggestions and completion need them all. */
 function loadCommands(name = ''): Promise<Command[]> {

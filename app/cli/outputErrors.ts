@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 
 /** Commands that only print a result. If their output is closed, they have nothing left to do. */
 const ANSWERING: readonly string[] = [
+  'inbox',
   'incidents',
   'trace',
   'traces',

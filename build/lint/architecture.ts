@@ -95,6 +95,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'rules',
   'decisions',
   'silences',
+  'inbox',
   'advice',
   'evidence',
   'behaviour',

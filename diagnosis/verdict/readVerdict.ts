@@ -1,5 +1,5 @@
 import { readMessage } from '../signals/readMessage.ts';
-import { readLag } from '#trace/lag.ts';
+import { shownLag } from '#trace/lag.ts';
 import { compareLedgers } from '../ledgers/compareLedgers.ts';
 import { checkConfiguration } from '../configuration/checkConfiguration.ts';
 import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/checkpoints/heartbeats.ts';
@@ -22,7 +22,7 @@ export async function readVerdict(
   { isProbing = false, countProposals }: Monitored = {},
 ): Promise<Verdict> {
   // Before the rest, so that FTL cannot catch up between reading old data and finding no lag.
-  const lag = await (isLimited(store) ? store.lag() : readLag(store));
+  const lag = await shownLag(store);
   const [report, heartbeats, nodes, leaders, ledgers, certificates, traces, calls, lastFailure] = await Promise.all([
     shownIncidents(store),
     isLimited(store) ? store.heartbeats() : store.checkpoints(HEARTBEAT_PREFIX),

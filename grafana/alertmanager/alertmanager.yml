@@ -19,6 +19,8 @@ route:
       group_wait: 10s
       repeat_interval: 1h
 
+# An alert does not notify while the incident or alert that is its cause is firing. `npm run docs` generates these rules from
+# server/monitoring/alerts/sameFault.ts.
 inhibit_rules:
   # An incident has the cause, so the rules about the same node or channel need not notify.
   - source_matchers: ['alertname="FtlIncident"', 'node!=""']

@@ -29,7 +29,7 @@ const FollowUp = z.object({
 });
 type FollowUp = Frozen<z.infer<typeof FollowUp>>;
 export const FollowUpList = z.object({ decider: Decider, items: z.array(FollowUp) });
-const FollowUpQuery = z.strictObject({
+export const FollowUpQuery = z.strictObject({
   state: z.array(State).min(1).describe('Repeated or comma-separated').optional(),
 });
 export const NewFollowUp = z.strictObject({
@@ -70,7 +70,7 @@ export const listFollowUps = jsonOperation({
   problems: ['invalid_request'],
   exampleQuery: 'state=open,in_progress',
   async handle({ query: { state }, principal }, context: DecisionContext) {
-    return { body: { decider: deciderOf(principal), items: await followUps(context, principal, state) } };
+    return { body: { decider: deciderOf(principal), items: await listedFollowUps(context, principal, state) } };
   },
 });
 
@@ -156,7 +156,7 @@ export const exportFollowUps = rawOperation({
   problems: ['invalid_request'],
   exampleQuery: 'state=open,in_progress',
   async handle({ query: { state }, principal }, context: DecisionContext, response) {
-    const items = await followUps(context, principal, state);
+    const items = await listedFollowUps(context, principal, state);
     const time = new Date().toISOString().replaceAll(/\.\d+|[-:]/g, '');
     response
       .status(200)
@@ -166,7 +166,7 @@ export const exportFollowUps = rawOperation({
   },
 });
 
-async function followUps(
+export async function listedFollowUps(
   { journal, rules }: DecisionContext,
   principal: Principal,
   states: readonly (typeof FOLLOW_UP_STATES)[number][] = FOLLOW_UP_STATES,

@@ -43,7 +43,7 @@ const OpenFinding = z.object({
     .describe(`The last ${LATEST} transactions with the finding`),
 });
 export const OpenFindingList = z.object({ items: z.array(OpenFinding), ...NAME_NOTICES });
-type OpenFinding = z.infer<typeof OpenFinding>;
+export type OpenFinding = z.infer<typeof OpenFinding>;
 
 const EXAMPLE: OpenFinding = {
   code: 'mvcc_conflict',
@@ -77,22 +77,31 @@ export const listOpenFindings = jsonOperation({
   },
   problems: ['invalid_request'],
   exampleQuery: 'from=2026-11-21T00:20:00Z',
-  async handle({ query: { from, to, channel, strict, explain } }, { store, journal }: JournalContext) {
-    const acknowledged = await journal.state(ACKNOWLEDGEMENTS);
+  async handle({ query: { from, to, channel, strict, explain } }, context: JournalContext) {
     const range = given({ channel, from: from && asUtc(from), to: to && asUtc(to) });
-    const all = await Promise.all(FINDING_CODES.map((code) => openFinding(store, acknowledged, code, range)));
-    const items = all.filter((item) => item !== null);
-    if (explain === 'true') {
-      const countExplained = await explainedCounter(store, range);
-      for (const item of items) {
-        item.explained = await countExplained(item.code);
-      }
-    }
-    return { body: { items, ...(await channelNotices(store, { channel, strict }, items.length === 0)) } };
+    const items = await openFindings(context, { codes: FINDING_CODES, range, explain: explain === 'true' });
+    return { body: { items, ...(await channelNotices(context.store, { channel, strict }, items.length === 0)) } };
   },
 });
 
 type Range = Pick<TraceQuery, 'from' | 'to' | 'channel'>;
+
+/** Leaves out the codes that no transaction of the time range has. */
+export async function openFindings(
+  { store, journal }: JournalContext,
+  { codes, range, explain }: { codes: readonly FindingCode[]; range: Range; explain: boolean },
+): Promise<OpenFinding[]> {
+  const acknowledged = await journal.state(ACKNOWLEDGEMENTS);
+  const all = await Promise.all(codes.map((code) => openFinding(store, acknowledged, code, range)));
+  const items = all.filter((item) => item !== null);
+  if (explain && items.length > 0) {
+    const countExplained = await explainedCounter(store, range);
+    for (const item of items) {
+      item.explained = await countExplained(item.code);
+    }
+  }
+  return items;
+}
 
 async function openFinding(
   store: UserStore,

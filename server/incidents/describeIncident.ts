@@ -6,7 +6,7 @@ import type { Text } from '#trace/texts/text.ts';
 import type * as Json from './schemas.ts';
 import type { Frozen } from '../http/operation.ts';
 import type { Acknowledged } from '../journal/acknowledgements.ts';
-import { textOfSubject } from '../journal/subjects.ts';
+import { type FindingSubject, textOfSubject } from '../journal/subjects.ts';
 
 export type IncidentJson = Frozen<z.infer<typeof Json.Incident>>;
 export type IncidentSummaryJson = Frozen<z.infer<typeof Json.IncidentSummary>>;
@@ -33,9 +33,13 @@ function describeAccusation({ proof, ...accusation }: Accusation) {
   return { ...accusation, proof: proof && { ...proof, commands: checkCommands(proof) } };
 }
 
+export function currentAcknowledgement(acknowledgements: Acknowledgements, subject: FindingSubject) {
+  const entry = acknowledgements.get(textOfSubject(subject))?.valid.at(-1);
+  return entry ? { at: entry.at, by: entry.by, verified: entry.verified, note: entry.note ?? null } : null;
+}
+
 export function summarizeIncident(incident: Incident, acknowledgements: Acknowledgements): IncidentSummaryJson {
   const { id, kind, area, severity, channel, nodes, from, to, relapses, transactions, title, cause, remedy } = incident;
-  const entry = acknowledgements.get(textOfSubject({ type: 'incident', id }))?.valid.at(-1);
   return {
     id,
     kind,
@@ -51,8 +55,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     relapses,
     transactions,
     ...inLanguages({ title, cause, remedy }),
-    acknowledgement:
-      entry === undefined ? null : { at: entry.at, by: entry.by, verified: entry.verified, note: entry.note ?? null },
+    acknowledgement: currentAcknowledgement(acknowledgements, { type: 'incident', id }),
   };
 }
 

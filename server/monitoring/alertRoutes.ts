@@ -2,13 +2,13 @@ import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { isBound } from '#trace/visibility.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { activeAlerts } from './alerts/activeAlerts.ts';
+import { activeAlerts, type AlertModules } from './alerts/activeAlerts.ts';
 import { type Alert as ActiveAlert, sortAlerts } from './alerts/alerts.ts';
 import { type AlertSubject, concerns, subjectOf } from './alerts/alertSubject.ts';
 import { alertOfIncident } from './alerts/incidentAlerts.ts';
 import { type RuleAlertsContext, withRuleAlerts } from './alerts/ruleAlerts.ts';
 import { nodeRefsOf } from './metricsSource.ts';
-import { hasRole, requireOperator } from '../http/principal.ts';
+import { hasRole, type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { ALERT_EXAMPLE } from './examples.ts';
 import type { MonitoringContext } from './monitoring.ts';
@@ -21,13 +21,15 @@ import { absenceText } from '../http/unknownText.ts';
 
 const TEXTS = defineTexts('alertRequests', {
   onlyOperators: [
-    'Only operators who see everything can send a test alert.',
+    'Only operators without limits on what they see can send a test alert.',
     '只有可以查看全部内容的运维人员才能发送测试告警。',
   ],
   unknownNode: ['no node has the name {id}', '没有名为 {id} 的节点'],
 });
 
-const MAX_ALERTS = 500;
+export const MAX_ALERTS = 500;
+
+export type AlertsContext = AlertModules & RuleAlertsContext;
 
 export const listAlerts = jsonOperation({
   id: 'listAlerts',
@@ -48,11 +50,7 @@ export const listAlerts = jsonOperation({
   exampleQuery: 'node=Org1MSP/peer0.org1.example.com',
   async handle({ query: { node, state, strict }, principal }, context: MonitoringContext & RuleAlertsContext) {
     const { alerts: source, push } = context.monitoring;
-    const { alerts, trouble } = await (state === 'ended' ? endedAlerts(context) : activeAlerts(context));
-    const all = await withSubjects(
-      state === 'ended' ? alerts : sortAlerts(withRuleAlerts(alerts, await context.rules.alerts(principal))),
-      context,
-    );
+    const { items: all, trouble } = await (state === 'ended' ? endedAlerts(context) : listedAlerts(context, principal));
     const found = node === undefined ? all : all.filter((alert) => concerns(alert, node));
     const unknown = node !== undefined && found.length === 0 ? await unknownNode(node, context) : [];
     return {
@@ -107,35 +105,43 @@ export const sendTestAlert = jsonOperation({
   },
 });
 
-async function endedAlerts({ store }: MonitoringContext): ReturnType<typeof activeAlerts> {
-  const { incidents } = await shownIncidents(store);
-  return { alerts: incidents.filter(({ to }) => to !== null).map(alertOfIncident), trouble: null };
+/** Returns the firing alerts of incidents, of metric rules and of own rules, the most severe first. */
+export async function listedAlerts(context: AlertsContext, principal: Principal) {
+  const { alerts, trouble } = await activeAlerts(context);
+  const all = sortAlerts(withRuleAlerts(alerts, await context.rules.alerts(principal)));
+  return { items: await withSubjects(all, context), trouble };
 }
 
-/** An empty list alone would make an unknown node look healthy. */
+async function endedAlerts(context: AlertModules): ReturnType<typeof listedAlerts> {
+  const ended = (await shownIncidents(context.store)).incidents.filter(({ to }) => to !== null);
+  return { items: await withSubjects(ended.map(alertOfIncident), context), trouble: null };
+}
+
+/** Returns a notice if the node is unknown, because an empty list of alerts would make it look healthy. */
 async function unknownNode(id: string, { monitoring, store }: MonitoringContext): Promise<readonly InputIssue[]> {
   if (monitoring.target(id) !== null) {
     return [];
   }
-  const told = (await store.nodes().catch(() => [])).map((node) => node.id);
+  const stored = (await store.nodes().catch(() => [])).map((node) => node.id);
   // Some records do not contain the node's MSP.
-  if (told.length === 0 || told.some((one) => one === id || id.endsWith(`/${one}`))) {
+  if (stored.length === 0 || stored.some((one) => one === id || id.endsWith(`/${one}`))) {
     return [];
   }
-  const known = [...new Set([...monitoring.targets().map((target) => target.id), ...told])];
+  const known = [...new Set([...monitoring.targets().map((target) => target.id), ...stored])];
   const what = TEXTS.unknownNode({ id });
   const message = absenceText(store, what, id, known);
   return [{ path: 'node', ...messageOf(message) }];
 }
 
-/** Resolves nodes that only traces contain. If the store cannot be read, returns the alerts without them. */
+/** Adds the nodes of each alert. Nodes that FTL does not monitor are looked up in the store, if it can be read. */
 async function withSubjects(
   alerts: readonly ActiveAlert[],
-  { monitoring, store }: MonitoringContext,
+  { monitoring, store }: AlertModules,
 ): Promise<(ActiveAlert & AlertSubject)[]> {
   const targets = monitoring.targets();
-  const isOpen = (alert: ActiveAlert): boolean => alert.node !== null && subjectOf(alert, targets).nodes.length === 0;
-  const told = alerts.some(isOpen) ? await store.nodes().catch(() => []) : [];
-  const known = [...targets, ...nodeRefsOf(told)];
-  return alerts.map((alert) => Object.assign({}, alert, subjectOf(alert, isOpen(alert) ? known : targets)));
+  const isUnresolved = (alert: ActiveAlert): boolean =>
+    alert.node !== null && subjectOf(alert, targets).nodes.length === 0;
+  const stored = alerts.some(isUnresolved) ? await store.nodes().catch(() => []) : [];
+  const known = [...targets, ...nodeRefsOf(stored)];
+  return alerts.map((alert) => Object.assign({}, alert, subjectOf(alert, isUnresolved(alert) ? known : targets)));
 }

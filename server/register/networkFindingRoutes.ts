@@ -71,11 +71,14 @@ export const listNetworkFindings = jsonOperation({
     example: { items: [EXAMPLE] },
   },
   problems: ['invalid_request'],
-  async handle(_input, { store, journal }: JournalContext) {
-    const findings = await networkFindings(store, journal);
-    return { body: { items: findings.map(describe).toSorted(byGravity) } };
+  async handle(_input, context: JournalContext) {
+    return { body: { items: await listedNetworkFindings(context) } };
   },
 });
+
+export async function listedNetworkFindings({ store, journal }: JournalContext): Promise<Frozen<Item>[]> {
+  return (await networkFindings(store, journal)).map(describe).toSorted(byGravity);
+}
 
 function describe(finding: NetworkFinding): Frozen<Item> {
   const { title, explanation } = NETWORK_FINDINGS[finding.code];

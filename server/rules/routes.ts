@@ -10,7 +10,7 @@ import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
-import { requireOperator } from '../http/principal.ts';
+import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem, invalidInput } from '../http/problems.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { deciderOf } from '../journal/decisionSchemas.ts';
@@ -92,10 +92,7 @@ export const listRules = jsonOperation({
   },
   problems: ['invalid_request'],
   async handle({ principal, query }, { rules, contents }: Context) {
-    const states = await rules.states(principal);
-    if (states.some(({ rule }) => rule.usesContents)) {
-      contents.noteShown();
-    }
+    const states = await shownRuleStates({ rules, contents }, principal);
     const isSelected = selectedBy(query);
     const items = [];
     for (const { rule, result, open, hasFailed } of states) {
@@ -110,6 +107,17 @@ export const listRules = jsonOperation({
     return { body: { decider: deciderOf(principal), items } };
   },
 });
+
+export type RuleListContext = RulesContext & { readonly contents: Pick<ContentsContext['contents'], 'noteShown'> };
+
+/** The audit trail records the request if one of the rules looks into contents. */
+export async function shownRuleStates({ rules, contents }: RuleListContext, principal: Principal) {
+  const states = await rules.states(principal);
+  if (states.some(({ rule }) => rule.usesContents)) {
+    contents.noteShown();
+  }
+  return states;
+}
 
 export const previewRule = jsonOperation({
   id: 'previewRule',

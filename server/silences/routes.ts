@@ -2,15 +2,14 @@ import type { Request } from 'express';
 import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { isBound } from '#trace/visibility.ts';
+import type { DecisionContext } from '../decisions/existingSubject.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { hasRole, type Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { omitFromTrail, replaceInTrail } from '../http/soughtContents.ts';
 import { deciderOf } from '../journal/decisionSchemas.ts';
-import type { JournalContext } from '../journal/journal.ts';
 import type { MonitoringContext } from '../monitoring/monitoring.ts';
-import type { RulesContext } from '../rules/ownRules.ts';
 import { MAX_SILENCES, requireSilence, saveEnd, saveSilence } from './changeSilences.ts';
 import { matchesIncident, matchesRule } from './matching.ts';
 import { readSilences } from './savedSilences.ts';
@@ -24,7 +23,7 @@ const TEXTS = defineTexts('silenceRoutes', {
   ],
 });
 
-type Context = JournalContext & MonitoringContext & RulesContext;
+type Context = DecisionContext & MonitoringContext;
 
 const DECISION = { at: '2026-11-21T08:00:00.000Z', by: 'Ann Meyer', verified: false, note: 'Upgrade' };
 const EXAMPLE: Silence = {
@@ -58,23 +57,12 @@ export const listSilences = jsonOperation({
   },
   problems: ['invalid_request'],
   async handle({ principal }, context: Context) {
-    const silences = await shownSilences(context, principal);
-    const report = silences.some(({ state }) => state === 'active') ? await shownIncidents(context.store) : null;
     const mayDecide = maySilence(principal);
-    const open = report?.incidents.filter(({ to }) => to === null) ?? [];
-    const rules = await context.rules.rules(principal);
-    const coveredBy = ({ state, match }: Silence) =>
-      report === null || state !== 'active'
-        ? { incidents: [], rules: [] }
-        : {
-            incidents: open.filter((one) => matchesIncident(match, one, report)).map(({ id }) => id),
-            rules: rules.map(({ id }) => id).filter((id) => matchesRule(match, id)),
-          };
     return {
       body: {
         decider: { ...deciderOf(principal), mayDecide },
         receivers: (mayDecide && context.monitoring.push?.states().map(({ format }) => format)) || [],
-        items: silences.slice(0, MAX_SILENCES).map((one) => Object.assign(one, coveredBy(one))),
+        items: await listedSilences(context, principal),
       },
     };
   },
@@ -142,8 +130,24 @@ async function change(principal: Principal, request: Request, save: () => Promis
   return { body: silence };
 }
 
+/** Returns the silences, each with the IDs of the open incidents and own rules that it covers now. */
+export async function listedSilences(context: DecisionContext, principal: Principal) {
+  const silences = (await shownSilences(context, principal)).slice(0, MAX_SILENCES);
+  const report = silences.some(({ state }) => state === 'active') ? await shownIncidents(context.store) : null;
+  const open = report?.incidents.filter(({ to }) => to === null) ?? [];
+  const rules = await context.rules.rules(principal);
+  const coveredBy = ({ state, match }: Silence) =>
+    report === null || state !== 'active'
+      ? { incidents: [] as string[], rules: [] }
+      : {
+          incidents: open.filter((one) => matchesIncident(match, one, report)).map(({ id }) => id),
+          rules: rules.map(({ id }) => id).filter((id) => matchesRule(match, id)),
+        };
+  return silences.map((one) => Object.assign(one, coveredBy(one)));
+}
+
 /** The journal of a user with limits has no silences. */
-async function shownSilences({ journal, rules }: Context, principal: Principal): Promise<Silence[]> {
+async function shownSilences({ journal, rules }: DecisionContext, principal: Principal): Promise<Silence[]> {
   const isShown = await rules.shownRules(principal);
   return (await readSilences(journal)).filter(({ match }) => match.rule?.every(isShown) ?? true);
 }

@@ -62,7 +62,7 @@ const NodeFigures = z.object({
   endorse: SampledPercentiles.extend({ errors: z.int() }),
   commit: SampledPercentiles,
 });
-const FindingFigures = z.object({
+export const FindingFigures = z.object({
   code: z.enum(FINDING_CODES),
   severity: z.enum(SEVERITIES),
   count: z.int(),

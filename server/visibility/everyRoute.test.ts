@@ -7,6 +7,7 @@ import { blockRecords, peer, record, txIdOf } from '#store/conformance/exampleRe
 import { traceIdOf } from '#trace/record/record.ts';
 import { exampleSpan } from '#store/conformance/exampleSpans.ts';
 import { methodOf } from '../http/operation.ts';
+import { VIEWS } from '../inbox/schemas.ts';
 import { OPERATIONS } from '../operations.ts';
 import type { Principal } from '../http/principal.ts';
 import type { Role } from '#base/settings/roles.ts';
@@ -126,6 +127,7 @@ const NO_ACCOUNTS: Expected = { calls: [], needs: 'administrator' };
 
 const EXPECTED: Readonly<Record<string, Expected>> = {
   getStatus: get(`${API}/status`),
+  getInbox: get(...VIEWS.map((view) => `${API}/inbox?view=${view}`)),
   listIncidents: get(`${API}/incidents`),
   getIncident: { ...get(`${API}/incidents/none`), others: [404] },
   searchTraces: { ...traces(''), others: [400] },

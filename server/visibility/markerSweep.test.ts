@@ -88,6 +88,7 @@ async function everyCall(): Promise<Call[]> {
     prefix: ['m'],
     by: ['function,organization,node,finding,stage'],
     state: ['ended'],
+    view: ['findings', 'follow-up'],
     direction: ['sources'],
     range: ['all'],
     from: ['2026-01-01T00:00:00Z'],

@@ -88,7 +88,7 @@ test('incidents are in the reports, and on the pages of their nodes and channels
     await page.getByRole('region', { name: 'Incidents' }).getByRole('listitem').first().waitFor();
   }
   await page.getByRole('region', { name: 'Incidents' }).getByRole('link', { name: /more$/ }).click();
-  await page.getByText('Only those of trade.').waitFor();
+  await page.getByText('Only the incidents of trade.').waitFor();
   await page.getByRole('link', { name: quorum.title }).click();
   await page.getByRole('link', { name: 'Report', exact: true }).click();
   await page.getByRole('heading', { name: 'Incident report' }).waitFor();

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Inbox } from '#server/inbox/schemas.ts';
 import { Incident } from '#server/incidents/schemas.ts';
 import { Trace, TraceSummary } from '#trace/trace.ts';
 import { type Finished, finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
@@ -144,7 +145,7 @@ test('status of files exits with 1 for an open incident and with 2 for an error,
   expect(readdirSync(cwd)).toEqual([]);
 });
 
-test('incidents, traces --incident and trace refer to the same incident and transactions', async () => {
+test('inbox, incidents, traces --incident and trace refer to the same incident and transactions', async () => {
   const own = ['--store', `sqlite:${join(folder, 'incidents.db')}`];
   await runFtl(['import', '--quiet', ...own, join(BROKEN, 'bft-quorum-missed')]);
   const linesOf = async (...args: string[]) => (await runFtl([...args, '--json', ...own])).stdout.trimEnd().split('\n');
@@ -155,6 +156,9 @@ test('incidents, traces --incident and trace refer to the same incident and tran
   const { txId } = JSON.parse(affected[0] ?? '') as { txId: string };
   expect((await runFtl(['trace', txId, ...own])).stdout).toContain(`ftl incidents ${id}`);
   expect((await runFtl(['incidents', id, ...own])).stdout).toContain('Evidence (UTC):');
+  expect((await runFtl(['inbox', ...own])).stdout).toMatch(new RegExp(`^(needed|over) +\\w+ +${id} `, 'm'));
+  const [inbox = ''] = await linesOf('inbox', '--view', 'alerts');
+  expect(Inbox.parse(JSON.parse(inbox)).items.map((item) => item.incident?.id)).toContain(id);
 });
 
 test('store backup and store copy report what they copied with --json', async () => {
@@ -303,6 +307,7 @@ test.each([
   [['import']],
   [['doctor']],
   [['status']],
+  [['inbox']],
   [['incidents']],
   [['fabcoin']],
   [['identity']],

@@ -6,29 +6,32 @@ import { RunningAlertmanager } from '#test/kit/monitoring/prometheus.ts';
 import { readRuleGroups } from '#test/kit/monitoring/ruleFiles.ts';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 
-const OF_NODE = [
-  'PeerDown',
-  'OrdererDown',
-  'PeerBehind',
-  'PeerStuck',
-  'PeerSilentInGossip',
-  'CommitSlow',
-  'StateDatabaseSlow',
-  'EndorsementsFail',
-];
+const OF_STOPPED_NODE = ['PeerDown', 'OrdererDown', 'PeerBehind', 'PeerStuck', 'PeerSilentInGossip'];
+
+type Case = readonly [Partial<Incident>, string];
 
 /** An incident and the rule that repeats it. */
-const CASES: (readonly [Partial<Incident>, string])[] = [
-  ...OF_NODE.map((rule) => [{}, `Ftl${rule}`] as const),
+const CASES: Case[] = [
+  ...OF_STOPPED_NODE.map((rule) => [{}, `Ftl${rule}`] as const),
+  [{ kind: 'node_slow' }, 'FtlCommitSlow'],
+  [{ kind: 'state_database_slow', severity: 'warning' }, 'FtlStateDatabaseSlow'],
+  [{ kind: 'chaincode_unavailable' }, 'FtlEndorsementsFail'],
+  [{ kind: 'disk_full' }, 'FtlDiskFull'],
   [{ kind: 'no_leader', nodes: [] }, 'FtlOrdererWithoutLeader'],
   [{ kind: 'quorum_lost', nodes: [] }, 'FtlNeverOrdered'],
   [{ kind: 'ledgers_diverge', nodes: [] }, 'FtlLedgersDiverge'],
   [{ kind: 'conflict_storm', nodes: [], severity: 'warning' }, 'FtlConflicts'],
 ];
 
+/** An incident and a rule about the same node that must still notify: it is another fault, or it is more urgent. */
+const NOT_INHIBITED: Case[] = [
+  [{ kind: 'node_slow' }, 'FtlPeerDown'],
+  [{ kind: 'peer_behind', severity: 'warning' }, 'FtlPeerStuck'],
+];
+
 const labelsOf = (alertname: string, place = alertname) => ({ alertname, node: place, msp: 'Org1MSP', channel: place });
 
-test('Alertmanager inhibits the rules that repeat an incident, but not those of another node or channel', async () => {
+test('Alertmanager inhibits the rules that repeat an incident, but not rules about another fault, node or channel', async () => {
   const rules = readRuleGroups().flatMap((group) => group.rules.map(({ alert }) => alert));
   expect(rules).toEqual(expect.arrayContaining(CASES.map(([, rule]) => rule)));
   await using webhook = await AlertWebhook.start();
@@ -40,6 +43,11 @@ test('Alertmanager inhibits the rules that repeat an incident, but not those of 
     { labels: labelsOf(alertname) },
     { labels: labelsOf(alertname, `beside ${alertname}`) },
   ]);
+  for (const [incident, alertname] of NOT_INHIBITED) {
+    const place = `other ${alertname}`;
+    const cause = describeAsAlert(sampleIncident({ nodes: [`Org1MSP/${place}`], channel: place, ...incident }));
+    alerts.push(cause, { labels: labelsOf(alertname, place) });
+  }
   const headers = { 'content-type': 'application/json' };
   expect((await fetch(url, { method: 'POST', headers, body: JSON.stringify(alerts) })).status).toBe(200);
 

@@ -87,6 +87,7 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
     'from={year}&by=organization&by=finding',
     ...OF_BADGE.map((range) => `${range}&by=finding`),
   ],
+  '/inbox': ['', ...OF_BADGE.map((range) => `${range}&view=needed`)],
   '/open-findings': ['', ...OF_BADGE.map((range) => `${range}&explain=true`)],
   '/incidents': ['', 'open=true&limit=1000'],
   '/report': ['from={month}', 'from={year}', 'from={month}&channel={channel}&organization={msp}&appendix=true'],

@@ -7,6 +7,7 @@ import { explainCommand } from '#app/cli/commands/explain.ts';
 import { fabcoinCommand } from '#app/cli/commands/fabcoin.ts';
 import { identityCommand } from '#app/cli/commands/identity.ts';
 import { importCommand } from '#app/cli/commands/import.ts';
+import { inboxCommand } from '#app/cli/commands/inbox.ts';
 import { incidentsCommand } from '#app/cli/commands/incidents.ts';
 import { keyCommand } from '#app/cli/commands/key.ts';
 import { ledgerCommand } from '#app/cli/commands/ledger.ts';
@@ -34,6 +35,7 @@ const COMMANDS = [
   fabcoinCommand,
   identityCommand,
   importCommand,
+  inboxCommand,
   incidentsCommand,
   keyCommand,
   ledgerCommand,

@@ -1,5 +1,4 @@
 import { useAlerts, useAlertsWatched } from '../shared/api/monitoring.ts';
-import { serverText } from '../shared/model/serverText.ts';
 import { useLimits } from '../shared/session/useSession.ts';
 import { AlertDestinations } from './alertDestinations.tsx';
 import { alertsTexts } from './texts.ts';
@@ -14,13 +13,12 @@ export function AlertSources() {
   if (data === undefined) {
     return null;
   }
-  const { items, source, total, problem = null, problemTranslations, destinations } = data;
+  const { items, source, total, destinations } = data;
   const elements = { code: <code />, option: <code className="option" /> };
   return (
     <>
       <section className="panel pad">
         <h2>{text(isUnwatched ? (isLimited ? 'noneMonitored' : 'notMonitored') : 'title')}</h2>
-        {problem !== null && <p className="bad-text">{serverText(problem, problemTranslations).text}</p>}
         <p className="muted">
           {!isUnwatched && text(`source_${source}`)}{' '}
           {source === 'own' &&

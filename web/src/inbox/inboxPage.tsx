@@ -2,17 +2,16 @@ import { Button, Segmented, Select, Skeleton } from 'antd';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Link, useLocation, useNavigate, useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
-import { useIncidents, useStatus } from '../shared/api/incidents.ts';
-import { useRules } from '../shared/api/rules.ts';
+import { useInbox } from '../shared/api/inbox.ts';
 import { FOLLOW_UP_STATES } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
-import { GROUPS, type InboxItem, inboxItems, isExplained, oneForEachFault } from '../shared/inbox/inboxItems.ts';
-import { MAX_INCIDENTS, useInbox } from '../shared/inbox/useInbox.ts';
 import { formatSecond, millisOf } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { incidentsPath } from '../shared/model/paths.ts';
+import { serverText } from '../shared/model/serverText.ts';
 import { formatMinute, isoOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
 import { useAnchor } from '../shared/parts/useAnchor.ts';
@@ -23,15 +22,20 @@ import { readChoice } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import './inbox.css';
 import { InboxRow } from './inboxRow.tsx';
+import { useRangeFindings } from './rangeFindings.ts';
 import { SeverityChart } from './severityChart.tsx';
 import { inboxTexts } from './texts.ts';
 
 const PAGE = 50;
-/** Each is also an address. */
+/** The largest `limit` that the API accepts. */
+const MAX_INCIDENTS = 1000;
+/** An open incident gets longer without a change that the live stream would report. */
+const REFETCH_MS = 15_000;
+/** Each filter is also the path of the page. */
 const FILTERS = ['incidents', 'alerts', 'findings', 'checks', 'follow-up'] as const;
 const STATES = ['active', ...FOLLOW_UP_STATES, 'all'] as const;
 
-/** `/incidents?range=24h&node=…&channel=…`: what needs attention, what is being handled, and what is over. The children follow the rows. */
+/** `/incidents?range=24h&node=…&channel=…`: shows the inbox by group. The children appear below it. */
 export function InboxPage({ children }: { readonly children: ReactNode }) {
   const text = inboxTexts.useText();
   const { pathname } = useLocation();
@@ -42,49 +46,36 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
   const [limit, setLimit] = useState(PAGE);
   const choice = readChoice(params);
   const window = chosenWindow(choice, now);
-  const subject = { node: params.get('node') || undefined, channel: params.get('channel') || undefined };
-  const { sources, figures, queries, isPartial } = useInbox(choice, 'page');
-  const open = useIncidents({ ...subject, open: true, limit: MAX_INCIDENTS });
-  const ended = useIncidents({
-    ...subject,
-    ...(window !== null && { from: isoOf(window.from) }),
-    ...(choice.own !== null && { to: isoOf(choice.own.to) }),
-    open: false,
+  const [node, channel] = [params.get('node') || undefined, params.get('channel') || undefined];
+  const filter = FILTERS.find((one) => pathname.startsWith(`/${one}`)) ?? 'incidents';
+  const state = STATES.find((one) => one === params.get('state')) ?? 'active';
+  const states = FOLLOW_UP_STATES.filter((one) => [one, 'all', one !== 'closed' && 'active'].includes(state));
+  const query = {
+    view: filter === 'incidents' ? ('all' as const) : filter,
+    node: node?.split(','),
+    channel: channel?.split(','),
+    state: states,
+    from: window === null ? undefined : isoOf(window.from),
+    to: choice.own === null ? undefined : isoOf(choice.own.to),
     limit,
-  });
-  const rules = useRules();
-  const status = useStatus();
+  };
+  const { inbox, queries, isIncomplete } = useInbox(choice, query, REFETCH_MS);
+  const { at, isLive, range, endedCount = 0 } = inbox ?? {};
+  const figures = useRangeFindings((filter === 'findings' && range) || null).data;
   useAnchor();
   useEffect(() => {
     document.title = `FTL: ${text('title')}`;
   }, [text]);
-  const all = [...queries, open, ended, rules, status];
-  const errors = new Map(all.flatMap(({ error }) => (error === null ? [] : [[error.problem.code, error] as const])));
-  const retry = () => void Promise.all(all.filter(({ isError }) => isError).map(({ refetch }) => refetch()));
-  const isLoading = all.some((query) => query.isLoading && !query.isFetched);
-  if (open.isError && open.data === undefined && sources.alerts.length === 0) {
-    return <ErrorNotice error={open.error} onRetry={retry} />;
+  const errors = new Map(
+    queries.flatMap(({ error }) => (error === null ? [] : [[error.problem.code, error] as const])),
+  );
+  const retry = () => void Promise.all(queries.filter(({ isError }) => isError).map(({ refetch }) => refetch()));
+  if (inbox === undefined && queries[0].error !== null) {
+    return <ErrorNotice error={queries[0].error} onRetry={retry} />;
   }
-  const filter = FILTERS.find((one) => pathname.startsWith(`/${one}`)) ?? 'incidents';
-  const state = STATES.find((one) => one === params.get('state')) ?? 'active';
-  const states = FOLLOW_UP_STATES.filter((one) => [one, 'all', one !== 'closed' && 'active'].includes(state));
-  const name = subject.node ?? subject.channel;
-  const isCheck = ({ id }: InboxItem) => status.data?.checks.some((check) => check.id === id);
-  const filters: Record<typeof filter, (item: InboxItem) => unknown> = {
-    incidents: (item) => (name === undefined ? !isExplained(item) : item.incident),
-    alerts: ({ incident, alert }) => incident ?? alert,
-    findings: (item) => !isCheck(item) && (item.kind ?? item.rule ?? item.finding),
-    checks: isCheck,
-    'follow-up': ({ followUp }) => followUp && states.includes(followUp.state),
-  };
-  // An incident that has just ended may be in both lists.
-  const incidents = new Map([ended, open].flatMap(({ data }) => data?.items ?? []).map((one) => [one.id, one]));
-  const items = inboxItems({ ...sources, incidents: [...incidents.values()], rules: rules.data?.items ?? [] });
-  const groups = Map.groupBy(oneForEachFault(items.filter(filters[filter])), ({ group }) => group);
-  const { at, isLive } = open.data ?? {};
-  const range = figures?.range;
+  const name = node ?? channel;
+  const groups = Map.groupBy(inbox?.items ?? [], ({ group }) => group);
   const shown = { range, openAt: millisOf(at), isExpanded: filter !== 'incidents' };
-  const isUnsure = isPartial || errors.size > 0 || status.data?.lag !== undefined;
   const isWhole = filter === 'incidents' && name === undefined;
   return (
     <div className="inbox">
@@ -124,29 +115,30 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
       {Array.from(errors, ([code, error]) => (
         <InlineError key={code} error={error} onRetry={retry} />
       ))}
+      {inbox?.problem != null && <ErrorAlert>{serverText(inbox.problem, inbox.problemTranslations).text}</ErrorAlert>}
       {filter === 'checks' && <p className="muted">{text('checksPlain')}</p>}
-      {filter === 'findings' && figures && figures.findings.length > 0 && <SeverityChart {...figures} />}
-      {at === null && groups.size === 0 ? (
+      {range && filter === 'findings' && figures && figures.findings.length > 0 && <SeverityChart {...figures} />}
+      {at === null && groups.size === 0 && !isIncomplete ? (
         <NothingYet />
       ) : (
         <section className="panel inbox-rows">
-          {!isLoading && (isUnsure || groups.size === 0 || (isWhole && !groups.has('needed'))) && (
+          {inbox !== undefined && (isIncomplete || groups.size === 0 || (isWhole && !groups.has('needed'))) && (
             <p className="pad">
-              <b>{text(isUnsure ? 'unsure' : isWhole ? 'none' : 'noneHere')}</b>{' '}
+              <b>{text(isIncomplete ? 'unsure' : isWhole ? 'none' : 'noneHere')}</b>{' '}
               <Link to="/">{text('seeVerdict')}</Link>
             </p>
           )}
           {/* One list, so that a row keeps its open form when somebody else's decision moves it to another group. */}
-          {GROUPS.flatMap((group) => {
-            const rows = groups.get(group)?.map((item) => <InboxRow key={item.id} item={item} {...shown} />);
-            return rows ? [<h2 key={group}>{`${text(group)} · ${rows.length}`}</h2>].concat(rows) : [];
+          {[...groups].flatMap(([group, items]) => {
+            const rows = items.map((item) => <InboxRow key={item.id} item={item} {...shown} />);
+            return [<h2 key={group}>{`${text(group)} · ${rows.length}`}</h2>].concat(rows);
           })}
-          {isLoading && <Skeleton active className="pad" />}
+          {inbox === undefined && <Skeleton active className="pad" />}
         </section>
       )}
-      {ended.data?.next != null && (filter === 'incidents' || filter === 'alerts') && (
+      {endedCount > limit && (filter === 'incidents' || filter === 'alerts') && (
         <p className="muted">
-          {text('latestOf', { shown: ended.data.items.length, count: ended.data.total })}{' '}
+          {text('latestOf', { shown: limit, count: endedCount })}{' '}
           {limit < MAX_INCIDENTS && <Button onClick={() => setLimit(limit + PAGE)}>{text('showMore')}</Button>}
         </p>
       )}

@@ -1,11 +1,11 @@
 import { Link } from 'react-router';
+import type { Report } from '../shared/api/inbox.ts';
 import type { FollowUp } from '../shared/api/types.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { decisionTexts } from '../shared/decisions/texts.ts';
 import { useSubjectWords } from '../shared/decisions/useSubjectWords.ts';
-import type { InboxItem } from '../shared/inbox/inboxItems.ts';
 import { IncidentCost, IncidentHead } from '../shared/incidents/incidentParts.tsx';
 import { effectsOf, incidentText } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
@@ -22,14 +22,14 @@ import { KindText } from './kindParts.tsx';
 import { inboxTexts } from './texts.ts';
 
 interface Props {
-  readonly item: InboxItem;
+  readonly item: Report & { readonly repeats?: readonly Report[] };
   readonly range: PageRange | undefined;
   readonly openAt: number | null;
   /** Whether the details are shown without a click. */
   readonly isExpanded: boolean;
 }
 
-/** What is wrong, whose it is, and what people have decided. */
+/** Shows a fault, the organisation or node that it belongs to, and the decisions about it. */
 export function InboxRow({ item, ...shown }: Props) {
   const text = inboxTexts.useText();
   const { id, group, severity, incident, alert, finding, kind, rule, acknowledgement, followUp, repeats = [] } = item;
@@ -108,7 +108,7 @@ function Aside({ item }: Pick<Props, 'item'>) {
   const text = inboxTexts.useText();
   const { subject, kind, acknowledgement, followUp } = item;
   const followed = subject ?? followUp?.subject;
-  const until = kind?.review?.latest[0]?.startedAt;
+  const until = kind?.latest[0]?.startedAt;
   const isCovered = kind ? kind.open === 0 : acknowledgement !== null;
   const owners = ownersOf(item);
   return (
@@ -124,8 +124,8 @@ function Aside({ item }: Pick<Props, 'item'>) {
   );
 }
 
-/** The most specific that the evidence names: organisations, or else nodes, a service, a chaincode or a channel. */
-function ownersOf({ incident, alert, finding, kind, rule, followUp, repeats = [] }: InboxItem): string[] {
+/** Returns the most specific owners that the evidence names: organisations, or else nodes, a service, a chaincode or a channel. */
+function ownersOf({ incident, alert, finding, kind, rule, followUp, repeats = [] }: Props['item']): string[] {
   const { text } = inboxTexts;
   const place = incident?.place;
   const subject = followUp?.subject;

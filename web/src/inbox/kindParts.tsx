@@ -11,15 +11,15 @@ import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { partsTexts } from '../shared/parts/texts.ts';
 import { earlier, type PageRange } from '../shared/range/pageRange.ts';
 import { readAgainst } from '../shared/range/rangeAddress.ts';
-import { countOfCode, type FindingKind } from '../shared/inbox/findingKinds.ts';
-import { useRangeFindings } from '../shared/inbox/findingsQueries.ts';
+import type { FindingKind } from '../shared/api/inbox.ts';
+import { barsOf, type RangeFindings, transactionsIn, useRangeFindings } from './rangeFindings.ts';
 import { Figure } from '../shared/parts/figure.tsx';
 import { Bars } from './severityChart.tsx';
 import { inboxTexts } from './texts.ts';
 import { searchIn } from '../shared/range/searchFor.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 
-/** The others are in the search. */
+/** The search lists the rest. */
 const MAX_LISTED = 6;
 
 interface Props {
@@ -30,10 +30,9 @@ interface Props {
 /** One kind of finding with the number of its transactions. */
 export function KindText({ kind, range, isExpanded }: Props & { readonly isExpanded: boolean }) {
   const text = inboxTexts.useText();
-  const { code, count, open, review } = kind;
+  const { code, count, open, explained, search = null } = kind;
   const [isOpen, setOpen] = useState(isExpanded);
   const known = useFindingCatalogue().data?.items.find((one) => one.code === code);
-  const explained = Math.min(count, review?.explained ?? 0);
   return (
     <>
       <p className="alert-facts">
@@ -42,9 +41,9 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
           {formatCount(count)} {text('transactions', { count })}
         </Figure>
         {explained > 0 && <span className="muted">{text('explained', { count: explained })}</span>}
-        {open !== null && open > 0 && open < count && (
+        {open > 0 && open < count && (
           <span>
-            <Figure count={open} search={review?.search ?? null}>
+            <Figure count={open} search={search}>
               {text('open', { count: open })}
             </Figure>
           </span>
@@ -66,8 +65,10 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
 
 function KindFacts({ kind, range }: Props) {
   const text = inboxTexts.useText();
-  const { code, identities, organizations, review } = kind;
+  const { code, identities, organizations, latest, severity } = kind;
   const against = readAgainst(useSearchParams()[0], range);
+  const ofCode = ({ findings }: RangeFindings) => findings.filter((one) => one.code === code);
+  const current = useRangeFindings(range).data;
   const before = useRangeFindings(range.kind === 'recording' ? null : earlier(range, against)).data;
   const names = displayNames(identities.map(({ id }) => id));
   const lists = {
@@ -83,7 +84,7 @@ function KindFacts({ kind, range }: Props) {
         </Figure>
       </dd>
     )),
-    latest: (review?.latest ?? []).map(({ channel, txId, startedAt }) => (
+    latest: latest.map(({ channel, txId, startedAt }) => (
       <dd key={`${channel} ${txId}`}>
         <Link to={tracePath(channel, txId)} className="mono" title={txId}>
           {shortTxId(txId)}
@@ -94,11 +95,17 @@ function KindFacts({ kind, range }: Props) {
   };
   return (
     <>
-      <Bars layers={[kind]} range={range} label={text('overTime')} />
+      {current && (
+        <Bars
+          layers={[{ severity, bars: barsOf(ofCode(current), current.range) }]}
+          range={current.range}
+          label={text('overTime')}
+        />
+      )}
       {before?.hasTransactions && range.kind !== 'recording' && (
         <p>
-          <Figure count={countOfCode(before.findings, code)} search={searchIn(before.range, { finding: code })}>
-            {text(against, { count: countOfCode(before.findings, code) })}
+          <Figure count={transactionsIn(ofCode(before))} search={searchIn(before.range, { finding: code })}>
+            {text(against, { count: transactionsIn(ofCode(before)) })}
           </Figure>
         </p>
       )}

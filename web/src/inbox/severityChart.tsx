@@ -1,4 +1,4 @@
-/* oxlint-disable jsx-a11y/prefer-tag-over-role -- an inline drawing has no such tag. */
+/* oxlint-disable jsx-a11y/prefer-tag-over-role -- an inline SVG cannot be an `img` element. */
 import { useSearchParams } from 'react-router';
 import { AgainstChoice } from '../shared/range/againstChoice.tsx';
 import { readAgainst } from '../shared/range/rangeAddress.ts';
@@ -6,8 +6,7 @@ import { formatCount } from '../shared/model/countWords.ts';
 import { type Severity, SEVERITIES, SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
 import { formatDateTime, formatMinute, isoOf } from '../shared/model/time.ts';
 import { firstBucketOf, type PageRange } from '../shared/range/pageRange.ts';
-import type { RangeFindings } from '../shared/inbox/findingsQueries.ts';
-import { barsOf } from '../shared/inbox/findingKinds.ts';
+import { barsOf, type RangeFindings, transactionsIn } from './rangeFindings.ts';
 import { inboxTexts } from './texts.ts';
 
 const GRAVEST_FIRST = SEVERITIES.toReversed();
@@ -18,7 +17,7 @@ export function SeverityChart({ findings, range }: RangeFindings) {
   const against = readAgainst(useSearchParams()[0], range);
   const layers = GRAVEST_FIRST.map((severity) => {
     const own = findings.filter((one) => one.severity === severity);
-    return { severity, count: own.reduce((sum, { count }) => sum + count, 0), bars: barsOf(own, range) };
+    return { severity, count: transactionsIn(own), bars: barsOf(own, range) };
   }).filter(({ count }) => count > 0);
   return (
     <section className="panel pad severity-chart" aria-labelledby="h-over-time">
@@ -54,7 +53,7 @@ interface BarsProps {
   readonly label: string;
 }
 
-/** Stacked bars without axes, the gravest below. */
+/** Stacked bars without axes, with the most severe layer at the bottom. */
 export function Bars({ layers, range, label }: BarsProps) {
   const count = layers[0]?.bars.length ?? 1;
   const heights = Array.from({ length: count }, (_, n) => layers.reduce((sum, { bars }) => sum + (bars[n] ?? 0), 0));

@@ -21,7 +21,7 @@ export const inboxTexts = definePageTexts('inbox', {
   seeVerdict: ['The overview says what FTL cannot see.', '概览会说明 FTL 看不到哪些方面。'],
   atEnd: ['As of the end of the records, {time}.', '截至记录结束时（{time}）。'],
   range: ['Findings of transactions: {from} to {to}.', '交易的问题：{from} 至 {to}。'],
-  onlyOf: ['Only those of {name}.', '仅显示 {name} 的故障。'],
+  onlyOf: ['Only the incidents of {name}.', '仅显示 {name} 的故障。'],
   latestOf: [
     'The latest {shown} of {count} ended incidents in this time range.',
     '此时间范围内共 {count} 个已结束的故障，显示最近的 {shown} 个。',

@@ -182,6 +182,7 @@ export const paths = {
     readonly cursor: string | null;
   }) => `${api()}/changes${search(query)}`,
   status: () => `${api()}/status`,
+  inbox: (query: Query) => `${api()}/inbox${search(query)}`,
   incidents: (query: IncidentListQuery) => `${api()}/incidents${search(query)}`,
   incident: (id: string) => `${api()}/incidents/${encodeURIComponent(id)}`,
   ledgers: () => `${api()}/ledgers`,
@@ -197,8 +198,8 @@ export const paths = {
   silenceEnds: () => `${api()}/silences/ends`,
   ruleRemovals: () => `${api()}/rules/removals`,
   networkFindings: () => `${api()}/network-findings`,
-  openFindings: ({ from, to }: TimeWindow, explain: boolean) =>
-    `${api()}/open-findings${search({ explain: String(explain), from: new Date(from).toISOString(), to: new Date(to).toISOString() })}`,
+  openFindings: ({ from, to }: TimeWindow) =>
+    `${api()}/open-findings${search({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })}`,
   acknowledgements: (txId?: string) => `${api()}/acknowledgements${search({ txId })}`,
   followUps: () => `${api()}/follow-ups`,
   followUpsCsv: (states: readonly string[]) => `${api()}/follow-ups.csv${search({ state: states })}`,

@@ -188,4 +188,3 @@ export type NewFollowUp = z.infer<typeof NewFollowUpSchema>;
 /** What a decision is about. */
 export type Subject = FollowUp['subject'];
 export type OpenFindingList = z.infer<typeof OpenFindingListSchema>;
-export type OpenFinding = OpenFindingList['items'][number];

@@ -32,10 +32,10 @@ export function useFollowUps() {
 }
 
 /** Which findings of a time range nobody has acknowledged. */
-export function useOpenFindings(range: TimeWindow | null, explain = false) {
+export function useOpenFindings(range: TimeWindow | null) {
   return useQuery<OpenFindingList, ApiError>({
-    queryKey: ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null, explain],
-    queryFn: ({ signal }) => getJson<OpenFindingList>(paths.openFindings(range!, explain), signal),
+    queryKey: ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null],
+    queryFn: ({ signal }) => getJson<OpenFindingList>(paths.openFindings(range!), signal),
     enabled: range !== null,
     placeholderData: keepPreviousData,
     refetchInterval: AGAIN_MS,
@@ -64,6 +64,6 @@ export function useDecide<Decision, Result>(path: string) {
     mutationFn: (decision) => changeJson<Result>('POST', path, decision),
     // Also after an error: somebody else may have decided.
     onSettled: () =>
-      Promise.all(['decisions', 'incidents'].map((key) => queries.invalidateQueries({ queryKey: [key] }))),
+      Promise.all(['decisions', 'incidents', 'inbox'].map((key) => queries.invalidateQueries({ queryKey: [key] }))),
   });
 }

@@ -1,32 +1,31 @@
 import { Tag } from 'antd';
+import { useInbox } from '../api/inbox.ts';
 import { useStatus } from '../api/incidents.ts';
-import { inboxItems, oneForEachFault } from '../inbox/inboxItems.ts';
-import { useInbox } from '../inbox/useInbox.ts';
 import { useKeptChoice } from '../range/keptChoice.tsx';
 import { frameTexts } from './texts.ts';
 
-/** The number of rows that need attention. Nothing if there are none, because only the verdict says that all is in order. */
+const REFETCH_MS = 30_000;
+
+/** Shows the number of items that need attention. It is hidden at zero, because only the verdict may say that all is in order. */
 export function IncidentBadge() {
-  const { data, isError, isFetched } = useStatus();
   // The page's own requests come first.
-  return isFetched && <Count isBehind={isError || data?.lag !== undefined} />;
+  return useStatus().isFetched && <Count />;
 }
 
-function Count({ isBehind }: { readonly isBehind: boolean }) {
+function Count() {
   const text = frameTexts.useText();
-  const { sources, isPartial } = useInbox(useKeptChoice(), 'badge');
-  const needed = oneForEachFault(inboxItems(sources)).filter(({ group }) => group === 'needed');
+  const { inbox, isIncomplete } = useInbox(useKeptChoice(), { view: 'needed' }, REFETCH_MS);
+  const needed = inbox?.items ?? [];
   const count = needed.length;
-  const isUnsure = isBehind || isPartial;
-  if (count === 0 && !isUnsure) {
+  if (count === 0 && !isIncomplete) {
     return null;
   }
   const isGrave = needed.some(({ severity }) => severity === 'error' || severity === 'critical');
   const look = isGrave ? 'critical' : count > 0 ? 'warning' : 'unknown';
-  const words = text(isUnsure ? 'neededUnsure' : 'needed', { count });
+  const words = text(isIncomplete ? 'neededUnsure' : 'needed', { count });
   return (
     <Tag className={`alert-badge ${look}`} data-count={count} title={words}>
-      <span aria-hidden="true">{`${count || ''}${isUnsure ? '?' : ''}`}</span>
+      <span aria-hidden="true">{`${count || ''}${isIncomplete ? '?' : ''}`}</span>
       <span className="visually-hidden">{words}</span>
     </Tag>
   );

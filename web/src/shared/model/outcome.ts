@@ -1,3 +1,4 @@
+import type { Severity } from '#trace/severities.ts';
 import { isFailed } from '#trace/states.ts';
 import type { Edge, Trace, TraceSummary, TxState } from '../api/types.ts';
 import { reasonOf } from './codeTexts.ts';
@@ -110,11 +111,6 @@ export function toneInTrace(edge: Edge, trace: Trace): Tone {
   return tone === 'good' && hidesFailure ? 'unknown' : tone;
 }
 
-/** Mildest first. */
-export const SEVERITIES = ['info', 'warning', 'error', 'critical'] as const;
-export type Severity = (typeof SEVERITIES)[number];
-/** Findings of the same severity keep their order. */
-export const gravestFirst = <Found extends { readonly severity: Severity }>(findings: readonly Found[]): Found[] =>
-  findings.toSorted((a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity));
+export { gravestFirst, SEVERITIES, type Severity } from '#trace/severities.ts';
 export const severityWord = (severity: Severity): string => text(`severity_${severity}`);
 export const SEVERITY_SYMBOLS = { info: 'ⓘ', warning: '⚠', error: '✘', critical: '‼' } as const;

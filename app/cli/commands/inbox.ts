@@ -1,0 +1,92 @@
+import { Command } from 'commander';
+import { pino } from 'pino';
+import { readRuleFile } from '#app/serving/ruleFile.ts';
+import { terminalJson, terminalText } from '#base/terminalText.ts';
+import { parseInput } from '#server/http/parseInput.ts';
+import { readInbox } from '#server/inbox/readInbox.ts';
+import { InboxQuery, type Report, VIEWS } from '#server/inbox/schemas.ts';
+import { Journal } from '#server/journal/journal.ts';
+import { OwnRules } from '#server/rules/ownRules.ts';
+import { visibleDecisions } from '#server/visibility/visibleDecisions.ts';
+import { VisibleStore } from '#store/visible/visibleStore.ts';
+import { FINDINGS } from '#trace/findings/catalogue.ts';
+import { isBound, type Visibility } from '#trace/visibility.ts';
+import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
+import { OptionWithValues } from '../completion/optionWithValues.ts';
+import { issueText } from '../issueText.ts';
+import { moment } from '../moment.ts';
+import { askStore } from '../refreshedStore.ts';
+import { textTable } from '../textTable.ts';
+
+/** Only a running server knows the alerts on the metrics of nodes. */
+const NO_MONITORING = { alerts: { kind: 'own', active: async () => [] }, targets: () => [] } as const;
+/** No audit trail records this command, so it has no right to see contents. */
+const COMMAND_LINE = { name: 'command line', contents: false };
+
+export function inboxCommand(): Command {
+  const command: Command = new Command('inbox')
+    .description('List what needs attention: incidents, findings and follow-ups, with one entry for each fault')
+    .option('--json', 'print the inbox as JSON, like /api/v1/inbox')
+    .addOption(new OptionWithValues('--view <view>', `one of ${VIEWS.join(', ')}`, VIEWS))
+    .option(
+      '--from <time>',
+      'only ended incidents and findings of transactions since then, such as 1h or a date',
+      (text) => moment(text, 'start'),
+    )
+    .option('--to <time>', 'only those before this time, like --from', (text) => moment(text, 'end'));
+  return addOptions(command, [...STORE_OPTIONS, 'rules'])
+    .addHelpText(
+      'after',
+      `
+Examples:
+  ftl inbox
+  ftl inbox --view needed --from 24h
+
+Alerts on the metrics of nodes, and rules on contents, appear only on the page and in the API.
+
+Exit status: 0, even if something needs attention (see ftl status).`,
+    )
+    .action(async () => {
+      const { json, view, from, to } = command.opts<Record<string, unknown>>();
+      const query = parseInput(InboxQuery, { view, from, to });
+      if ('issues' in query) {
+        command.error(issueText(query.issues));
+      }
+      const { options } = optionsOf(command, [...STORE_OPTIONS, 'rules']);
+      const inbox = await askStore(options, (store) => {
+        const modules = { store, journal: new Journal(store), logger: pino({ level: 'silent' }) };
+        const storeFor = (scope: Visibility) =>
+          isBound(scope) ? new VisibleStore(store, scope, visibleDecisions(scope)) : store;
+        const rules = new OwnRules(options.rules === '' ? [] : readRuleFile(options.rules), { ...modules, storeFor });
+        return readInbox(
+          { ...modules, rules, monitoring: NO_MONITORING, contents: { noteShown() {} } },
+          COMMAND_LINE,
+          query.data,
+        );
+      });
+      if (inbox.problem !== null || inbox.lag !== undefined) {
+        process.stderr.write(`Note: The list may be incomplete. ${inbox.problem ?? 'FTL is behind'}.\n`);
+      }
+      if (json === true) {
+        process.stdout.write(`${terminalJson(inbox)}\n`);
+      } else if (inbox.items.length === 0) {
+        process.stderr.write('The inbox is empty. `ftl status` shows what FTL can see.\n');
+      } else {
+        const rows = inbox.items.flatMap((item) => [
+          rowOf(item, item.group),
+          ...item.repeats.map((one) => rowOf(one, '  also')),
+        ]);
+        process.stdout.write(textTable([['GROUP', 'SEVERITY', 'ID', 'WHAT'], ...rows]));
+      }
+    });
+}
+
+function rowOf({ id, severity, incident, alert, finding, kind, rule }: Report, group: string): string[] {
+  const what =
+    incident?.title ??
+    alert?.summary ??
+    finding?.message ??
+    (kind && `${FINDINGS[kind.code].title} (transactions: ${kind.count})`) ??
+    (rule ? `Rule “${rule.name}” (findings: ${rule.outcome?.total ?? 'unknown'})` : 'Follow-up');
+  return [group, severity, alert?.name ?? id, what].map((cell) => terminalText(cell));
+}

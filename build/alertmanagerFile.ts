@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { INCIDENT_KINDS } from '#diagnosis/incidents/kinds.ts';
+import { SAME_FAULT } from '#server/monitoring/alerts/sameFault.ts';
+import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
+
+const SEVERITIES = new Map(ALERTS.map(({ alert, labels }) => [alert, labels?.['severity']]));
+
+/** `grafana/alertmanager/alertmanager.yml`, with inhibit rules that are generated from the table of same faults. */
+export function alertmanagerFile(): string {
+  const rules = SAME_FAULT.flatMap(([causes, repeats, equal]) => {
+    const kinds = causes.filter((cause) => Object.hasOwn(INCIDENT_KINDS, cause));
+    const alerts = repeats.filter((name) => SEVERITIES.has(name));
+    return Array.from(
+      Map.groupBy(alerts, (name) => SEVERITIES.get(name)),
+      ([severity, targets]) => {
+        // An incident that is only a warning must not inhibit an alert that pages somebody.
+        const names = severity === 'critical' ? ['FtlIncident'] : ['FtlIncident', 'FtlIncidentWarning'];
+        const ofIncident = [
+          anyOf('alertname', names),
+          anyOf('kind', kinds),
+          ...(equal.includes('node') ? [`'node!=""'`] : []),
+        ];
+        return `  - source_matchers: [${kinds.length > 0 ? ofIncident.join(', ') : anyOf('alertname', causes)}]
+    target_matchers: [${anyOf('alertname', targets)}]
+    equal: [${equal.join(', ')}]
+`;
+      },
+    );
+  });
+  const file = readFileSync(new URL('../grafana/alertmanager/alertmanager.yml', import.meta.url), 'utf8');
+  return file.replace(/(?<=^inhibit_rules:\n)(?: .*\n)+/m, () => rules.join(''));
+}
+
+const anyOf = (label: string, values: readonly string[]) => `'${label}=~"${values.join('|')}"'`;

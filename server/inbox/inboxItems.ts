@@ -1,0 +1,137 @@
+import { gravestFirst } from '#trace/severities.ts';
+import { valuesIn } from '#trace/texts/mapValues.ts';
+import { type Acknowledgements, currentAcknowledgement } from '../incidents/describeIncident.ts';
+import { type FindingSubject, textOfSubject } from '../journal/subjects.ts';
+import { labelsToAgree } from '../monitoring/alerts/sameFault.ts';
+import { GROUPS, type InboxItem, type Report } from './schemas.ts';
+
+type ListOf<Field extends keyof Report> = readonly NonNullable<Report[Field]>[];
+
+export interface InboxSources {
+  readonly incidents: ListOf<'incident'>;
+  readonly alerts: ListOf<'alert'>;
+  readonly networkFindings: ListOf<'finding'>;
+  readonly kinds: ListOf<'kind'>;
+  readonly rules: ListOf<'rule'>;
+  readonly followUps: ListOf<'followUp'>;
+  readonly acknowledgements: Acknowledgements;
+  /** IDs of the incidents and own rules that FTL's silences cover. */
+  readonly silencedIds: readonly string[];
+}
+
+const FOLLOW_UP_GROUPS = { open: 'needed', in_progress: 'handled', closed: null } as const;
+
+const groupOf = (severity: Report['severity'], isHandled: boolean): Report['group'] =>
+  isHandled ? 'handled' : severity === 'info' ? 'review' : 'needed';
+
+/** The most severe reports come first, and ended incidents last. A follow-up that is not closed decides the group of its subject. */
+export function allReports(sources: InboxSources): Report[] {
+  const reports = reportsOfSources(sources);
+  for (const followUp of sources.followUps) {
+    const group = FOLLOW_UP_GROUPS[followUp.state];
+    const text = textOfSubject(followUp.subject);
+    const report = reports.find(({ subject }) => subject !== undefined && textOfSubject(subject) === text);
+    if (report === undefined) {
+      reports.push({
+        id: Object.values(followUp.subject).join('/'),
+        group: group ?? 'over',
+        severity: 'info',
+        followUp,
+      });
+    } else {
+      Object.assign(report, { followUp, group: group ?? report.group });
+    }
+  }
+  return [...gravestFirst(reports.filter((report) => !hasEnded(report))), ...reports.filter(hasEnded)];
+}
+
+const hasEnded = ({ incident }: Report): boolean => incident?.to != null;
+
+function reportsOfSources(sources: InboxSources): Report[] {
+  const { incidents, alerts, networkFindings, kinds, rules, acknowledgements, silencedIds } = sources;
+  const decided = (subject: FindingSubject) => ({
+    subject,
+    acknowledgement: currentAcknowledgement(acknowledgements, subject),
+  });
+  return [
+    ...incidents.map((incident): Report => {
+      const { id, severity, to, acknowledgement } = incident;
+      const own = alerts.filter((alert) => alert.incident === id);
+      const isSilenced = silencedIds.includes(id) || (own.length > 0 && own.every(({ silenced }) => silenced));
+      const group = to === null ? groupOf(severity, acknowledgement !== null || isSilenced) : 'over';
+      return { id, group, severity, incident, acknowledgement, subject: { type: 'incident', id } };
+    }),
+    ...alerts
+      .filter(({ labels }) => !incidents.some(({ id }) => id === labels['incident']))
+      .map((alert): Report => {
+        const { labels, severity } = alert;
+        const silenced = alert.silenced || silencedIds.includes(labels['rule'] ?? '');
+        const group = groupOf(severity, silenced);
+        return { id: JSON.stringify(labels), group, severity, alert: Object.assign({}, alert, { silenced }) };
+      }),
+    ...networkFindings.map((finding): Report => {
+      const { id, severity } = finding;
+      const { subject, acknowledgement } = decided({ type: 'network_finding', id });
+      return { id, group: groupOf(severity, acknowledgement !== null), severity, finding, subject, acknowledgement };
+    }),
+    ...kinds.map((kind): Report => {
+      const { code, severity, open } = kind;
+      // Single transactions fail in every network. If many fail, there is an incident.
+      const group = open === 0 ? 'over' : severity === 'critical' ? 'needed' : 'review';
+      return { id: code, group, severity, kind, ...decided({ type: 'finding_kind', code }) };
+    }),
+    // A rule itself never needs attention. While it has new findings, its alert does.
+    ...rules.flatMap((rule): Report[] => {
+      const { id, severity, outcome, hasFailed } = rule;
+      const group = outcome?.open === 0 && !hasFailed ? 'over' : 'review';
+      return group === 'over' && outcome?.total === 0 ? [] : [{ id, group, severity, rule }];
+    }),
+  ];
+}
+
+/** Whether a report is about the same fault as an open incident or a firing alert. */
+function isRepeat({ alert, finding, kind, rule }: Report, cause: Report): boolean {
+  const { incident } = cause;
+  const labels = cause.alert?.labels;
+  const name = incident?.kind === 'misconfiguration' ? incident.texts.title.id : (incident?.kind ?? cause.alert!.name);
+  const equal = labelsToAgree(name, (kind ?? finding)?.code ?? alert?.name ?? '');
+  if (rule !== undefined) {
+    return labels?.['rule'] === rule.id;
+  }
+  if (alert !== undefined) {
+    // The list of alerts has already linked each alert to its incident.
+    return alert.incident !== undefined || labels === undefined
+      ? alert.incident === cause.id
+      : equal?.every((label) => labels[label] === alert.labels[label]) === true;
+  }
+  if (equal === undefined || finding === undefined) {
+    return equal !== undefined;
+  }
+  if (equal.includes('node')) {
+    return (incident ?? cause.alert)!.nodes.some((id) => finding.subject === id || finding.identities.includes(id));
+  }
+  // Only the text of a configuration check names its channel and its chaincode.
+  const names = finding.text === undefined ? [] : valuesIn(finding.text);
+  const { channel, place } = incident!;
+  const isSameChaincode = finding.subject === channel || place.chaincode === null || names.includes(place.chaincode);
+  return names.includes(channel ?? '') && isSameChaincode;
+}
+
+const isFollowed = ({ followUp }: Report): boolean => followUp !== undefined && followUp.state !== 'closed';
+
+/** Whether incidents explain all transactions with this finding, and nobody is following it up. */
+export const isExplained = (report: Report): boolean =>
+  report.kind !== undefined && report.kind.explained >= report.kind.count && !isFollowed(report);
+
+/** Returns one item for each fault, in the order of the groups. A repeat moves into the item of its cause, unless it is followed up. */
+export function oneForEachFault(reports: readonly Report[]): InboxItem[] {
+  const causes = reports.filter(({ incident, alert }) => incident?.to === null || alert !== undefined);
+  const byCause = Map.groupBy(reports, (report) =>
+    isFollowed(report) ? undefined : causes.find((cause) => isRepeat(report, cause)),
+  );
+  const repeatsOf = (cause: Report): Report[] =>
+    byCause.get(cause)?.flatMap((one) => [one].concat(repeatsOf(one))) ?? [];
+  return (byCause.get(undefined) ?? [])
+    .map((report) => Object.assign({}, report, { repeats: repeatsOf(report) }))
+    .toSorted((a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group));
+}

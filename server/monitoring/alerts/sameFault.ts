@@ -1,0 +1,84 @@
+import type { NetworkFindingCode } from '#diagnosis/configuration/codes.ts';
+import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { FindingCode } from '#trace/findings/codes.ts';
+
+type AlertName = `Ftl${string}`;
+/** All misconfigurations are incidents of one kind, so the table names them by the text ID of their title. */
+type Misconfiguration = `cause.${string}.title`;
+
+type SameFault = readonly [
+  causes: readonly (IncidentKind | Misconfiguration | AlertName)[],
+  repeats: readonly (AlertName | FindingCode | NetworkFindingCode)[],
+  /** The labels in which a cause and its repeat must agree, like `equal` in Alertmanager. */
+  equal: readonly string[],
+];
+
+const NODE = ['node', 'msp'];
+/** Alerts on the metrics of nodes have no label `network`. Alerts on FTL's own metrics have it. */
+const CHANNEL = ['channel'];
+const CHANNEL_OF_NETWORK = ['network', 'channel'];
+/** The findings of transactions are counted for the whole network, so they have no place to compare. */
+const ANYWHERE: readonly string[] = [];
+
+const NODE_FAULTS = [
+  'node_down',
+  'network_stopped',
+  'node_frozen',
+  'node_unreachable',
+  'node_crashing',
+  'node_not_starting',
+  'quorum_lost',
+] as const;
+const COMMIT_FAULTS = ['state_database_unavailable', 'disk_full', 'channel_stopped'] as const;
+const EXPIRY_FINDINGS = ['certificate_expired', 'certificate_reported', 'consenter_expires'] as const;
+
+/**
+ * Says which incidents, alerts and findings report the same fault. The inbox shows a repeat inside the row of its cause, the list of
+ * alerts links a repeat to its incident, and `npm run docs` writes the inhibit rules of grafana/alertmanager/alertmanager.yml.
+ */
+export const SAME_FAULT: readonly SameFault[] = [
+  // Alerts that repeat an incident.
+  [NODE_FAULTS, ['FtlPeerDown', 'FtlOrdererDown', 'FtlPeerSilentInGossip'], NODE],
+  [['peer_behind', ...NODE_FAULTS, ...COMMIT_FAULTS], ['FtlPeerBehind', 'FtlPeerStuck', 'FtlPeerBehindInTraces'], NODE],
+  [COMMIT_FAULTS, ['FtlNodeUnhealthy'], NODE],
+  [['disk_full'], ['FtlDiskFull'], NODE],
+  [['certificate_expired'], ['FtlCertificateExpires7d'], NODE],
+  [['node_slow', 'state_database_slow'], ['FtlCommitSlow'], NODE],
+  [['state_database_slow'], ['FtlStateDatabaseSlow'], NODE],
+  [['chaincode_unavailable', 'state_database_unavailable'], ['FtlEndorsementsFail'], NODE],
+  [['chaincode_unavailable'], ['FtlChaincodeDoesNotStart', 'FtlChaincodeTimeouts'], CHANNEL],
+  [['no_leader', 'quorum_lost'], ['FtlOrdererWithoutLeader', 'FtlNeverOrdered'], CHANNEL],
+  [['conflict_storm'], ['FtlConflicts'], CHANNEL],
+  [['ledgers_diverge'], ['FtlLedgersDiverge'], CHANNEL_OF_NETWORK],
+
+  // Alerts that follow from another alert.
+  [['FtlPeerDown'], ['FtlGossipPeersLost', 'FtlPartlyCommitted'], ['network']],
+  [['FtlStateDatabaseSlow'], ['FtlCommitSlow'], [...NODE, ...CHANNEL]],
+  [['FtlDiskFull'], ['FtlDiskFilling'], NODE],
+  [['FtlPeerStuck'], ['FtlPeerBehind'], [...NODE, ...CHANNEL]],
+  [['FtlDown'], ['FtlCollectorBehind', 'FtlPeerBehindInTraces', 'FtlPartlyCommitted'], ['instance']],
+
+  // Findings of transactions.
+  [['ledgers_diverge', 'FtlLedgersDiverge'], ['codes_diverge', 'block_hash_diverges'], ANYWHERE],
+  [['clock_skew'], ['clock_skew'], ANYWHERE],
+  [['FtlRecordsAltered'], ['records_altered', 'records_contradict_ledger', 'block_signature_invalid'], ANYWHERE],
+  [['FtlNeverOrdered'], ['never_ordered'], ANYWHERE],
+  [['FtlPartlyCommitted'], ['not_committed_by'], ANYWHERE],
+  [['FtlConflicts'], ['mvcc_conflict', 'phantom_read'], ANYWHERE],
+
+  // Findings about the network.
+  [['certificate_expired', 'FtlCertificateExpires7d'], EXPIRY_FINDINGS, NODE],
+  [['FtlCertificateExpires30d'], ['consenter_expires'], NODE],
+  [['certificate_wrong_name'], ['consenter_wrong_name'], NODE],
+  [['cause.no_anchor_peers.title'], ['no_anchor_peers'], CHANNEL],
+  [['cause.no_peer_combination.title'], ['policy_unsatisfiable'], CHANNEL],
+  [['cause.required_peer_count.title'], ['collection_lacks_peers'], CHANNEL],
+  [['cause.definition_not_agreed.title'], ['definition_pending', 'approvals_differ'], CHANNEL],
+  [['cause.definition_not_approved.title'], ['definition_pending'], CHANNEL],
+];
+
+/** Returns the labels in which the two must agree to be the same fault, or undefined if they are never the same fault. */
+export const labelsToAgree = (cause: string, repeat: string): readonly string[] | undefined =>
+  SAME_FAULT.find(
+    ([causes, repeats]) => causes.some((one) => one === cause) && repeats.some((one) => one === repeat),
+  )?.[2];

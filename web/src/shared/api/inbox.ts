@@ -1,0 +1,45 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import type { Inbox, InboxQuery } from '../../../../server/inbox/schemas.ts';
+import { isoOf } from '../model/time.ts';
+import { useKept } from '../parts/useKept.ts';
+import { useNow } from '../parts/useNow.ts';
+import { type PageRange, type RangeChoice, rangeOf } from '../range/pageRange.ts';
+import { useRecorded } from '../range/useRecorded.ts';
+import { type ApiError, getJson, paths } from './client.ts';
+import { useStatus } from './incidents.ts';
+
+export type { FindingKind, InboxItem, Report } from '../../../../server/inbox/schemas.ts';
+
+/** The time range advances in steps, because each step causes a request. */
+const STEP_MS = 15_000;
+
+/** Returns the inbox, and the time range of its findings of transactions. Both stay while another request is loading or has failed. */
+export function useInbox(choice: RangeChoice, query: InboxQuery, refetchMs: number) {
+  const now = Math.ceil(useNow(5000) / STEP_MS) * STEP_MS;
+  const recorded = useRecorded();
+  const status = useStatus();
+  const range = recorded.data == null ? undefined : rangeOf(choice, recorded.data, now);
+  const path = paths.inbox({
+    ...query,
+    findingsFrom: range && isoOf(range.from),
+    findingsTo: range && isoOf(range.to),
+  });
+  const request = useQuery<
+    Inbox & { readonly range: PageRange | undefined; readonly view: InboxQuery['view'] },
+    ApiError
+  >({
+    queryKey: ['inbox', path],
+    queryFn: async ({ signal }) => ({ ...(await getJson<Inbox>(path, signal)), range, view: query.view }),
+    enabled: recorded.isFetched,
+    placeholderData: keepPreviousData,
+    staleTime: 2000,
+    // The live stream reports changes of incidents and alerts, but not of findings or of other people's decisions.
+    refetchInterval: refetchMs,
+  });
+  const kept = useKept(request.data);
+  const inbox = kept?.view === query.view ? kept : undefined;
+  const queries = [request, recorded, status] as const;
+  // A query has no error while it is being repeated after an error.
+  const hasFailed = queries.some(({ errorUpdatedAt, dataUpdatedAt }) => errorUpdatedAt > dataUpdatedAt);
+  return { inbox, queries, isIncomplete: hasFailed || inbox?.problem != null || status.data?.lag !== undefined };
+}
