@@ -78,7 +78,7 @@ test.each([
 
 test('counts the findings of transactions in their own time range', async () => {
   expect((await inbox('view=findings')).items).toContainEqual(
-    expect.objectContaining({ group: 'review', kind: expect.objectContaining({ code: 'mvcc_conflict' }) }),
+    expect.objectContaining({ group: 'review', kind: expect.objectContaining({ code: 'outcome_unknown', open: 4 }) }),
   );
   expect(await rowsOf('view=findings&findingsFrom=2099-01-01T00:00:00Z')).toEqual([]);
 });
