@@ -1,7 +1,7 @@
 import { gravestFirst } from '#trace/severities.ts';
 import { valuesIn } from '#trace/texts/mapValues.ts';
 import { type Acknowledgements, currentAcknowledgement } from '../incidents/describeIncident.ts';
-import { type FindingSubject, textOfSubject } from '../journal/subjects.ts';
+import { textOfSubject } from '../journal/subjects.ts';
 import { labelsToAgree } from '../monitoring/alerts/sameFault.ts';
 import { GROUPS, type InboxItem, type Report } from './schemas.ts';
 
@@ -49,10 +49,6 @@ const hasEnded = ({ incident }: Report): boolean => incident?.to != null;
 
 function reportsOfSources(sources: InboxSources): Report[] {
   const { incidents, alerts, networkFindings, kinds, rules, acknowledgements, silencedIds } = sources;
-  const decided = (subject: FindingSubject) => ({
-    subject,
-    acknowledgement: currentAcknowledgement(acknowledgements, subject),
-  });
   return [
     ...incidents.map((incident): Report => {
       const { id, severity, to, acknowledgement } = incident;
@@ -71,14 +67,17 @@ function reportsOfSources(sources: InboxSources): Report[] {
       }),
     ...networkFindings.map((finding): Report => {
       const { id, severity } = finding;
-      const { subject, acknowledgement } = decided({ type: 'network_finding', id });
+      const subject = { type: 'network_finding', id } as const;
+      const acknowledgement = currentAcknowledgement(acknowledgements, subject);
       return { id, group: groupOf(severity, acknowledgement !== null), severity, finding, subject, acknowledgement };
     }),
     ...kinds.map((kind): Report => {
       const { code, severity, open } = kind;
+      const subject = { type: 'finding_kind', code } as const;
+      const acknowledgement = currentAcknowledgement(acknowledgements, subject);
       // Single transactions fail in every network. If many fail, there is an incident.
       const group = open === 0 ? 'over' : severity === 'critical' ? 'needed' : 'review';
-      return { id: code, group, severity, kind, ...decided({ type: 'finding_kind', code }) };
+      return { id: code, group, severity, kind, subject, acknowledgement };
     }),
     // A rule itself never needs attention. While it has new findings, its alert does.
     ...rules.flatMap((rule): Report[] => {

@@ -11,12 +11,12 @@ import { type FindingSubject, textOfSubject } from '../journal/subjects.ts';
 export type IncidentJson = Frozen<z.infer<typeof Json.Incident>>;
 export type IncidentSummaryJson = Frozen<z.infer<typeof Json.IncidentSummary>>;
 export type IncidentOfTraceJson = z.infer<typeof Json.IncidentOfTrace>;
-/** By the subject's text in the journal. */
+/** The keys are the subjects in the form of `textOfSubject`. */
 export type Acknowledgements = ReadonlyMap<string, Acknowledged>;
 
 type Sentences<Texts> = { [Name in keyof Texts]: null extends Texts[Name] ? string | null : string };
 
-/** Texts as the API has them: in English, with the translations and the texts themselves beside them. */
+/** Renders texts for the API: in English, translated under `translations`, and as IDs with values under `texts`. */
 export function inLanguages<Texts extends Readonly<Record<string, Text | null>>>(texts: Texts) {
   const rendered = Object.entries(texts).map(([name, text]) => [name, text && render(text)] as const);
   const sentences = (language: 'en' | 'zh') =>
@@ -59,7 +59,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
   };
 }
 
-/** An incident as the API and the command line give it. */
+/** Converts an incident to the JSON of the API and the command line. */
 export function describeIncident(incident: Incident, acknowledgements: Acknowledgements): IncidentJson {
   const { evidence, lanes, blockTimes } = incident;
   return {

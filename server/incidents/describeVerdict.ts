@@ -20,7 +20,7 @@ export type StatusJson = Frozen<z.infer<typeof Status>>;
 
 const MAX_LISTED = 20;
 
-/** A verdict as the API and the command line give it. */
+/** Converts a verdict to the JSON of the API and the command line. */
 export function describeVerdict(verdict: Verdict, acknowledgements: Acknowledgements): StatusJson {
   const { state, about, at, headline, detail, areas, open, ended, unrecognized, configurationFindings, lag, read } =
     verdict;
@@ -69,7 +69,7 @@ export async function readStatus(sources: StatusSources): Promise<StatusJson> {
   };
 }
 
-/** Advice about missing logs would mislead, and what an earlier run left says nothing about now. */
+/** While the demonstration starts, advice about missing logs would mislead, and records of an earlier run are outdated. */
 function whileStarting(verdict: Verdict): Verdict {
   return {
     ...verdict,

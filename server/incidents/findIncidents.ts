@@ -38,13 +38,13 @@ export function filterIncidents(incidents: readonly Incident[], filter: Incident
   );
 }
 
-/** Channels and nodes that no record contains, so that a misspelt name does not read as "no incidents". */
+/** Reports the filter's channels and nodes that no record contains, so that a misspelt name does not read as "no incidents". */
 export async function unknownNamesOfFilter(store: UserStore, { channel, node }: IncidentFilter): Promise<InputIssue[]> {
   const issues = await unknownNames(store, { channel, participant: node });
   return issues.map((issue) => (issue.path === 'participant' ? Object.assign({}, issue, { path: 'node' }) : issue));
 }
 
-/** The successor, if the incident was merged. @throws ApiProblem `incident_not_found` */
+/** Returns the incident, or its successor if it was merged. @throws ApiProblem `incident_not_found` */
 export function requireIncident(report: IncidentReport, id: string): Incident {
   const incident = incidentById(report, id);
   if (incident === undefined) {

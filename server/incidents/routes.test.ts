@@ -223,13 +223,13 @@ describe('merged and withdrawn incidents', () => {
     report = { ...exampleReport([HEIR], { heir: [{ channel, txId: OF_ORG1, effect: 'lost' }] }), retired };
   };
 
-  it('leads from a merged ID to the successor and its transactions, if the user saw that incident', async () => {
+  it('resolves a merged ID to its successor and its transactions, if the user could see the merged incident', async () => {
     retire('heir');
     expect([(await byId('own', 'org1')).id, await affected('own', 'org1')]).toEqual(['heir', [OF_ORG1]]);
     expect((await get('/incidents/foreign', 'org1')).status).toBe(404);
   });
 
-  it('gives the successor the decisions about a merged incident, but not to users who did not see it', async () => {
+  it('moves decisions to the successor of a merged incident, except for users who could not see that incident', async () => {
     report = exampleReport([FOREIGN, HEIR]);
     await post('/acknowledgements', 'foreign');
     await post('/follow-ups', 'foreign');

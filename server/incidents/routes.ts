@@ -18,7 +18,7 @@ export const getStatus = jsonOperation({
   tag: 'incidents',
   summary: 'Whether the network is in order',
   description:
-    'The verdict of the overview and of `ftl status`: about now if a collector is reading, otherwise about the end of the records. The HTTP status is 200 whatever the verdict. The live event `incidents` reports changes.',
+    'The verdict that the overview and `ftl status` show. It describes the present if a collector is reading, and otherwise the end of the records. The HTTP status is 200 whatever the verdict. The live event `incidents` reports changes.',
   params: NoInput,
   query: NoInput,
   answer: { name: 'Status', schema: Status, description: 'The verdict', example: STATUS_EXAMPLE },
@@ -32,9 +32,9 @@ export const listIncidents = jsonOperation({
   id: 'listIncidents',
   path: '/api/v1/incidents',
   tag: 'incidents',
-  summary: 'Incidents: the open ones, the most severe first, then the ended ones, the latest first',
+  summary: 'Open incidents by severity, then ended incidents from the latest',
   description:
-    'An incident is one cause and what it did. Retention deletes it with its records. To get the next page, pass `next` from the response as `cursor` and keep the other parameters.',
+    'An incident is one cause with its effects. Retention deletes it with its records. To get the next page, pass `next` from the response as `cursor` and keep the other parameters.',
   params: NoInput,
   query: IncidentListQuery,
   answer: {
@@ -65,7 +65,7 @@ export const listIncidents = jsonOperation({
   },
 });
 
-/** After the last incident of the previous page, so that new ones do not shift the pages. By number if it is gone. */
+/** A page starts after the previous page's last incident, so that new incidents shift nothing. If it is gone, its position is used. */
 function positionAfter(cursor: string, incidents: readonly { readonly id: string }[]): number {
   const [id, position] = readCursor(cursor);
   if (typeof id !== 'string' || typeof position !== 'number' || !Number.isSafeInteger(position) || position < 0) {

@@ -16,7 +16,7 @@ import { Lag } from '#trace/lagSchema.ts';
 import { MOMENTS, VERDICT_STATES } from '#diagnosis/verdict/verdict.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
 
-/** English sentences, with the same fields in Chinese under `translations` and in no language under `texts`. */
+/** The schema of English fields that are repeated in Chinese under `translations`, and as IDs with values under `texts`. */
 const inLanguages = <English extends z.ZodRawShape, Texts extends z.ZodRawShape>(english: English, texts: Texts) => ({
   ...english,
   translations: z.object({ 'zh-CN': z.object(english) }).describe('The texts in other languages, by language tag'),
@@ -27,7 +27,7 @@ const HEAD = {
   id: z.string().describe('Stays the same. The ID of a merged incident leads to its successor'),
   kind: z.enum(INCIDENT_KIND_NAMES),
   from: z.string().describe('Time of the first evidence'),
-  to: z.string().nullable().describe('Time of the proof that it works again; null while the incident is open'),
+  to: z.string().nullable().describe('Time of the first evidence of recovery; null while the incident is open'),
   ...inLanguages(
     { title: z.string(), cause: z.string(), remedy: z.string() },
     { title: Text, cause: Text, remedy: Text },
@@ -46,8 +46,8 @@ export const IncidentOfTrace = z.object({
 const Proof = z.object({
   consenter: z.int(),
   view: z.int(),
-  number: z.int().describe('Number of both blocks'),
-  previousHash: z.string().describe('Hash of the channel’s block before them'),
+  number: z.int().describe('The block number that both blocks have'),
+  previousHash: z.string().describe('Hash of the channel’s previous block'),
   configBlock: z.int().describe('The configuration block that gives the consenter this certificate'),
   certificate: z.string().describe('PEM'),
   commits: z.array(
@@ -80,7 +80,10 @@ export const IncidentSummary = z.object({
   ...HEAD,
   area: z.enum(AREAS),
   severity: z.enum(['warning', 'error', 'critical']),
-  channel: z.string().nullable().describe('Null if it concerns a node with several channels, or none that is known'),
+  channel: z
+    .string()
+    .nullable()
+    .describe('Null if the incident concerns several channels of a node, or if its channel is unknown'),
   nodes: z.array(z.string()).describe('IDs of the nodes at fault'),
   certainty: z
     .enum(CERTAINTIES)
@@ -96,16 +99,16 @@ export const IncidentSummary = z.object({
       nodes: z.array(z.string()),
       chaincode: z.string().nullable(),
     })
-    .describe('Where the fault is. What the evidence does not single out is null or empty'),
+    .describe('Where the fault is. A field is null or empty if the evidence does not determine it'),
   accusation: Accusation.optional().describe('Present if the incident is about the misbehaviour of an orderer'),
-  relapses: z.int().describe('How often it came back before it ended, such as crashes after a restart'),
+  relapses: z.int().describe('How often the fault returned before the incident ended, such as crashes after a restart'),
   transactions: z
     .record(z.enum(EFFECTS), z.int())
     .describe('Number of affected transactions that the user may see. `/traces?incident=ID` lists them'),
   acknowledgement: z
     .object({ at: z.string(), by: z.string(), verified: z.boolean(), note: z.string().nullable() })
     .nullable()
-    .describe('The acknowledgement that holds. It does not end the incident'),
+    .describe('The current acknowledgement. It does not end the incident'),
 });
 
 export const Incident = IncidentSummary.extend({
@@ -130,7 +133,7 @@ export const Incident = IncidentSummary.extend({
         periods: z.array(z.object({ state: z.enum(LANE_STATES), from: z.string(), to: z.string() })),
       }),
     )
-    .describe('What each node did around the incident. Between two periods, it is unknown'),
+    .describe('What each node did around the incident. The node’s state between two periods is unknown'),
   blockTimes: z.array(z.string()).describe('Times of the channel’s blocks around the incident'),
 });
 
@@ -179,14 +182,16 @@ export const Status = z.object({
       area: z.enum(AREAS),
       state: State,
       ...inLanguages(
-        { summary: z.string(), hint: z.string().nullable().describe('What would tell more') },
+        { summary: z.string(), hint: z.string().nullable().describe('How to give FTL the evidence that it lacks') },
         { summary: Text, hint: Text.nullable() },
       ),
       incidents: z.array(z.string()).describe('IDs of its open incidents'),
     }),
   ),
-  open: z.array(IncidentSummary).describe('The most severe first. The headline is the title of the first'),
-  ended: z.array(IncidentSummary).describe('The latest 20, the latest first'),
+  open: z
+    .array(IncidentSummary)
+    .describe('The open incidents, the most severe first. The headline is the title of the first incident'),
+  ended: z.array(IncidentSummary).describe('The 20 latest ended incidents, the latest first'),
   endedCount: z.int(),
   unrecognized: z
     .array(
@@ -197,7 +202,7 @@ export const Status = z.object({
         message: z.string().describe('As the node wrote it'),
         count: z.int().describe('The node logged at least this many such lines'),
         isLast: z.boolean().describe('The node has written no record since'),
-        isCurrent: z.boolean().describe('It may still apply, so `state` is not `ok`'),
+        isCurrent: z.boolean().describe('The error may still apply, so `state` is not `ok`'),
       }),
     )
     .describe('Errors of nodes that FTL cannot explain: at most 20, current ones first'),
@@ -215,7 +220,7 @@ export const Status = z.object({
   lag: Lag.optional().describe('Present while FTL itself is behind. `state` is then not `ok`'),
   completeness: Completeness.extend({ message: z.string(), translations: Translations })
     .optional()
-    .describe('Present while answers lack a part of the past. It does not change `state`'),
+    .describe('Present while a part of the history has not been read. It does not change `state`'),
   read: z.object({
     nodes: z.int().describe('Number of nodes whose logs were read'),
     hasBlocks: z.boolean(),

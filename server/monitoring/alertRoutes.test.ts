@@ -19,7 +19,7 @@ const held = (labels: Record<string, string>) => ({
   startsAt: '2026-11-21T00:00:00Z',
   status: { state: 'active' },
 });
-/** Where nobody listens: the server looks at its nodes by itself. */
+/** Nothing listens at this address. The server scrapes it in the background. */
 const ADDRESS = '127.0.0.1:1';
 const beside = () => [targetAt(new URL(`http://${ADDRESS}`), NODE)];
 async function told(alerts: readonly object[]): Promise<TestServer> {
@@ -76,7 +76,7 @@ describe('/api/v1/alerts', () => {
     expect(await itemsOf(failing)).toMatchObject([{ node: PEERS[1], nodes: [] }]);
   });
 
-  it('lists the known nodes for an unknown one, and no alerts for a healthy one', async () => {
+  it('suggests the known nodes for an unknown node, and returns no alerts for a healthy node', async () => {
     const server = await told([held({ node: 'peer1', msp: 'Org1MSP' })]);
     const path = '/api/v1/alerts?node=Org1MSP/peer7';
     expect(await expectAnswer(await server.get(path), AlertList)).toMatchObject({
@@ -107,7 +107,7 @@ describe('/api/v1/alerts', () => {
       scraper: { intervalMs: 5 },
       ownAlerts: { downMs: 0 },
     });
-    // It looks by itself, and not when it is asked.
+    // The alert comes from the background scrapes, not from the request.
     await until(
       async () => (await server.get('/metrics')).text(),
       (text) => Number(/^ftl_server_scrapes_total\{result="unreachable"\} (\d+)$/m.exec(text)?.[1] ?? 0) > 2,

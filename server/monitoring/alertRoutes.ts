@@ -99,7 +99,7 @@ export const sendTestAlert = jsonOperation({
         detail: TEXTS.onlyOperators(),
       });
     }
-    // The test must also work while the store fails.
+    // A test alert must also be sent while the store is failing.
     const known = (await store.channels().catch(() => [])).flatMap(({ channel }) => channel || []);
     return { body: { destinations: (await monitoring.push?.test(principal.name, known)) ?? [] } };
   },

@@ -16,7 +16,7 @@ const START = Date.parse('2026-11-21T00:00:00Z');
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 
-/** A scraper whose rounds and clock are the test's. */
+/** A scraper whose rounds and clock the test controls. */
 function scraperOf(targets: () => readonly NodeTarget[]) {
   let now = START;
   const scraper = new Scraper({}, { targets, client, registry: new Registry(), now: () => now });
@@ -212,7 +212,7 @@ describe('heights from Prometheus', () => {
       'timestamp(ledger_blockchain_height) or max_over_time(timestamp(ledger_blockchain_height)[60m:1m])',
       'max by (channel) (ledger_blockchain_height offset 60s)',
     ]);
-    // For whoever looks at one time.
+    // Concurrent callers share one query.
     await Promise.all([source.heights([peer0!]), source.heights([peer1!])]);
     expect(asked).toHaveLength(3);
     wait(5000);

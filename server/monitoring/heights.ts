@@ -2,7 +2,7 @@ import type { Trouble } from './monitoringError.ts';
 
 /** Gauge of peers and orderers (Fabric, common/ledger/blkstorage/metrics.go). */
 export const HEIGHT = 'ledger_blockchain_height';
-/** A node is behind if it is below the channel's height this long ago, because nodes are not scraped at the same moment. */
+/** A node's height is compared with the channel's height of this long ago, because nodes are not scraped at the same moment. */
 export const LAG_MS = 60_000;
 /** How long the last known height of an unreachable node counts. Both values are the same in the rules in grafana/prometheus. */
 export const HEIGHT_COUNTS_MS = 3_600_000;
@@ -17,7 +17,7 @@ export interface ChannelHeight {
   readonly at: number;
 }
 
-/** With the reason if there are no heights or no recent ones. */
+/** The block heights of a node. `problem` says why they are missing or outdated. */
 export interface NodeHeights extends Trouble {
   /** An absent channel means that its height is unknown, not that it is 0. */
   readonly heights: readonly ChannelHeight[];

@@ -24,7 +24,7 @@ const change = (server: TestServer, body: object | string, headers: Record<strin
     headers: { 'Content-Type': 'application/json', ...headers },
     body: typeof body === 'string' ? body : JSON.stringify(body),
   });
-/** What the node's health tells of its log specification. */
+/** Returns the temporary log specification that the node's health route reports. */
 const changeOf = async (server: TestServer) =>
   (await expectAnswer(await server.get(`${NODE_PATH}/health`), NodeHealth)).logSpecChange;
 
@@ -121,7 +121,7 @@ describe('log specification routes', () => {
     const server = await servers.serve({ targets: () => [targetAt(url, NODE)], logSpecFolder: folder });
     await change(server, { spec: 'debug', minutes: 10 });
     expect(await changeOf(server)).toMatchObject({ spec: 'debug', restores: 'info', by: 'operator', problem: null });
-    // As after a long while, in which FTL was not there; nor is the node where it was.
+    // Simulates a change that expired while FTL was stopped, on a node that is now unreachable.
     const [file = ''] = readdirSync(folder);
     const entry = JSON.parse(readFileSync(join(folder, file), 'utf8')) as object;
     writeFileSync(join(folder, file), JSON.stringify({ ...entry, until: 0 }));
@@ -147,7 +147,7 @@ describe('log specification routes', () => {
     for (const size of [20_000, 2_000_000]) {
       await expectProblem(await change(server, ' '.repeat(size) + body), 413, 'body_too_large');
     }
-    // It is logged, with whom it came from.
+    // The refusal is logged with the client's address.
     const logged = await until(
       () => Promise.resolve(server.log.filter((line) => line['error.code'] === 'body_too_large')),
       (lines) => lines.length === 2,

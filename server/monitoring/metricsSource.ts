@@ -6,7 +6,7 @@ import type { Trouble } from './monitoringError.ts';
 import type { NodeTarget } from './nodes/nodeTarget.ts';
 import type { Panel } from '#diagnosis/metricPanels.ts';
 
-/** Without `url` for a node that only Prometheus scrapes. */
+/** Identifies a node. `url` is absent if only Prometheus scrapes the node. */
 export type NodeRef = Pick<NodeTarget, 'id' | 'node' | 'msp' | 'kind'> & { readonly url?: URL };
 
 export function nodeRefOf(id: string, kind: NodeRef['kind'], msp = mspIdOf(id)): NodeRef {
@@ -41,7 +41,7 @@ export interface PanelLines {
   readonly more: number;
 }
 
-/** With the reason if there are no samples or no recent ones. */
+/** The metrics of a node. `problem` says why samples are missing or outdated. */
 export interface NodeMetrics extends Trouble {
   /** All panels of this kind of node. A panel has no lines if the node did not expose its metric in the time range. */
   readonly panels: readonly PanelLines[];

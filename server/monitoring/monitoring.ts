@@ -40,7 +40,7 @@ export interface MonitoringOptions {
   readonly prometheus?: string;
   /** URL of an Alertmanager. */
   readonly alertmanager?: string;
-  /** Value of the header `Authorization` for both. */
+  /** Value of the header `Authorization` for Prometheus and Alertmanager. */
   readonly authorization?: string;
   /** Where to send the alerts of incidents. */
   readonly push?: AlertPushOptions;
@@ -61,7 +61,7 @@ const PROMETHEUS_MS = 10_000;
 export interface MonitoringModules {
   readonly logger: Logger;
   readonly registry: Registry;
-  /** Receives the records of probes, and has the incidents. */
+  /** Probes write their records to this store, and incidents are read from it. */
   readonly store?: TraceStore;
   /** The alerts of own rules, which are sent with those of incidents. */
   readonly ruleAlerts?: () => RuleAlerts;
@@ -76,7 +76,7 @@ export interface MonitoringModules {
   readonly isRunning?: (() => boolean) | undefined;
 }
 
-/** What handlers use. Its nodes are those that the user may see. */
+/** The interface for request handlers. It contains only the nodes that the user may see. */
 export interface MonitoringView
   extends Pick<Monitoring, 'source' | 'alerts' | 'targets' | 'target' | 'heights' | 'inventories'> {
   readonly states: Pick<NodeStates, 'all' | 'ofEach' | 'of'>;
@@ -172,7 +172,7 @@ export class Monitoring {
     return this.targets().find((target) => target.id === id) ?? null;
   }
 
-  /** What the running collectors have discovered. */
+  /** The nodes and containers that the running collectors have discovered. */
   inventories(): readonly Inventory[] {
     return this.#discovered?.inventories() ?? [];
   }

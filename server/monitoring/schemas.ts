@@ -3,7 +3,7 @@ import { RECEIVER_FORMATS } from '#base/settings/receivers.ts';
 import { Translations } from '#trace/trace.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
 
-/** Schemas of the monitoring API. The other schemas are in schemas.ts. */
+/** The kinds of nodes that have an operations service. */
 const Kind = z.enum(['peer', 'orderer']);
 
 /** The parts of a node ID. `msp` is `-` for a node without an MSP. */
@@ -113,7 +113,7 @@ const PushDestination = z.object({
   /** Without path and query. */
   address: z.string(),
   format: z.enum(RECEIVER_FORMATS),
-  /** When it last accepted an alert; null if it has not since FTL started. */
+  /** When the receiver last accepted an alert; null if it has not since FTL started. */
   lastSentAt: z.string().nullable(),
   /** Why the last request failed. */
   problem: z.string().nullable(),
@@ -137,12 +137,12 @@ export const Alert = z.object({
   msp: z.string().nullable(),
   channel: z.string().nullable(),
   summary: z.string(),
-  /** The summary in other languages, by language tag. */
+  /** The summary in other languages, by language tag. Absent if the rule has no annotation `summary_zh`. */
   translations: Translations.optional(),
   description: z.string().nullable(),
-  /** The description in other languages, by language tag. */
+  /** The description in other languages, by language tag. Absent if the rule has no annotation `description_zh`. */
   descriptionTranslations: Translations.optional(),
-  /** The rule's `runbook_url`. FTL's own runbooks are under `/runbooks/`. */
+  /** The rule's `runbook_url`, if it is an http or https URL. Null for FTL's own runbooks, which are under `/runbooks/`. */
   runbook: z.string().nullable(),
   since: z.string().nullable(),
   /** Silenced or inhibited in Alertmanager. */

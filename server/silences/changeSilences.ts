@@ -62,7 +62,7 @@ export async function saveSilence(sources: Sources, principal: Principal, wanted
   return requireSilence(await readSilences(journal), id);
 }
 
-/** One that has ended stays as it is, so that a script can end its window whether or not the work took longer. */
+/** Ending an ended silence is not an error, so that a script can end its silence even if the work took longer than planned. */
 export async function saveEnd(journal: Journal, principal: Principal, { id, note, by }: SilenceEnd): Promise<Silence> {
   if (requireSilence(await readSilences(journal), id).state !== 'ended') {
     await journal.add(principal, { by, kind: SILENCE_ENDED, subject: id, content: given({ note }) });
@@ -101,7 +101,7 @@ function periodOf({ from, to, duration }: NewSilence, now: number): Pick<Silence
   return { from: new Date(start).toISOString(), to: new Date(end).toISOString() };
 }
 
-/** A misspelt name would be noticed only when the maintenance wakes somebody. */
+/** Refuses unknown names, because a misspelt name would be noticed only when the maintenance pages somebody. */
 async function checkMatch({ store, ruleIds }: Sources, { match }: NewSilence): Promise<void> {
   if (match.rule !== undefined && Object.keys(match).length > 1) {
     throw invalid('match.rule', TEXTS.ruleAlone());

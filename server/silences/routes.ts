@@ -18,7 +18,7 @@ import { trailDetail } from './trailDetail.ts';
 
 const TEXTS = defineTexts('silenceRoutes', {
   onlyOperators: [
-    'Only operators who see everything can add and end silences.',
+    'Only operators without limits on what they see can add and end silences.',
     '只有可以查看全部内容的运维人员才能添加和结束静默。',
   ],
 });
@@ -48,7 +48,7 @@ export const listSilences = jsonOperation({
   answer: {
     name: 'SilenceList',
     schema: SilenceList,
-    description: `The active and scheduled ones by their start, then the latest ended ones, up to ${MAX_SILENCES} in all`,
+    description: `Active and scheduled silences by their start, then the latest ended silences, up to ${MAX_SILENCES} in all`,
     example: {
       decider: { mayDecide: true, name: null },
       receivers: ['webhook'],
@@ -75,7 +75,7 @@ export const addSilence = jsonOperation({
   tag: 'decisions',
   summary: 'Stop notifications for a time, from now or from a later start',
   description:
-    'It applies to what `--alert-push` sends. Incidents, alerts, metrics and the verdict stay as they are. Requires the role `operator`, without limits on what the user sees.',
+    'A silence applies to the notifications of `--receivers` and `--alert-push`. Incidents, alerts, metrics and the verdict stay as they are. Requires the role `operator`, without limits on what the user sees.',
   params: NoInput,
   query: NoInput,
   body: {
@@ -116,11 +116,11 @@ export const endSilence = jsonOperation({
     }),
 });
 
-/** The receivers belong to the whole network, so one organisation must not keep its faults from them. */
+/** The receivers belong to the whole network, so a limited user must not silence the faults of their own organisation. */
 const maySilence = ({ role, visibility }: Principal): boolean => hasRole(role, 'operator') && !isBound(visibility);
 
 async function change(principal: Principal, request: Request, save: () => Promise<Silence>) {
-  // The note of a refused request may be about a rule too.
+  // The note stays out of the audit trail even if the request is refused, because a note about a rule may quote contents.
   omitFromTrail(request, 'note');
   if (!maySilence(principal)) {
     throw new ApiProblem('forbidden', { detail: TEXTS.onlyOperators() });

@@ -7,7 +7,7 @@ export const SILENCE_ENDED = 'silence.ended';
 
 export type SavedSilence = Omit<Silence, 'state'>;
 
-/** `match` is strict, because a silence would cover more without a condition that only a later release knows. */
+/** A silence with a condition that only a later release knows is ignored, because it would cover too much without that condition. */
 const Added = Silence.pick({ match: true, from: true, to: true });
 
 export const SILENCES: Projection<Map<string, SavedSilence>> = {
@@ -31,7 +31,7 @@ function stateOf({ from, to, ended }: SavedSilence, now: number): Silence['state
   return now < Date.parse(from) ? 'scheduled' : 'active';
 }
 
-/** The active and scheduled ones by their start, then the ended ones, the latest first. */
+/** Returns the active and scheduled silences by their start, then the ended silences, the latest first. */
 export async function readSilences(journal: Journal): Promise<Silence[]> {
   const saved = await journal.state(SILENCES);
   const all = Array.from(saved.values(), (one) => ({ ...one, state: stateOf(one, Date.now()) }));

@@ -58,7 +58,7 @@ test('follows a merged incident, whichever ID its alert has', async () => {
   expect(['old', DOWN.id].map((incident) => silencer.isSilenced({ incident }, FROM))).toEqual([true, true]);
 });
 
-test('goes by the labels after a restart, until the incidents are read', async () => {
+test('matches by the alert’s labels after a restart, until the incidents are read', async () => {
   const { store } = await silencing({ node: DOWN.nodes });
   const restarted = new Silencer(new Journal(store));
   await expect(restarted.update(fail)).rejects.toThrow('gone');

@@ -7,7 +7,7 @@ import type { SilenceMatch } from './schemas.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Decides from memory which alerts notify nobody, so that silences begin, hold and end while the store fails. */
+/** Tells which alerts are silenced. It caches the silences, so that they still begin and end while the store is failing. */
 export class Silencer {
   readonly #journal: Journal;
   #silences: readonly SavedSilence[] = [];
@@ -22,7 +22,7 @@ export class Silencer {
     try {
       this.#silences = [...(await this.#journal.state(SILENCES)).values()];
     } catch {
-      // Other parts report a store that cannot be read.
+      // The cached silences stay in force. `FtlStoreFails` reports the store's failure.
     }
     const report = await readIncidents();
     this.#report = report;
@@ -43,7 +43,7 @@ export class Silencer {
     if (id === undefined) {
       return false;
     }
-    // An alert keeps its labels when its incident spreads to further nodes, so they decide only until the incidents are read.
+    // An alert's labels do not follow its incident to further nodes, so they are used only while the incident is unknown.
     const nodes = node?.split(',').map((name) => `${msp}/${name}`) ?? [];
     const incident = incidentById(this.#report, id) ?? { id, kind, channel: channel ?? null, nodes };
     return matchesIncident(match, incident, this.#report);

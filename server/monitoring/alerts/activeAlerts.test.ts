@@ -22,7 +22,7 @@ function alertsOf(rules: readonly Alert[] | Error, incidents: readonly Incident[
   });
 }
 
-test('lists each open incident with its cause in both languages, and no ended one', async () => {
+test('lists the open incidents with their causes in both languages, and omits ended incidents', async () => {
   const { alerts } = await alertsOf([], [DOWN, sampleIncident({ id: 'ended', to: DOWN.from })]);
   expect(alerts).toMatchObject([
     {
@@ -50,7 +50,7 @@ test('merges an incident only with the rule alert for the same fault and node', 
 });
 
 test.each(['node_down', 'disk_full', 'state_database_unavailable'] as const)(
-  'takes the lag of a peer for a part of its incident %s, but not the lag of another peer',
+  'links the lag alerts of a peer to its incident %s, but not the lag alerts of another peer',
   async (kind) => {
     const rules = ['FtlPeerBehind', 'FtlPeerStuck', 'FtlPeerBehindInTraces'].flatMap((alertname) =>
       ['peer0.org1', 'peer1.org1'].map((node) => ofRule({ alertname, node, msp: 'Org1MSP' })),

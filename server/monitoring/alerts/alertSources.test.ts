@@ -9,7 +9,7 @@ afterAll(() => stack.disposeAsync());
 const timeoutMs = 20_000;
 const at = async (paths: Parameters<typeof answers>[0]) => stack.use(await standIn(answers(paths))).url.href;
 
-/** As Alertmanager 0.25 tells it. */
+/** An alert in the format of Alertmanager 0.25. */
 const held = (name: string, state: string) => ({
   annotations: { summary: `${name} fires`, summary_zh: '触发', description: 'Look.', description_zh: '请查看。' },
   endsAt: '2026-11-21T00:24:43.600Z',

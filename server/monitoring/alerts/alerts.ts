@@ -1,30 +1,11 @@
-/** A firing alert. */
-export interface Alert {
-  readonly name: string;
-  readonly severity: 'critical' | 'warning' | 'info';
-  /** The node's name in the alert's labels. */
-  readonly node: string | null;
-  readonly msp: string | null;
-  readonly channel: string | null;
-  readonly summary: string;
-  /** The summary in other languages, by language tag. Absent if the rule has no annotation `summary_zh`. */
-  readonly translations?: { 'zh-CN': string };
-  readonly description: string | null;
-  /** The description in other languages, by language tag. Absent if the rule has no annotation `description_zh`. */
-  readonly descriptionTranslations?: { 'zh-CN': string };
-  /** The rule's `runbook_url`, if it is an http or https URL other than the default of FTL's rules. */
-  readonly runbook: string | null;
-  /** ISO 8601. */
-  readonly since: string | null;
-  /** Silenced or inhibited in Alertmanager. */
-  readonly silenced: boolean;
-  readonly labels: Readonly<Record<string, string>>;
-  /** ID of the incident that it is about. */
-  readonly incident?: string;
+import type { z } from 'zod';
+import type { Frozen } from '../../http/operation.ts';
+import type * as Json from '../schemas.ts';
+
+/** An alert as the API returns it, before its labels are resolved to nodes. */
+export interface Alert extends Frozen<Omit<z.infer<typeof Json.Alert>, 'nodes' | 'organisation'>> {
   /** IDs of the nodes, if they are known without the labels. */
   readonly nodes?: readonly string[];
-  /** ISO 8601. Only for an ended incident. */
-  readonly until?: string;
 }
 
 /** A source of firing alerts. */
@@ -70,7 +51,7 @@ function defaultRunbookUrl(alertName: string): string {
   return `http://localhost:3850/runbooks/${alertName}`;
 }
 
-/** Only such URLs become links, because the rules are not FTL's own. */
+/** Only http and https URLs become links, because anybody may have written the rule. */
 function isWebAddress(text: string): boolean {
   const protocol = URL.parse(text)?.protocol;
   return text.length <= MAX_TEXT && (protocol === 'https:' || protocol === 'http:');

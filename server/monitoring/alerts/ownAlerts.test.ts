@@ -14,7 +14,7 @@ const START = Date.parse('2026-11-21T00:00:00Z');
 const at = (minutes: number): number => START + minutes * MINUTE;
 const target = (node: string, kind: NodeTarget['kind'] = 'peer') => targetAt(new URL('http://h:1'), node, kind);
 
-/** Heights by channel, told each minute. */
+/** The heights by channel that the node reports each minute. */
 function scraped(
   one: NodeTarget,
   heights: readonly Readonly<Record<string, number>>[],
@@ -69,7 +69,7 @@ beforeEach(() => {
     },
   );
 });
-/** What fires after a look at that minute. */
+/** Evaluates the rules at that minute, and returns the firing alerts. */
 async function lookAt(minute: number): Promise<readonly Alert[]> {
   now = at(minute);
   await own.evaluate();
@@ -149,11 +149,11 @@ describe('built-in alerts', () => {
       ['behind', 'a', 'behind is 42 blocks behind on a', 'warning'],
       ['behind', 'b', 'behind is 1 block behind on b', 'warning'],
     ]);
-    // From when on it was so, though nobody had asked.
+    // The alert starts when the condition became true, even though nobody had requested the alerts then.
     expect(firing.map(({ since }) => since)).toEqual(Array(2).fill(new Date(at(1)).toISOString()));
     expect(await own.active()).toEqual(firing);
 
-    // Once not so, it begins anew.
+    // The pending period starts again after the condition was false once.
     nodes = all.slice(0, 2);
     expect(await lookAt(3.5)).toEqual([]);
     nodes = all;
@@ -183,7 +183,7 @@ describe('built-in alerts', () => {
           { component: 'db', reason: 'slow' },
         ],
       }),
-      // That is what the scrapes tell.
+      // The failed scrapes already report an unreachable node.
       state(other, { health: 'unreachable' }),
     ];
     await lookAt(0);
@@ -198,7 +198,7 @@ describe('built-in alerts', () => {
     ]);
     expect(asked).toEqual(['peer0', 'peer1']);
 
-    // Its health is asked for every ten seconds; that it does not answer at all is known at once.
+    // Health is checked every ten seconds, but an unreachable node is noticed at once.
     asked = [];
     await lookAt(7 + 9 / 60);
     expect(asked).toEqual([]);

@@ -137,7 +137,7 @@ export class OwnAlerts implements AlertSource {
       const of = kind === 'peer' ? peer : orderer;
       const unreachable = kind === 'peer' ? TEXTS.peerDown({ of }) : TEXTS.ordererDown({ of });
       const down = NO_ANSWER.has(failure.code);
-      // Nobody has said that a discovered node has metrics.
+      // A discovered node may have metrics disabled, so a failed scrape counts only after a successful scrape.
       if (!down && target.isDiscovered === true && history.since === null) {
         continue;
       }

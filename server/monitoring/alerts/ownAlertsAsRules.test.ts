@@ -43,7 +43,7 @@ function valuesOf(notation: string): (number | null)[] {
   });
 }
 
-/** What FTL's own alerts see of such a network, minute by minute. */
+/** Feeds the series of a rule test to FTL's own alerts, minute by minute. */
 class Replayed {
   readonly #series: readonly { readonly labels: Record<string, string>; readonly values: (number | null)[] }[];
   readonly #nodes = new Map<string, Scraped>();
@@ -55,14 +55,14 @@ class Replayed {
     }));
   }
 
-  /** The nodes that are targets then, after a scrape of each. */
+  /** Scrapes each node that is a target at that minute, and returns these nodes. */
   at(minute: number): readonly Scraped[] {
     const now = START + minute * MINUTE;
     const names = new Set(this.#series.map(({ labels }) => labels['node'] ?? ''));
     return [...names].flatMap((name) => {
       const own = this.#series.filter(({ labels }) => labels['node'] === name);
       const up = own.find(({ labels }) => labels['__name__'] === 'up');
-      // Who has no `up` in a test is there as long as it tells something.
+      // A node without an `up` series counts as a target while it has any sample.
       const told = (up ?? own[0])?.values[minute];
       if (told === undefined) {
         return [];

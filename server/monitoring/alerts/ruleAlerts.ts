@@ -9,13 +9,13 @@ export interface PageAlert {
   readonly annotations: Readonly<Record<string, string>>;
   /** Milliseconds since 1970. */
   readonly startsAt: number;
-  /** Of its page. */
+  /** The path of the page. */
   readonly path: string;
 }
 
 /** The alert of a rule that a user has written (server/rules/). */
 export interface RuleAlert extends PageAlert {
-  /** Their number, and when the latest was raised. They are not sent, and only tell when to notify again. */
+  /** The count of findings and the time of the latest finding. Both only decide when to notify again, and are not sent. */
   readonly findings: { readonly count: number; readonly latest: number };
 }
 
@@ -29,7 +29,7 @@ export interface RuleAlertsContext {
   readonly rules: { alerts(viewer: Principal): Promise<readonly RuleAlert[]> };
 }
 
-/** Adds the alerts of own rules. Alertmanager's copies of them only tell their silences, because it shows them to everybody. */
+/** Adds the alerts of own rules. Alertmanager's copies only supply `silenced`, because they are not limited to what the user may see. */
 export function withRuleAlerts(others: readonly Alert[], own: readonly RuleAlert[]): Alert[] {
   const isSilenced = (rule: string | undefined) =>
     others.some(({ name, silenced, labels }) => name === RULE_ALERT_NAME && silenced && labels['rule'] === rule);

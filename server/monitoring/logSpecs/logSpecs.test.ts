@@ -25,7 +25,7 @@ let specs: LogSpecs;
 const open: LogSpecs[] = [];
 function logSpecs(options: Partial<LogSpecOptions> = {}, asking = client, level = 'debug'): LogSpecs {
   const logger = pino({ level }, { write: (line: string) => void log.push(JSON.parse(line)) });
-  // Where the node was when it was changed is known.
+  // FTL remembers the address that the node had at the change.
   const made = new LogSpecs(options, { client: asking, logger, held: new InMemoryLogSpecs(), target: () => null });
   open.push(made);
   return made;
@@ -132,7 +132,7 @@ describe('temporary log specifications', () => {
 
 it('keeps a newer log spec when an earlier one expires while it is being applied', async () => {
   const [first, second] = [specs.change(target, 'debug', 1, WHO), specs.change(target, 'warn', HOUR, WHO)];
-  // After whatever the end of the first has set off.
+  // The next change is queued behind the restore that the expiry of the first change has started.
   await Promise.all([first, second]);
   await expect(specs.change(target, 'a=loud', HOUR, WHO)).rejects.toMatchObject({ code: 'refused' });
   expect((await specs.read(target)).change).toMatchObject({ spec: 'warn', restores: 'endorser=warn:info' });
@@ -186,7 +186,7 @@ describe('server shutdown', () => {
   });
 });
 
-/** Takes specifications as a node does; what `lost` says is done, and not answered. */
+/** A fake node. It applies the requests that `lost` selects, but does not respond to them. */
 async function forgetful(lost: (count: number) => boolean): Promise<{ levels: LoggerLevels; at: NodeTarget }> {
   const levels = new LoggerLevels('info');
   let count = 0;
@@ -212,7 +212,7 @@ async function forgetful(lost: (count: number) => boolean): Promise<{ levels: Lo
 
 describe('lost responses from a node', () => {
   it('restores the original spec when the response to a change was lost', async () => {
-    // Read, written (not heard).
+    // The requests are a read, and a write whose response is lost.
     const { levels, at } = await forgetful((count) => count === 1);
     await expect(specs.change(at, 'debug', HOUR, WHO)).rejects.toMatchObject({ code: 'unreachable' });
     expect(levels.spec).toBe('debug');
@@ -222,7 +222,7 @@ describe('lost responses from a node', () => {
   });
 
   it('restores the original spec when the responses to two changes were lost', async () => {
-    // Read, written (not heard), read, written, not heard again.
+    // The requests are twice a read and a write. The responses to both writes are lost.
     const { levels, at } = await forgetful((count) => count === 1 || count === 3);
     await expect(specs.change(at, 'debug', HOUR, WHO)).rejects.toMatchObject({ code: 'unreachable' });
     await expect(specs.change(at, 'warn', HOUR, WHO)).rejects.toMatchObject({ code: 'unreachable' });
@@ -233,7 +233,7 @@ describe('lost responses from a node', () => {
   });
 
   it('treats a change as applied when only the read-back fails', async () => {
-    // Read, written, read (not heard).
+    // The requests are a read, a write, and a read whose response is lost.
     const { levels, at } = await forgetful((count) => count === 2);
     const state = await specs.change(at, 'gossip=debug:info', HOUR, WHO);
     expect(state.change).toMatchObject({ spec: 'gossip=debug:info', restores: 'info' });

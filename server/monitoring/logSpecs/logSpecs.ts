@@ -15,7 +15,7 @@ const TEXTS = defineTexts('logSpecs', {
   notMonitored: ['it is not in the list of monitored nodes any more', '它已不在受监控节点的列表中'],
 });
 
-/** A temporary log specification. With the reason if restoring failed, which FTL tries again. */
+/** A temporary log specification. `problem` says why the last attempt to restore the previous specification failed. */
 export interface LogSpecChange extends Trouble {
   readonly spec: string;
   /** The specification to restore. */
@@ -36,7 +36,7 @@ export interface LogSpecOptions {
   readonly retryMs: number;
   /** Milliseconds after which FTL gives up. A node that is unreachable for so long has stopped, and starts with its configured specification. */
   readonly giveUpMs: number;
-  /** Milliseconds after which this process restores what another process should have restored. */
+  /** Milliseconds after which this process takes over a restore that another process has missed. */
   readonly othersMs: number;
 }
 

@@ -28,7 +28,7 @@ let target: NodeTarget;
 /** The list of operations services. */
 let targets: NodeTarget[];
 const open: LogSpecs[] = [];
-/** As a process makes them that begins with what lies in the folder. */
+/** Creates `LogSpecs` as a new process would, from the files in the folder. */
 function logSpecs(options: Partial<LogSpecOptions> = {}, asking = client): LogSpecs {
   const logger = pino({ level: 'debug' }, { write: (line: string) => void log.push(JSON.parse(line)) });
   const held = new LogSpecFolder(folder, logger);
@@ -56,7 +56,7 @@ afterEach(async () => {
 
 const files = () => readdirSync(folder);
 const entryIn = (file: string) => JSON.parse(readFileSync(join(folder, file), 'utf8')) as Record<string, unknown>;
-/** The file of a node: its name and what it says. */
+/** The name and content of a node's saved change. */
 function entryOf({ id }: NodeTarget = target): readonly [string, Record<string, unknown>] {
   const file = files().find((name) => entryIn(name)['id'] === id);
   if (file === undefined) {
@@ -68,13 +68,13 @@ function rewrite(more: object, of = target): void {
   const [file, entry] = entryOf(of);
   writeFileSync(join(folder, file), JSON.stringify({ ...entry, ...more }));
 }
-/** Of a process that has ended. */
+/** The PID of a process that has ended. */
 async function endedPid(): Promise<number> {
   const child = spawn(process.execPath, ['--version'], { stdio: 'ignore' });
   await once(child, 'close');
   return child.pid!;
 }
-/** Leaves a change behind as one does who is killed: nothing is put back. */
+/** Makes a change and never restores it, like a process that is killed. */
 async function killedAfter(forMs: number, of = target, spec = 'debug'): Promise<void> {
   const killed = logSpecs();
   await killed.change(of, spec, HOUR, WHO);
@@ -208,7 +208,7 @@ describe('log specification changes after FTL is killed', () => {
 
   it('leaves a change to the running process that made it, until it is overdue', async () => {
     await killedAfter(HOUR);
-    // One that runs, and is not this.
+    // The PID of another running process.
     rewrite({ owner: { host: hostname(), pid: process.ppid } });
     targets = [target];
     const other = logSpecs();
@@ -216,7 +216,7 @@ describe('log specification changes after FTL is killed', () => {
     expect((await other.read(target)).change).toMatchObject({ spec: 'debug', restores: 'endorser=warn:info' });
     await other.close();
     expect(node.levels.spec).toBe('debug');
-    // It has not seen to it in time.
+    // The other process has not restored the specification in time.
     rewrite({ until: Date.now() - 1 });
     await logSpecs({ othersMs: 1 }).resume();
     await until(() => node.levels.spec === 'endorser=warn:info');

@@ -13,7 +13,7 @@ const SavedLogSpec = z.object({
   id: z.string().min(1).max(1024),
   /** The specification to restore. */
   restores: z.string().max(8192),
-  /** Specifications that FTL has sent. More than one if the response to the last one was lost. */
+  /** Specifications that FTL has sent. There are several if the response to the last request was lost. */
   ours: z.array(z.string().max(8192)).min(1).max(16),
   /** Milliseconds since 1970, within the range of `Date`. */
   until: z.number().min(0).max(8.64e15),

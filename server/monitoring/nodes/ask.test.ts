@@ -9,7 +9,7 @@ afterAll(() => stack.disposeAsync());
 const on = async (one: Promise<StandIn>): Promise<StandIn> => stack.use(await one);
 
 const LONG: Question = { timeoutMs: 20_000, maxBytes: 1000 };
-/** For those who never answer: whoever does has answered long before. */
+/** The timeout for servers that never respond. The other servers respond much sooner. */
 const SHORT: Question = { timeoutMs: 300, maxBytes: 1000 };
 const asked = (url: URL, question: Question = LONG) => ask(url, 'The node', question);
 

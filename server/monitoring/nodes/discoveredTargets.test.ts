@@ -81,7 +81,7 @@ it('names the option for the CA of a discovered port with TLS', async () => {
   expect(found).toEqual({ probed: 0, scraped: 0, lack: expect.stringContaining('--operations-ca') });
 });
 
-it('asks for another address if the certificate of a discovered port does not name this one', async () => {
+it('asks for another address if the certificate of a discovered port is not valid for its address', async () => {
   const ca = issueAuthority('tlsca', 'org1', new Date());
   const { certificatePem: cert, keyPem: key } = issueTls(ca, 'peer', ['operations.example.com'], new Date());
   await using service = await standIn(HEALTHY, { cert, key });
@@ -97,7 +97,7 @@ it('does not use a loopback address of a collector on another machine', async ()
   expect(found).toEqual({ probed: 0, scraped: 0, lack: expect.stringContaining('Run the server there') });
 });
 
-it('stops probing the ports of a killed collector, but not of one whose process it never saw', async () => {
+it('stops probing the ports of a killed collector, but keeps probing if it never saw the collector’s process', async () => {
   await using service = await standIn(HEALTHY);
   using collector = spawn(process.execPath, ['-e', 'process.stdin.resume()']);
   const node = foundPeer(1, { operations: service.url.origin });

@@ -52,7 +52,7 @@ export class DiscoveredTargets {
   readonly #recent = new Map<string, { readonly target: NodeTarget; readonly at: number }>();
   #saved: readonly SavedInventory[] = [];
   #candidates = new Map<string, Candidate>();
-  /** The collectors' processes that were seen on this machine. One in another container never is. */
+  /** The collector processes that were seen running on this machine. A process in another container is never seen. */
   #seenPids = new Set<number>();
   #isReading = false;
   #timer: NodeJS.Timeout | undefined;
@@ -71,7 +71,7 @@ export class DiscoveredTargets {
     this.#stop.abort();
   }
 
-  /** Without those to which FTL's own route is broken. */
+  /** Returns the targets, except nodes to which FTL's own route is broken. */
   targets(): NodeTarget[] {
     return this.#reached().filter(({ route }) => route?.problem === undefined);
   }
@@ -80,12 +80,12 @@ export class DiscoveredTargets {
     return [...this.#candidates.values()].filter(({ isReached }) => isReached).map(({ target }) => target);
   }
 
-  /** Also those that are cut off or have just vanished, so that their samples outlast that, and a collector's move to another thread. */
+  /** Also returns targets that are cut off or have just vanished, so that their samples survive that, or a collector's change of thread. */
   recentTargets(): NodeTarget[] {
     return [...this.#recent.values()].map(({ target }) => target);
   }
 
-  /** Those of the running collectors. An address that has never responded is a lack of its node. */
+  /** Returns the inventories of the running collectors. A node whose address has never responded is marked with that problem. */
   inventories(): Inventory[] {
     const withLack = (node: FoundNode): FoundNode => {
       const lack = this.#candidates.get(node.id)?.lack ?? null;
@@ -124,7 +124,7 @@ export class DiscoveredTargets {
     this.#updateRecent();
   }
 
-  /** Forwarded ports end with their collector. Until its inventory expires, their silence would be taken for that of the nodes. */
+  /** Forwarded ports end with their collector. Until its inventory expires, the closed ports would look like dead nodes. */
   #withoutKilled(all: readonly SavedInventory[]): SavedInventory[] {
     const local = all.filter(({ collector }) => collector.host === hostname());
     const pids = local.map(({ collector }) => collector.pid);
@@ -158,7 +158,7 @@ export class DiscoveredTargets {
 
   #candidateOf(node: FoundNode, collectorHost: string): Candidate | null {
     const known = this.#candidates.get(node.id);
-    // A stopped container has no address, and its silence is what the probes are for.
+    // A stopped container has no address. Its last address is kept, so that the probes record the outage.
     if (node.container?.isRunning === false) {
       return known?.isReached === true ? known : null;
     }

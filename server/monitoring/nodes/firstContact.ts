@@ -17,11 +17,11 @@ const TEXTS = defineTexts('firstContact', {
   ],
   forwarded: ['the port that is forwarded to {address}', '转发到 {address} 的端口'],
   otherName: [
-    'The certificate of the operations service of {node} is not valid for {address}. Pass an address that it names with --operations.',
+    'The certificate of the operations service of {node} is not valid for {address}. Use --operations to pass an address for which the certificate is valid.',
     '{node} 的运维服务证书对 {address} 无效。请通过 --operations 传入证书中列出的地址。',
   ],
   tls: [
-    'The operations service of {node} uses TLS, and FTL cannot connect to it. Pass its CA with --operations-ca, and a client with --operations-certificate and --operations-key.',
+    'The operations service of {node} uses TLS, and FTL cannot connect to it. Pass its CA with --operations-ca, and a client certificate with --operations-certificate and --operations-key.',
     '{node} 的运维服务使用 TLS，FTL 无法连接。请通过 --operations-ca 传入其 CA，并通过 --operations-certificate 和 --operations-key 传入客户端证书。',
   ],
 });
@@ -29,7 +29,7 @@ const TEXTS = defineTexts('firstContact', {
 const VARIABLES = { peer: 'CORE_OPERATIONS_LISTENADDRESS', orderer: 'ORDERER_OPERATIONS_LISTENADDRESS' };
 const TLS_FAILURE = /CERT|SSL|TLS|SIGNATURE|EPROTO/;
 
-/** Null for other services than peers and orderers, and for nodes without an address. */
+/** Returns null for a node without an address, and for a service that is neither a peer nor an orderer. */
 export function targetOfFound({ id, name, msp, kind, operations = '', forwardedTo }: FoundNode): NodeTarget | null {
   const url = /^https?:/.test(operations) ? URL.parse(operations.replace(/\/?$/, '/')) : null;
   return url === null || (kind !== 'peer' && kind !== 'orderer')

@@ -78,7 +78,7 @@ test('caches the state of a node for three seconds, and shares it between concur
   const [target] = targets;
   targets = [];
   expect(await states.all()).toEqual([]);
-  // Whoever ceased to be one is not remembered.
+  // The state of a removed target is forgotten.
   await states.of(target!);
   expect(asked).toBe(3);
 });
@@ -89,7 +89,7 @@ test('checks the health of 32 nodes concurrently', async () => {
     await standIn(
       answers({
         '/version': { Version: '1' },
-        // Nobody is answered before all of them have been asked.
+        // The server responds only after all requests have arrived.
         '/healthz': (_, response) => {
           if (waiting.push(response) < 32) {
             return;

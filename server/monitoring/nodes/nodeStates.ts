@@ -8,7 +8,7 @@ const TEXTS = defineTexts('nodeStates', {
   failed: ['The health check failed.', '健康检查失败。'],
 });
 
-/** With the reason if the health check failed. */
+/** The health and version of a node. `problem` says why the health check failed. */
 export interface NodeState extends Trouble {
   readonly target: NodeTarget;
   /** `failing`: the node reports failed checks. `unreachable`: it does not respond. */

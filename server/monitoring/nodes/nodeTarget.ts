@@ -1,11 +1,11 @@
 import { withoutUrlPassword } from '#base/urlPassword.ts';
 import type { Text } from '#trace/texts/text.ts';
 
-/** What a collector knows of FTL's own route to a container. It changes with each inventory. Times are milliseconds since 1970. */
+/** The state of FTL's own network route to a container, from the collector's latest inventory. Times are milliseconds since 1970. */
 export interface Route {
-  /** Why it is broken now. */
+  /** Why the route is broken now. */
   problem: Text | undefined;
-  /** It has been intact after this time, and is known to have been so until `intactUntil`. */
+  /** The route is known to have worked from this time until `intactUntil`. */
   brokenAt: number;
   intactUntil: number;
 }
@@ -19,7 +19,7 @@ export interface NodeTarget {
   readonly kind: 'peer' | 'orderer';
   /** `http://HOST:PORT/` or `https://…`. Behind a proxy, with the path that precedes `healthz` and `metrics`. */
   readonly url: URL;
-  /** A source has found it, and no list names it. */
+  /** True if a collector discovered the node, and the user's list of targets does not contain it. */
   readonly isDiscovered?: true;
   /** `POD:PORT`, if `url` is a forwarded port. Users see this address. */
   readonly forwardedTo?: string;
@@ -39,7 +39,7 @@ const PATH = /^(?:\/[\w.~-]+)*\/metrics$/;
 export const MAX_TARGETS = 200;
 
 /**
- * The nodes of such a list, without duplicates.
+ * Returns the nodes of a list of target groups, without duplicates.
  * @throws RangeError for an invalid address, a node without a name, or too many nodes
  */
 export function nodeTargets(groups: readonly TargetGroup[]): NodeTarget[] {

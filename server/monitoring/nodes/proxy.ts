@@ -57,7 +57,7 @@ export async function openTunnel(proxy: string, target: string, signal: AbortSig
     Socket,
     Buffer,
   ];
-  // Its user may listen later, and then finds it closed.
+  // Prevents an unhandled error. A caller that adds its listeners later finds the socket closed.
   socket.on('error', () => {});
   if (status < 200 || status >= 300) {
     socket.destroy();

@@ -11,7 +11,7 @@ import { NodeProbes } from './nodeProbes.ts';
 
 const WAIT = { timeout: 20_000, interval: 20 };
 
-/** Starts the probes. Returns what they write. */
+/** Starts the probes, and returns the records that they write. */
 function probing(targets: readonly NodeTarget[], prometheus: URL | null = null): string[] {
   const written: string[] = [];
   const append = (records: readonly StoredRecord[]) => {

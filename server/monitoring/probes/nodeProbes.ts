@@ -16,7 +16,7 @@ export interface ProbeOptions {
 }
 
 const PROBES: ProbeOptions = { intervalMs: 2000, timeoutMs: 3000 };
-/** A timeout that FTL notices later than this says more about FTL than about the node. */
+/** A timeout that fires later than this is ignored, because FTL itself was too busy to read the response. */
 const MAX_LATE_MS = 1000;
 /** Rounds after which the store's nodes are read again, to find them in Prometheus. */
 const NODES_ROUNDS = 15;
@@ -32,15 +32,15 @@ interface ProbeModules {
 }
 
 /**
- * Finds out whether the nodes respond and can use their state databases. It asks their operations services, and Prometheus about the nodes
- * that only it reaches.
+ * Finds out whether the nodes respond and can use their state databases. It probes their operations services, and asks Prometheus about nodes
+ * that FTL cannot reach itself.
  */
 export class NodeProbes {
   readonly #options: ProbeOptions;
   readonly #modules: ProbeModules;
   readonly #records: ProbeRecords;
   readonly #stop = new AbortController();
-  /** By what they ask. A node that hangs does not delay the others. */
+  /** The running probes, by node and check. A node that hangs does not delay other probes. */
   readonly #running = new Map<string, Promise<void>>();
   /** IDs of the nodes that have responded to FTL itself. */
   readonly #reached = new Set<string>();
@@ -119,7 +119,7 @@ export class NodeProbes {
     const at = Date.now();
     const failed = await this.#modules.client.health(target, this.#stop.signal);
     const database = failed.find(({ component }) => component === 'couchdb');
-    // An unhealthy node that gives no reason may have this one.
+    // If an unhealthy node gives no reason, its state database may be the cause.
     if (!failed.some(({ component }) => component === 'healthz')) {
       await this.#records.add({
         node: target,

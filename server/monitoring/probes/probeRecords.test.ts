@@ -17,7 +17,7 @@ class Rig {
   seconds = 0;
   isRunning = true;
   isReadOnly = false;
-  /** To the first orderer. */
+  /** FTL's own route to the first orderer. */
   readonly route = { problem: undefined, brokenAt: -Infinity, intactUntil: Infinity };
   readonly #starts = new Map<string, string[]>();
   #probes = this.#start();

@@ -8,7 +8,7 @@ import type { NodeTarget } from '../nodes/nodeTarget.ts';
 
 /** Interval between records about a problem that lasts. */
 const REPEAT_MS = 60_000;
-/** A single miss may be a busy machine, and the record of an orderly stop needs a moment to arrive. */
+/** A busy machine can cause a single failed probe, and the record of a graceful stop needs a moment to arrive. */
 const MIN_MISSES = 2;
 /** Time that a node gets for its first response, after FTL learned of it or another node came up. */
 const STARTING_MS = 15_000;
@@ -16,13 +16,13 @@ const NODES_CACHE_MS = 1000;
 
 export type ProbedEvent = 'not_answering' | 'state_database_unreachable';
 
-/** What a probe found out. */
+/** The result of a probe. */
 export interface Probe {
   readonly node: NodeRef & Pick<NodeTarget, 'route'>;
   readonly event: ProbedEvent;
-  /** When it was sent, in milliseconds since 1970. */
+  /** When the probe was sent, in milliseconds since 1970. */
   readonly at: number;
-  /** Null if it works. */
+  /** Null if the probe succeeded. */
   readonly error: string | null;
 }
 
@@ -106,7 +106,7 @@ export class ProbeRecords {
   async #fails(probe: Probe, error: string, subject: Subject): Promise<void> {
     const now = this.#now();
     const { reported } = subject;
-    // A miss is the node's only if the collector vouches for FTL's own route at that time.
+    // A failed probe counts against the node only if the collector confirms that FTL's own route worked at that time.
     const { brokenAt = -Infinity, intactUntil = Infinity } =
       (probe.event === 'not_answering' && probe.node.route) || {};
     if (probe.at <= brokenAt) {
@@ -166,7 +166,7 @@ function isOpen(node: NodeSummary | undefined, event: ProbedEvent): boolean {
   return node?.events.findLast(({ kind }) => kind === event)?.ended === false;
 }
 
-/** Whether it has stopped in order, and not started since. */
+/** Whether the node has stopped gracefully and has not started since. */
 function isStopped(node: NodeSummary | undefined): boolean {
   const stop = node?.events.findLast(({ kind }) => kind === 'stopped');
   return stop !== undefined && node?.starts.every((start) => start < stop.to) === true;

@@ -34,7 +34,7 @@ export async function lastScrapes(client: PrometheusClient, known: readonly Node
       : [`up{node=~${JSON.stringify(names)}}`, `up{instance=~${JSON.stringify(`(${names})(:[0-9]+)?`)}}`]),
   ].join(' or ');
   const { result } = (await client.get('/api/v1/query', { query }, Up, TIMEOUT_MS)).data;
-  // Of two targets of a node, one that is up counts.
+  // If a node has two targets, it is up if either target is up.
   const seen = result.map(({ metric, value }) => ({ labels: metric, seen: Number(value[1]) }));
   const nodes = new Map(
     [...known, ...seen.flatMap(({ labels }) => labelledNode(labels, known))].map((one) => [one.id, one]),

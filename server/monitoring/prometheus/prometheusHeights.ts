@@ -31,7 +31,7 @@ export const Vector = z.object({
 });
 type Sample = z.output<typeof Vector>['data']['result'][number];
 
-/** For all nodes at once. For an unreachable node, the last known height counts, as in the alerting rule. */
+/** Queries the heights of all nodes at once. For an unreachable node, the last known height counts, as in the alerting rule. */
 const WINDOW = `${HEIGHT_COUNTS_MS / 60_000}m`;
 const LAST = `${HEIGHT} or last_over_time(${HEIGHT}[${WINDOW}]) and on (${TARGET_LABELS.join(', ')}) up == 0`;
 const READ_AT = `timestamp(${HEIGHT}) or max_over_time(timestamp(${HEIGHT})[${WINDOW}:1m])`;

@@ -20,7 +20,7 @@ interface Told {
   readonly series?: (expression: string) => readonly object[];
 }
 const success = (result: readonly object[]): string => JSON.stringify({ status: 'success', data: { result } });
-/** Answers as Prometheus does, and remembers what it was asked. */
+/** A fake Prometheus that records its queries. */
 async function prometheus({ up = [], series = () => [] }: Told) {
   const asked: Asked[] = [];
   const { url } = stack.use(
@@ -33,7 +33,7 @@ async function prometheus({ up = [], series = () => [] }: Told) {
   return { url, asked };
 }
 const UP = [{ metric: { node: NODE.node, msp: 'Org1MSP', instance: NODE.node, job: 'fabric' }, value: [0, '1'] }];
-/** The same, scraped every so many seconds. */
+/** A fake Prometheus with the given scrape interval in seconds. */
 const scrapedEvery = (seconds: number) => [
   ...UP,
   { metric: { ...UP[0]?.metric, ftl_interval: 's' }, value: [0, `${seconds}`] },
@@ -41,7 +41,7 @@ const scrapedEvery = (seconds: number) => [
 const source = (url: string, now: () => number = () => NOW) =>
   new PrometheusSource(new PrometheusClient({ url, timeoutMs }), now);
 
-/** Seconds over which rates are asked for, of a node that is scraped so often. */
+/** Returns the rate window in seconds for a node with the given scrape interval. */
 const rateWindows = async (seconds: number, stepMs = STEP) => {
   const { url, asked } = await prometheus({ up: scrapedEvery(seconds) });
   await source(url.href).range(NODE, { ...RANGE, stepMs });
@@ -143,7 +143,7 @@ describe('panels from Prometheus', () => {
     await own.range(NODE, { ...RANGE, to: now });
     const looks = () => asked.filter(({ path }) => path.endsWith('/query')).length;
     expect([looks(), asked.length > 2]).toEqual([2, true]);
-    // What it is called is known for longer.
+    // A target that was found is cached for longer.
     now += 59_999;
     await own.range(NODE, { ...RANGE, to: now });
     expect(looks()).toBe(2);
@@ -325,7 +325,7 @@ describe('proposals from Prometheus', () => {
     ]);
   });
 
-  it('gives none if Prometheus fails, so that the verdict does not', async () => {
+  it('returns no counts if Prometheus fails, so that the verdict is still given', async () => {
     const { url } = stack.use(await standIn(answers({})));
     expect(await source(url.href).proposals([NODE], NOW)).toEqual(new Map());
   });

@@ -35,7 +35,7 @@ const UNKNOWN_MS = 5000;
 const UNKNOWN = troubleOf(messageOf(TEXTS.noTarget()));
 const warningText = (warning: string) => troubleOf(messageOf(TEXTS.warning({ warning })));
 const MAX_KNOWN = 500;
-/** Per panel. More than are shown, to count those that were left out. */
+/** The limit for each panel. It is higher than the number of lines shown, so that the omitted lines can be counted. */
 const MAX_SERIES = 200;
 const MAX_WARNING = 300;
 

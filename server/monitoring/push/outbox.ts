@@ -14,7 +14,7 @@ const MAX_PER_SUBJECT = 10;
 const STATEFUL: ReadonlySet<string> = new Set(['alertmanager', 'webhook', 'pagerduty']);
 const REPLACED = {
   withdrawn: 'true',
-  description: 'A later alert replaces this one. Its cause persists.',
+  description: 'A later alert replaces this alert. The cause still exists.',
   description_zh: '本告警已由之后的告警取代，其原因仍然存在。',
 };
 

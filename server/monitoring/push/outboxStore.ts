@@ -10,7 +10,7 @@ const TIMEOUT_MS = 5000;
 /** The checkpoints of one receiver. A store that fails or hangs must not hold up alerts, so no method rejects or waits for long. */
 export class OutboxStore {
   readonly #store: RecordWriter;
-  /** Of the last write, by key. */
+  /** The error of the last write of each key. */
   readonly #failures = new Map<string, unknown>();
   readonly #running = new Set<string>();
   #hasWritten = false;
@@ -25,12 +25,12 @@ export class OutboxStore {
     return !this.#hasWritten && isWriteRefused(error) && error.code !== 'disk_full' ? null : error;
   }
 
-  /** For a server that has stopped writing. */
+  /** Called when this server is no longer the sender, because no later write would clear its failures. */
   forgetFailures(): void {
     this.#failures.clear();
   }
 
-  /** Empty if there is none, null if the store cannot be read. */
+  /** Returns the checkpoint: empty if it does not exist, or null if the store cannot be read. */
   read(prefix: string, name: string): Promise<string | null> {
     return this.#ask(prefix, () => this.#store.checkpoints(prefix)).then(
       (texts) => texts.get(prefix + name) ?? '',

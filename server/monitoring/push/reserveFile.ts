@@ -4,7 +4,7 @@ import { deflateSync, inflateSync } from 'node:zlib';
 
 const BYTES = 256 * 1024;
 
-/** Holds an outbox while the store refuses it. No method throws. */
+/** Holds an outbox while the store cannot be written. No method throws. */
 export interface Reserve {
   /** Empty if it holds nothing. */
   read(): string;

@@ -9,8 +9,8 @@ const EXPIRES_MS = 20_000;
 const Lease = z.object({ holder: z.string(), at: z.number(), isReleased: z.boolean(), isFailing: z.boolean() });
 
 /**
- * Chooses the one of a store's servers that sends to a receiver. Checkpoints have no compare-and-set, so a claim counts only if it is
- * still there at the next look. A server that cannot write its claim sends anyway, because a repeated alert is better than none.
+ * Elects the server that sends to a receiver if several share a store. Checkpoints have no compare-and-set, so a claim counts only if it is
+ * still there at the next read. A server that cannot write its claim sends anyway, because a repeated alert is better than none.
  */
 export class SenderLease {
   readonly #store: OutboxStore;
@@ -46,9 +46,9 @@ export class SenderLease {
     }
     if (text !== this.#text) {
       this.#lease = parseSaved(Lease, text);
-      // Only the first look trusts another machine's clock.
+      // The time in the lease comes from another machine's clock, so it is used only at the first read.
       this.#changedAt = this.#text === null ? Math.min(now, this.#lease?.at ?? now) : now;
-      // The first lease that it reads may be that of a dead process.
+      // The lease at the first read may belong to a dead process, so only a renewal proves that another server sends.
       this.#isServedElsewhere =
         this.#text !== null && this.#lease?.isFailing === false && this.#lease.holder !== this.#me;
       this.#text = text;

@@ -14,7 +14,7 @@ describe('the Prometheus text parser', () => {
     ]);
     const names = [...body.matchAll(/^([a-z_]+)[{ ]/gm)].map(([, name]) => name!);
     const all = parse(body, ...names);
-    // Every line that is no comment, whatever it says.
+    // The parser reads every line that is not a comment.
     expect(all).toHaveLength(body.split('\n').filter((line) => line !== '' && !line.startsWith('#')).length);
     const infinite = all.filter(({ labels }) => labels['le'] === '+Inf');
     expect(infinite.length).toBeGreaterThan(5);

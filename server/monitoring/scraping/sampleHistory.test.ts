@@ -89,7 +89,7 @@ describe('a rate', () => {
     for (let index = 0; index <= 24; index++) {
       slow.add(at(index), [sample(index < 12 ? 0 : 120)]);
     }
-    // The minute before includes the step, from when it happened until it is over.
+    // The increase counts for one minute after it happened.
     expect(values(rate, slow, 11, 24)[0]?.[1]).toEqual([0, ...Array.from({ length: 12 }, () => 2), 0]);
   });
 
@@ -112,7 +112,7 @@ describe('a rate', () => {
 
   it('widens the rate window to a step longer than a minute, so that no increase is missed', () => {
     const kept = history(rate);
-    // All of it within a few seconds, long before the next point.
+    // The whole increase happens within a few seconds, long before the next point.
     for (let index = 0; index <= 60; index++) {
       kept.add(at(index), [sample(index < 5 ? 0 : 300)]);
     }
@@ -198,7 +198,7 @@ describe('sample retention', () => {
     }
     expect(kept.size).toBeLessThanOrEqual(20);
     expect(before - budget.left).toBe(kept.size);
-    // Also where the room is used up within what is kept.
+    // Series are also evicted if the limit is reached within the retention time.
     const full = history(gauge, 2, new SeriesBudget(4));
     const cut = Array.from({ length: 100 }, (_, index) => full.add(at(index), [sample(1, 'm', { of: `${index}` })]));
     expect(cut.reduce((sum, more) => sum + more, 0)).toBe(0);

@@ -31,7 +31,7 @@ interface Watch {
   readonly round: () => Promise<void>;
   /** Lines of a panel at the last round: name and value. */
   readonly lines: (target: NodeTarget, panel: string) => Promise<[string, number | null][]>;
-  /** How often a scrape ended so. */
+  /** Returns the number of scrapes with this result. */
   readonly counted: (name: string) => Promise<Record<string, number>>;
 }
 
@@ -64,7 +64,7 @@ function watch(targets: () => readonly NodeTarget[], options: Partial<ScraperOpt
 const body = (height: number): string => `# TYPE ledger_blockchain_height gauge
 ledger_blockchain_height{channel="mychannel"} ${height}
 `;
-/** A node that tells its height, or does something else. */
+/** A fake node that reports its height, unless the test replaces its response. */
 async function node(answer: () => number | RequestListener, name?: string): Promise<NodeTarget> {
   const { url } = stack.use(
     await standIn(
@@ -127,7 +127,7 @@ describe('the scraper', () => {
     const { panels, since } = await scraper.range(target, { from: now, to: now, stepMs: TURN });
     expect(since).toBe(START + TURN);
     const empty = panels.filter(({ lines }) => lines.length === 0).map(({ panel }) => panel.metric);
-    // A Go peer tells it from the first overflow on.
+    // A Go peer exposes this metric only after the first overflow.
     expect(empty).toEqual(kind === 'peer' ? ['gossip_comm_overflow_count'] : []);
     for (const { lines } of panels) {
       for (const { points } of lines) {
@@ -219,7 +219,7 @@ describe('the scraper', () => {
     targets = [one, other];
     await round();
     expect(await lines(other, 'height')).toEqual([['mychannel', 2]]);
-    // Renamed: what was known goes by the old name, and makes room.
+    // After a rename, the samples under the old name are dropped, which frees their budget.
     const renamed = targetAt(one.url, 'renamed');
     targets = [renamed, other];
     await round();
@@ -253,7 +253,7 @@ describe('the scraper', () => {
     }, 'well');
     const silent = stack.use(await standIn(() => {}));
     const others = Array.from({ length: 40 }, (_, index) => targetAt(silent.url, `silent${index}`));
-    // They would hold up a round for 20 s each time, if they were waited for.
+    // Waiting for the hanging nodes would delay each round by 20 s.
     const { scraper } = watch(() => [well, ...others], { intervalMs: 1 });
     scraper.start();
     await enough;
@@ -278,7 +278,7 @@ describe('the scraper', () => {
     const closed = once(waiting[0]!, 'close');
     await scraper.close();
     await closed;
-    // What was called off is no failure.
+    // An aborted scrape does not count as a failure.
     expect(await counted('ftl_server_scrapes_total')).toEqual({ ok: 3 });
     expect(scraper.nodes).toMatchObject([{ failure: null }]);
   });

@@ -9,7 +9,7 @@ const NO_END = '0001-01-01T00:00:00Z';
 const headers: NonNullable<HttpFormat['headers']> = ({ secret }) =>
   secret === undefined ? {} : { Authorization: secret };
 
-/** Alertmanager's API v2. Like those of Prometheus, an alert expires after four missed repetitions. */
+/** Alertmanager's API v2. As with Prometheus, an alert expires after four missed repetitions. */
 export const ALERTMANAGER = httpSender({
   headers,
   receipt: (_json, text) => (isWebPage(text) ? 'unknown' : 'accepted'),
@@ -29,7 +29,7 @@ export const ALERTMANAGER = httpSender({
 /** What Alertmanager sends to a `webhook_config`, with each alert as a group of its own. */
 export const WEBHOOK = httpSender({
   headers,
-  // Its responses have no standard, so any body confirms.
+  // Webhook responses have no standard format, so any body counts as a confirmation.
   receipt: () => 'accepted',
   pace: { mustRepeat: false, repeatMs: 3_600_000, batchSize: 1, minPauseMs: 0 },
   body([alert], { now, pageUrl }) {

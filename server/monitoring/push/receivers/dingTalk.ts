@@ -7,12 +7,12 @@ import { NO_REPEATS } from './sender.ts';
 const MAX_TEXT_BYTES = 9000;
 const THROTTLED_MS = 600_000;
 const CODES: ErrorCodes = {
-  // An unsafe link, and objectionable content.
+  // DingTalk's codes for an unsafe link and for objectionable content.
   aboutMessage: [430101, 430102, 430103, 430104],
   pausesMs: { 130101: THROTTLED_MS, 410100: THROTTLED_MS },
 };
 
-/** A custom robot of a group. More than 20 messages in a minute block it for ten. */
+/** A custom robot of a group. More than 20 messages in a minute block the robot for ten minutes. */
 export const DINGTALK = httpSender({
   pace: { ...NO_REPEATS, batchSize: 4, minPauseMs: 3100 },
   completeUrl({ searchParams }, { secret, now }) {

@@ -31,7 +31,7 @@ const MAX_TEXT_BYTES = 16_000;
 
 interface SmtpError extends Error {
   readonly code?: string;
-  /** Of the socket. */
+  /** The error code of the socket. */
   readonly originalCode?: string;
   readonly command?: string;
   readonly response?: string;
@@ -48,7 +48,7 @@ export const EMAIL: Sender = {
       if (rejected.length === 0) {
         return DELIVERED;
       }
-      // A retry would repeat it for the others.
+      // The mail counts as delivered, because a retry would send it again to the accepted recipients.
       const text = TEXTS.partly({
         who: nameOf(sending),
         rejected: rejected.join(', '),
@@ -104,7 +104,7 @@ function mailOf(alert: PushedAlert, sending: Sending) {
     to: [...to],
     subject: message.title,
     text,
-    // Mail programs recognise a repeated mail by the first, and the mails of one alert by the second.
+    // Mail programs recognise a repeated mail by its message ID, and group the mails of one alert by their reference.
     messageId: `<${fingerprintOf({ text, to: to.join() })}${domain}>`,
     references: `<${fingerprintOf(alert.labels)}${domain}>`,
     headers: { 'Auto-Submitted': 'auto-generated' },

@@ -247,7 +247,7 @@ test.each([
   expect(stop.signal.aborted).toBe(true);
 });
 
-test('routes by least severity and channel, and an alert without a channel to everybody', () => {
+test('filters by minimum severity and channel, and sends an alert without a channel to every receiver', () => {
   const receiver = receiverOf({
     format: 'slack',
     url: 'http://127.0.0.1',

@@ -10,7 +10,7 @@ const TEXTS = defineTexts('httpSender', {
   refused: ['{who} refused the message: {reason}{remedy}', '{who} 拒绝了消息：{reason}{remedy}'],
   unconfirmed: ['{who} did not confirm the message{remedy}', '{who} 没有确认收到消息{remedy}'],
   unfamiliar: [
-    '{who} responded without a confirmation that FTL knows. The message may have arrived, so FTL does not repeat it{remedy}',
+    '{who} sent a response that FTL does not recognise as a confirmation. The message may have arrived, so FTL does not repeat it{remedy}',
     '{who} 的响应中没有 FTL 能识别的确认。消息可能已经送达，因此 FTL 不会重发{remedy}',
   ],
 });
@@ -21,15 +21,15 @@ const MAX_RETRY_AFTER_MS = 3_600_000;
 const BAD_MESSAGE: ReadonlySet<number> = new Set([400, 413, 422]);
 
 export interface Refusal {
-  /** The receiver's code and words. */
+  /** The receiver's error code and message. */
   readonly reason: string;
-  /** Whether it objects to this message only. By default, the status tells. */
+  /** Whether the receiver refuses only this message. By default, the HTTP status decides. */
   readonly isAboutMessage?: boolean;
-  /** How long it throttles. */
+  /** How long the receiver wants no further request. */
   readonly pauseMs?: number | undefined;
 }
 
-/** What the body of a response says. A portal or a wrong address returns status 200 too, which is `unknown`. */
+/** The meaning of a response body. A login portal or a wrong address also returns status 200, and gives `unknown`. */
 export type Receipt = 'accepted' | 'unknown' | Refusal;
 
 export interface HttpFormat {
@@ -64,7 +64,7 @@ export function codedReceipt(
 /** Only Feishu's values of `code` are errors, because other servers report success as 1, 200 or 20000. */
 const FEISHU_ERROR = /^(?:9499|11232|190\d\d)$/;
 
-/** What chat services, their imitations and the bridges to them return with status 200, whatever the format. */
+/** Recognises the bodies that chat services and compatible bridges return with status 200, whatever format is configured. */
 const commonReceipt: HttpFormat['receipt'] = ({ errcode, errmsg, code, msg, ok, success, error }, text) => {
   if (ok === false || success === false) {
     return { reason: typeof error === 'string' ? error : JSON.stringify({ ok, success }) };
@@ -78,7 +78,7 @@ const commonReceipt: HttpFormat['receipt'] = ({ errcode, errmsg, code, msg, ok, 
   return ok === true || success === true || /^ok$/i.test(text) ? 'accepted' : 'unknown';
 };
 
-/** A portal or a wrong address, which has not passed the message on. */
+/** Recognises the response of a login portal or a wrong address, neither of which delivers the message. */
 export const isWebPage = (text: string): boolean => text.startsWith('<');
 
 function receiptOf(format: HttpFormat, { status, text }: Answer): Receipt {

@@ -25,10 +25,10 @@ const TEXTS = defineTexts('alertMessage', {
 });
 
 const MAX_TITLE_BYTES = 400;
-/** As incidents write it, in UTC. After a date or before a zone, it is part of a quotation. */
+/** Matches a UTC time of day in an incident's text. A time with a date or a zone belongs to a quotation, and is not matched. */
 const TIME_OF_DAY = /(?<!\d[ T])\b\d\d:\d\d:\d\d\.\d{3}\b(?! ?(?:[A-Z]{3}|[+-]\d))/g;
 
-/** An alert in words for people. All but the link is inert. */
+/** An alert as a message for people. Except for `link`, it contains no mention and no link. */
 export interface Message {
   readonly title: string;
   readonly lines: readonly string[];

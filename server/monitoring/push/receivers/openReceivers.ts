@@ -30,7 +30,7 @@ export interface ReceiversOptions {
   /** Value of the header `Authorization`. */
   readonly authorization?: string;
   readonly tls?: ClientTls;
-  /** Further ones, each with its own settings. */
+  /** Further receivers, each with its own settings. */
   readonly receivers?: readonly ReceiverSettings[];
   /** Address of the network's page, without a slash at the end; empty if unknown. */
   readonly pageUrl: string;
@@ -48,14 +48,14 @@ export function openReceiver(settings: ReceiverSettings, pageUrl: string, now: (
   const origin = withoutPasswordOf(url, `${url.protocol}//${url.host}`);
   return {
     ...SENDERS[format].pace,
-    // With a name, what waits for it survives the correction of its address.
+    // The key of a named receiver does not depend on its address, so its outbox survives a change of the address.
     key: fingerprintOf(name === undefined ? { format, url: settings.url } : { format, name }),
     address: name === undefined || name === format ? origin : `${origin} (${name})`,
     format,
     channels,
     accepts: (labels) =>
       ALERT_SEVERITIES.indexOf(severityOf(labels)) >= ALERT_SEVERITIES.indexOf(minSeverity) &&
-      // An alert without a channel, such as that of a dead peer, may concern any.
+      // An alert without a channel, such as the alert of a dead peer, may concern any channel.
       (channels === undefined || labels['channel'] === undefined || channels.includes(labels['channel'])),
     async send(alerts, signal) {
       const sending = { ...settings, pageUrl, now: now(), signal };

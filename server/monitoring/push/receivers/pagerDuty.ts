@@ -37,7 +37,7 @@ export const PAGERDUTY = httpSender({
     if (status === 'success') {
       return 'accepted';
     }
-    // It has status 400 like an invalid event, but the alert must wait for the correct key.
+    // A wrong key gives status 400 like an invalid event, but the alert must be retried until the key is corrected.
     if (/routing.key/i.test(text)) {
       return { reason: 'invalid routing key', isAboutMessage: false };
     }

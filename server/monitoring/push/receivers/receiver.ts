@@ -45,26 +45,26 @@ export interface Undelivered {
   readonly retryAfterMs: number | null;
 }
 
-/** What is delivered is not sent again. It has a problem if some recipients of a mail were rejected, or if nothing confirms it. */
+/** A delivered message is not sent again. It has a `problem` if some mail recipients were rejected, or if the receiver did not confirm it. */
 export type Delivery =
   | { readonly isDelivered: true; readonly isUnconfirmed?: true; readonly problem?: MonitoringError }
   | Undelivered;
 
 export const DELIVERED: Delivery = { isDelivered: true };
 
-/** How often and how much a kind of receiver takes. */
+/** The rate limits and repeat interval of a kind of receiver. */
 export interface Pace {
-  /** Whether it resolves a firing alert that is not repeated, as Alertmanager does. */
+  /** Whether the receiver resolves a firing alert that is not repeated, as Alertmanager does. */
   readonly mustRepeat: boolean;
   /** Interval at which a firing alert is sent again; null for never. */
   readonly repeatMs: number | null;
   /** The most alerts in one `send`. */
   readonly batchSize: number;
-  /** The least time between two calls of `send`. */
+  /** The minimum time between two calls of `send`. */
   readonly minPauseMs: number;
 }
 
-/** A place to which alerts go. It has no queue and does not retry. */
+/** Sends alerts to one address. It has no queue and does not retry. */
 export interface Receiver extends Pace {
   /** 16 hexadecimal digits that stay the same across restarts. */
   readonly key: string;
@@ -73,7 +73,7 @@ export interface Receiver extends Pace {
   readonly format: ReceiverFormat;
   /** The only channels whose alerts it gets. */
   readonly channels?: readonly string[] | undefined;
-  /** Whether an alert has its severity and channel. `send` does not check this, so a test alert reaches every receiver. */
+  /** Whether an alert passes the receiver's filters on severity and channel. `send` does not check this, so a test alert reaches every receiver. */
   accepts(labels: Labels): boolean;
   /** Sends 1 to `batchSize` alerts in one message, in their order. Never rejects. */
   send(alerts: readonly PushedAlert[], signal: AbortSignal): Promise<Delivery>;

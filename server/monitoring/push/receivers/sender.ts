@@ -25,10 +25,10 @@ export interface Sender {
   send(alerts: readonly PushedAlert[], sending: Sending): Promise<Delivery>;
 }
 
-/** People get each message once. */
+/** Chat and mail receivers get no repetitions. */
 export const NO_REPEATS = { mustRepeat: false, repeatMs: null } as const;
 
-/** The server in error messages. */
+/** The server's name in error messages. */
 export const nameOf = ({ url, proxy }: Sending) => withProxy(withoutPasswordOf(new URL(url), new URL(url).host), proxy);
 
 /** Names the setting to correct. */
@@ -39,10 +39,10 @@ export function remedyOf({ name, flag }: Sending, isDenied: boolean): Text {
 
 export const caSettingOf = ({ name }: Sending): string => (name === undefined ? '--alert-push-ca' : 'receivers[].ca');
 
-/** Shorter parts of a URL are words such as `webhook`. */
+/** Shorter parts of a URL are not treated as secrets, because they are words such as `webhook`. */
 const TOKEN = /[\w-]{8,}/g;
 
-/** A receiver's own words, which may repeat the request, for pages and logs. */
+/** Makes a receiver's error message safe for pages and logs. The message may quote secrets from the request. */
 export function withoutSecrets(words: string, { url, secret }: Sending): string {
   const { pathname, search } = new URL(url);
   const secrets = [...(secret ? [secret] : []), ...(`${pathname}${search} ${secret ?? ''}`.match(TOKEN) ?? [])];
