@@ -2,6 +2,8 @@ import { checkConfiguration } from '#diagnosis/configuration/checkConfiguration.
 import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { StoreError } from '#store/errors.ts';
 import { shownLag } from '#trace/lag.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import { listedFollowUps } from '../decisions/followUpRoutes.ts';
 import { openFindings } from '../decisions/openFindingRoutes.ts';
 import { asUtc, given } from '../http/given.ts';
@@ -13,7 +15,6 @@ import { FOLLOW_UPS } from '../journal/followUps.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import { textOfSubject } from '../journal/subjects.ts';
 import { type AlertsContext, listedAlerts, MAX_ALERTS } from '../monitoring/alertRoutes.ts';
-import { STORE_UNREADABLE } from '../monitoring/alerts/activeAlerts.ts';
 import { MonitoringError, NO_TROUBLE, troubleOf } from '../monitoring/monitoringError.ts';
 import { listedNetworkFindings } from '../register/networkFindingRoutes.ts';
 import { type RuleListContext, shownRuleStates } from '../rules/routes.ts';
@@ -23,10 +24,14 @@ import { type Figures, findingKinds } from './findingKinds.ts';
 import { allReports, isExplained, oneForEachFault } from './inboxItems.ts';
 import type { FindingKind, Inbox, InboxQuery, Report } from './schemas.ts';
 
+const TEXTS = defineTexts('readInbox', {
+  storeUnreadable: ['The store cannot be read, so items may be missing', '无法读取存储，因此可能缺少部分事项'],
+});
+
 export type InboxContext = JournalContext & AlertsContext & RuleListContext;
 
 /**
- * Reads all that may need attention, from the same lists as the routes of incidents, alerts, findings, rules and follow-ups.
+ * Reads everything that may need attention, from the same lists as the routes of incidents, alerts, findings, rules and follow-ups.
  * If a source fails, the others are still listed, and `problem` gives the reason.
  * @throws StoreError if neither incidents nor alerts are known
  */
@@ -79,18 +84,14 @@ export async function readInbox(context: InboxContext, principal: Principal, que
   });
   const checkIds = new Set(checks?.map(({ id }) => id));
   const items = oneForEachFault(reports.filter((one) => isInView(one, query, checkIds)));
-  const [failure] = failures;
+  const failure = failures[0] instanceof StoreError ? messageOf(TEXTS.storeUnreadable()) : failures[0];
   return {
     at: report?.at ?? null,
     isLive: report?.isLive ?? false,
     items: view === 'needed' ? items.filter(({ group }) => group === 'needed') : items,
     endedCount: ended.length,
     ...(lag !== null && { lag }),
-    ...(failure instanceof MonitoringError
-      ? troubleOf(failure)
-      : failure
-        ? STORE_UNREADABLE
-        : (alerts?.trouble ?? NO_TROUBLE)),
+    ...(failure === undefined ? (alerts?.trouble ?? NO_TROUBLE) : troubleOf(failure)),
   };
 }
 

@@ -9,7 +9,7 @@ import { Journal } from '#server/journal/journal.ts';
 import { OwnRules } from '#server/rules/ownRules.ts';
 import { visibleDecisions } from '#server/visibility/visibleDecisions.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
-import { FINDINGS } from '#trace/findings/catalogue.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import { isBound, type Visibility } from '#trace/visibility.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
@@ -33,7 +33,9 @@ export function inboxCommand(): Command {
       'only ended incidents and findings of transactions since then, such as 1h or a date',
       (text) => moment(text, 'start'),
     )
-    .option('--to <time>', 'only those before this time, like --from', (text) => moment(text, 'end'));
+    .option('--to <time>', 'only ended incidents and findings of transactions before then', (text) =>
+      moment(text, 'end'),
+    );
   return addOptions(command, [...STORE_OPTIONS, 'rules'])
     .addHelpText(
       'after',
@@ -74,7 +76,7 @@ Exit status: 0, even if something needs attention (see ftl status).`,
       } else {
         const rows = inbox.items.flatMap((item) => [
           rowOf(item, item.group),
-          ...item.repeats.map((one) => rowOf(one, '  also')),
+          ...item.repeats.map((one) => rowOf(one, '  same fault')),
         ]);
         process.stdout.write(textTable([['GROUP', 'SEVERITY', 'ID', 'WHAT'], ...rows]));
       }
@@ -86,7 +88,7 @@ function rowOf({ id, severity, incident, alert, finding, kind, rule }: Report, g
     incident?.title ??
     alert?.summary ??
     finding?.message ??
-    (kind && `${FINDINGS[kind.code].title} (transactions: ${kind.count})`) ??
+    (kind && `${FINDINGS[kind.code].title[0]} (transactions: ${kind.count})`) ??
     (rule ? `Rule “${rule.name}” (findings: ${rule.outcome?.total ?? 'unknown'})` : 'Follow-up');
   return [group, severity, alert?.name ?? id, what].map((cell) => terminalText(cell));
 }

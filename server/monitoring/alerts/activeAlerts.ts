@@ -14,7 +14,7 @@ const TEXTS = defineTexts('activeAlerts', {
   storeUnreadable: ['The store cannot be read, so incidents are missing', '无法读取存储，因此缺少故障'],
 });
 
-export const STORE_UNREADABLE = troubleOf(messageOf(TEXTS.storeUnreadable()));
+const STORE_UNREADABLE = troubleOf(messageOf(TEXTS.storeUnreadable()));
 
 export interface AlertModules {
   readonly monitoring: { readonly alerts: AlertSource; readonly targets: () => readonly NodeRef[] };

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { Inbox, InboxQuery } from '../../../../server/inbox/schemas.ts';
+import type { z } from 'zod';
+import type { InboxQuery, Inbox as InboxSchema } from '../../../../server/inbox/schemas.ts';
 import { isoOf } from '../model/time.ts';
 import { useKept } from '../parts/useKept.ts';
 import { useNow } from '../parts/useNow.ts';
@@ -8,7 +9,9 @@ import { useRecorded } from '../range/useRecorded.ts';
 import { type ApiError, getJson, paths } from './client.ts';
 import { useStatus } from './incidents.ts';
 
-export type { FindingKind, InboxItem, Report } from '../../../../server/inbox/schemas.ts';
+type Inbox = z.infer<typeof InboxSchema>;
+export type Report = Inbox['items'][number]['repeats'][number];
+export type FindingKind = NonNullable<Report['kind']>;
 
 /** The time range advances in steps, because each step causes a request. */
 const STEP_MS = 15_000;
