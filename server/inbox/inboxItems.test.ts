@@ -53,8 +53,9 @@ test.each<[string, object, string]>([
   expect(rows.map(({ id, group }) => `${id} ${group}`).join()).toBe(expected);
 });
 
+const onNode = (name: string, node: string) => ({ name, severity: 'warning', labels: { alertname: name, node } });
+
 test('moves an alert into the item of the alert that causes it, if both are about the same node', () => {
-  const onNode = (name: string, node: string) => ({ name, severity: 'warning', labels: { alertname: name, node } });
   const alerts = [onNode('FtlDiskFull', 'a'), onNode('FtlDiskFilling', 'a'), onNode('FtlDiskFilling', 'b')];
   expect(itemsOf({ alerts })).toMatchObject([
     { alert: alerts[0], repeats: [{ alert: alerts[1] }] },

@@ -15,7 +15,7 @@ export interface InboxSources {
   readonly rules: ListOf<'rule'>;
   readonly followUps: ListOf<'followUp'>;
   readonly acknowledgements: Acknowledgements;
-  /** IDs of the incidents and own rules that FTL's silences cover. */
+  /** IDs of the incidents and custom rules that FTL's silences cover. */
   readonly silencedIds: readonly string[];
 }
 

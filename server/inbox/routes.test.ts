@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { StoreError } from '#store/errors.ts';
-import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
+import { expectAnswer } from '#test/kit/server/answers.ts';
 import { exampleIncident, exampleReport } from '#test/kit/server/exampleIncident.ts';
 import { replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
@@ -102,9 +102,9 @@ test('lists the remaining sources and gives the reason when one source fails', a
 
 test('fails instead of returning an empty inbox when neither incidents nor alerts can be read', async () => {
   Object.assign(failing, { store: true, alertmanager: true });
-  await expectProblem(await get(''), 503, 'store_unavailable');
+  expect(await (await get('')).json()).toMatchObject({ status: 503, code: 'store_unavailable' });
 });
 
 test.each(['view=other', 'limit=0', 'from=yesterday', 'channel=nochannel&strict=true'])('refuses %s', async (query) => {
-  await expectProblem(await get(query), 400, 'invalid_request');
+  expect(await (await get(query)).json()).toMatchObject({ status: 400, code: 'invalid_request' });
 });

@@ -105,7 +105,7 @@ export const sendTestAlert = jsonOperation({
   },
 });
 
-/** Returns the firing alerts of incidents, of metric rules and of own rules, the most severe first. */
+/** Returns the firing alerts of incidents, of metric rules and of custom rules, the most severe first. */
 export async function listedAlerts(context: AlertsContext, principal: Principal) {
   const { alerts, trouble } = await activeAlerts(context);
   const all = sortAlerts(withRuleAlerts(alerts, await context.rules.alerts(principal)));

@@ -63,7 +63,7 @@ export interface MonitoringModules {
   readonly registry: Registry;
   /** Probes write their records to this store, and incidents are read from it. */
   readonly store?: TraceStore;
-  /** The alerts of own rules, which are sent with those of incidents. */
+  /** The alerts of custom rules, which are sent with those of incidents. */
   readonly ruleAlerts?: () => RuleAlerts;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;

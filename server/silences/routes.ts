@@ -130,7 +130,7 @@ async function change(principal: Principal, request: Request, save: () => Promis
   return { body: silence };
 }
 
-/** Returns the silences, each with the IDs of the open incidents and own rules that it covers now. */
+/** Returns the silences, each with the IDs of the open incidents and custom rules that it covers now. */
 export async function listedSilences(context: DecisionContext, principal: Principal) {
   const silences = (await shownSilences(context, principal)).slice(0, MAX_SILENCES);
   const report = silences.some(({ state }) => state === 'active') ? await shownIncidents(context.store) : null;

@@ -52,7 +52,7 @@ export const SilenceList = z.object({
   items: z.array(
     Silence.extend({
       incidents: z.array(z.string()).describe('IDs of the open incidents that it silences now'),
-      rules: z.array(z.string()).describe('IDs of the own rules that it silences now'),
+      rules: z.array(z.string()).describe('IDs of the custom rules that it silences now'),
     }),
   ),
 });

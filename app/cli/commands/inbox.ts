@@ -74,10 +74,9 @@ Exit status: 0, even if something needs attention (see ftl status).`,
       } else if (inbox.items.length === 0) {
         process.stderr.write('The inbox is empty. `ftl status` shows what FTL can see.\n');
       } else {
-        const rows = inbox.items.flatMap((item) => [
-          rowOf(item, item.group),
-          ...item.repeats.map((one) => rowOf(one, '  same fault')),
-        ]);
+        const rows = inbox.items.flatMap((item) =>
+          [rowOf(item, item.group)].concat(item.repeats.map((one) => rowOf(one, '  same fault'))),
+        );
         process.stdout.write(textTable([['GROUP', 'SEVERITY', 'ID', 'WHAT'], ...rows]));
       }
     });

@@ -29,7 +29,7 @@ export interface RuleAlertsContext {
   readonly rules: { alerts(viewer: Principal): Promise<readonly RuleAlert[]> };
 }
 
-/** Adds the alerts of own rules. Alertmanager's copies only supply `silenced`, because they are not limited to what the user may see. */
+/** Adds the alerts of custom rules. Alertmanager's copies only supply `silenced`, because they are not limited to what the user may see. */
 export function withRuleAlerts(others: readonly Alert[], own: readonly RuleAlert[]): Alert[] {
   const isSilenced = (rule: string | undefined) =>
     others.some(({ name, silenced, labels }) => name === RULE_ALERT_NAME && silenced && labels['rule'] === rule);

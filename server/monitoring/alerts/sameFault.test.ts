@@ -9,9 +9,10 @@ test('names only alerts that exist', () => {
   expect(names.filter((name) => name.startsWith('Ftl') && !known.has(name))).toEqual([]);
 });
 
+const repeatsOf = (name: string) =>
+  SAME_FAULT.flatMap(([causes, repeats]) => (causes.some((cause) => cause === name) ? repeats : []));
+
 test('has no circle of alerts, which would hide them all', () => {
-  const repeatsOf = (name: string) =>
-    SAME_FAULT.flatMap(([causes, repeats]) => (causes.some((cause) => cause === name) ? repeats : []));
   let level = ALERTS.map(({ alert }) => alert);
   for (const _ of SAME_FAULT) {
     level = [...new Set(level.flatMap(repeatsOf))].filter((name) => name.startsWith('Ftl'));

@@ -63,7 +63,7 @@ interface AlertPushModules {
   readonly now?: () => number;
 }
 
-/** Evaluates incidents, own rules and the store, and passes each evaluation to the destination of each receiver. */
+/** Evaluates incidents, custom rules and the store, and passes each evaluation to the destination of each receiver. */
 export class AlertPush {
   readonly #options: AlertPushOptions;
   readonly #modules: AlertPushModules;

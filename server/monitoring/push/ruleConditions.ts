@@ -5,7 +5,7 @@ import type { AlertState, Condition } from './alertState.ts';
 /** The pause between two notifications of a rule, which may match many times a second. */
 const PAUSE = { firstMs: 10_000, maxMs: 3_600_000 };
 
-/** Returns the alerts that fire for own rules. */
+/** Returns the alerts that fire for custom rules. */
 export function ruleConditions(states: readonly AlertState[], { alerts }: RuleAlerts, now: number): Condition[] {
   return alerts.map((alert) => {
     const last = states.find(({ labels }) => labels['rule'] === alert.labels['rule'])?.rule;
