@@ -10,7 +10,7 @@ import type { MonitoringContext } from './monitoring/monitoring.ts';
 import type { ServerOptions } from './options.ts';
 import type { RulesContext } from './rules/ownRules.ts';
 
-/** What all networks of a server share. */
+/** The context that all networks of a server share. */
 export interface ServerContext {
   readonly logger: Logger;
   readonly metrics: ServerMetrics;
@@ -23,7 +23,7 @@ export interface ServerContext {
   readonly warnings: Warnings;
 }
 
-/** All that the handlers of one network may need. It contains nothing but what the user of the request may see. */
+/** The context for the handlers of one network. It contains only data that the user of the request may see. */
 export interface ApiContext extends ServerContext, JournalContext, MonitoringContext, RulesContext {
   readonly feed: Pick<LiveFeed, 'join'>;
 }

@@ -176,7 +176,7 @@ function withOthers(options: AccessOptions, { openid = [], certificateSignIn }: 
   return { ...options, others: [...(options.others ?? []), ...openIdSignIns(openid), ...certificate] };
 }
 
-/** Two networks have the same metrics, so those of a named one have its name as a label. */
+/** All networks have the same metrics, so a named network's metrics get its name as a label. */
 function labelled(network: string): Registry {
   const registry = new Registry();
   registry.setDefaultLabels({ network });

@@ -76,7 +76,7 @@ export interface ServerOptions extends HealthOptions {
   readonly live?: Partial<LiveOptions>;
   /** Operations services of the nodes, Prometheus and Alertmanager. */
   readonly monitoring?: MonitoringOptions;
-  /** Custom rules besides those that users save. */
+  /** Custom rules in addition to the rules that users save. */
   readonly rules?: readonly FileRule[];
   /** Exports transactions with their proofs. Without it, the server refuses such requests. */
   readonly evidence?: EvidenceExport;

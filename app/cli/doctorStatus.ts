@@ -11,7 +11,7 @@ const READ_MS = 30_000;
 export interface DoctorStatus {
   readonly status: StatusJson | null;
   readonly source: string;
-  /** What the sources have discovered. */
+  /** The checks of the nodes that the sources discovered. */
   readonly found?: readonly Check[];
 }
 

@@ -8,7 +8,7 @@ import { terminalText } from '#base/terminalText.ts';
 const MAX_FILES = 5;
 const MAX_BYTES = 256 * 1024;
 
-/** What `ftl explain` says about the ends of files that gave no record, such as a client's output. Empty if it knows no error in them. */
+/** Explains the errors at the end of files that gave no record, such as a client's output. Empty if no error is recognised. */
 export async function explainFiles(paths: readonly string[], width: number): Promise<string> {
   const parts = await Promise.all(
     paths.slice(0, MAX_FILES).map(async (path) => {
@@ -21,7 +21,7 @@ export async function explainFiles(paths: readonly string[], width: number): Pro
   return parts.join('');
 }
 
-/** Empty for folders and pipes, and for files that cannot be read: the import has reported those. */
+/** Empty for folders, pipes and unreadable files, which the import has already reported. */
 async function endOf(path: string): Promise<string> {
   try {
     const file = await stat(path);

@@ -21,7 +21,7 @@ type Result =
   | { readonly report: PeriodReport; readonly html: string; readonly fileName: string }
   | { readonly issues: readonly InputIssue[] };
 
-/** @param flags those with the name of a parameter of the API have its meaning and validation */
+/** @param flags a flag named like an API parameter has the same meaning and validation */
 export async function reportOfStore(options: Options, flags: Readonly<Record<string, string | true>>): Promise<Result> {
   const given = Object.keys(ReportQuery.shape).filter((name) => name in flags);
   const query = parseInput(ReportQuery, {

@@ -6,7 +6,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import type { MetricValues } from './summedMetrics.ts';
 import { StoreCollector } from './storeCollector.ts';
 
-/** All that a collector needs to know, as plain data that can be sent to a thread. */
+/** The configuration of a collector, as plain data that can be sent to a thread. */
 export interface CollectorPlan {
   readonly options: CollectorOptions;
   readonly readsInbox: boolean;

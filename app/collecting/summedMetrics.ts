@@ -3,7 +3,7 @@ import type { Registry } from 'prom-client';
 interface Sample {
   readonly labels: Readonly<Record<string, string | number>>;
   readonly value: number;
-  /** Of a histogram's bucket, sum or count. */
+  /** The name of a histogram's bucket, sum or count series. */
   readonly metricName?: string;
 }
 
@@ -15,7 +15,7 @@ export interface MetricValues {
   readonly values: readonly Sample[];
 }
 
-/** Shows the metrics of collectors that relieve each other as those of one, so that counters do not restart at a move between threads. */
+/** Adds up the metrics of successive collectors, so that counters do not reset when the collector moves to another thread. */
 export class SummedMetrics {
   readonly #read: () => Promise<readonly MetricValues[]>;
   /** The sums of the collectors that have stopped. */

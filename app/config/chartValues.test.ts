@@ -40,7 +40,7 @@ it.each([
   expect(withOptionNames(message)).toBe(expected);
 });
 
-it('tells the page the values', async () => {
+it('passes the names of the chart values to the page', async () => {
   const server = await testServer();
   const session = await (await server.get('/api/v1/session')).json();
   await server.stop();

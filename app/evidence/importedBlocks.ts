@@ -28,7 +28,7 @@ export class ImportedBlocks implements BlockProvider, AsyncDisposable {
     return block !== null && hashes.some(({ hash }) => Buffer.from(hash, 'hex').equals(block.hash)) ? block : null;
   }
 
-  /** Headers prove themselves by their chain, so those of blocks that retention has deleted serve too. */
+  /** The hash chain authenticates headers, so the headers of blocks that retention has deleted can be used too. */
   headers(channel: string, from: number, to: number): ReturnType<BlockProvider['headers']> {
     return headersOf(this.#files, channel, from, to);
   }

@@ -18,7 +18,7 @@ export interface SpanTime {
 
 export interface SpanContent {
   readonly traceId: string;
-  /** What distinguishes the span from the others of its trace. The same key gives the same span ID. */
+  /** Identifies the span within its trace. The same key gives the same span ID. */
   readonly key: string;
   readonly parentId?: string;
   readonly name: string;
@@ -63,7 +63,7 @@ export function spanTime({ startedAt, endedAt, durationUs }: Times): SpanTime | 
   return { start, end: start + Math.round(durationUs ?? 0), isDurationKnown: durationUs !== null };
 }
 
-/** Events are those that became known at the end of the span. */
+/** The span's events get the time of its end, which is when they became known. */
 export function createSpan(content: SpanContent): ReadableSpan {
   const { traceId, key, parentId, name, kind = SpanKind.INTERNAL, time, resource, attributes, error } = content;
   const context = { traceId, spanId: spanIdOf(traceId, key), traceFlags: SAMPLED };

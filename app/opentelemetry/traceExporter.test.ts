@@ -85,7 +85,7 @@ beforeEach(async () => {
 });
 afterEach(() => store.close());
 
-test('a first start sends only what is collected from then on', async () => {
+test('sends only newly collected traces after the first start', async () => {
   await store.append(blockRecords({ number: 1, txs: { [TX]: 'VALID' } }));
   await store.refresh();
   const exporter = await startExporter();

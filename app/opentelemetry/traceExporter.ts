@@ -14,7 +14,7 @@ import { CHECKPOINT_PREFIX, parsePosition, type StoredPosition } from './storedP
 import { type NetworkSettings, type TraceSpans, TraceSpanReader } from './traceSpanReader.ts';
 
 export interface TraceExporterOptions extends NetworkSettings {
-  /** Distinguishes the position of this destination from those of others. */
+  /** Identifies the destination. Each destination has its own stored position. */
   readonly url: string;
   /** Whether blocks are collected. They may arrive later than the logs. */
   readonly collectsBlocks: boolean;
@@ -174,7 +174,7 @@ export class TraceExporter {
       this.#rejections.clear();
       await this.#readPosition();
     }
-    // Rejected traces are given up only if others are accepted, so they must leave room for those.
+    // A rejected trace is dropped only if other traces are accepted, so rejected traces must not fill the queue.
     while (this.#pending.size - this.#rejections.suspects < MAX_PENDING) {
       const before = this.#revision!;
       const { revision, traces } = await store.changes(before, { limit: READ });
@@ -239,7 +239,7 @@ export class TraceExporter {
   async #readPosition(): Promise<void> {
     const { store } = this.#modules;
     const positions = await store.checkpoints(CHECKPOINT_PREFIX);
-    // What the destination rejected because of the wrong scheme is sent once that is corrected.
+    // Spans that were rejected because of a wrong URL scheme are sent once the scheme is corrected.
     const stored = positions.get(this.#checkpoint) ?? positions.get(checkpointOf(withOtherScheme(this.#options.url)));
     const newest = await store.revision();
     const position = stored === undefined ? null : parsePosition(stored);

@@ -11,7 +11,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { MASK_MARK_PREFIX, maskMark } from '#trace/checkpoints/maskMarks.ts';
 import { dropExpired, RETENTION_EVERY_MS, type RetentionOptions } from '../store/retention.ts';
 
-/** What an operator has set for the data of a store, and so for those that were moved out of it. */
+/** The operator's retention and masks. They also apply to the stores of earlier networks. */
 export interface DataRules extends RetentionOptions {
   readonly masks: readonly string[];
 }

@@ -138,7 +138,7 @@ async function aroundLast(
   return ledgerRecords(store, channel, 0);
 }
 
-/** Without logs, the followed ledgers stand for the peers. */
+/** Without logs, the followed ledgers represent the peers. */
 async function haveLedgersMoved(store: WholeReader, from: Set<string>, to: Set<string>): Promise<boolean> {
   const positions = ledgerPositions(await store.checkpoints());
   const count = (chain: Set<string>) => positions.filter(([, hash]) => chain.has(hash)).length;

@@ -1,7 +1,7 @@
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { timeOf } from './chains.ts';
 
-/** Tells the records of a recreated network from those of its predecessor, in the order in which an SQLite store exports them. */
+/** Separates the records of a recreated network from its predecessor's records. Expects the export order of an SQLite store. */
 export class NewRecords {
   readonly #since: number;
   readonly #hashes: ReadonlySet<string>;

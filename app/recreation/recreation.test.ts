@@ -174,7 +174,7 @@ test.each([
   ['warning', 'all peers', 'peer'],
   ['warning', 'all peers that still commit', '.org1'],
   ['critical', 'one peer', 'peer1.org1'],
-])('rates other commit hashes without a genesis block as %s if they are those of %s', async (severity, _, name) => {
+])('rates differing commit hashes without a genesis block as %s if they come from %s', async (severity, _, name) => {
   const first = (await recordsOf(FIRST)).filter((one) => one.record.ftl.block?.number !== 0);
   const again = first
     .filter(({ record }) => record.ftl.commit_hash !== undefined && record['service.node.name']?.includes(name))

@@ -78,7 +78,7 @@ async function distribute(
   await current.append(newRecords.sharedFacts(), resumedFrom(checkpoints, hashes, since));
   await copyJournal(mixed, earlier);
   await copyJournal(mixed, current);
-  // Those that were found later may come from the mixture, whenever they seem to begin. Each store derives them again.
+  // Incidents found later may mix both networks, whatever their start time. Each store derives them again.
   await copyIncidents(mixed, earlier, ({ json }) => {
     const stored = decodeIncident(json);
     return stored === null || Math.max(stored.createdAt, Date.parse(stored.incident.from)) < since;
@@ -98,7 +98,7 @@ function resumedFrom(
     }
   }
   for (const [key, text] of checkpoints) {
-    // What is unread of the earlier network's ledgers does not concern the new one.
+    // Unread blocks of the earlier network's ledgers do not concern the new network.
     if (
       key.startsWith(HISTORY_PREFIX) &&
       !joinHistory(new Map([[key, text]]), since).some(({ completeFrom }) => completeFrom.at >= since)

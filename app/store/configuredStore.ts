@@ -8,7 +8,7 @@ import { StoreError } from '#store/errors.ts';
 import { openStore, type OpenStoreOptions } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-/** All that opens a store, as plain data that can be sent to a thread. */
+/** The settings needed to open a store, as plain data that can be sent to a thread. */
 export interface StoreAccess extends Pick<OpenStoreOptions, 'rollover' | 'elasticsearch'> {
   readonly url: string;
 }

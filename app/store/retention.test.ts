@@ -7,7 +7,7 @@ import { openStore } from '#store/openStore.ts';
 import { startRetention } from './retention.ts';
 import { retentionOptions } from './retentionOptions.ts';
 
-it('deletes records that are older than the retention time, also those that arrive later', async () => {
+it('deletes records that are older than the retention time, even if they arrive later', async () => {
   const store = await openStore('sqlite::memory:');
   await store.append(exampleRecords());
   onTestFinished(startRetention({ keepMs: 1, everyMs: 5 }, { store, logger: pino({ level: 'silent' }) }));

@@ -47,7 +47,7 @@ function start(flags: object, hasEarlierStores = false) {
   };
 }
 
-it('says once what 6m will delete, and deletes it after an hour', async () => {
+it('warns once about the data that a retention of 6m will delete, and deletes it after an hour', async () => {
   const all = await fill();
   const after = start({ retention: '6m' });
   await after(0);

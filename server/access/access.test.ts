@@ -208,7 +208,7 @@ describe('API tokens', () => {
   });
 });
 
-it('lists open sessions, and lets an administrator end those of another user', async () => {
+it('lists open sessions, and lets an administrator end the sessions of another user', async () => {
   const ben = await signedIn('ben', OTHER_PASSWORD);
   const own = (await (await ben.get('sessions')).json()) as { items: { name: string }[] };
   expect(new Set(own.items.map(({ name }) => name))).toEqual(new Set(['ben']));

@@ -87,7 +87,7 @@ const HOW = TEXTS.signIn();
 const NOT_RECORDED = TEXTS.notRecorded();
 const CANNOT_SIGN_IN = TEXTS.cannotSignIn();
 
-/** Who may use this server: accounts, sessions, tokens and the audit trail. */
+/** Controls access to this server: accounts, sessions, tokens and the audit trail. */
 export class Access {
   readonly accounts: Accounts;
   readonly sessions: Sessions;
@@ -177,7 +177,7 @@ export class Access {
     throw new ApiProblem('unauthenticated', { detail: HOW, headers: { 'WWW-Authenticate': 'Bearer realm="FTL"' } });
   }
 
-  /** Who acts, for the audit trail. */
+  /** Returns the actor of a request, for the audit trail. */
   actorOf(request: Request): Actor {
     const signedIn = this.signedInOf(request);
     return { by: signedIn?.principal.name ?? null, via: signedIn?.via ?? null, client: request.ip ?? null };
@@ -345,7 +345,7 @@ export class Access {
     this.#file.close();
   }
 
-  /** Logs the beginning and the end of a failure, because those who cannot sign in get no details from `/healthz`. */
+  /** Logs the start and the end of a failure, because users who cannot sign in get no details from `/healthz`. */
   #report(failure: AccountsFileError | null): void {
     if (failure !== null && !this.#isReported) {
       this.#logger.error({ err: failure }, 'failed to write to the accounts file, so sign-ins and exports are refused');

@@ -11,7 +11,7 @@ const TEXTS = defineTexts('accessControl', {
   onlyReading: ['The scope of this token allows only reading.', '此令牌的范围只允许读取。'],
 });
 
-/** The first parts of all paths but those of the page. Its files contain no data, and people need them to sign in. */
+/** The first segments of protected paths. The page's files are public: they contain no data, and are needed to sign in. */
 export const PROTECTED_ROOTS = ['api', 'healthz', 'livez', 'metrics', 'readyz', 'version'] as const;
 const DATA = new RegExp(`^/(networks/[^/]+/)?(${PROTECTED_ROOTS.join('|')})(/|$)`, 'i');
 const READING = new Set(['GET', 'HEAD']);
@@ -75,7 +75,7 @@ function principalOf(access: Access, request: Request, isPublic: boolean): Princ
   return signedIn.principal;
 }
 
-/** What the client of a request may do and see, as text that can be compared; null if it has to sign in. */
+/** The client's current rights, as text that can be compared; null if the client has to sign in. */
 function rightsNow(access: Access, request: Request): string | null {
   try {
     const signedIn = access.identify(request);

@@ -84,7 +84,7 @@ export class AccountsFile {
         this.#disconnect();
       }
       const db = this.#database(true);
-      // What is written to a deleted file is lost.
+      // Writes to a deleted file would be lost.
       if (db === null || !existsSync(this.path)) {
         throw new StoreError(
           'gone',

@@ -7,7 +7,7 @@ import type { AccountsFile } from './accountsFile.ts';
 
 export type AuditAction = (typeof AUDIT_ACTIONS)[number];
 
-/** Who did something, and how FTL knows. */
+/** The user behind an action, and how the user was authenticated. */
 export interface Actor {
   /** Null if nobody was signed in. */
   readonly by: string | null;
@@ -78,7 +78,7 @@ function startOf(db: Database): Start {
   return JSON.parse(db.get("SELECT value FROM meta WHERE name = 'trail'")?.[0] as string) as Start;
 }
 
-/** Who signed in, what was refused, exported and changed. Entries are appended and hash-chained; only the oldest can be deleted. */
+/** Records sign-ins, refusals, exports and changes. Entries are appended and hash-chained. Only the oldest can be deleted. */
 export class AuditTrail {
   readonly #file: AccountsFile;
 

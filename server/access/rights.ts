@@ -21,7 +21,7 @@ const TEXTS = defineTexts('rights', {
   field: ['{path}: {message}', '{path}：{message}'],
 });
 
-/** What somebody may do and see. Null stands for everything. */
+/** A user's role and limits. A null limit means no limit. */
 export interface Rights {
   readonly role: Role;
   /** MSP IDs. */

@@ -105,7 +105,7 @@ export class Sessions {
     };
   }
 
-  /** @param name only those of this account or external identity; null for all */
+  /** @param name lists only the sessions of this account or external identity; null for all */
   list(name: string | null): Session[] {
     const now = this.#now();
     const rows = this.#file.read((db) => db.all(LIST, now, now - SESSION_IDLE_MS)) ?? [];

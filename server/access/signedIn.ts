@@ -4,7 +4,7 @@ import type { Rights } from './rights.ts';
 export const SIGN_IN_METHODS = ['password', 'openid', 'certificate'] as const;
 export type SignInMethod = (typeof SIGN_IN_METHODS)[number];
 
-/** What a token may do. Its account may not do less: the smaller of both applies. */
+/** The scopes of tokens. A token gets the rights of its scope or of its account, whichever are fewer. */
 export const TOKEN_SCOPES = ['metrics', 'read', 'operate', 'administer'] as const;
 export const LONGEST_TOKEN_DAYS = 730;
 export type TokenScope = (typeof TOKEN_SCOPES)[number];
@@ -19,14 +19,14 @@ export interface ExternalIdentity extends Rights {
   readonly name: string;
 }
 
-/** Who sends a request, and since when FTL knows. */
+/** The authenticated sender of a request. */
 export interface SignedIn {
   readonly principal: Principal;
   readonly rights: Rights;
   /** Name of the local account; null for an external identity and for the token in `metricsTokenFile`. */
   readonly account: string | null;
   readonly via: SignInMethod | 'token';
-  /** Who authenticated an external identity. */
+  /** The provider that authenticated an external identity. */
   readonly issuer?: string;
   /** Null for sessions. */
   readonly scope: TokenScope | null;

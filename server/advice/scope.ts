@@ -14,7 +14,7 @@ export const ScopeQuery = z.strictObject({
   ...STRICT,
 });
 
-/** The transactions to analyse. Keys and functions of other organisations are hidden, so a limited user gets only those of its own. */
+/** The transactions to analyse. A limited user gets only their own organisations' transactions, because other keys are hidden. */
 export function scopeOf(store: UserStore, { from, to, channel }: z.output<typeof ScopeQuery>): TraceConditions {
   const startedBy = store.visibility?.organizations ?? undefined;
   return given({ from: from && asUtc(from), to: to && asUtc(to), channel, startedBy });

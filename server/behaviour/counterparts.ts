@@ -30,7 +30,7 @@ export async function counterpartsOf(
       some.flatMap((key) => DIRECTIONS.map((direction) => store.provenance(key, direction))),
     );
     for (const { direction, links } of steps.filter((step) => step !== null)) {
-      // What a chaincode's definition says is not a dealing between clients.
+      // Reading a chaincode definition is not an interaction between clients.
       const others = links.filter(({ namespace }) => namespace !== '_lifecycle').flatMap((link) => link.transactions);
       for (const identity of new Set(others.map(({ creator }) => creator))) {
         if (identity !== null && !isOwn(identity)) {

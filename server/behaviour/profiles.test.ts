@@ -125,7 +125,7 @@ it('forgets the transactions that retention has deleted', async () => {
   expect([profiled.transactions, kindsOf(profiled)]).toEqual([36, []]);
 });
 
-it('compares contents that are collected later, and forgets those that have expired', async () => {
+it('compares contents that are collected later, and forgets expired contents', async () => {
   const profiles = new Profiles(SMALL);
   await add(ALL.filter(({ record }) => record.ftl.point !== CONTENTS_POINT));
   expect(kindsOf(await profiles.read(source))).not.toContain('value');

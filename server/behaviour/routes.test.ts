@@ -25,7 +25,7 @@ const asking =
 const [unusual, activity] = [asking('unusual', UnusualList), asking('activity', Activity)];
 
 describe('GET /api/v1/unusual', () => {
-  it('lists what clients never did before, the newest first', async () => {
+  it('lists first-time behaviour of clients, newest first', async () => {
     expect(await unusual('auditor')).toMatchObject({
       isComplete: true,
       values: 'compared',
@@ -45,7 +45,7 @@ describe('GET /api/v1/unusual', () => {
     expect(await unusual('reader', `identity=${TRADER}`)).toMatchObject({ values: 'no_right', total: 0, outside: 0 });
   });
 
-  it('answers a limited account about a client of another organisation as about one that does not exist', async () => {
+  it('treats a client of another organisation as nonexistent for a limited account', async () => {
     expect(await unusual('org1', `identity=${TRADER}`)).toEqual(await unusual('org1', 'identity=Org2MSP/nobody'));
     expect(await unusual('org1')).toMatchObject({ total: 3, identities: { compared: 1, tooNew: 0 } });
   });

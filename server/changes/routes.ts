@@ -25,7 +25,7 @@ interface Entry {
 }
 
 const PAGE = 50;
-/** Of the lifecycle's transactions in one block. */
+/** The maximum number of lifecycle transactions that are examined in one block. */
 const MAX_CANDIDATES = 20;
 
 export const listChanges = jsonOperation({

@@ -11,7 +11,7 @@ import { recordContents } from '../access/recordContents.ts';
 import { type Principal, requireContents } from '../http/principal.ts';
 import { contentsUses } from '../http/soughtContents.ts';
 
-/** What a handler declares to get at contents. */
+/** A handler declares this context to access contents. */
 export interface ContentsContext {
   readonly contents: ContentsAccess;
 }

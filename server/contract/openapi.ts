@@ -57,7 +57,7 @@ export interface OpenApiOperation {
   readonly tags: readonly string[];
   readonly summary: string;
   readonly description?: string;
-  /** Those of the document, if absent. */
+  /** Defaults to the document's servers. */
   readonly servers?: readonly ApiServer[];
   readonly parameters: readonly OpenApiParameter[];
   readonly requestBody?: { readonly required: true; readonly content: Readonly<Record<string, Json>> };

@@ -141,7 +141,7 @@ function singlyAcknowledged(acknowledged: ReadonlyMap<string, Acknowledged>, cod
 interface Reviewed {
   readonly code: FindingCode;
   readonly until: string | null;
-  /** Those that were acknowledged by themselves. */
+  /** The findings that were acknowledged individually. */
   readonly own: readonly OneFinding[];
   readonly range: Range;
 }

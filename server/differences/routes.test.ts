@@ -56,7 +56,7 @@ const typicalOf = ({ dimensions }: z.infer<typeof Differences>) =>
     dimensions.flatMap(({ dimension, values: [first] }) => (first?.isSignificant ? [[dimension, first.value]] : [])),
   );
 
-test('the slowest 5 % are told from the rest by client, organisation, function, endorser, key prefix and size', async () => {
+test('compares the slowest 5 % with the rest by client, organisation, function, endorser, key prefix and size', async () => {
   const found = await differences('slowest=5');
   expect([found.selected, found.rest]).toEqual([
     { total: 10, read: 10 },
@@ -79,7 +79,7 @@ test('the slowest 5 % are told from the rest by client, organisation, function, 
   ]);
 });
 
-test('a search is compared with the others of its time range, but not in what it selects by', async () => {
+test('compares a search with the rest of its time range, except in the dimensions that it filters on', async () => {
   const found = await differences(`function=Order&to=${at(100_000)}`);
   expect(found).toMatchObject({ selected: { total: 5 }, rest: { total: 95 }, area: null, selectedBy: ['function'] });
   expect(typicalOf(found)).toMatchObject({ client: 'Org2MSP/User9' });

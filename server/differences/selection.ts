@@ -9,7 +9,7 @@ import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { searchTerms, type TraceConditions } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
-/** Of each of the two groups. */
+/** The maximum number of transactions in each of the two groups. */
 export const MAX_COMPARED = 5000;
 
 /** A rectangle of the heat map. */
@@ -22,7 +22,7 @@ export interface Selection extends Groups<Pick<Sample, 'total' | 'traces' | 'isE
   readonly selectedBy: readonly Dimension[];
 }
 
-/** Those that have a latency: as in the statistics, the committed ones, unless the search names states. */
+/** Selects transactions that have a latency. As in the statistics, these are committed transactions, unless the search names states. */
 export const timedOf = (search: TraceConditions): TraceConditions => ({
   ...(searchTerms(search).every(({ state }) => state === undefined) && { state: TIMED_STATES.total }),
   minDurationUs: 0,

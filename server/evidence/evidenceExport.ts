@@ -7,7 +7,7 @@ export interface EvidenceRequest {
   readonly subject: Subject;
   /** The store as the user may see it. */
   readonly store: UserStore;
-  /** What the user may see, which is all that `store` contains; null for the whole network. */
+  /** The user's limits, which `store` already applies; null for the whole network. */
   readonly visibility: Visibility | null;
   /** Leaves out the values in which endorsements differ. */
   readonly withoutEndorsedValues: boolean;

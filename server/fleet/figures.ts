@@ -18,7 +18,7 @@ export const RANGES = {
 } as const;
 export type RangeName = keyof typeof RANGES;
 
-/** What a comparison of networks shows of each. */
+/** The figures of one network in the comparison of networks. */
 export interface NetworkFigures {
   /** When they were read. */
   readonly at: string;
@@ -37,7 +37,7 @@ export interface NetworkFigures {
   readonly submitted: number;
   /** Invalid and rejected ones among them. */
   readonly failed: number;
-  /** Those among them whose outcome is unknown. */
+  /** The number of these transactions whose outcome is unknown. */
   readonly unknown: number;
   /** Time of the newest record, in whatever time range; null if there are none. */
   readonly newestAt: string | null;

@@ -1,7 +1,7 @@
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 
-/** What a network has that a text may mean. */
+/** The items of one network that match a search text. */
 export interface NetworkMatches {
   readonly transactions: readonly TraceKey[];
   /** MSP IDs. */

@@ -22,7 +22,7 @@ import { TraceMetrics } from '../traceMetrics/traceMetrics.ts';
 import { FigureCache } from './figureCache.ts';
 import { type RangeName, readFigures } from './figures.ts';
 
-/** What the API shows of one network to somebody. */
+/** One network as a user may see it through the API. */
 export interface SeenNetwork {
   readonly context: ApiContext;
   readonly figures: Pick<FigureCache, 'get'>;
@@ -31,7 +31,7 @@ export interface SeenNetwork {
 /** Users with the same visibility share its store and figures. */
 const MAX_VISIBILITIES = 64;
 
-/** All that the API needs of one network: its store, live streams, metrics and monitoring. */
+/** The parts of one network that the API needs: its store, live streams, metrics and monitoring. */
 export class NetworkApi implements SeenNetwork {
   readonly context: ApiContext;
   readonly figures: FigureCache;

@@ -133,7 +133,7 @@ test('lists all networks with their state and transaction counts', async () => {
   await expectProblem(await get('/api/v1/networks?range=2h'), 400, 'invalid_request');
 });
 
-test('searches all networks, and lists those that could not be searched', async () => {
+test('searches all networks, and lists the networks that could not be searched', async () => {
   const found = (await (await get('/api/v1/networks/search?text=foodm')).json()) as object;
   expect(found).toMatchObject({
     items: [{ name: 'food', organizations: ['FoodMSP'], identities: [] }],

@@ -25,7 +25,7 @@ export interface NetworkName {
   readonly title: string | null;
 }
 
-/** A network that this server was told to serve. */
+/** A network that this server is configured to serve. */
 export interface ServedNetwork<Api extends SeenNetwork = SeenNetwork> extends NetworkName {
   /** Null until the network has started. */
   readonly api: Api | null;
@@ -49,7 +49,7 @@ export interface NetworkList {
   running(name: string | null): SeenNetwork;
 }
 
-/** What the handlers get that answer for all networks. */
+/** The context for handlers that cover all networks. */
 export interface FleetContext extends ServerContext {
   readonly networks: NetworkList;
 }

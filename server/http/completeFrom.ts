@@ -13,7 +13,7 @@ const ABOUT_RECORDS: ReadonlySet<Operation['tag']> = new Set(['incidents', 'trac
 const FRESH_MS = 1000;
 const RESULTS = new WeakMap<UserStore, { readonly at: number; readonly result: Promise<Completeness | null> }>();
 
-/** What the answer of an operation will lack of the past; null if nothing. */
+/** Describes the older data that an operation's response will lack; null if none is missing. */
 export async function completenessFor(
   { scope, tag, coversEverything }: Operation,
   { store }: Pick<RequestContext, 'store'>,
@@ -30,7 +30,7 @@ export async function completenessFor(
   return known.result;
 }
 
-/** What was not found may be in a block that was not read. */
+/** An item that was not found may be in a block that was not read. */
 export function withCompleteness(error: unknown, completeness: Completeness | null): unknown {
   const isNotFound = error instanceof ApiProblem && ['trace_not_found', 'block_not_found'].includes(error.code);
   if (!isNotFound || completeness === null || completeness.unread.length === 0) {

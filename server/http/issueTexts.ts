@@ -13,7 +13,7 @@ export function issueMessage(text: Text): string {
   return en;
 }
 
-/** What is wrong with the input. The English text is the one of the schema, or of Zod. */
+/** Describes invalid input. The English text comes from the schema, or from Zod. */
 export const issueText = (issue: z.core.$ZodIssue): Text =>
   verbatim({
     en: issue.message,
@@ -28,7 +28,7 @@ const TYPES: Readonly<Record<string, string>> = {
   array: '列表',
   object: '对象',
 };
-/** Of what has a length. Numbers have none. */
+/** The units of values that have a length. Numbers have no unit. */
 const UNITS: Readonly<Record<string, string>> = { string: '个字符', array: '项' };
 
 function inChinese(issue: z.core.$ZodIssue): string {

@@ -5,7 +5,7 @@ import type { UserStore } from '#store/traceStore.ts';
 import type { Principal } from './principal.ts';
 import type { ProblemCode } from './problems.ts';
 
-/** What every handler of a network gets. A handler that needs more declares it in the type of its second parameter. */
+/** The context of every handler of a network. A handler that needs more declares it in the type of its second parameter. */
 export interface RequestContext {
   /** It contains nothing but what the user of the request may see. */
   readonly store: UserStore;

@@ -8,7 +8,7 @@ export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_ex
 const CONDITIONS = /^(not\.)?(field|content|q|search)$/;
 const OMITTED = '(omitted)';
 
-/** What a request has done with contents so far. */
+/** Returns how a request has used contents so far. */
 export function contentsUses(response: Response): Set<ContentsUse> {
   return (response.locals['contentsUses'] ??= new Set()) as Set<ContentsUse>;
 }

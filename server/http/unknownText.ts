@@ -12,7 +12,7 @@ const TEXTS = defineTexts('unknownText', {
   didYouMean: ['Did you mean {meant}? ', '您是指 {meant} 吗？'],
 });
 
-/** What a store lacks. A limited store can hide it, so nothing is said of the whole network, and no other name is suggested. */
+/** Says that a name is not in a store. A limited store may hide the name, so its text covers only visible data and suggests nothing. */
 export function absenceText(
   { visibility }: Pick<UserStore, 'visibility'>,
   what: Text,

@@ -37,7 +37,7 @@ export interface SettingNotice {
   readonly isFor?: ((principal: Principal) => boolean) | undefined;
 }
 
-/** Only operators without limits see any. The log has those beyond the tenth too. */
+/** Only operators without limits see notices, and at most ten. The log has all of them. */
 export function shownNotices(notices: readonly SettingNotice[], user: Principal): Warning[] {
   const seesAll = hasRole(user.role, 'operator') && !isBound(user.visibility) && user.networks === undefined;
   const shown = notices.filter(({ isFor }) => seesAll && isFor?.(user) !== false);

@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => store.close());
 
-test('a projection includes what other servers with the same store have recorded', async () => {
+test('a projection includes entries that other servers wrote to the same store', async () => {
   const [here, there] = [new Journal(store), new Journal(store)];
   expect(await here.state(SUBJECTS)).toEqual([]);
   await here.add(ANONYMOUS, decision('a'));

@@ -16,11 +16,11 @@ const TEXTS = defineTexts('journal', {
   reason: ['Reason: {trouble}.', '原因：{trouble}。'],
 });
 
-/** What follows from the entries of the journal. Use one constant object for each projection, because its state is kept with it. */
+/** State derived from the journal's entries. Use one constant object for each projection, because its state is kept with it. */
 export interface Projection<S> {
   /** Returns the state before the first entry. */
   readonly begin: () => S;
-  /** Changes the state. Gets the entries of all kinds, oldest first, each once, and ignores those of others. */
+  /** Updates the state. Gets every entry once, oldest first, and ignores the kinds that it does not handle. */
   readonly apply: (state: S, entry: JournalEntry) => void;
   /** It gets the entries about a merged incident as entries about its successor. */
   readonly followsMerges?: true;
@@ -96,7 +96,7 @@ export class Journal {
     }
   }
 
-  /** What a new decision is about: for a merged incident, its successor. */
+  /** Returns the subject for a new decision. For a merged incident, this is its successor. */
   async currentSubject<S extends Subject>(subject: S): Promise<S> {
     return subject.type === 'incident' && 'nodes' in this.#store
       ? { ...subject, id: currentId(await shownIncidents(this.#store), subject.id) }
@@ -127,7 +127,7 @@ export class Journal {
     return folded;
   }
 
-  /** Also reads the latest known entry again. If it is another one, the store was replaced, for example by a backup. */
+  /** Also reads the latest known entry again. If the entry differs, the store was replaced, for example by a backup. */
   async #update(): Promise<void> {
     for (;;) {
       const last = this.#entries.at(-1);

@@ -22,7 +22,7 @@ const transaction = {
   txId: Name.describe('The full transaction ID'),
 };
 
-/** What a decision is about. */
+/** The subject of a decision. */
 export const FindingSubject = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('finding'), code: Code, ...transaction }).describe('A finding of one transaction'),
   z.strictObject({ type: z.literal('finding_kind'), code: Code }).describe('All findings with this code'),

@@ -70,7 +70,7 @@ async function possibleNames(store: TraceReader, query: KeyQuery): Promise<KeyNa
   return Array.from(channels, (channel) => ({ channel, namespace, ...given({ collection }), key }));
 }
 
-/** Those in which the key was written. If there are none, attempts may have failed in any. */
+/** Returns the channels in which the key was written. If there are none, attempts may have failed in any channel. */
 async function channelsFor(store: TraceReader, { chaincode, collection, key }: KeyQuery): Promise<Set<string>> {
   const { items } = await store.keys({ namespace: chaincode, prefix: key, isWhole: true, limit: 1000 });
   const written = items.filter((one) => one.collection === collection);
@@ -116,7 +116,7 @@ export async function keyEntries(
   return { items: await withValues(read, name, items), gaps: gaps.map(describeGap), next };
 }
 
-/** All that the page of a key shows at first. */
+/** Returns the data that a key's page shows initially. */
 export async function keyHistoryPage(
   store: TraceReader,
   read: ReadContents,

@@ -55,7 +55,7 @@ export const KeyList = page(ListedKey);
 const Value = ContentValue.nullable().optional();
 
 export const KeyChangeEntry = KeyEntry.extend({
-  /** What it wrote or tried to write. Absent for `read` and `policy`. */
+  /** The value that the transaction wrote or tried to write. Absent for `read` and `policy`. */
   value: Value,
   /** For a version: the value before it, only if that is certain. For a failed attempt: the value that it had read. */
   valueBefore: Value,
@@ -79,11 +79,11 @@ export const KeyValue = KeyName.extend({
 });
 
 export const KeyHistoryPage = KeyValue.extend({
-  /** Of the whole history, whatever `block` and `only` select. Each stops at 250,000. Only on the first page. */
+  /** Counts of the whole history, regardless of `block` and `only`. Each is capped at 250,000. Only on the first page. */
   counts: KeyCounts.optional(),
   /** The latest first. */
   items: z.array(KeyChangeEntry),
-  /** The gaps before each version of this page, and on the first page those after the latest version. The latest first. */
+  /** The gaps before each version of this page, newest first. The first page also has the gaps after the latest version. */
   gaps: z.array(DescribedGap),
   next: z.string().nullable(),
 });

@@ -7,7 +7,7 @@ import type { BatchEvents, Selection } from './events.ts';
 import type { LiveListener } from './liveListener.ts';
 import { type TraceConditions, TraceFilter } from './traceFilter.ts';
 
-/** What the changes of the store are asked for. */
+/** Selects the changes of the store that an audience wants. */
 export interface Subject {
   readonly traces: boolean;
   readonly blocks: boolean;
@@ -17,7 +17,7 @@ export interface Subject {
   readonly visible?: VisibleStore | undefined;
 }
 
-/** Which traces a reader may hold for fitting: those that were told as such, any (it was away, or has searched), none. */
+/** Which traces a client may believe to match: the traces sent as matching, any (after a reconnect or a search), or none. */
 export type Known = 'told' | 'anything' | 'nothing';
 
 /** Maximum number of traces that are remembered as already sent. */
@@ -31,9 +31,9 @@ export class Audience {
   readonly #subject: Subject;
   readonly #filter: TraceFilter | null;
   readonly #store: Pick<UserStore, 'traces'>;
-  /** Traces that were told as fitting, with the microsecond at which they began, the earliest told first. */
+  /** Traces that were sent as matching, with their start in microseconds, in the order of sending. */
   readonly #told = new Map<string, number>();
-  /** Of traces that began earlier, a reader may know more than was told here. */
+  /** A client may know traces that began before this time, although they were not sent here. */
   #toldSince = Date.now() * 1000 + SKEW_US;
 
   /** @throws StoreError `invalid_query` */
@@ -43,7 +43,7 @@ export class Audience {
     this.#filter = Object.keys(subject.conditions).length === 0 ? null : new TraceFilter(subject.conditions);
   }
 
-  /** The batch as these listeners get it. Of traces that do not fit, those come that a reader may hold for fitting. */
+  /** Writes the batch for these listeners. A trace that does not match is sent only if a client may believe that it matches. */
   async write(all: Changes, events: BatchEvents, known: Known): Promise<Buffer> {
     const { traces, blocks, visible } = this.#subject;
     const changes = visible === undefined ? all : changesSeenBy(await visible.view(), all);

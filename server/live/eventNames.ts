@@ -1,6 +1,6 @@
-/** What tells that an answer of the API has changed; the event has no data of its own. */
+/** Events that announce that an API response has changed. They carry no data. */
 export const NOTICES = ['nodes', 'alerts', 'metrics', 'statistics', 'health', 'incidents'] as const;
 export type Notice = (typeof NOTICES)[number];
-/** What a listener may ask for. */
+/** The events that a listener may request. */
 export const LIVE_EVENTS = ['trace', 'block', ...NOTICES] as const;
 export type LiveEvent = (typeof LIVE_EVENTS)[number];

@@ -11,7 +11,7 @@ function event(name: string, json: string, id?: number): string {
   return `event: ${name}\ndata: ${json}\n${id === undefined ? '' : `id: ${id}\n`}\n`;
 }
 
-/** What of a batch of changes goes to some listeners. */
+/** The part of a batch of changes that goes to some listeners. */
 export interface Selection {
   readonly blocks: Changes['blocks'];
   /** With the name of their event. */

@@ -22,7 +22,7 @@ interface FeedModules {
   readonly metrics: ServerMetrics;
 }
 
-/** What a listener asks for. */
+/** A listener's subscription. */
 export interface LiveRequest {
   readonly events: readonly LiveEvent[];
   readonly conditions: TraceConditions;

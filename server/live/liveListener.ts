@@ -56,7 +56,7 @@ export class LiveListener {
     this.revision = revision;
   }
 
-  /** Tells that something was left out, and goes on from `revision`. */
+  /** Reports a gap, and resumes from `revision`. */
   skipTo(revision: number, reason: GapReason): void {
     if (!this.open) {
       return;
@@ -66,7 +66,7 @@ export class LiveListener {
     this.revision = revision;
   }
 
-  /** A slow reader is told to load everything afresh anyway. */
+  /** A slow client gets a `gap` event anyway, which makes it reload everything. */
   notify(notice: Notice): void {
     if (this.open && !this.#waiting) {
       this.#response.write(noticeEvent(notice));

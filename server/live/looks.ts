@@ -25,7 +25,7 @@ interface Looked {
 const TIMES: ReadonlySet<string> = new Set(['at', 'checkedAt', 'lastSeenAt', 'lastRecordAt']);
 const withoutTimes = (key: string, value: unknown): unknown => (TIMES.has(key) ? undefined : value);
 
-/** What each notice is about, as the API would answer now. */
+/** Returns, for each notice, a function that reads the API's current response. */
 export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
   const { store, monitoring } = modules;
   return {

@@ -1,7 +1,7 @@
 import { sleep } from '#base/clock.ts';
 import type { Notice } from './eventNames.ts';
 
-/** What an answer of the API says now, as a text that differs when it does. */
+/** Reads the current API response, as a text that changes whenever the response changes. */
 export type Look = () => Promise<string>;
 
 interface Reader {
@@ -63,7 +63,7 @@ export class Notices {
     const changed = new Set<Notice>();
     await Promise.all(
       Array.from(wanted, async (notice) => {
-        // What cannot be read is another answer, too.
+        // A read error also counts as a changed response.
         const now = await this.#looks[notice]().catch(String);
         if (this.#seen.get(notice) !== now) {
           changed.add(notice);

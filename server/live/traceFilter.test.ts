@@ -45,7 +45,7 @@ it.each<TraceConditions>([
   { text: 'USER1 basic' },
   { text: 'CreateAsset nothing' },
   { text: '  ' },
-])('selects what the store finds for %j', async (query) => {
+])('selects the same traces as the store for %j', async (query) => {
   const found = new Set<string>();
   for (let cursor: string | null | undefined; cursor !== null; ) {
     const page = await store.traces({ ...query, limit: 1000, ...(cursor === undefined ? {} : { cursor }) });

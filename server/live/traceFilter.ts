@@ -35,7 +35,7 @@ export class TraceFilter {
     this.isOnChannel = predicateOf(relaxed(condition, ({ attribute }) => attribute === 'channel'));
   }
 
-  /** Those that fit. Only keys and contents need the store, because summaries do not hold them. */
+  /** Returns the matching traces. Only conditions on keys and contents need the store, because summaries lack them. */
   async select(traces: readonly TraceSummary[], store: Pick<TraceStore, 'traces'>): Promise<Set<TraceSummary>> {
     const candidates = traces.filter(this.#mayFitByKeys);
     const { true: fitting = [], false: open = [] } = Object.groupBy(candidates, (trace) => `${this.#fits(trace)}`);

@@ -22,7 +22,7 @@ interface Change {
   readonly wasExpected?: boolean | undefined;
 }
 
-/** Registers the items that are not registered yet, and those with a new note. Returns how many. */
+/** Registers new items, and updates items that have a new note. Returns the number of changed items. */
 export async function addToRegister(journal: Journal, principal: Principal, change: Change): Promise<number> {
   const { registered } = await journal.state(REGISTER);
   const isNew = (item: NewItem) => {

@@ -37,7 +37,7 @@ export function compareRegister({ registered, removed }: Register, seen: readonl
   };
 }
 
-/** Functions are compared only with those of the same chaincode. */
+/** A function is compared only with the registered functions of the same chaincode. */
 const scopeOf = ({ kind, name }: RegisterItem) => (kind === 'function' ? `function ${name.split('.', 1)[0]}` : kind);
 
 const merge = (a: Seen | undefined, b: Seen): Seen =>

@@ -41,7 +41,7 @@ const EXAMPLE: Frozen<Item> = {
   severity: 'warning',
   title: NETWORK_FINDINGS.certificate_changed.title[0],
   message:
-    'Since 2026-11-21, blocks contain a new certificate of peer0.org1.example.com. The issuer is another one: ca2.org1.example.com instead of ca.org1.example.com. The previous one is valid until 2027-01-01, unless it was revoked.',
+    'Since 2026-11-21, blocks contain a new certificate of peer0.org1.example.com. The issuer is different: ca2.org1.example.com instead of ca.org1.example.com. The previous one is valid until 2027-01-01, unless it was revoked.',
   translations: {
     'zh-CN':
       '自 2026-11-21 起，区块中包含 peer0.org1.example.com 的新证书。颁发者不同：由 ca.org1.example.com 变为 ca2.org1.example.com。除非已被吊销，否则前一个证书在 2027-01-01 之前有效。',

@@ -9,7 +9,7 @@ import { REGISTER } from './register.ts';
 import { allSeen } from './seen.ts';
 import { unexpectedFindings } from './unexpectedFindings.ts';
 
-/** The current findings about the network, with those that follow from the register. Unordered. */
+/** The current findings about the network, including the findings from the register. Unordered. */
 export async function networkFindings(store: UserStore, journal: Journal): Promise<NetworkFinding[]> {
   const [certificates, nodes, checks, register] = await Promise.all([
     store.certificates(),

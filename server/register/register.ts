@@ -1,7 +1,7 @@
 import type { Decided, JournalEntry } from '#store/journal.ts';
 import type { Projection } from '../journal/journal.ts';
 
-/** What can be registered as expected. */
+/** The kinds of items that can be registered as expected. */
 export const REGISTER_KINDS = ['organization', 'identity', 'chaincode', 'function'] as const;
 export type RegisterKind = (typeof REGISTER_KINDS)[number];
 

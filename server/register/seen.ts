@@ -6,7 +6,7 @@ import type { RegisterItem } from './register.ts';
 
 /** Something that could be registered and that records or blocks contain. */
 export interface Seen extends RegisterItem {
-  /** What an identity is, as far as it is known. */
+  /** The role of an identity, if it is known. */
   readonly role: Certificate['role'] | null;
   /** Whether a certificate proves the name. Names in logs can be shortened. */
   readonly isCertified: boolean;

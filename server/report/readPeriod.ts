@@ -13,7 +13,7 @@ import { given } from '../http/given.ts';
 import { diagnosedUntil, incidentsIn, reportedIncidents } from './reportedIncidents.ts';
 import type { ReportRequest } from './reportQuery.ts';
 
-/** What is the same for every period. */
+/** The data that is the same for every period. */
 export interface Basis extends Pick<AvailabilityEvidence, 'keptFrom' | 'readFrom' | 'firstLogAt'> {
   readonly diagnosis: IncidentReport;
   readonly nodes: readonly NodeSummary[];

@@ -60,7 +60,7 @@ test('takes the length of an incident from the whole seconds that the pages show
 
 const checkpoints = async (key?: string) => new Map(key === RETENTION_MARK ? [[key, minute(2)]] : []);
 
-test('tells a limited account what retention has deleted, and nothing of other channels', async () => {
+test('reports retention deletions to a limited account, but only for its channels', async () => {
   const visibility = { organizations: null, channels: ['other'] };
   const whole = replacing({ checkpoints })(server.store);
   const report = await read(new VisibleStore(whole, visibility, visibleDecisions(visibility)));

@@ -11,7 +11,7 @@ export const conditionsOf = ({ period, channel, organization }: ReportRequest) =
   ...given({ channel, startedBy: organization }),
 });
 
-/** What has no time may be of the period. */
+/** An item without a time may belong to the period. */
 export const isDuring = ({ period }: ReportRequest, from: string | null, to: string | null): boolean =>
   (from === null || Date.parse(from) < period.to) && (to === null || Date.parse(to) >= period.from);
 

@@ -36,7 +36,7 @@ export interface RuleState {
 
 interface Modules {
   readonly store: TraceStore;
-  /** Of the whole store. */
+  /** The journal of the whole store, without any user's limits. */
   readonly journal: Journal;
   readonly storeFor: (scope: Visibility) => UserStore;
   readonly logger: Logger;
@@ -58,7 +58,7 @@ export class OwnRules {
   readonly #watches = new Map<string, { readonly watch: RuleWatch; wholeAt: number }>();
   #states: readonly RuleState[] = [];
   #revision: number | null = null;
-  /** Of the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
+  /** From the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
   #changedBefore = Infinity;
   #updatedAt = -Infinity;
   #isEvaluated = false;
@@ -105,7 +105,7 @@ export class OwnRules {
     return this.#alertsOf((rule) => maySeeRule(viewer, rule));
   }
 
-  /** What is known now, so that a slow rule delays no other alert. Users who see only a part cannot page the network's operators. */
+  /** Returns the current alerts without waiting, so that a slow rule delays no other alert. Rules of limited users send no alerts. */
   alertsToSend(): RuleAlerts {
     void this.#freshen();
     const states = this.#isEvaluated ? this.#states : null;
@@ -135,7 +135,7 @@ export class OwnRules {
     }
   }
 
-  /** One update at a time. Those who ask meanwhile share the next one. */
+  /** Runs one update at a time. Callers that arrive during an update share the next update. */
   #update(): Promise<void> {
     if (this.#next === null) {
       this.#next = this.#running.then(() => {

@@ -47,7 +47,7 @@ const TEXTS = defineTexts('ruleRoutes', {
   ],
 });
 
-/** Of those that one user sees. */
+/** The maximum number of rules that one user sees. */
 const MAX_RULES = 50;
 
 type Context = RequestContext & RulesContext & ContentsContext;
@@ -151,7 +151,7 @@ export const addRule = jsonOperation({
   answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
   problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
   async handle({ body: { by, includesPast, replaces, ...definition }, principal, request }, context: Context) {
-    // Also if the rule is refused. The journal has those that are saved.
+    // Omit them even if the rule is refused. Saved rules are in the journal.
     omitFromTrail(request, 'name', 'search');
     requireOperator(principal, TEXTS.changeRules());
     const { rules } = context;
@@ -163,7 +163,7 @@ export const addRule = jsonOperation({
       const message = others.length >= MAX_RULES ? TEXTS.tooMany({ count: others.length }) : TEXTS.sameName();
       throw invalidInput([{ path: 'name', ...messageOf(message) }], 'body');
     }
-    // Decisions and notes are about what one search found, and only those who may see that search may read them.
+    // Decisions and notes concern one search's findings, and only users who may see that search may read them.
     const isSame = edited?.search === definition.search && isDeepStrictEqual(edited.threshold, definition.threshold);
     const kept = isSame ? edited : null;
     const id = kept?.id ?? randomBytes(6).toString('hex');

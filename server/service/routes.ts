@@ -78,7 +78,7 @@ export const healthzOfNetworks = {
   },
 } satisfies JsonOperation<FleetContext>;
 
-/** The status is the same for everybody. Details are for those who see a network, and the backlog for those who see all of it. */
+/** Everyone gets the same status. Details need access to a network, and the backlog needs access to all of its data. */
 function visibleHealth(
   { status, time, backlog, ...details }: Frozen<z.infer<typeof Health>>,
   { networks, visibility }: Principal,

@@ -23,7 +23,7 @@ const KINDS: readonly FoundNode['kind'][] = ['peer', 'orderer', 'chaincode', 'co
 /** Logs tell of a block before FTL has read it, so some below the channel's height count too. */
 const BELOW_HEIGHT = [1, 3, 50];
 
-/** What FTL reads of each node, and what it lacks. */
+/** Lists the data that FTL reads from each node, and the data that is missing. */
 export async function readSources({ store, inventories, targets, metrics }: SourceEvidence): Promise<SourceList> {
   const summaries = (await store.nodes()).filter(({ hidden }) => hidden === undefined);
   const known = knownNodes(mergeFoundNodes(inventories), targets, summaries);

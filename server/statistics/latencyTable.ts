@@ -58,7 +58,7 @@ function figuresOf(durations: readonly number[]) {
 
 const blockOf = ({ channel, block }: TraceSummary): string => `${channel} ${block?.number}`;
 
-/** What each peer needed for the blocks of these traces, or for evenly spread ones of them. Peers that were catching up do not count. */
+/** Returns each peer's commit times for the blocks of these traces, or for an even sample. Peers that were catching up do not count. */
 async function commitsOfBlocks(store: Store, traces: readonly TraceSummary[]): Promise<Map<string, CommitStages[]>> {
   const blocks = [...new Map(traces.filter(({ block }) => block !== null).map((trace) => [blockOf(trace), trace]))];
   const step = Math.max(1, blocks.length / MAX_TABULATED_BLOCKS);

@@ -12,7 +12,7 @@ interface Channel {
   readonly orderers: ReadonlySet<string>;
 }
 
-/** What is missing from a trace; null if nothing is or if it may still arrive. */
+/** Returns the step that a trace lacks; null if it lacks none, or if the step may still arrive. */
 export function openKind(summary: TraceSummary, { gone, orderers }: Channel): OpenKind | null {
   const { block, findings, missing, participants, settlesAt } = summary;
   if (settlesAt !== null) {

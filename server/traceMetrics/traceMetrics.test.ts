@@ -79,7 +79,7 @@ it('counts an outcome that was unknown again when it becomes known', async () =>
   expect(await read('ftl_transactions_total')).toEqual({ [`${CHANNEL} VALID`]: 1 });
 });
 
-it('distinguishes transactions sent to an orderer from those that were only endorsed', async () => {
+it('distinguishes transactions sent to an orderer from transactions that were only endorsed', async () => {
   const { tell, read } = watched();
   const unknown: Partial<TraceSummary> = { ...asked, state: 'unknown', findings: [...never] };
   await tell(

@@ -65,7 +65,7 @@ const MAX_WAITING = 50_000;
 const MAX_OF_LAST_DAY = 80_000;
 const MAX_OPEN = 50_000;
 const HEIGHTS_MS = 5000;
-/** The records of one peer may always arrive later than those of others, because log shippers poll files. */
+/** One peer's records may always arrive later than other peers' records, because log shippers poll files. */
 const MAX_SHIPPING_MS = 60_000;
 /** A peer that has been behind for a week is assumed to have left the channel. */
 const GONE_MS = 7 * 24 * 3_600_000;

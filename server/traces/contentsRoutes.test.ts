@@ -91,7 +91,7 @@ describe('the contents of a transaction', () => {
     expect((await contentsAt(4)).contents?.writes).toMatchObject([{ value: null, before: from(2, 'Zoe') }]);
   });
 
-  it("compares a failed attempt with what it read, as the key's history does, and else with the ledger", async () => {
+  it('compares a failed attempt with the values that it read, or else with the ledger', async () => {
     const history = await expectAnswer(await ben.get('/api/v1/keys/history?chaincode=basic&key=car'), KeyHistoryPage);
     expect(history.items.find(({ block }) => block === 3)?.valueBefore).toEqual((await earlierAt(3))?.[0]?.value);
     expect(await earlierAt(15)).toEqual([from(14, 'Ben')]);
@@ -112,11 +112,11 @@ describe('the contents of a transaction', () => {
     expect(await earlierAt(9)).toEqual([{ unknown: 'gap' }, from(7, 'Lea'), { value: null }]);
   });
 
-  it('gives no earlier value for a key that is too long to tell from others', async () => {
+  it('gives no earlier value for a key that is too long to be identified', async () => {
     expect(await earlierAt(11)).toEqual([{ unknown: 'gap' }]);
   });
 
-  it('hides what another organisation wrote, also as an earlier value', async () => {
+  it('hides values that another organisation wrote, even as earlier values', async () => {
     await changeBen({ organizations: ['Org1MSP'], contents: true });
     expect(await contentsAt(6)).toMatchObject({ contents: null, missing: 'hidden' });
     expect((await earlierAt(7))?.[0]).toEqual({ unknown: 'hidden' });

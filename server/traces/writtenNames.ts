@@ -28,7 +28,7 @@ export async function completeNames(store: Store, query: TraceQuery): Promise<Tr
   };
 }
 
-/** Digits that begin a known ID mean that ID, as in the search box. Other IDs contain them only by chance, and no index finds those. */
+/** Digits that begin a known ID mean that ID, as in the search box. Matches inside other IDs are accidental, and not indexed. */
 export async function withIdStarts(store: Store, query: TraceQuery): Promise<TraceQuery> {
   const idStarts: string[] = [];
   for (const txId of new Set(query.text?.toLowerCase().match(ID_STARTS))) {

@@ -27,14 +27,14 @@ afterAll(() => servers[Symbol.asyncDispose]());
 
 const isSuccess = ({ answers: [text = ''] }: Answered) => text.startsWith('2');
 
-it('gets a successful answer from every operation, so that none is swept in name only', async () => {
+it('gets a successful response from every operation, so that the sweep really tests each operation', async () => {
   const ofAccess = new Set(SWEPT.filter(({ tag }) => tag === 'access').map(({ id }) => id));
   const answered = [...ofHolder, ...(await servers.sweep('administrator', ({ operation }) => ofAccess.has(operation)))];
   const succeeded = new Set(answered.filter(isSuccess).map(({ call }) => call.operation));
   expect(answered.filter(({ call }) => !succeeded.has(call.operation))).toEqual([]);
 });
 
-it('tells the two servers apart for a user with the right to see contents', () => {
+it('gets different responses from the two servers for a user with the right to see contents', () => {
   expect(differing(ofHolder).map(({ call }) => call.operation)).toEqual(
     expect.arrayContaining([
       'getContents',
@@ -102,7 +102,7 @@ it('records each request in the audit trail whose answer to the holder depended 
 const toldHolder = (operation: string) =>
   ofHolder.filter(({ call }) => call.operation === operation).map(({ answers }) => answers[0]);
 
-it('keeps contents, and what the holder sought in them, out of metrics, alerts, logs and OTLP', async () => {
+it('keeps contents, and the terms searched in them, out of metrics, alerts, logs and OTLP', async () => {
   const server = servers.planted;
   const spans = await new TraceSpanReader(server.store, { network: null, publicUrl: null }).read({
     channel: CHANNEL,

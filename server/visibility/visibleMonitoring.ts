@@ -65,12 +65,12 @@ export function visibleMonitoring(
       return { ...metrics, panels: metrics.panels.map(linesOf) };
     },
     heights: async (nodes) => heightsOf(await all.source.heights(nodes.filter(isOwnNode))),
-    // They include the calls on hidden channels and those of other organisations.
+    // The proposal metrics include calls on hidden channels and calls of other organisations.
     proposals: async (nodes, since) => (isBound(visibility) ? new Map() : all.source.proposals(nodes, since)),
     close: () => Promise.resolve(),
   };
 
-  /** What cannot be assigned to a node or an organisation may concern any of them. */
+  /** An alert that cannot be assigned to a node or an organisation may concern any of them. */
   const isSeenAlert = (alert: Alert): boolean => {
     const { nodes, organisation } = subjectOf(alert, all.targets());
     const msps = [...nodes.map(mspIdOf), ...(organisation === null ? [] : [organisation])];

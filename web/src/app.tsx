@@ -310,7 +310,7 @@ function Page({ children }: { readonly children: ReactNode }) {
   return <Crash>{children}</Crash>;
 }
 
-/** That page has its time range and its channel in a search text. */
+/** The Performance page takes its time range and its channel from a search text. */
 function ToPerformance({ part }: { readonly part: string }) {
   const params = new URLSearchParams(useLocation().search);
   const q = searchWith(withToken('', 'channel', params.get('channel')), readChoice(params));

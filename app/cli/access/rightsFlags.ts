@@ -39,7 +39,7 @@ export function rightsWith(
   };
 }
 
-/** Such as `organisations Org1MSP, Org2MSP; channels trade, with contents`. */
+/** Describes an account's limits and rights, such as `organisations Org1MSP, Org2MSP; channels trade, with contents`. */
 export function describeLimits({ organizations, channels, networks, contents, rawLogs }: Rights): string {
   const limits = [
     ['organisations', organizations],

@@ -44,7 +44,7 @@ test('names the organisations and channels that the store does not contain', asy
   expect(others).toEqual([]);
 });
 
-test('says nothing if a network of the account has no store yet, and creates none', async () => {
+test('prints no warning and creates no store if a network of the account has no store yet', async () => {
   const limits = { organizations: ['Org9MSP'] };
   expect(await notes(limits, { store: `sqlite:${missing}` })).toEqual([]);
   const networks = [`trade=sqlite:${path}`, `food=sqlite:${missing}`];

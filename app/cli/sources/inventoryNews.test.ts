@@ -5,7 +5,7 @@ import { withRenderedTexts } from '#trace/checkpoints/savedInventories.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { InventoryNews } from './inventoryNews.ts';
 
-it('tells what was found, and then each change once', () => {
+it('reports the discovered nodes, and then each change once', () => {
   const news = new InventoryNews();
   const lacks = { metrics: verbatim('Publish port 9443.') };
   const first = inventoryOf([foundPeer(1, { lacks, channels: ['a'] }), foundPeer(2, { lacks })]);
@@ -30,7 +30,7 @@ it('does not say that it lacks the blocks of a peer without a channel', () => {
   );
 });
 
-it('tells a problem of a source once, and its end', () => {
+it('reports a problem of a source once, and reports when it is resolved', () => {
   const news = new InventoryNews();
   const failing = inventoryOf([], { problems: [verbatim('Start Docker.')] });
   expect([failing, failing, inventoryOf([])].flatMap((one) => news.of([one]))).toEqual([
@@ -54,7 +54,7 @@ it('does not call a peer gone that discovery has lost while its container exists
   expect(news.of([docker, inventoryOf([], { source: 'profile' })])).toEqual([]);
 });
 
-it('does not call a peer of a profile gone when discovery tells its name', () => {
+it('does not report a profile peer as gone when discovery reveals its name', () => {
   const news = new InventoryNews();
   const profile = { source: 'profile', name: 'p.json' } as const;
   news.of([inventoryOf([foundPeer(1, { name: 'alias' })], profile)]);

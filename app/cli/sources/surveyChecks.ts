@@ -9,7 +9,7 @@ import type { Survey } from './surveyNetwork.ts';
 
 const check = (verdict: Check['verdict'], text: string): Check => ({ verdict, text: terminalText(text) });
 
-/** What was found and what is lacking. FTL works without a part of a node, so that is a note. */
+/** Lists the data found and missing for each node. Missing data is only a note, because FTL works without it. */
 export function surveyChecks({ inventories, nodes }: Pick<Survey, 'inventories' | 'nodes'>): Check[] {
   const isUnread =
     nodes.length > 0 && nodes.every(({ log, blocks }) => log.state !== 'read' && blocks.state !== 'read');

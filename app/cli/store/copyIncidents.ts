@@ -1,7 +1,7 @@
 import { inBatches } from '#base/inBatches.ts';
 import { type IncidentRow, type IncidentStore, ROWS_AT_ONCE } from '#diagnosis/incidents/stored/incidentStore.ts';
 
-/** The records alone would give incidents with other IDs than those that decisions and links name. */
+/** Copies incidents with their IDs. Deriving them again would give new IDs, which breaks decisions and links. */
 export async function copyIncidents(
   source: IncidentStore,
   target: IncidentStore,

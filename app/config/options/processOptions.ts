@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { splitNetworks } from './listSyntax.ts';
 import { option } from './optionSpec.ts';
 
-/** Options of the process that are not those of its server. */
+/** Options of the process, except the server's options. */
 export const PROCESS_OPTIONS = {
   metrics: option({
     type: z.union([

@@ -44,7 +44,7 @@ describe('FABRIC_LOGGING_FORMAT', () => {
     expect(lines).toEqual([expected]);
   });
 
-  it('numbers entries, and names the default logger for those without one', () => {
+  it('numbers entries, and uses the default logger for entries without a logger', () => {
     const { log, lines } = loggerIn('%{id} %{module} %{level}');
     log.debug('a');
     log.error('b');

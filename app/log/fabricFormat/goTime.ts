@@ -20,7 +20,7 @@ const hour12 = ({ wall }: ZonedTime): number => wall.getUTCHours() % 12 || 12;
 const dayOfYear = ({ wall }: ZonedTime): number =>
   Math.floor((wall.getTime() - Date.UTC(wall.getUTCFullYear(), 0, 1)) / DAY_MS) + 1;
 
-/** An element comes before those that it starts with. */
+/** Longer elements come first, so that they match before their prefixes. */
 const ELEMENTS: readonly (readonly [pattern: string, write: (time: ZonedTime, element: string) => string | number])[] =
   [
     ['January', month],

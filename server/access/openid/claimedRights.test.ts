@@ -15,7 +15,7 @@ it.each([
   [auditors, everybody],
   [auditors, { ...everybody, claim: 'groups' }],
   [everybody, everybody],
-])('refuses somebody who lacks the claim that limits %j, although %j follows', (first, later) => {
+])('refuses a user who lacks the claim that limits %j, although %j follows', (first, later) => {
   expect(() => auditorWithoutMsp({ ...first, ...limit }, later)).toThrow('a value in the claim “msp”');
 });
 

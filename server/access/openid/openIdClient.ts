@@ -43,7 +43,7 @@ const CLOCK_TOLERANCE_S = 300;
 const RETURN_CHECK_MS = 3000;
 const RETRY = { firstMs: 5000, maxMs: 300_000 };
 
-/** What the callback needs to check the provider's answer. */
+/** The values that the callback needs to verify the provider's response. */
 export interface Checks {
   readonly state: string;
   readonly nonce: string;
@@ -57,7 +57,7 @@ export interface ProviderAnswer {
   readonly idToken: string;
 }
 
-/** One for each way to send the client's secret. The first is tried first. */
+/** One configuration for each method of sending the client secret, in the order in which they are tried. */
 type Configurations = readonly [Configuration, ...Configuration[]];
 
 /** The connection to one provider. Its configuration is requested until the provider responds, so that FTL can start without it. */

@@ -43,7 +43,7 @@ export function isClientRefused(error: unknown): boolean {
   return statusOf(error) === 401 || code === 'invalid_client' || code === 'unauthorized_client';
 }
 
-/** What the person is told if the provider's answer to a sign-in is an error, or cannot be used. */
+/** The message for the user if the provider's response to a sign-in is an error, or cannot be used. */
 export function refusalOf(error: unknown, { title, scopes }: OpenIdProvider): SignInRefused {
   if (!(error instanceof AuthorizationResponseError)) {
     return new SignInRefused(502, whyUnusable(error, title), error);

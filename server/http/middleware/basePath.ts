@@ -1,6 +1,6 @@
 import type { RequestHandler } from 'express';
 
-/** First parts of the server's own paths. A base path that begins with one cannot be told from them. */
+/** The first segments of the server's own paths. A base path that began with one of them would be ambiguous. */
 const OWN = /^\/(api|assets|healthz|livez|metrics|networks|readyz|sign-in|version)(\/|$)/i;
 
 /** The path below which browsers reach this server, without a slash at the end: `/ftl` of `https://example.com/ftl/`. Empty at the root. */

@@ -90,10 +90,10 @@ export class Listener {
     const { server } = this;
     const closed = once(server, 'close');
     server.close();
-    // Connections with a running request become idle later, and `close` does not close those.
+    // Connections with a running request become idle later, and `close` does not close them then.
     const sweep = setInterval(() => server.closeIdleConnections(), 25);
     const deadline = setTimeout(() => {
-      // Also those whose TLS handshake has not ended, which `closeAllConnections` leaves open.
+      // This includes sockets in the TLS handshake, which `closeAllConnections` leaves open.
       for (const socket of this.#sockets) {
         socket.destroy();
       }

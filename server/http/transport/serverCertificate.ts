@@ -36,7 +36,7 @@ export class ServerCertificate {
   readonly #options: TlsOptions;
   #pair: KeyPair;
   #leaf: X509Certificate;
-  /** What the last check could not use. Files that are being written are invalid for a moment, so only the second failure counts. */
+  /** The error of the last check. Files are invalid while they are being written, so only the second failure counts. */
   #suspect: string | null = null;
   #isRefused = false;
 

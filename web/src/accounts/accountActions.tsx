@@ -17,7 +17,7 @@ interface Props {
   readonly onRemoved: () => void;
 }
 
-/** What else an administrator can do with an account. */
+/** The other actions that an administrator can take on an account. */
 export function AccountActions({ account: { name, sessions }, isLast, onRemoved }: Props) {
   const text = accountTexts.useText();
   const [open, setOpen] = useState<'password' | 'remove' | null>(null);

@@ -15,7 +15,7 @@ export function useAccounts() {
   });
 }
 
-/** The own tokens; for administrators, those of all accounts. */
+/** The user's tokens; for administrators, the tokens of all accounts. */
 export function useTokens() {
   return useQuery<{ readonly items: readonly Token[] }, ApiError>({
     queryKey: [KEY, 'tokens'],
@@ -24,7 +24,7 @@ export function useTokens() {
   });
 }
 
-/** Of everybody. Only administrators get them. */
+/** The sessions of all users. Only administrators get them. */
 export function useSessions() {
   return useQuery<{ readonly items: readonly OpenSession[] }, ApiError>({
     queryKey: [KEY, 'sessions'],

@@ -17,7 +17,7 @@ interface Props {
   readonly onChange: (limits: Limits) => void;
 }
 
-/** What an account may see. The names of the shown network are offered, and others can be typed. */
+/** Fields for an account's limits. They suggest names from the current network, and accept other names too. */
 export function LimitFields({ limits, onChange }: Props) {
   const text = accountTexts.useText();
   const nodes = useNodes();

@@ -15,7 +15,7 @@ import { accountTexts } from './texts.ts';
 import { TokenForm } from './tokenForm.tsx';
 
 interface Props {
-  /** Whose tokens are shown; null for those of all accounts, which cannot be created here. */
+  /** The account whose tokens are shown; null to show all accounts' tokens, in which case none can be created. */
   readonly owner:
     | (Parameters<typeof tokenScopes>[0] & {
         readonly name: string;

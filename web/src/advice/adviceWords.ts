@@ -12,7 +12,7 @@ export type BatchAdvice = Extract<Advice, { kind: 'batch' }>;
 export type IndexAdvice = Extract<Advice, { kind: 'index' }>;
 
 export interface AdviceWords {
-  /** What to do. */
+  /** The recommended action. */
   readonly title: string;
   readonly seen: string;
   readonly effect: string;

@@ -19,7 +19,7 @@ interface Props<Result> {
   readonly children: (analysis: Analysis<Result>) => ReactNode;
 }
 
-/** What conflicts and advice share: what the figures cover. */
+/** The frame of the Conflicts and Advice pages. It says which data the figures cover. */
 export function AnalysisPage<Result>({ query, children }: Props<Result>) {
   const text = conflictTexts.useText();
   const limits = useLimits();

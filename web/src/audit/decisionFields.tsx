@@ -6,7 +6,7 @@ import type { RegisterUpdate } from './registerQueries.ts';
 import { useUpdateRegister } from './registerQueries.ts';
 import { auditTexts } from './texts.ts';
 
-/** What the page adds to an update: who decides, and why. */
+/** The author and the reason, which the page adds to an update. */
 export interface Decision {
   readonly by?: string;
   readonly note?: string;

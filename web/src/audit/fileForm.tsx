@@ -10,7 +10,7 @@ import { mspIdsOf } from '../shared/model/mspIds.ts';
 
 const MAX_BYTES = 4 * 1024 * 1024;
 const MAX_SHOWN = 50;
-/** Of what a wrong line contains. */
+/** The maximum length of a quotation from an invalid line. */
 const MAX_CHARACTERS = 60;
 const COLUMNS = 'kind, name, note';
 

@@ -7,7 +7,7 @@ import { auditTexts } from './texts.ts';
 interface Props<Row> {
   readonly rows: readonly Row[];
   readonly columns: readonly ('name' | 'kind' | 'seen' | 'transactions' | 'registered')[];
-  /** What to say if there are no rows. */
+  /** The text to show if there are no rows. */
   readonly nothing: string;
   /** The button that opens a row's form; null if the user may not change the register. */
   readonly action: 'register' | 'remove' | null;

@@ -12,13 +12,13 @@ import { ItemTable } from './itemTable.tsx';
 interface Props {
   readonly rows: readonly Registered[];
   readonly register: RegisterState;
-  /** What to say if there are no rows. */
+  /** The text to show if there are no rows. */
   readonly nothing: 'noneRegistered' | 'noneUnseen' | 'noMatch';
 }
 
 const WAS_EXPECTED = 'wasExpected';
 
-/** What is registered, with who registered it. */
+/** The registered items, each with the user who registered it. */
 export function RegisteredTable({ rows, register, nothing }: Props) {
   const text = auditTexts.useText();
   return (

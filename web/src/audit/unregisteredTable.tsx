@@ -12,7 +12,7 @@ interface Props {
   readonly register: RegisterState;
 }
 
-/** What was seen and is not registered. */
+/** The items that were seen but are not registered. */
 export function UnregisteredTable({ rows, register }: Props) {
   const text = auditTexts.useText();
   const nothing =

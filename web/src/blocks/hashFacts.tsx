@@ -115,7 +115,7 @@ function CommitHashCheck({ hashes }: { readonly hashes: readonly [string, readon
   return <Check {...(count > 1 && { tone: 'good' as const })}>{text('commitSame', { count })}</Check>;
 }
 
-/** Each of several conflicting hashes, with those who report it. */
+/** Lists conflicting hashes, each with the nodes that report it. */
 function Sides({ sides }: { readonly sides: readonly (readonly [hash: string, nodes: readonly string[]])[] }) {
   const text = blockTexts.useText();
   return (

@@ -127,7 +127,7 @@ function Called({ row: { type, summary } }: { readonly row: TxRow }) {
   );
 }
 
-/** What stands for a creator without a name, such as an anonymous one. */
+/** The label for a creator without a name, such as an anonymous creator. */
 function creatorWord({ summary }: TxRow): string {
   const isKnown = summary !== null && isHidden(summary, 'creator');
   const organization = mspOf(summary?.participants.find((id) => commonName(id) === 'client' && id !== 'client') ?? '');

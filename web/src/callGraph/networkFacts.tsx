@@ -18,7 +18,7 @@ interface CallFactsProps {
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** The details of a line; for a pair, those of each kind and direction. */
+/** The details of a line. For a pair, they are listed by kind and direction. */
 export function CallFacts({ call, line, names }: CallFactsProps) {
   const text = networkTexts.useText();
   if (call?.parts !== undefined) {

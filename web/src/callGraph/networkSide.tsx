@@ -100,7 +100,7 @@ interface CallProps extends Props {
 function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
   const text = networkTexts.useText();
   const from = participants.get(line.from);
-  // For a client, its own transactions; else those of the called node.
+  // For a client, link to its own transactions. Otherwise, link to the called node's transactions.
   const whose = from?.kind === 'client' && from.together.length === 0 ? line.from : line.to;
   const isPair = line.isPair === true || call?.parts !== undefined;
   const isFolded = participants.get(whose)?.kind === 'organization';

@@ -23,7 +23,7 @@ const EVERY_MS = 10_000;
 /** While some figures are still missing. */
 const SOON_MS = 2000;
 
-/** `/networks`: all networks of this server side by side, those that need attention first. */
+/** `/networks`: all networks of this server side by side. Networks that need attention come first. */
 export function NetworksPage() {
   const text = networkTexts.useText();
   const [params] = useSearchParams();

@@ -15,7 +15,7 @@ export function evidenceWords(evidence: Evidence): string {
   return count === 0 ? lines : text('linesOf', { lines, count });
 }
 
-/** What nodes reported and blocks show, in the order of time. */
+/** The evidence from nodes and blocks, in time order. */
 export function EvidenceTable({ evidence }: { readonly evidence: Evidence }) {
   const text = incidentsTexts.useText();
   const names = displayNames(nodesOf(evidence));

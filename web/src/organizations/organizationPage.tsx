@@ -152,7 +152,7 @@ interface CertifiedProps {
   readonly now: number;
 }
 
-/** Holders of certificates, those whose certificate expires first at the top. */
+/** Holders of certificates, sorted by the expiry of their certificates. */
 function Certified({ title, nothing, certificates, now }: CertifiedProps) {
   const text = organizationsTexts.useText();
   const rest = certificates.length - MAX_LISTED;

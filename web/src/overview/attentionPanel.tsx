@@ -38,7 +38,7 @@ interface Props {
   readonly now: number;
 }
 
-/** What the verdict does not say. It leaves out what is in order, because only the verdict can tell that. */
+/** Shows the problems that the verdict does not mention. Only the verdict may say that something is in order. */
 export function AttentionPanel({ current: { statistics, range }, status, ledgers, now }: Props) {
   const text = overviewTexts.useText();
   return (

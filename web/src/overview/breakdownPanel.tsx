@@ -30,7 +30,7 @@ const SHOWN = 8;
 const MAX_EXCLUDED = 50;
 const STANDS_OUT = '▲ ';
 
-/** Functions, organisations or nodes, those with the most failures first. */
+/** Functions, organisations or nodes, sorted by their number of failures. */
 export function BreakdownPanel({ current: { statistics, range } }: { readonly current: RangeStatistics }) {
   const text = overviewTexts.useText();
   const put = usePutAddress();

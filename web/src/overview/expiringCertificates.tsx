@@ -11,7 +11,7 @@ import { overviewTexts } from './texts.ts';
 
 const MAX_LISTED = 3;
 
-/** Certificates that have expired or expire soon, without those for which there is a newer one. */
+/** Certificates that have expired or expire soon, unless they were renewed. */
 export function ExpiringCertificates({ now }: { readonly now: number }) {
   const text = overviewTexts.useText();
   // Changes once a day, so that the list is not requested again and again.

@@ -107,7 +107,7 @@ export function Figures({ status, now, isWall }: Props) {
 
 const minute = (millis: number) => formatMinute(isoOf(millis));
 
-/** Says that the figures are not those of now, or where transactions are if there are none in the range. */
+/** Says that the figures are not current, or points to the latest transactions if the range has none. */
 function RangeNote({ range, recorded }: { readonly range: PageRange; readonly recorded: Recorded }) {
   const text = overviewTexts.useText();
   if (range.kind === 'recording') {

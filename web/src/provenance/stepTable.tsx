@@ -18,7 +18,7 @@ interface Props {
   readonly onToggle: (node: FlowNode) => void;
 }
 
-/** One half of the graph in words, with the values, and with the reasons why it ends. The keyboard follows transactions here. */
+/** One half of the graph as a table, with the values and the reasons why it ends. It also serves keyboard users. */
 export function StepTable({ flow, direction, onToggle }: Props) {
   const text = provenanceTexts.useText();
   const steps = flow.steps.filter((step) => step.direction === direction);

@@ -9,7 +9,7 @@ import { reportsTexts } from './texts.ts';
 
 const LISTED_MONTHS = 36;
 
-/** What a report is about. The address holds every choice, and the time picker gives any other period. */
+/** Selects the subject of a report. The URL holds every choice, and the time picker selects any other period. */
 export function ReportChoices({ period, now }: { readonly period: Period; readonly now: number }) {
   const text = reportsTexts.useText();
   const [params, setParams] = useSearchParams();

@@ -25,7 +25,7 @@ interface Choice {
   readonly counted?: TraceListQuery;
 }
 
-/** What else the search text may mean: pages, and more exact searches. */
+/** Offers other interpretations of the search text: pages, and more exact searches. */
 export function Choices({ text, isEmpty }: { readonly text: string; readonly isEmpty: boolean }) {
   const words = searchTexts.useText();
   const channels = useChannels().data?.items ?? [];
@@ -104,7 +104,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
 
 const MAX_KEYS = 5;
 
-/** The keys with this name, or else the list of those that begin so. */
+/** Offers the keys with this name, or else the list of keys with this prefix. */
 function useKeyChoices(text: string): readonly Choice[] {
   const words = searchTexts.useText();
   const prefix = keyNamed(text);

@@ -14,7 +14,7 @@ import { Findings, Peers } from './resultCells.tsx';
 import { StageBarView } from './stageBarView.tsx';
 import { searchTexts } from './texts.ts';
 
-/** What the cells of all rows share. */
+/** The context that the cells of all rows share. */
 export interface RowContext {
   readonly now: number;
   readonly scaleUs: number;

@@ -4,7 +4,7 @@ import { searchPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { searchTexts } from './texts.ts';
 
-/** The search with the page's own filters, if somebody used those of another tool. */
+/** Suggests the search in FTL's syntax, if the user typed the filters of another tool. */
 export function Suggestion({ text }: { readonly text: string }) {
   const words = searchTexts.useText();
   const meant = suggestion(text);

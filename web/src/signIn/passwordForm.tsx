@@ -11,7 +11,7 @@ import { serverQueries } from '../shared/fleet/useNetworks.ts';
 import { signInTexts } from './texts.ts';
 
 interface Props {
-  /** Of the link that creates the first account; null to sign in. */
+  /** The code from the link that creates the first account; null to sign in. */
   readonly code: string | null;
   readonly onSignedIn: (session: Session) => void;
 }

@@ -5,7 +5,7 @@ import { Notice } from '../shared/parts/states.tsx';
 import { useSession } from '../shared/session/useSession.ts';
 import { signInTexts } from './texts.ts';
 
-/** `/sign-in` for those who need not sign in. */
+/** `/sign-in` for users who do not need to sign in. */
 export function SignedInPage() {
   const text = signInTexts.useText();
   const { data } = useSession();

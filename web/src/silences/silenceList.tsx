@@ -7,7 +7,7 @@ import { Coverage, SilenceButton } from '../shared/silences/silenceButton.tsx';
 import { silenceTexts } from '../shared/silences/texts.ts';
 import { type Silence, useSilences } from '../shared/silences/useSilences.ts';
 
-/** All silences. Accounts with limits see none, so they are not told that there are none. */
+/** Lists all silences. Accounts with limits cannot see silences, so the list does not tell them that there are none. */
 export function SilenceList() {
   const text = silenceTexts.useText();
   const { data, error } = useSilences();

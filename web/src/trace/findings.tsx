@@ -48,7 +48,7 @@ export function Findings({ trace }: { readonly trace: Trace }) {
   );
 }
 
-/** The last items of a list of findings: those of custom rules. Only with them is it known that there are none at all. */
+/** Appends the findings of custom rules to a list. Only after they are loaded can the list say that it is empty. */
 export function RuleFindings({ trace: { channel, txId, findings } }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
   const { data, error } = useRulesOfPeriod({ txId, channel: channel || undefined });

@@ -12,7 +12,7 @@ import { traceTexts } from './texts.ts';
 /** For sentences that no call proves. */
 const ENDING_SYMBOLS = { good: '✔', bad: '✘', calm: '–', unknown: '?' } as const;
 
-/** Of a longer list, only this many sentences are drawn at first. They are more than its panel shows without scrolling. */
+/** A longer list draws only this many sentences at first. They fill more than the visible part of the panel. */
 const FIRST = 50;
 
 const clientsOf = ({ participants, creator }: Trace): string[] =>

@@ -78,7 +78,7 @@ function useLateCauses(txId: string): void {
   }, [queries, txId]);
 }
 
-/** The records behind a trace; those of a file if the trace is from one. */
+/** Loads the records of a trace, from the file if the trace came from a file. */
 export function useRecords(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix'>, enabled: boolean) {
   const file = useContext(OpenedFile);
   const stored = useQuery<RecordList, ApiError>({
@@ -92,7 +92,7 @@ export function useRecords(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix'>
 }
 const IN_FILE = { status: 'success', isPending: false, isError: false, isSuccess: true, error: null } as const;
 
-/** What the applications report of the transaction; that of a file if the trace is from one. */
+/** Loads the applications' spans of the transaction, from the file if the trace came from a file. */
 export function useSpans(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix' | 'startedAt'>) {
   const file = useContext(OpenedFile);
   const stored = useQuery<SpanList, ApiError>({

@@ -70,7 +70,7 @@ export function TraceTabs({ trace, selected, onSelect, tab, onTab }: Props) {
               label: text('tabRecords', { count: trace.recordCount }),
               children: <Records trace={trace} selected={selected} onSelect={onSelect} />,
             },
-            // A file contains no metrics, and those of this FTL's nodes have nothing to do with it.
+            // A file contains no metrics, and the metrics of this FTL's nodes are unrelated to it.
             ...(file === null
               ? [{ key: 'metrics', label: text('tabMetrics'), children: <TraceMetrics trace={trace} /> }]
               : []),

@@ -6,7 +6,7 @@ import { trajectoryOptions } from './trajectoryOptions.ts';
 
 const palette = { hulls: ['#eeeeee'] } as unknown as Palette;
 
-test('what fades before its step has a value to return to', () => {
+test('gives each element that fades before its step a value to return to', () => {
   const { data, node, edge } = trajectoryOptions(graphModelOf(mvccConflict), palette);
   for (const [elements, options] of [
     [data?.nodes, node],

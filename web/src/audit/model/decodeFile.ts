@@ -19,7 +19,7 @@ function encodingOf(bytes: Uint8Array): string {
   }
 }
 
-/** Chinese characters are two bytes beyond ASCII each. European letters beyond ASCII mostly stand alone. */
+/** Each Chinese character is a pair of non-ASCII bytes. Non-ASCII bytes of European letters are mostly single. */
 function hasPairs(bytes: Uint8Array): boolean {
   const count = [0, 0];
   let run = 0;

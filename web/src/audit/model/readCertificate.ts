@@ -36,7 +36,7 @@ const SEQUENCE = 0x30;
 const VERSION = 0xa0;
 /** 2.5.4.3 */
 const COMMON_NAME = '85,4,3';
-/** Of the string types that are not UTF-8 or ASCII. */
+/** The encodings of the string types that are not UTF-8 or ASCII. */
 const ENCODINGS: Readonly<Record<number, string>> = { 0x14: 'windows-1252', 0x1e: 'utf-16be' };
 
 interface Element {

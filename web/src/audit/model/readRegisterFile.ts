@@ -19,7 +19,7 @@ export interface FileProblem {
     | 'headingsUnknown'
     | 'unclosed'
     | 'certificate';
-  /** What the file contains there, or the message of the parser. */
+  /** The offending text of the file, or the parser's message. */
   readonly found: string;
 }
 

@@ -7,7 +7,7 @@ export const REGISTER_KINDS = [
   'function',
 ] as const satisfies readonly RegisterKind[];
 
-/** What people call the kinds in their files, in lower case. */
+/** The words that users write for each kind in their files, in lower case. */
 const KIND_WORDS: Readonly<Record<RegisterKind, readonly string[]>> = {
   organization: ['organization', 'organisation', 'organizations', 'organisations', 'org', 'msp', '组织'],
   identity: [

@@ -13,14 +13,14 @@ const row = (kind: string, name: string, more: object = {}) =>
 const filter = (query: string) => readFilter(new URLSearchParams(query));
 const names = (rows: readonly { readonly name: string }[]) => rows.map(({ name }) => name).join(' ');
 
-test('what is unexpected comes first', () => {
+test('lists unexpected items first', () => {
   const rows = [row('identity', 'a'), row('identity', 'b'), row('chaincode', 'c', { isUnexpected: true })];
   expect(names(unregisteredRows(rows, filter('')))).toBe('c a b');
   expect(names(unregisteredRows(rows, filter('kind=identity&q=A')))).toBe('a');
   expect(names(unregisteredRows(rows, filter('kind=toString')))).toBe('c a b');
 });
 
-test('what is registered is listed by kind and name, and found by its note', () => {
+test('sorts registered items by kind and name, and finds them by their note', () => {
   const rows = [
     row('identity', 'b', { note: 'Ticket 7' }),
     row('identity', 'a', { lastSeenAt: null }),

@@ -35,7 +35,7 @@ const matches = ({ kind, text }: RegisterFilter) => {
     (kind === null || row.kind === kind) && `${row.name} ${row.note ?? ''}`.toLowerCase().includes(words);
 };
 
-/** What is unexpected comes first. */
+/** Unexpected items come first. */
 export function unregisteredRows(all: readonly Unregistered[], filter: RegisterFilter): Unregistered[] {
   return all
     .filter(matches(filter))

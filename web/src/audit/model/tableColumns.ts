@@ -71,7 +71,7 @@ export function tableWithoutHeadings(text: string): TableColumns | CsvRow {
   if (kindOfName(firstCells[0]!) === null && rows.length > 1) {
     return first;
   }
-  // An organisation that is there several times stands before the names of its members.
+  // If an organisation appears in several rows, it is the column before the names of its members.
   const organizations = firstCells.filter((cell) => kindOfName(cell) === 'organization');
   const isRepeated = new Set(organizations).size < organizations.length;
   return { columns: isRepeated ? ['msp', 'identity', 'note'] : ['name', 'note'], rows };

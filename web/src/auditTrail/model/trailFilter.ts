@@ -5,7 +5,7 @@ import { readTime } from '../../shared/model/timeZone.ts';
 import { chosenWindow } from '../../shared/range/pageRange.ts';
 import { readChoice } from '../../shared/range/rangeAddress.ts';
 
-/** The conditions in the page's URL: `?action=refused&by=ann&from=2026-09-01`. Times are those of the page's time zone. */
+/** Reads the filter from the page's URL: `?action=refused&by=ann&from=2026-09-01`. Times are in the page's time zone. */
 export function trailFilter(params: { get(name: string): string | null }, nowMillis = Date.now()): AuditTrailQuery {
   const action = AUDIT_ACTIONS.find((one) => one === params.get('action'));
   const by = params.get('by')?.trim().slice(0, 200) ?? '';

@@ -3,7 +3,7 @@ import { commitHashes } from './peerRows.ts';
 
 export type Contradiction = 'commitsDiffer' | 'hashesDiffer' | 'chainBroken';
 
-/** What the records about a block contradict each other in. Each must never happen in one network. */
+/** Returns the contradictions among the records of a block. None of them can occur in a single correct network. */
 export function contradictionsOf(
   block: Pick<Block, 'commits' | 'hashes'> & Partial<Pick<BlockDetails, 'previousHashMatches'>>,
 ): Contradiction[] {

@@ -37,7 +37,7 @@ test('peers come in the order of their commits, with where they had the block fr
   ]);
 });
 
-test('commit hashes are grouped, and unknown ones say nothing', () => {
+test('groups commit hashes, and ignores unknown hashes', () => {
   expect(commitHashes([commit('a', 1, 'x'), commit('b', 2, 'y'), commit('c', 3, 'y'), commit('d', 4)])).toEqual([
     ['y', ['b', 'c']],
     ['x', ['a']],

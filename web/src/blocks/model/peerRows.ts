@@ -15,7 +15,7 @@ export interface PeerRow {
   readonly commit: PeerCommit | null;
 }
 
-/** The peers in the order of their commits, then those without one. */
+/** The peers in the order of their commits, followed by the peers without a commit. */
 export function peerRows({
   commits,
   deliveries,

@@ -11,7 +11,7 @@ const txs = [
 const summary = (txId: string, index: number | null) =>
   ({ txId, type: null, code: 'VALID', state: 'valid', block: { number: 7, hash: null, index } }) as TraceSummary;
 
-test('transactions keep their places, and those without an ID have that of their place', () => {
+test('keeps transactions in their positions, and identifies a transaction without an ID by its position', () => {
   const rows = txRows({ number: 7, txs }, []);
   expect(rows.map(({ position, id, outcome }) => [position, id, outcome.state])).toEqual([
     [1, 'a', 'valid'],

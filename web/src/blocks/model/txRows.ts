@@ -51,7 +51,7 @@ export interface OutcomeCounts {
   readonly unknown: number;
 }
 
-/** The number of transactions by outcome; `unknown` are those without a validation code. */
+/** The number of transactions by outcome. `unknown` counts transactions without a validation code. */
 export function outcomeCounts({ txs, txCount }: Pick<Block, 'txs' | 'txCount'>): OutcomeCounts {
   const valid = txs.filter(({ code }) => code === 'VALID').length;
   const invalid = txs.filter(({ code }) => code !== null && code !== 'VALID').length;

@@ -53,7 +53,7 @@ export interface Participant {
   readonly msp: string | null;
   /** IDs of the identities that are shown as one participant: an organisation's clients, or all of it. `id` is then not an identity's ID. */
   readonly together: readonly string[];
-  /** Of a folded organisation. */
+  /** Present for a folded organisation. */
   readonly counts?: Counts;
 }
 

@@ -15,7 +15,7 @@ type HullOf = (msp: string, what: 'orderers' | '') => string | null;
 
 /** Pixels at zoom 1. The outermost boxes fit `PAGE_WIDTH`. */
 const OUTERMOST = 298;
-/** Of the highest and lowest boxes of the ring, from its middle. */
+/** The distance of the ring's highest and lowest boxes from its centre. */
 const INNERMOST = 165;
 const RING_HEIGHT = 280;
 const FOLDED_ROW = 56;
@@ -67,7 +67,7 @@ function ring(boxes: readonly Participant[]): Placed[] {
     const steps = Math.max(1, own.length - 1);
     const height = Math.max(RING_HEIGHT, steps * FOLDED_ROW);
     return own.map((participant, index) => {
-      // From -1 to 1. Two single boxes stand higher, so that their line passes the ordering service.
+      // From -1 to 1. Two single boxes are placed higher, so that their line passes the ordering service.
       const level = half === 1 ? -0.6 : (2 * centred(index, own.length)) / steps;
       const x = OUTERMOST * Math.sqrt(1 - level ** 2 * (1 - (INNERMOST / OUTERMOST) ** 2));
       return { participant, x: Math.round(side === 0 ? -x : x), y: Math.round((level * height) / 2), hull: null };

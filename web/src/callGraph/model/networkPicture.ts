@@ -20,7 +20,7 @@ export const MAX_LINES = 240;
 /** The parts of a call that do not change with its statistics. */
 export interface Way extends Pick<Call, 'key' | 'kind' | 'from' | 'to'> {
   readonly gossip: boolean;
-  /** Whether it stands for calls of all kinds in both directions. */
+  /** Whether the line represents calls of all kinds in both directions. */
   readonly isPair?: true;
   /** A text as long as its label, for which the routes leave space. */
   readonly sample: string;
@@ -138,7 +138,7 @@ export interface LineLook {
 }
 export interface NodeLook {
   readonly caption: string;
-  /** Of the calls within a folded organisation. */
+  /** The error level of the calls within a folded organisation. */
   readonly tone: ErrorTone;
   readonly quiet: boolean;
 }
@@ -149,7 +149,7 @@ export interface NetworkLooks {
   readonly nodes: ReadonlyMap<string, NodeLook>;
 }
 
-/** If there are more lines, only those with errors or under the pointer have labels. */
+/** If there are more lines, only lines with errors or under the pointer have labels. */
 const MAX_LABELS = 80;
 /** All pairs of six organisations and the ordering service. */
 const MAX_PAIR_LABELS = 21;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { policyWords } from './policy.ts';
 import { signatureWords } from './signaturePolicy.ts';
 
-test('policies that refer to others are put into words, with what a majority is', () => {
+test('describes policies that refer to other policies, and spells out the size of a majority', () => {
   expect(policyWords('MAJORITY Endorsement', 3)).toEqual({ key: 'majority', needed: 2, count: 3 });
   expect(policyWords('MAJORITY Endorsement', 4)).toMatchObject({ needed: 3 });
   expect(policyWords('ANY Endorsement', 3)).toEqual({ key: 'any' });

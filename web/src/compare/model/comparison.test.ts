@@ -27,7 +27,7 @@ test('a rejection is the first difference, not the time that it saved', () => {
   expect(firstDifference([validMissingPeer, rejected])).toBe('outcome');
 });
 
-test('what no record tells is no difference', () => {
+test('does not report an unknown value as a difference', () => {
   const unknown: Trace = { ...validMissingPeer, txId: 'ab', function: null, creator: null, endorsers: [] };
   expect(firstDifference([validMissingPeer, unknown])).toBeNull();
   expect(firstDifference([validMissingPeer, { ...unknown, function: 'Another' }])).toBe('called');

@@ -26,7 +26,7 @@ export function durationOf(trace: Pick<Trace, 'stages' | 'durationUs'>, stage: S
 export const calledOf = ({ chaincode, function: name }: Pick<Trace, 'chaincode' | 'function'>): string | null =>
   chaincode === null ? null : name === null ? chaincode : `${chaincode}.${name}`;
 
-/** What is compared, as text that is equal if nothing differs. */
+/** Returns a row's value as text, so that equal values give equal texts. */
 export function valueOf(trace: Trace, row: Exclude<RowName, StageName>): string {
   switch (row) {
     case 'channel':
@@ -60,7 +60,7 @@ export function differs(traces: readonly Trace[], row: RowName): boolean {
   return known.length > 1 && most - least >= MIN_DIFFERENCE_US && most >= FACTOR * least;
 }
 
-/** Of the function, the chaincode alone is not enough. */
+/** The function counts as unknown if only the chaincode is known. */
 const isKnown = (trace: Trace, row: Exclude<RowName, StageName>): boolean =>
   valueOf(trace, row) !== '' && (row !== 'called' || trace.function !== null);
 

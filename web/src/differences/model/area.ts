@@ -10,7 +10,7 @@ export interface Cell {
   readonly row: number;
 }
 
-/** What is compared with the rest: all matches of the search, the slowest of them, or an area of their heat map. */
+/** The transactions to compare with the rest: all matches of the search, the slowest matches, or an area of the heat map. */
 export type Selection = 'search' | 'slowest' | Required<Area>;
 
 export const SLOWEST_PERCENT = 5;

@@ -27,7 +27,7 @@ const trails = (oldestFirst: readonly Entry[], isCertain = true) =>
     ({ field, steps }) => `${field}: ${steps.map((step) => (step.kind === 'value' ? step.text : step.kind)).join(' ')}`,
   );
 
-test('the trail of a field has each value once, and none of a failed attempt', () => {
+test('lists each value of a field once, and leaves out the values of failed attempts', () => {
   const failed = version(3, 'Eve', { outcome: 'failed' });
   expect(trails([version(1, 'Ann'), version(2, 'Ann'), failed, version(4, 'Zoe')])).toEqual(['Owner: Ann Zoe']);
 });

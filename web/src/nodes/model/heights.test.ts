@@ -25,7 +25,7 @@ function read(heights: Readonly<Record<string, number>>, at: string): NodeHealth
 }
 const nothing = heightMeasure({ ledgers: [], channels: [] });
 
-test('the newer of what records and metrics tell, each channel for itself', () => {
+test('takes the newer height of records and metrics, separately for each channel', () => {
   const node = recorded('A/p', { a: 5, b: 5, c: 5 });
   const heights = nothing(node, read({ d: 0, b: 7, a: 4 }, BEFORE));
   expect(heights.map(({ channel, height, readAt }) => [channel, height, readAt])).toEqual([
@@ -36,11 +36,11 @@ test('the newer of what records and metrics tell, each channel for itself', () =
   ]);
 });
 
-test('of a ledger that was set back what was read after the last record counts', () => {
+test('uses the height that was read after the last record if a ledger was rolled back', () => {
   expect(nothing(recorded('A/p', { a: 5 }), read({ a: 0 }, AFTER))).toMatchObject([{ height: 0, readAt: AFTER }]);
 });
 
-test('what is not known is not there, and is no height of 0', () => {
+test('leaves out an unknown height instead of showing 0', () => {
   expect(nothing(undefined, undefined)).toEqual([]);
   expect(nothing(undefined, null)).toEqual([]);
   expect(nothing(recorded('A/p', {}), read({}, AFTER))).toEqual([]);

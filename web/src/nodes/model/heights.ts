@@ -20,7 +20,7 @@ export interface ChannelHeight {
 
 /** The known heights of all nodes, to compare one of them with. */
 export interface KnownHeights {
-  /** Who is behind according to records, as on every other page; undefined while loading. */
+  /** The peers that are behind according to records, as on every other page; undefined while loading. */
   readonly ledgers: readonly LedgerComparison[] | undefined;
   /** Heights from metrics; undefined while loading. */
   readonly channels: MonitoringState['channels'] | undefined;

@@ -6,7 +6,7 @@ const change = (until: string, problem: string | null = null) => ({
   change: { spec: 'gossip=debug:info', restores: 'info', until, by: 'operator', problem },
 });
 
-test('who changed it, for how long it holds, and what comes back', () => {
+test('says who changed the specification, how long it applies, and which specification is restored', () => {
   expect(changeWords(change('2026-11-21T00:30:04Z'), now)).toMatch(
     /^Changed by operator until \d\d:\d0 \(10 min left\)\. Then info is restored\.$/,
   );

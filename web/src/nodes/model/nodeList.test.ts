@@ -74,7 +74,7 @@ test('peers and orderers by organisation, of records and of operations services,
   expect(org3).toMatchObject({ alerts: [{ name: 'FtlOrganisationWithoutLeader' }], nodes: [{ alerts: [] }] });
 });
 
-test('the badge counts what is not silenced, and takes the gravest', () => {
+test('the badge counts the alerts that are not silenced, and shows the highest severity', () => {
   expect(alertCount([])).toEqual({ count: 0, gravest: null });
   const alerts = [alert({ silenced: true }), alert({ severity: 'info' }), alert({ severity: 'warning' })];
   expect(alertCount(alerts)).toEqual({ count: 2, gravest: 'warning' });

@@ -5,7 +5,7 @@ export interface Organization {
   readonly msp: string;
   /** Peers, then orderers, by name. */
   readonly nodes: readonly NetworkNode[];
-  /** The first to expire first, without those that were renewed. */
+  /** Sorted by expiry, without renewed certificates. */
   readonly certificates: readonly Certificate[];
   readonly expired: number;
   readonly soon: number;

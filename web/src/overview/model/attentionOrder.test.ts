@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { attentionOrder } from './attentionOrder.ts';
 
-test('findings come by severity and count, those that somebody acknowledged last', () => {
+test('sorts findings by severity and count, with acknowledged findings last', () => {
   const findings = [
     { code: 'outcome_unknown', severity: 'info', count: 30 },
     { code: 'endorsement_failed', severity: 'error', count: 9 },

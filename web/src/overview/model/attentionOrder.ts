@@ -3,7 +3,7 @@ import { gravestFirst } from '../../shared/model/outcome.ts';
 
 type Found = Pick<Statistics['findings'][number], 'code' | 'severity' | 'count'>;
 
-/** What somebody has looked at comes last, because a wall screen shows only the beginning of the list. */
+/** Acknowledged findings come last, because a wall screen shows only the beginning of the list. */
 export function attentionOrder<One extends Found>(findings: readonly One[], acknowledged: ReadonlySet<string>): One[] {
   // A kind may occur with several severities, but has one list.
   const kinds = Array.from(Map.groupBy(gravestFirst(findings), ({ code }) => code).values(), (all) => ({

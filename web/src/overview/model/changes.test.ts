@@ -10,7 +10,7 @@ test('the first leader of a channel and a re-elected one are not changes', () =>
   expect(leaderChanges(terms)).toEqual([term('a', 'o3', 3)]);
 });
 
-test('changes that would cover each other share a mark, and those of other times have none', () => {
+test('merges overlapping changes into one mark, and omits changes outside the time range', () => {
   const changes = [50, 10, 11, 100, -1].map((seconds) => ({ at: at(seconds), words: String(seconds), path: '/' }));
   const marks = marksOf(changes, { from: 0, to: 100_000 }, 3);
   expect(marks.map((mark) => [mark.place, mark.changes.map(({ words }) => words)])).toEqual([

@@ -11,7 +11,7 @@ interface Group {
 /** A deployment calls system chaincodes more often than a new application calls its own. */
 const isOfPlatform = ({ chaincode }: Group): boolean => chaincode === null || SYSTEM_CHAINCODES.has(chaincode);
 
-/** The most failures first. Of groups that failed equally often, the one with the fewest transactions fails most. */
+/** Sorts by failures, descending. In a tie, the group with fewer transactions comes first, because its failure rate is higher. */
 export const groupOrder = <One extends Group>(groups: readonly One[]): One[] =>
   groups.toSorted(
     (a, b) =>

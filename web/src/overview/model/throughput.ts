@@ -21,7 +21,7 @@ const MIN_BUCKET_SHARE = 0.25;
 const observedMs = ({ from, to }: TimeWindow, observed: TimeWindow): number =>
   Math.min(to, observed.to) - Math.max(from, observed.from);
 
-/** One column per bucket, also for those without transactions. */
+/** Returns one column per bucket, including buckets without transactions. */
 export function columnsOf(
   throughput: Statistics['throughput'],
   { from, to, bucketMs }: PageRange,

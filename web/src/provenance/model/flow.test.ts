@@ -54,7 +54,7 @@ test('provenance draws a transaction once, left of all that read from it, also i
   ]);
 });
 
-test('provenance leaves out what lies behind a closed step', () => {
+test('provenance leaves out the transactions behind a collapsed step', () => {
   expect(placesOf([step(5, 'sources', [3]), step(2, 'sources', [1])])).toEqual([
     [5, 0, 'open'],
     [3, -1, 'closed'],
@@ -74,6 +74,6 @@ function withEnds(direction: Direction): Provenance {
   return { ...known, links: [...known.links, { ...end, version: '3:0' }, { ...end, version: null }] };
 }
 
-test('provenance counts reads whose writer is unknown, but not those of absent keys or writes without readers', () => {
+test('provenance counts reads whose writer is unknown, but not reads of absent keys or writes without readers', () => {
   expect(flowOf(inBlock(5), [withEnds('sources'), withEnds('readers')]).unknownWriters).toBe(1);
 });

@@ -24,7 +24,7 @@ function summary(trace: Trace): TraceSummary {
 const rows = fixtures.map(summary);
 const [valid, failed, conflict] = rows as [TraceSummary, TraceSummary, TraceSummary];
 
-test('new rows wait for the reader, known ones change in place', () => {
+test('holds back new rows until the user asks for them, and updates known rows in place', () => {
   const known = { onScreen: new Set([rowKey(valid)]) };
   let state = receive(NO_LIVE, failed, known);
   state = receive(state, { ...valid, committed: 5 }, known);
@@ -37,7 +37,7 @@ test('new rows wait for the reader, known ones change in place', () => {
   expect(shownRows(admit(state), [valid, failed]).map(rowKey)).toEqual([conflict, failed, valid].map(rowKey));
 });
 
-test('a row that does not match any more stays where it is; one that waits does not come', () => {
+test('keeps a shown row that no longer matches, but drops a held-back row that no longer matches', () => {
   const known = { onScreen: new Set([rowKey(valid)]) };
   const waiting = receive(receive(NO_LIVE, valid, known), failed, known);
   const left = { ...known, isMatching: false };

@@ -1,6 +1,6 @@
 import type { TraceSummary } from '../../shared/api/types.ts';
 
-/** Those of several wanted transaction IDs that no row of the whole list has. A row may have only the beginning of its ID. */
+/** Returns the requested transaction IDs that match no row of the list. A row may have only a prefix of its ID. */
 export function missingIds(
   wanted: string | readonly string[] | undefined,
   rows: readonly Pick<TraceSummary, 'txId'>[],

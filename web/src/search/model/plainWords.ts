@@ -2,7 +2,7 @@ import { isLocalTime } from '../../../../base/timeZone.ts';
 import { parseQuery } from '../../shared/model/parseQuery.ts';
 import { withToken } from '../../shared/model/query.ts';
 
-/** What people write instead of filters, in English and Chinese. */
+/** Phrases that users write instead of filters, in English and Chinese. */
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\b(?:in the )?(?:last|past) hour\b|最近一小时/i, 'since:1h'],
   [/\b(?:in the )?(?:last|past) (?:day|24 hours)\b|最近一天/i, 'since:24h'],

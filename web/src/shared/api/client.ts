@@ -127,7 +127,7 @@ type AnalysisQuery = Readonly<Partial<Record<'channel' | 'from' | 'to' | 'strict
 const api = (): string => `${BASE_PATH}${networkAddress()}/api/v1`;
 
 export const paths = {
-  /** Those of the whole server, whatever network is shown. */
+  /** URLs of the whole server, regardless of the network that is shown. */
   version: () => `${BASE_PATH}/version`,
   session: () => `${BASE_PATH}/api/v1/session`,
   ownPassword: () => `${BASE_PATH}/api/v1/session/password`,
@@ -147,7 +147,7 @@ export const paths = {
   networkSearch: (text: string) => `${BASE_PATH}/api/v1/networks/search${search({ text })}`,
   health: () => `${BASE_PATH}${networkAddress()}/healthz`,
   traces: (query: TraceListQuery) => `${api()}/traces${search(query)}`,
-  /** The transaction that started first (`asc`) or last (`desc`). `from` excludes those without a start time. */
+  /** The transaction that started first (`asc`) or last (`desc`). `from` excludes transactions without a start time. */
   firstTrace: (order: 'asc' | 'desc', conditions: TraceListQuery = {}) =>
     paths.traces({ from: '1970-01-01T00:00:00.000Z', ...conditions, sort: 'startedAt', order, limit: 1 }),
   /** @param query `timeZone` is that of the file's name */

@@ -6,7 +6,7 @@ const USABLE_MS = 10_000;
 export function requestEarly(path: string): Promise<Response> {
   const response = fetch(path, { headers: { accept: 'application/json' } });
   const copy = response.then((one) => one.clone());
-  // Whoever takes the response handles the failure.
+  // The caller that takes the response handles the failure.
   copy.catch(() => {});
   responses.set(path, response);
   setTimeout(() => responses.delete(path), USABLE_MS);

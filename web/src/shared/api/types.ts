@@ -185,6 +185,6 @@ export type FollowUpList = z.infer<typeof FollowUpListSchema>;
 export type FollowUp = FollowUpList['items'][number];
 export type FollowUpState = FollowUp['state'];
 export type NewFollowUp = z.infer<typeof NewFollowUpSchema>;
-/** What a decision is about. */
+/** The subject of a decision. */
 export type Subject = FollowUp['subject'];
 export type OpenFindingList = z.infer<typeof OpenFindingListSchema>;

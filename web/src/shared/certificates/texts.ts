@@ -1,6 +1,6 @@
 import { definePageTexts } from '../i18n/pageTexts.ts';
 
-/** What is said of a certificate on any page. */
+/** The texts about certificates that all pages share. */
 export const certificateTexts = definePageTexts('certificate', {
   expiredDays: ['expired {count} days ago', '已过期 {count} 天', 'expired {count} day ago'],
   expiredToday: ['expired today', '今天已过期'],

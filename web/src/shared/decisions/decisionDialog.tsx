@@ -23,7 +23,7 @@ interface Props {
   readonly action: string;
   /** Undefined while loading. */
   readonly decider: FollowUpList['decider'] | undefined;
-  /** One of the further fields lacks its value. */
+  /** Whether one of the additional fields has no value yet. */
   readonly isIncomplete?: boolean;
   readonly isPending: boolean;
   readonly error: ApiError | null;

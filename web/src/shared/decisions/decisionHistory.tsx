@@ -12,7 +12,7 @@ interface Entry {
 
 interface Props<One extends Entry> {
   readonly entries: readonly One[];
-  /** What was decided. */
+  /** Renders the decision of an entry. */
   readonly what: (entry: One) => ReactNode;
 }
 

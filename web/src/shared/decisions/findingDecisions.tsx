@@ -16,7 +16,7 @@ interface Props {
   readonly trace: Pick<Trace, 'channel' | 'txId' | 'startedAt'>;
 }
 
-/** What people decided about a finding of a transaction. Renders nothing for a trace from a file, whose store may be another one. */
+/** The decisions about a transaction's finding. Renders nothing for a trace from a file, which may come from another store. */
 export function FindingDecisions({ code, trace }: Props) {
   const text = decisionTexts.useText();
   const isHere = useContext(AreLinked);

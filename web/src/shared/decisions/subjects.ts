@@ -21,7 +21,7 @@ export interface SubjectWords {
   readonly path: string;
 }
 
-/** What the texts of findings come from. */
+/** The data from which the texts of findings are built. */
 export interface Known {
   /** English titles by code. */
   readonly titles: ReadonlyMap<string, string>;

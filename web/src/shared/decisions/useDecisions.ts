@@ -62,7 +62,7 @@ export function useDecide<Decision, Result>(path: string) {
   const queries = useQueryClient();
   return useMutation<Result, ApiError, Decision>({
     mutationFn: (decision) => changeJson<Result>('POST', path, decision),
-    // Also after an error: somebody else may have decided.
+    // Reload even after an error, because someone else may have decided.
     onSettled: () =>
       Promise.all(['decisions', 'incidents', 'inbox'].map((key) => queries.invalidateQueries({ queryKey: [key] }))),
   });

@@ -3,7 +3,7 @@ import { type ApiError, getJson, paths } from '../api/client.ts';
 import type { ListedNetwork, NetworkList } from '../api/types.ts';
 import { networkAddress } from './networkAddress.ts';
 
-/** For queries about the whole server. Those about a network are kept apart from those about the others. */
+/** The cache for queries about the whole server. Each network has a separate cache for its own queries. */
 export const serverQueries = new QueryClient({
   defaultOptions: { queries: { retry: false, refetchOnWindowFocus: false } },
 });

@@ -7,7 +7,7 @@ const ROUTES = Array.from(
   ([, path = '']) => path,
 );
 
-test('each page belongs to an entry of the navigation, except those of accounts', () => {
+test('each page belongs to an entry of the navigation, except the account pages', () => {
   expect(ROUTES.filter((path) => sectionOf(path) === undefined)).toEqual(['/sign-in', '/account', '/accounts', '*']);
 });
 

@@ -80,7 +80,7 @@ function zonesOf(tag: string) {
   });
 }
 
-/** An address with a date means it in a certain zone, so the address names the zone, and whoever opens it sees the same. */
+/** Adds the time zone to a URL that has a date, so that everyone who opens the URL sees the same time range. */
 export function useZoneInAddress(): void {
   const { search } = useLocation();
   const put = usePutAddress();

@@ -15,7 +15,7 @@ export function drawingOrder(crossed: readonly (readonly number[])[]): number[] 
   change(crossed.flat(), 1);
   const order: number[] = [];
   while (waiting.size > 0) {
-    // Of lines that cross each other's labels, one must come first.
+    // If lines cross each other's labels in a cycle, one of them still has to be drawn first.
     const [next] = [...waiting].reduce((least, one) => (one[1] < least[1] ? one : least));
     waiting.delete(next);
     order.push(next);

@@ -45,7 +45,7 @@ const RATIOS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
 const LABEL_HEIGHT = 18;
 const LINE_HEIGHT = 15;
 const CLEARANCE = 8;
-/** Of a line or label that widens the graph, which makes all texts smaller. */
+/** The cost of a line or label that widens the graph, which makes all texts smaller. */
 const WIDENING_COST = 400;
 
 /**

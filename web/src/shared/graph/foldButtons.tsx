@@ -7,7 +7,7 @@ export interface Fold {
   readonly id: string;
   readonly name: string;
   readonly isOpen: boolean;
-  /** What it contains, such as `5 peers`. */
+  /** The contents of the box, such as `5 peers`. */
   readonly contents: string;
   /** The worst health in it; undefined if none is known. */
   readonly health?: NodeHealth['health'] | undefined;

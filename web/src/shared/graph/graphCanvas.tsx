@@ -26,7 +26,7 @@ declare global {
 
 /** Pixels below the drawing, so that the zoom buttons cover nothing. */
 const TOOLS_HEIGHT = 34;
-/** What remains of A4 between margins of 15 mm, and the empty margin of a drawing that need not be printed. Pixels. */
+/** In pixels: the width of A4 between margins of 15 mm, and a drawing's empty margin that need not be printed. */
 const [PAPER_WIDTH, PAPER_SLACK] = [680, 28];
 
 /** The hovered element. */

@@ -16,7 +16,7 @@ export const STILL = {
   zoomRange: [0.05, 2.5],
   padding: 14,
   background: 'transparent',
-  // Also from boxes and lines, because a large graph has little background.
+  // Dragging also starts on boxes and lines, because a large graph has little background.
   behaviors: [{ type: 'drag-canvas', enable: true }],
 } satisfies GraphOptions;
 

@@ -28,7 +28,7 @@ test('each count of an incident is a search that the search box understands', ()
   expect(filterOf('delayed')).toEqual({ incident: incident.id, 'not.state': ['lost', 'rejected'] });
 });
 
-test('times in a sentence of the server are shown in the zone of the page, and those in a quotation are not', () => {
+test('converts times in server messages to the time zone of the page, except inside quotations', () => {
   const text = { id: 'a', values: { cause: { id: 'b', values: { time: { time: FROM } } } } };
   showTimeZone('Asia/Shanghai');
   const sentence = localSentence('Down since 22:12:19.400. It wrote “deadline 22:12:20”.', null, text);

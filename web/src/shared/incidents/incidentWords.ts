@@ -61,7 +61,7 @@ const EFFECTS: readonly Effect[] = ['lost', 'rejected', 'invalid', 'delayed'];
 export const effectsOf = ({ transactions }: Pick<IncidentSummary, 'transactions'>): Effect[] =>
   EFFECTS.filter((effect) => transactions[effect] > 0);
 
-/** The search for the transactions that an incident affected, or for those with one effect. */
+/** The search for the transactions that an incident affected, optionally with one effect only. */
 export function affectedSearch(incident: Pick<IncidentSummary, 'id' | 'transactions'>, effect?: Effect): string {
   const all = withToken('', 'incident', incident.id);
   if (effect === undefined || effectsOf(incident).length === 1) {

@@ -126,7 +126,7 @@ interface LinesProps {
   readonly later: Side | null;
   readonly names: ReadonlyMap<string, string>;
   readonly isTrace: boolean;
-  /** Of the moment between the two sides. */
+  /** The label of the moment between the earlier and the later lines. */
   readonly label: string;
   readonly search: string;
   /** Null if the lines already have their context. */

@@ -4,7 +4,7 @@ import { type ApiError, getJson, paths } from '../api/client.ts';
 
 /** Without a time or a transaction, the end of the logs. */
 export interface LogSubject extends Readonly<Pick<LogQuery, 'at' | 'node' | 'txId' | 'channel'>> {
-  /** Of what started at that time. */
+  /** The end of the activity that started at that time. */
   readonly end?: string | null;
 }
 

@@ -40,7 +40,7 @@ const lines = [
   { name: 'other', points: [[2000, 1]] as [number, number | null][] },
 ];
 
-test('lines with different times stand over the same axis', () => {
+test('draws lines with different timestamps on the same axis', () => {
   expect(aligned(lines)).toEqual({
     times: [1000, 2000, 3000],
     values: [
@@ -52,7 +52,7 @@ test('lines with different times stand over the same axis', () => {
   expect(nearest([], 1)).toBeNull();
 });
 
-test('a chart says in a sentence what it shows', () => {
+test('describes a chart in one sentence', () => {
   const panel = { title: 'Block height', unit: 'blocks', lines } as const;
   expect(describe(panel)).toBe(
     'Block height: mychannel last 6 blocks, lowest 4 blocks, highest 6 blocks; other last 1 block, lowest 1 block, highest 1 block.',

@@ -2,7 +2,7 @@ import type { Template } from '#trace/texts/templates.ts';
 import { currentLanguage } from '../i18n/i18n.ts';
 import { translated } from './serverText.ts';
 
-/** All alerts of FTL. A title heads the alert's runbook, and stands in for a summary that the rule has only in English. */
+/** The titles of FTL's alerts. A title heads the alert's runbook, and replaces a summary that the rule has only in English. */
 export const ALERT_TITLES: Readonly<Record<string, Template>> = {
   FtlCertificateExpires30d: ['A certificate expires within 30 days', '证书将在 30 天内过期'],
   FtlCertificateExpires7d: ['A certificate expires within 7 days or has expired', '证书将在 7 天内过期，或已过期'],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { mvccConflict } from '../../../../test/kit/web/fixtures.ts';
 import { codeLook, outcomeOf, stateLook, TX_STATES } from './outcome.ts';
 
-test('each state has its own word, and is never told by its colour alone', () => {
+test('gives each state its own word, so that colour is never the only indicator', () => {
   expect(TX_STATES.map((state) => stateLook(state).label)).toEqual([
     'in progress',
     'valid',

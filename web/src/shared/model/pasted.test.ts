@@ -26,7 +26,7 @@ test.each([
   expect(meanings(text)).toEqual({ txIds: [ID], blockHash: ID });
 });
 
-test('an ID that is named as one is no hash', () => {
+test('does not treat a value labelled as an ID as a hash', () => {
   expect(meanings(`tx:${ID.toUpperCase()}`)).toEqual({ txIds: [ID] });
   expect(meanings(`tx:${ID} channel:a`)).toEqual({});
 });

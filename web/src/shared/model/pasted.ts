@@ -1,7 +1,7 @@
 import { POSSIBLE_TX_ID } from '../../../../trace/possibleTxId.ts';
 import { ALIASES, isCombinedSearch, tokenise } from './query.ts';
 
-/** What a text that somebody pasted or typed may mean. Several meanings can be possible. */
+/** The possible meanings of a pasted or typed text. */
 export interface Pasted {
   /** Complete transaction IDs. Alone, one may also be the hash of a block. */
   readonly txIds: readonly string[];

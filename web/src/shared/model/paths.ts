@@ -43,7 +43,7 @@ export const incidentPath = (id: string): string => `/incidents/${encodeURICompo
 /** An incident as a document to print. */
 export const incidentReportPath = (id: string): string => `/reports/incidents/${encodeURIComponent(id)}`;
 
-/** The keys on which transactions conflict. Without a time range, the page takes the one that was last chosen. */
+/** The keys on which transactions conflict. Without a time range, the page uses the last selected range. */
 export function conflictsPath(channel: string | null, range?: { readonly from: number; readonly to: number }): string {
   const params = new URLSearchParams({
     ...(channel !== null && { channel }),
@@ -68,7 +68,7 @@ export const ownAccountPath = (): string => '/account';
 /** All accounts, for administrators. */
 export const accountsPath = (): string => '/accounts';
 
-/** Who signed in and changed something, for administrators. */
+/** The audit trail, for administrators. */
 export const auditTrailPath = (): string => '/audit-trail';
 
 /** A transaction as a document to print; `-` replaces a missing channel. */
@@ -79,7 +79,7 @@ export function reportPath(channel: string, txId: string): string {
 /** For a trace from a file. */
 export const traceFilePath = (): string => '/trace-file';
 
-/** A time range as a document to print. The days are those of the time zone of the page, and both are included. */
+/** A printable report of a time range. Both days are inclusive, and in the page's time zone. */
 export function periodReportPath(range?: { readonly from: string; readonly to: string }): string {
   return `/reports/period${range === undefined ? '' : `?${new URLSearchParams({ ...range })}`}`;
 }
@@ -102,12 +102,12 @@ export const keyPath = (name: KeyName): string => `/keys/${keyAddress(name)}`;
 /** The history of a key as a document to print. */
 export const keyReportPath = (name: KeyName): string => `/reports/keys/${keyAddress(name)}`;
 
-/** The list of keys, or of those that begin with a prefix. */
+/** The list of keys, optionally limited to a prefix. */
 export function keysPath(among: Partial<Record<'channel' | 'namespace' | 'prefix', string>> = {}): string {
   const params = new URLSearchParams(among).toString();
   return params === '' ? '/keys' : `/keys?${params}`;
 }
 
-/** Where the values that a transaction read came from, and where those that it wrote went. */
+/** The origin of the values that a transaction read, and the readers of the values that it wrote. */
 export const provenancePath = (channel: string, txId: string): string =>
   `/provenance/${encodeURIComponent(channel)}/${encodeURIComponent(txId)}`;

@@ -23,7 +23,7 @@ const ENTRIES: Readonly<Record<string, { readonly title: Template; readonly deta
 export interface ProblemWords {
   readonly title: string;
   readonly detail: string | undefined;
-  /** What nodes and Prometheus say themselves is in English. */
+  /** Messages from nodes and Prometheus are always in English. */
   readonly detailLanguage: 'en' | undefined;
 }
 

@@ -21,7 +21,7 @@ export function serverText(english: string, translations?: { readonly 'zh-CN'?: 
 export const translated = (english: string, entry: Template | undefined): string =>
   currentLanguage() === 'zh' ? (entry?.[1] ?? english) : english;
 
-/** What the server says is wrong, within a sentence of the page; null if nothing is. */
+/** The server's description of a problem, for use inside a sentence; null if there is no problem. */
 export const problemText = (
   english: string | null | undefined,
   translations?: { readonly 'zh-CN'?: string | undefined },

@@ -30,7 +30,7 @@ export const isoOf = (millis: number): string => new Date(millis).toISOString();
 
 const two = (n: number) => String(n).padStart(2, '0');
 
-/** What clocks in the zone of the page show, as the UTC fields of a `Date`. */
+/** Returns the wall-clock time in the given zone, as the UTC fields of a `Date`. */
 function localDate(millis: number, zone: string): Date {
   const whole = Math.floor(millis);
   return new Date(whole + offsetOf(zone, whole));

@@ -66,7 +66,7 @@ export function ErrorNotice({ error: { problem }, onRetry, children }: ErrorNoti
   );
 }
 
-/** What the server says about parameters of a request. */
+/** Shows the server's notices about the parameters of a request. */
 export function ParameterIssues({ issues }: { readonly issues: NonNullable<ApiError['problem']['issues']> }) {
   return (
     <ul>

@@ -52,7 +52,7 @@ test('the automatic range fits the transactions of the last hour, also after an 
   expect(await minutesOf(86_400, 3000, 1)).toBe(60);
 });
 
-test('an own range comes from the URL; invalid ones are ignored', () => {
+test('reads a custom range from the URL, and ignores an invalid range', () => {
   const range = rangeOf(read('from=2026-10-01T00:00:00Z&to=2026-10-02T00:00:00Z'), null, NOW);
   expect([range.kind, range.bucketMs]).toEqual(['own', 1_800_000]);
   expect(readAgainst(new URLSearchParams(''), range)).toBe('day');

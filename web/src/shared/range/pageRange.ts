@@ -45,7 +45,7 @@ const WIDTHS = [
 /** A longer recording is shown only from a day before its end. */
 const LONGEST_RECORDING = 7 * DAY;
 
-/** What the URL says: `?range=15m`, or `?from=…&to=…`. */
+/** The time range in the URL: `?range=15m`, or `?from=…&to=…`. */
 export interface RangeChoice {
   readonly span: SpanKey | null;
   readonly own: TimeWindow | null;
@@ -72,7 +72,7 @@ export interface PageRange extends TimeWindow {
 export interface Recorded {
   readonly oldest: number;
   readonly newest: number;
-  /** Of the first one in the last hour; null if there is none. */
+  /** The start of the first transaction in the last hour; null if there is none. */
   readonly firstRecent: number | null;
 }
 

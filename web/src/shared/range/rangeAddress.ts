@@ -9,7 +9,7 @@ type Params = { get(name: string): string | null };
 /** From the page's URL: `?from=2026-09-01&to=2026-09-30`, both days included. Null without a valid period. */
 export function readPeriod(params: Params): TimeWindow | null {
   const [first, last] = [params.get('from') ?? '', params.get('to') ?? ''];
-  // Whoever types the later day first means the same days.
+  // Accept the two days in either order.
   return periodOf(first, last) ?? periodOf(last, first);
 }
 
@@ -34,7 +34,7 @@ export function readChoice(params: Params): RangeChoice {
   return end === null ? { span: span?.key ?? null, own: null } : { span: null, own: { from: end - ms, to: end } };
 }
 
-/** The parameters of a choice. Null for those that must be removed. */
+/** The URL parameters of a choice. A parameter that must be removed is null. */
 export const writeChoice = ({ span, own }: RangeChoice): Readonly<Record<string, string | null>> => ({
   range: span,
   from: own === null ? null : isoOf(own.from),

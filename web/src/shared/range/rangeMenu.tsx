@@ -12,7 +12,7 @@ import { useRecorded } from './useRecorded.ts';
 
 interface Props {
   readonly choice: PageChoice;
-  /** What no choice means on this page. */
+  /** The page's default time range. */
   readonly usual: Usual;
   /** For a page that can show only these ranges. */
   readonly only?: readonly SpanKey[];

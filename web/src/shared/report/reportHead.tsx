@@ -20,7 +20,7 @@ interface Props {
   /** The time range of the report, in milliseconds since 1970; null if unknown. */
   readonly from: number | null;
   readonly to: number | null;
-  /** More buttons beside the one that prints. */
+  /** More buttons beside the print button. */
   readonly tools?: ReactNode;
   readonly children?: ReactNode;
 }

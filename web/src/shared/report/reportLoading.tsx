@@ -2,7 +2,7 @@ import { Skeleton } from 'antd';
 import './report.css';
 import { reportPartsTexts } from './texts.ts';
 
-/** What is not loaded yet: grey bars on the screen, and a sentence on paper, where nobody can wait for the rest. */
+/** A placeholder for a part that is still loading: grey bars on the screen, and a sentence in print. */
 export function ReportLoading({ rows, className = '' }: { readonly rows: number; readonly className?: string }) {
   const text = reportPartsTexts.useText();
   return (

@@ -12,7 +12,7 @@ import { limitWords } from './limitWords.ts';
 import { sessionTexts } from './texts.ts';
 import { replaceSession, useSession } from './useSession.ts';
 
-/** Who is signed in, with the part of the networks that they see, and the way out. Nothing if nobody has to sign in. */
+/** Shows the signed-in user, their limits and a sign-out button. Renders nothing if sign-in is off. */
 export function AccountMenu({ isComparison }: { readonly isComparison: boolean }) {
   const text = sessionTexts.useText();
   const { data: session } = useSession();

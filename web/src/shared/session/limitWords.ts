@@ -4,11 +4,11 @@ import { sessionTexts } from './texts.ts';
 
 type Limits = Pick<Session, 'organizations' | 'channels' | 'networks'>;
 
-/** What somebody may see of one network; null for everything. */
+/** Describes a user's limits within one network; null if there are none. */
 export const networkLimits = ({ organizations, channels }: Omit<Limits, 'networks'>): string | null =>
   organizations === null && channels === null ? null : limitWords({ organizations, channels, networks: null });
 
-/** What somebody may see, such as `Org2MSP, channel trade`. */
+/** Describes a user's limits, such as `Org2MSP, channel trade`. */
 export function limitWords({ organizations, channels, networks }: Limits): string {
   const { text } = sessionTexts;
   const list = (names: readonly (string | null)[]): string =>

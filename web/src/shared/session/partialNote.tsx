@@ -1,7 +1,7 @@
 import { sessionTexts } from './texts.ts';
 import { useLimits } from './useSession.ts';
 
-/** Above totals: for a limited account they are not those of the whole network. */
+/** A note above totals. It tells a limited account that the totals do not cover the whole network. */
 export function PartialNote() {
   const text = sessionTexts.useText();
   const limits = useLimits();

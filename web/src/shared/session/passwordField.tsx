@@ -7,7 +7,7 @@ interface Props {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** For password managers: a new password, or the one that the person has. */
+  /** Tells password managers whether this is a new password or the current password. */
   readonly isNew?: boolean;
 }
 

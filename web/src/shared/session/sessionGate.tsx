@@ -44,7 +44,7 @@ export function SessionGate({ signIn, children }: Props) {
   return session?.role === null ? signIn(session, viewer !== null) : children;
 }
 
-/** Changes with whoever looks at the page, and with what they may see. */
+/** Returns a key that changes with the user and with the user's limits. */
 function viewerOf({ name, role, organizations, channels, networks }: Session): string {
   return JSON.stringify([name, role, organizations, channels, networks]);
 }

@@ -40,7 +40,7 @@ export function replaceSession(session: Session): void {
 /** Whether to offer decisions and changes of nodes. The server checks it anyway, so it is true until the role is known. */
 export const useMayOperate = (): boolean => useSession().data?.role !== 'reader';
 
-/** What this account may see of the network, such as `Org2MSP, channel trade`. Null for everything, and until it is known. */
+/** Describes this account's limits, such as `Org2MSP, channel trade`. Null if there are none, or while they are loading. */
 export function useLimits(): string | null {
   const { data } = useSession();
   return data === undefined ? null : networkLimits(data);

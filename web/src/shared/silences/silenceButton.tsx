@@ -12,7 +12,7 @@ import { SilenceDialog } from './silenceDialog.tsx';
 import { silenceTexts } from './texts.ts';
 import { type Silence, type SilenceEnd, useSilences } from './useSilences.ts';
 
-/** What a silence covers, and when. */
+/** Shows the scope and the period of a silence. */
 export function Coverage({ silence: { match, from, to } }: { readonly silence: Silence }) {
   const text = silenceTexts.useText();
   const rules = useRules(match.rule !== undefined).data?.items;

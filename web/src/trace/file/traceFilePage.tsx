@@ -16,7 +16,7 @@ import { type ReadTraceFile, readTraceFile, TraceFileError } from './readTraceFi
 import { fileTexts } from './texts.ts';
 import './file.css';
 
-/** `/trace-file`: a trace that somebody saved and sent. The URL's parameters are those of a trace. */
+/** `/trace-file`: a trace from a saved file. The URL takes the same parameters as a trace's page. */
 export function TraceFilePage() {
   const text = fileTexts.useText();
   const picked = usePickedFile();
@@ -92,7 +92,7 @@ function FromFile({ file, name }: { readonly file: ReadTraceFile; readonly name:
   const { trace, records, spans, hasLostCharacters } = file;
   const text = fileTexts.useText();
   const here = useTrace(trace.txId, trace.channel, false);
-  // Only then are its nodes, its channel and its block those that this FTL knows by these names.
+  // Only then do the file's names of nodes, channel and block refer to the same objects in this FTL.
   const known = here.data?.txId === trace.txId && here.data.block?.hash === trace.block?.hash;
   const opened = useMemo(() => ({ name, records, spans }), [name, records, spans]);
   return (

@@ -8,7 +8,7 @@ z.config({ jitless: true });
 /** The highest format that this page understands. */
 const FORMAT = 1;
 
-// Of enumerations that grow, such as the codes of findings, any text is accepted: a newer FTL may know more.
+// Enumerations that grow, such as the codes of findings, accept any text, because a newer FTL may have more values.
 const text = z.string().check(z.maxLength(1_000_000));
 const time = z.nullable(z.string().check(z.refine((value) => !Number.isNaN(Date.parse(value)))));
 const micros = z.nullable(z.number());
@@ -70,7 +70,7 @@ const spanList = z.looseObject({
   hidden: z.optional(ids),
 });
 
-/** What the page needs. Fields that earlier releases did not write have defaults. */
+/** The fields that the page needs. Fields that earlier releases did not write have defaults. */
 const trace = z.looseObject({
   format: z.optional(z.int().check(z.maximum(FORMAT))),
   channel: text,

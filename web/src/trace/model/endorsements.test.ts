@@ -16,7 +16,7 @@ const withParts = (state: Trace['state']): Trace => ({
   policy: { ...validMissingPeer.policy, parts },
 });
 
-test('the policy line by line; what may still arrive is not missing', () => {
+test('lists the policy line by line, and does not mark an endorsement as missing while it may still arrive', () => {
   expect(policyLines(withParts('invalid')).map(({ look, words }) => `${look} ${words}`)).toEqual([
     'unmet 2 of these:',
     'met Org1, peer',
@@ -29,7 +29,7 @@ test('the policy line by line; what may still arrive is not missing', () => {
   expect(policyLines(validMissingPeer)).toEqual([]);
 });
 
-test('what each endorser answered', () => {
+test('lists the response of each endorser', () => {
   const answers = answersOf(validMissingPeer);
   expect(answers.map(({ tone, words, isInBlock }) => [tone, words, isInBlock])).toEqual([
     ['good', '200', true],
@@ -39,7 +39,7 @@ test('what each endorser answered', () => {
   expect(failed).toMatchObject({ isInBlock: null, words: expect.stringMatching(/^500 chaincode response/) });
 });
 
-test('what differs between two results, and who had which value', () => {
+test('lists the differences between two results, with the value of each endorser', () => {
   const endorsementDifferences = [
     {
       type: 'write value mismatch',

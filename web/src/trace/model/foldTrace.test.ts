@@ -88,13 +88,16 @@ test.each([
   ['⚠ late +7 s', { ...withCommit(large(18), { delayUs: 7e6 }), ...finding('late_commit') }],
   ['‼ hash conflict', { ...large(18), ...finding('block_hash_diverges') }],
   ['? unknown', { ...large(18), commits: large(18).commits.filter(({ peer }) => peer !== PEER) }],
-])('a peer with the result "%s" (%#) is not folded with those that committed it as valid', (caption, trace) => {
-  expect(boxesOf(trace)).toEqual(
-    expect.arrayContaining([`peer2.big3: ${caption}`, '20 organisations: ✔ 93 peers: valid']),
-  );
-});
+])(
+  'does not fold a peer with the result "%s" (%#) with the peers that committed the transaction as valid',
+  (caption, trace) => {
+    expect(boxesOf(trace)).toEqual(
+      expect.arrayContaining([`peer2.big3: ${caption}`, '20 organisations: ✔ 93 peers: valid']),
+    );
+  },
+);
 
-test('many endorsers are one box, except one that failed, and not if their responses differ', () => {
+test('folds many endorsers into one box, unless an endorser failed or their responses differ', () => {
   const trace = large(12);
   const asked = trace.edges[1]!;
   const endorsements = Array.from({ length: 12 }, (_, org) => ({

@@ -41,7 +41,7 @@ export interface FoldedTrace {
   readonly groups: readonly Group[];
   /** Between boxes: one for all calls of a kind with the same result, with the number and the details of the first. */
   readonly edges: readonly Edge[];
-  /** The calls that an edge stands for, by its number. */
+  /** The calls that each edge represents, by the edge's number. */
   readonly calls: ReadonlyMap<number, readonly Edge[]>;
   /** The IDs of the boxes at the ends of a call. */
   readonly endsOf: (call: Edge) => { readonly from: string | null; readonly to: string };
@@ -189,7 +189,7 @@ function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTr
   const between = trace.edges
     .filter(({ redundant }) => redundant !== true)
     .map((call) => Object.assign({ call }, endsOf(call)))
-    // What happened within a box is in its caption. A gateway that asks itself is one node, and keeps its call.
+    // Calls within a box appear in its caption. A gateway that calls itself is one node, and keeps its call.
     .filter(({ call, from, to }) => (from !== to || call.from === call.to) && (from !== null || !isOfBlock(call)));
   const reachedBy = (point: Edge['point']) =>
     new Set(between.flatMap(({ call, to }) => (call.point === point ? to : [])));

@@ -17,7 +17,7 @@ test.each(fixtures)('$txId: a node a participant, an edge a hand-over', (trace) 
   expect(model.edges.map((edge) => edge.id)).toEqual(trace.edges.map((edge) => `edge-${edge.seq}`));
 });
 
-test('words on nodes and edges say what colours and dashes say', () => {
+test('labels nodes and edges with words that repeat the meaning of colours and dashes', () => {
   const model = graphModelOf(validMissingPeer);
   expect(model.nodes.map((node) => [node.name, node.caption].join(': ')).toSorted()).toEqual([
     'User1@org1: client',

@@ -18,9 +18,9 @@ export interface ModelNode extends Omit<GraphNode, 'column' | 'roles'> {
   readonly name: string;
   /** Second line of text: its role, or that it did nothing. */
   readonly caption: string;
-  /** Of a caption that says what peers did with the block. */
+  /** The colour of a caption that says what peers did with the block. */
   readonly tone?: ResultTone | undefined;
-  /** IDs of the participants that it stands for; `identity` is the first. */
+  /** IDs of the participants that the node represents; `identity` is the first. */
   readonly members: readonly string[];
   /** The group that a click unfolds. */
   readonly group?: string | undefined;

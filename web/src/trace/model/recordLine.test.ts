@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { recordLine } from './recordLine.ts';
 
-test('a record reads as who, where and what', () => {
+test('summarises a record as its writer, its location and its event', () => {
   expect(
     recordLine({
       record: {

@@ -1,6 +1,6 @@
 import { definePageTexts } from '../../shared/i18n/pageTexts.ts';
 
-/** What happened, step by step. `{{answer}}` and `{{took}}` are other texts of this file, or empty. */
+/** The sentences of a trace's steps. `{answer}` and `{took}` are other texts of this file, or empty. */
 export const sentenceTexts = definePageTexts('traceSentences', {
   unknownSender: ['an unknown sender', '未知发送者'],
   gateway: ['{from} sent the transaction to {to} as its gateway{answer}.', '{from} 将交易发送给其网关 {to}{answer}。'],

@@ -25,7 +25,7 @@ test('a valid transaction that one peer lacks and one peer hides', () => {
   );
 });
 
-test('a refused endorsement tells who refused, and that nothing was ordered', () => {
+test('names the peer that refused an endorsement, and says that nothing was ordered', () => {
   const told = sentencesOf(endorsementFailed);
   expect(told[1]).toMatchObject({
     seq: 2,

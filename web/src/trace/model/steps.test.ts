@@ -4,7 +4,7 @@ import { paceOf, reachedNodes, stepBeside, stepsOf } from './steps.ts';
 const at = (ms: number) => new Date(Date.UTC(2026, 0, 1) + ms).toISOString();
 const step = (seq: number, ms: number | null) => ({ seq, at: ms === null ? null : at(ms), respondedAt: null });
 
-test('copies of the block that a peer did not need are no steps', () => {
+test('does not count redundant copies of the block as steps', () => {
   const edges = [{ seq: 2 }, { seq: 1 }, { seq: 3, redundant: true }] as never[];
   expect(stepsOf({ edges }).map(({ seq }) => seq)).toEqual([1, 2]);
 });

@@ -80,7 +80,7 @@ test('the axis also covers the applications around the transaction, unless they 
   });
 });
 
-test('each bar says what happened, on the side of it where the words have room', () => {
+test('labels each bar on the side that has room for the text', () => {
   const bars = timelineOf(validMissingPeer).rows.flatMap((row) => row.bars);
   expect([3, 8].map((seq) => bars.find((bar) => bar.seq === seq))).toMatchObject([
     { words: '3 broadcast 3.8 ms', side: 'after' },

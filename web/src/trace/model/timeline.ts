@@ -24,7 +24,7 @@ export interface Wait {
   readonly from: number;
   readonly to: number;
   readonly label: string;
-  /** Of its label; null if the label is longer than the wait. */
+  /** The lane of its label; null if the label is longer than the wait. */
   readonly lane: number | null;
 }
 export interface Row {
@@ -51,7 +51,7 @@ export interface Timeline {
   readonly ticks: readonly Tick[];
   readonly folds: readonly Fold[];
   readonly durationUs: number;
-  /** What the axis covers. Earlier and later times are placed at its ends. */
+  /** The period that the axis covers. Earlier and later times are placed at its ends. */
   readonly period: Period;
   /** The time of the tick 0. */
   readonly origin: number;

@@ -11,7 +11,7 @@ import { useSpans } from '../traceQueries.ts';
 /** More would fill pages. */
 const MAX_SPANS = 50;
 
-/** What the applications report of the transaction. Nothing if they report nothing. */
+/** Shows the applications' spans of the transaction. Renders nothing if there are none. */
 export function Applications({ trace }: { readonly trace: Trace }) {
   const text = spanTexts.useText();
   const { data, error } = useSpans(trace);

@@ -4,7 +4,7 @@ import { microsOf } from '../../shared/model/time.ts';
 /** How far changes of the records behind a trace would be noticed. */
 export interface Protection {
   readonly records: number;
-  /** Records whose numbers and hashes continue those before them. Logs of Go nodes and blocks have none. */
+  /** The number of records that continue a hash chain. Records from Go nodes' logs and from blocks have no chain. */
   readonly chained: number;
   /** Nodes whose chained records are missing or altered in the time of the transaction. */
   readonly broken: readonly string[];

@@ -3,7 +3,7 @@ import type { Period } from '../model/timeline.ts';
 
 /** Times in microseconds since 1970. */
 export interface AxisRange {
-  /** What the axis covers. */
+  /** The period that the axis covers. */
   readonly period: Period;
   /** The time from which the axis counts. */
   readonly origin: number;

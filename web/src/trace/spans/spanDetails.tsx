@@ -10,7 +10,7 @@ import { spanTexts } from './texts.ts';
 
 interface Props {
   readonly node: SpanNode;
-  /** Whether the span names another transaction than the one that is shown. */
+  /** Whether the span names a transaction other than the displayed transaction. */
   readonly isOfOther: boolean;
 }
 

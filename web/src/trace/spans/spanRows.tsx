@@ -18,7 +18,7 @@ interface Props {
   readonly axis: Axis;
 }
 
-/** What the applications report of the transaction, as a tree of calls on the time axis. */
+/** Shows the applications' spans of the transaction as a tree of calls on the time axis. */
 export function SpanRows({ trace, spans, axis }: Props) {
   const text = spanTexts.useText();
   const { items, truncated, hidden } = spans;

@@ -19,7 +19,7 @@ const SUBJECT = { type: 'finding', code: 'mvcc_conflict', channel: 'mychannel', 
 const KIND = { type: 'finding_kind', code: 'mvcc_conflict' } as const;
 const UNTIL = Date.parse('2026-11-21T08:00:00.000Z') * 1000 + 5;
 
-test('a finding is covered by its own acknowledgement, or by one of its kind that goes as far', () => {
+test('covers a finding by its own acknowledgement, or by an acknowledgement of its kind that includes its time', () => {
   const ofKind = item(KIND, entry('Kim', '2026-11-21T08:00:00.000005Z'));
   expect(acknowledgementOf([], SUBJECT, 0)).toBeNull();
   expect(acknowledgementOf([ofKind], SUBJECT, UNTIL)?.by).toBe('Kim');
