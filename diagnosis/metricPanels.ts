@@ -164,7 +164,7 @@ export const CONTAINER_PANELS: readonly ContainerPanel[] = [
 
 /** Minimum window of rates and means, in seconds. */
 export const WINDOW_S = 60;
-/** Per panel, because the number of chaincodes is unlimited. */
+/** The maximum number of lines in a panel, because the number of chaincodes is unlimited. */
 export const MAX_LINES = 12;
 
 export function panelsOf(kind: 'peer' | 'orderer'): readonly Panel[] {

@@ -52,7 +52,7 @@ export const DeltasAdvice = z.object({
   key: z.string(),
   functions: z.array(Called),
   updates: z.int().describe('Transactions that read and wrote the key'),
-  saved: z.int().describe('Those of them that failed because of this key alone'),
+  saved: z.int().describe('The number of these transactions that failed because of this key alone'),
   value: z
     .enum(['counter', 'other', 'unknown'])
     .describe(
@@ -67,9 +67,11 @@ export const ReorderAdvice = z.object({
   conflicts: z.int().describe('Number of MVCC read conflicts'),
   saved: z
     .int()
-    .describe('Those that another order within their block avoids, while all valid transactions stay valid'),
+    .describe(
+      'The conflicts that a different order within their block would avoid, while all valid transactions stay valid',
+    ),
   first: Called.describe('In the most frequent case, the function that has to come first'),
-  second: Called.describe('The function that beat it'),
+  second: Called.describe('The function whose transaction won the conflict'),
   example: Example,
 });
 
@@ -78,7 +80,7 @@ export const SubmittedQueriesAdvice = z.object({
   channel: z.string(),
   chaincode: z.string(),
   function: z.string(),
-  transactions: z.int().describe('None of them writes anything'),
+  transactions: z.int().describe('Number of calls. None of them wrote anything'),
   conflicts: z.int(),
   latencyUs: z.int().nullable().describe('Mean time from the proposal to the commit'),
   endorseUs: z.int().nullable().describe('Mean time of the endorsement, which is all that a query needs'),
@@ -89,10 +91,10 @@ export const SlowEndorserAdvice = z.object({
   kind: z.literal('slow_endorser'),
   node: z.string(),
   compared: z.int().describe('Transactions that it endorsed together with other peers'),
-  slowest: z.int().describe('Those for which it took longest'),
+  slowest: z.int().describe('The transactions for which this peer was the slowest endorser'),
   medianUs: z.int(),
   othersUs: z.int().describe('Median of the slowest other endorser of the same transactions'),
-  savedUs: z.int().describe('Mean time that these transactions would save if it were as fast as that one'),
+  savedUs: z.int().describe('Mean time that these transactions would save if this peer were as fast as that endorser'),
   example: Example,
 });
 
@@ -110,7 +112,9 @@ export const IndexAdvice = z.object({
     .object({
       chaincode: z.string(),
       collection: z.string().nullable(),
-      transactions: z.int().describe('Those that ran it, among the newest 100 with a query that lacked an index'),
+      transactions: z
+        .int()
+        .describe('The transactions that ran the query, among the newest 100 with a query that lacked an index'),
       last: z.object({
         database: z.enum(['couchdb', 'peer']),
         returned: z.int(),

@@ -4,10 +4,10 @@ import type { KeyInChannel } from '#trace/keys/keySet.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
 export const CONFLICT_CODES = ['MVCC_READ_CONFLICT', 'PHANTOM_READ_CONFLICT'] as const;
-/** Each list has at most this many entries, those with the most conflicts. */
+/** Each list has at most this many entries. The entries with the most conflicts are kept. */
 export const MAX_GROUPS = 20;
 
-/** A write that made a read of a transaction out of date. */
+/** A write that made a transaction's read stale. */
 export interface WinningWrite extends KeyInChannel {
   /** Null if unknown. */
   readonly isInSameBlock: boolean | null;
@@ -23,16 +23,20 @@ export interface Conflict {
 
 const Counts = z.object({
   conflicts: z.int().describe('Transactions that failed'),
-  sameBlock: z.int().describe('Of these, those that lost only to transactions of their own block'),
-  earlierBlock: z.int().describe('Those that lost to a transaction of an earlier block. Of the rest, it is unknown'),
-  example: z.object({ channel: z.string(), txId: z.string() }).describe('The newest of them'),
+  sameBlock: z.int().describe('The failed transactions that lost only to transactions of their own block'),
+  earlierBlock: z
+    .int()
+    .describe(
+      'The failed transactions that lost to a transaction of an earlier block. For the rest, the block is unknown',
+    ),
+  example: z.object({ channel: z.string(), txId: z.string() }).describe('The newest failed transaction'),
 });
 const Called = z.object({ chaincode: z.string().nullable(), function: z.string().nullable() });
 const Place = z.object({ channel: z.string(), namespace: z.string() });
 
 export const ConflictAnalysis = z.object({
   analysed: z.int().describe('Number of conflicts that the lists are made of'),
-  withoutKey: z.int().describe('Of these, those for which no record shows the key. They are in none of the lists'),
+  withoutKey: z.int().describe('The conflicts for which no record shows the key. They are in none of the lists'),
   sameBlock: Counts.shape.sameBlock,
   earlierBlock: Counts.shape.earlierBlock,
   keyCount: z.int().describe('Number of different keys'),
@@ -116,7 +120,7 @@ function counted<Name extends object>({ name, members }: Group<Name>): Name & z.
   return { ...name, conflicts: members.length, ...byBlock(members), example: { channel, txId } };
 }
 
-/** One write of an earlier block decides, because no order within the block could have saved the transaction then. */
+/** A single write in an earlier block is decisive, because no order within the block could then have saved the transaction. */
 function byBlock(conflicts: readonly Conflict[]): Pick<ConflictAnalysis, 'sameBlock' | 'earlierBlock'> {
   const places = conflicts.map(({ writes }) => writes.map(({ isInSameBlock }) => isInSameBlock));
   return {

@@ -56,7 +56,7 @@ export function deltasAdvice(all: readonly OrderedTransaction[], stale: StaleRea
 export const isUpdate = ({ keys }: OrderedTransaction, key: string): boolean =>
   keys?.writes.get(key) === false && (keys.reads.get(key) ?? null) !== null;
 
-/** Whether values of one key differ only in numbers and times. What is binary, cut or masked cannot be compared. */
+/** Whether the values of one key differ only in numbers and times. Binary, truncated and masked values cannot be compared. */
 export function kindOfValue(values: readonly ContentValue[]): AdviceOf<'deltas'>['value'] {
   if (values.length < MIN_VALUES) {
     return 'unknown';

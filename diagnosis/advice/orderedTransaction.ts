@@ -3,7 +3,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 
 export const MVCC = 'MVCC_READ_CONFLICT';
 
-/** A key with its namespace, as one text. Names of chaincodes and collections contain neither `/` nor `$`. */
+/** A key with its namespace, as one string. Names of chaincodes and collections contain neither `/` nor `$`. */
 export const keyId = ({ namespace, collection, key }: KeyInChannel): string =>
   collection === undefined ? `${namespace}/${key}` : `${namespace}$${collection}/${key}`;
 export const isPrivate = (id: string): boolean => namespaceOf(id).includes('$');
@@ -16,7 +16,7 @@ export interface UsedKeys {
   readonly reads: ReadonlyMap<string, Position | null>;
   /** Key → whether the write deletes it. */
   readonly writes: ReadonlyMap<string, boolean>;
-  /** Namespaces in which it queried a range. */
+  /** The namespaces in which the transaction ran a range query. */
   readonly ranges: readonly string[];
 }
 
@@ -25,7 +25,7 @@ export interface Position {
   readonly index: number;
 }
 
-/** A transaction in a block. The rules take those of one channel, in the order of the ledger. */
+/** A transaction in a block. Each rule receives the transactions of one channel, in ledger order. */
 export interface OrderedTransaction extends Position {
   readonly summary: TraceSummary;
   /** Null if its block was not collected, or if the set is truncated or hidden. */
@@ -70,7 +70,7 @@ export const calledBy = ({ summary }: OrderedTransaction) => ({
   function: summary.function,
 });
 
-/** For each MVCC read conflict, the keys that one of these transactions had changed after it read them, with the last such writer. */
+/** For each MVCC read conflict, the keys that had changed since the transaction read them, each with its last writer. */
 export type StaleReads = ReadonlyMap<OrderedTransaction, ReadonlyMap<string, OrderedTransaction>>;
 
 export function staleReadsOf(transactions: readonly OrderedTransaction[]): StaleReads {

@@ -15,8 +15,9 @@ const MIN_SAVED = 3;
 const MIN_SAVED_SHARE = 0.05;
 
 /**
- * Counts the conflicts that another order within their block avoids. A transaction that reads a key has to come before all others that
- * write it, so a failed one can join the valid ones if that closes no cycle. The choice is greedy, so a better order may exist.
+ * Counts the conflicts that a different order within their block would avoid. A transaction that reads a key must come before all others
+ * that write it, so a failed transaction can join the valid ones if that creates no cycle. The choice is greedy, so a better order may
+ * exist.
  */
 export function reorderAdvice(all: readonly OrderedTransaction[], stale: StaleReads): AdviceResult<'reorder'> {
   if (!hasKeys(all)) {
@@ -59,7 +60,7 @@ export function reorderAdvice(all: readonly OrderedTransaction[], stale: StaleRe
   ];
 }
 
-/** Whether its reads were up to date at the start of its block. */
+/** Whether the transaction's reads were up to date at the start of its block. */
 function readCurrentState({ keys }: OrderedTransaction, writers: ReadonlyMap<string, OrderedTransaction>): boolean {
   return keys!.reads.entries().every(([key, version]) => {
     const writer = writers.get(key);
@@ -67,7 +68,7 @@ function readCurrentState({ keys }: OrderedTransaction, writers: ReadonlyMap<str
   });
 }
 
-/** Transactions of a block for which an order exists in which all are valid. A range counts as a read of its whole namespace. */
+/** A set of transactions of one block that can be ordered so that all are valid. A range query counts as a read of its whole namespace. */
 class BlockOrder {
   /** By key and by namespace. */
   readonly #writers = new Map<string, UsedKeys[]>();

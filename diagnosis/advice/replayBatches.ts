@@ -10,7 +10,10 @@ export interface Arrival {
   /** When the endorsers read its keys. */
   readonly readAt: number;
   readonly arrivedAt: number;
-  /** Null if it is invalid for another reason than a read conflict, or if its keys are unknown. It then only takes a place. */
+  /**
+   * Null if the transaction is invalid for a reason other than a read conflict, or if its keys are unknown. It then only takes up space in
+   * a block.
+   */
   readonly keys: UsedKeys | null;
 }
 

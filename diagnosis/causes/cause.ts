@@ -6,12 +6,12 @@ import type { Text } from '#trace/texts/text.ts';
 export interface Cause extends KnownCause {
   /** A headline without a full stop. */
   readonly title: Text;
-  /** The releases of Fabric that it concerns; null for all. */
+  /** The Fabric releases that the cause applies to; null for all. */
   readonly releases: Text | null;
-  /** It is a known defect of Fabric, which the node's release does not rule out. */
+  /** The cause is a known defect of Fabric, and the node's release does not rule it out. */
   readonly isDefect: boolean;
-  /** The kind of incident that it shows. Null if it concerns one request only, such as an error that a chaincode returned. */
+  /** The kind of incident that the message indicates. Null if it concerns only one request, such as an error that a chaincode returned. */
   readonly incident: IncidentKind | null;
-  /** What the message names: `address`, `chaincode`, `channel`, `msp`, `limit` … */
+  /** The values extracted from the message, such as `address`, `chaincode`, `channel`, `msp` and `limit`. */
   readonly values: Readonly<Record<string, string>>;
 }

@@ -23,7 +23,7 @@ it.each([
   expect(idsIn(log(path))).toEqual(ids);
 });
 
-it('does not offer an earlier warning as the cause of a crash that it does not know', () => {
+it('does not offer an earlier warning as the cause of an unrecognised crash', () => {
   const crash = entry('PANI', 'something new');
   const { errors, unexplained } = errorsIn([entry('WARN', 'too_many_pings'), crash].join('\n'));
   expect(unexplained).toBe(crash);

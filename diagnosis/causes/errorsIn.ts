@@ -6,20 +6,20 @@ import { TLS } from './subjects/tls.ts';
 /** An error in a text that somebody pasted. */
 export interface FoundError {
   readonly cause: Cause;
-  /** The part of the text that it is about; null for the whole text. */
+  /** The part of the text that contains the error; null for the whole text. */
   readonly line: string | null;
 }
 
 export interface FoundErrors {
   /** The most important first. */
   readonly errors: readonly FoundError[];
-  /** The last error of a log, if the catalogue does not know it. The others may then be beside the point. */
+  /** The last error of a log, if the catalogue does not know it. The other errors may then be irrelevant. */
   readonly unexplained: string | null;
 }
 
 const MAX_PARTS = 300;
 const MAX_ERRORS = 4;
-/** The layers of a program report one failure in about this many entries. */
+/** One failure is logged by several layers of a program, in up to about this many entries. */
 const SAME_FAILURE = 5;
 
 /** Finds the causes in one error, in an error with several details, or in a part of a node's log. */
@@ -35,7 +35,7 @@ export function errorsIn(written: string): FoundErrors {
   return { errors: errors.filter(isFirst).slice(0, MAX_ERRORS), unexplained };
 }
 
-/** Each peer's answer may have another cause. They are on lines of their own, or in the details of a gateway error. */
+/** Each peer's response may have a different cause. The responses are on separate lines, or in the details of a gateway error. */
 function inError(text: string): FoundErrors {
   const release = soleReleaseIn(text);
   const cause = findCause(text, release);
@@ -77,8 +77,8 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
 }
 
 /**
- * The latest error leads, unless it only says that a call failed and an earlier one can be the reason: a fault, a TLS error, or one of
- * the last lines.
+ * Puts the latest error first. If that error only says that a call failed, an earlier error that can be the reason comes first instead: a
+ * fault, a TLS error, or one of the last lines.
  */
 function reasonFirst(errors: readonly FoundError[], lastLines: readonly (string | null)[]): readonly FoundError[] {
   const reason = errors.find(
@@ -95,12 +95,12 @@ function explained({ text: line, release }: Omit<LogEntry, 'severity'>): FoundEr
   return cause === null ? [] : [{ cause, line }];
 }
 
-/** `printed` is an error of a script or an application among the entries. */
+/** `printed` is an error that a script or an application printed between the log entries. */
 type Severity = 'printed' | 'info' | 'warning' | 'error' | 'fatal' | 'exit';
 
 interface LogEntry {
   readonly severity: Severity;
-  /** With its continuation lines. */
+  /** The entry with its continuation lines. */
   text: string;
   readonly release?: string | undefined;
 }
@@ -114,20 +114,20 @@ const SEVERITIES: Readonly<Record<string, Severity>> = {
   fata: 'fatal',
   crit: 'fatal',
 };
-/** The last words of a Go program, also after a container's name or a timestamp. */
+/** The message with which a Go program exits. It may follow a container's name or a timestamp. */
 const EXIT = /^(?:(?:\S{1,100} {1,40}\| |\d{4}-\S{1,40} )(?=panic|fatal))?(?:panic|fatal error|Error): /;
 const PRINTED_ERROR = /^(?=\S).{0,200}?(?:error|exception|fail)/i;
 /** A node's banner, the output of `peer version`, an image's tag, or the words of a bug report. */
 const RELEASE =
   /(?:(?:^|\\n|\| |(?:peer|orderer): ) ?Version: |fabric-(?:peer|orderer):|\bFabric (?:[Vv]ersion:? )?)v?([1-3]\.\d{1,2}\.\d{1,2})(?![\w-])/gm;
 
-/** Undefined if the text names none or several. */
+/** The Fabric release that the text names. Undefined if it names none or several. */
 function soleReleaseIn(text: string): string | undefined {
   const [release, other] = new Set(text.matchAll(RELEASE).map(([, one]) => one));
   return other === undefined ? release : undefined;
 }
 
-/** An input field joins pasted lines. */
+/** Where a log entry begins. Pasting into an input field replaces line breaks with spaces. */
 const BEFORE_ENTRY = /\n| (?=\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} [A-Z]{3} (?:\[|[\da-f]{4,8} [A-Z]{4} ))/;
 const MAX_ENTRY = 8000;
 

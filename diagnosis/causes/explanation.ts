@@ -74,7 +74,7 @@ function explained({ cause: found, line }: FoundError): ExplainedCause {
 }
 
 const MAX_IDS = 10;
-/** Not the hash of a package (`basic_1.0:e27b…`) or an image. */
+/** A full transaction ID. Does not match the hash of a package (`basic_1.0:e27b…`) or of an image. */
 const FULL_ID = new RegExp(`(?<!(?<!tx_?id|transaction ?id)[:-])${POSSIBLE_TX_ID}`, 'gi');
 /** Peers log the first 8 characters. */
 const SHORT_ID = /(?<=\btx_?id[:= ]{1,3})[\da-f]{8}\b|(?<=\[)[\da-f]{8}(?=\])/gi;
@@ -96,7 +96,7 @@ export async function transactionsOf(store: Pick<TraceReader, 'traces'>, ids: re
   return ids
     .flatMap((id) => {
       const own = items.filter(({ txId }) => txId.startsWith(id));
-      // Beside the transaction itself, a trace with its shortened ID is another one.
+      // If the transaction itself is found, a trace that has only its shortened ID belongs to a different transaction.
       return own.length > 0 ? own : items.filter(({ txId, txIdPrefix }) => id.startsWith(txIdPrefix ?? txId));
     })
     .slice(0, MAX_IDS);

@@ -10,12 +10,12 @@ const vector = (path: string) => readFileSync(`test/vectors/broken-networks/${pa
 const namesIn = (words: string) => new Set(words.match(/\{\w+\}/g));
 
 describe('the catalogue of causes', () => {
-  it('finds each entry by its example', () => {
+  it('finds each entry from its example message', () => {
     expect(ENTRIES.map(([, { example }]) => findCause(example)?.id)).toEqual(ENTRIES.map(([id]) => id));
     expect(new Set(ENTRIES.map(([id]) => id)).size).toBe(ENTRIES.length);
   });
 
-  it('uses in both languages only values that every pattern of the entry gives', () => {
+  it('uses only placeholders that every pattern of the entry captures, in both languages', () => {
     for (const [id, { patterns, title, cause, remedy, details = [] }] of ENTRIES) {
       const uses = [
         ...[title, cause, remedy].map((words) => ({ words, from: patterns })),
@@ -61,7 +61,7 @@ describe('findCause', () => {
     expect(render(findCause(message)!.cause).en).toContain(words);
   });
 
-  it('prefers the innermost reason to the steps around it, and keeps what the message names', () => {
+  it('prefers the innermost error to the errors that wrap it, and extracts its values', () => {
     const cause = findCause(
       'Failed to send StepRequest to 2, because: connection error: desc = \\"transport: x509: certificate is valid for o2.example, o2, not o2-svc\\" channel=grain',
     );
@@ -71,13 +71,13 @@ describe('findCause', () => {
     );
   });
 
-  it('reads through colours, JSON escapes and wrapped lines', () => {
+  it('ignores colour codes, JSON escapes and line wrapping', () => {
     expect(findCause('\u001b[31mwrite unix @-\\u003e/run/docker.sock:\u001b[0m write:\n   broken pipe')?.id).toBe(
       'docker_engine_too_new',
     );
   });
 
-  it('does not take a connection error of the chaincode itself for one of the network', () => {
+  it('does not mistake a chaincode’s own connection error for a network error', () => {
     expect(findCause('chaincode response 500, dial tcp 10.0.0.1:80: connection refused')?.id).toBe('chaincode_error');
   });
 
@@ -102,7 +102,7 @@ it("knows each message in the manual's table of failures of FTL's orderer", () =
   expect(messages.filter((message) => findCause(message) === null)).toEqual([]);
 });
 
-it('does not take the last output of a crashed chaincode for the cause', () => {
+it('does not mistake the last output of a crashed chaincode for the cause', () => {
   const message =
     'error sending: chaincode stream terminated: container exited with 137 (out of memory):\nno such image';
   expect(findCause(message)).toMatchObject({ id: 'chaincode_stream_ended', values: { status: '137' } });
@@ -117,7 +117,7 @@ it.each(['proposal client identity expired', 'Error Code: 20 - Authentication fa
   },
 );
 
-it('allows only causes of the catalogue for messages that repeat a request', () => {
+it('lists only causes from the catalogue for messages that quote a request', () => {
   expect(ENTRIES.map(([id]) => id)).toEqual(expect.arrayContaining([...CAUSES_OF_REQUESTS]));
 });
 
@@ -151,7 +151,7 @@ it('prefers the step that failed to a phrase that ends many errors', () => {
   expect(findCause('POST failure of request: context deadline exceeded')?.id).toBe('sdk_ca_unreachable');
 });
 
-it('does not call the missing old lifecycle of Fabric 3 a missing file', () => {
+it('does not report Fabric 3’s missing legacy lifecycle as a missing file', () => {
   const message = 'could not launch chaincode lscc.syscc: open /var/chaincodes/lscc.syscc: no such file or directory';
   expect(findCause(message)?.id).toBe('legacy_lifecycle');
 });

@@ -24,7 +24,7 @@ const TEXTS = defineTexts('cause', {
 
 const MAX_REPETITIONS = 300;
 
-/** Limits `+` and `*`, because messages come from outside and may be made to slow a search down. */
+/** Bounds `+` and `*`, because messages are untrusted and may be crafted to slow down a match. */
 function bounded({ source }: RegExp): RegExp {
   const limits: Readonly<Values> = { '+': `{1,${MAX_REPETITIONS}}`, '*': `{0,${MAX_REPETITIONS}}` };
   return new RegExp(
@@ -33,7 +33,7 @@ function bounded({ source }: RegExp): RegExp {
   );
 }
 
-/** Values are words of the message, so a view that hides the message hides them too. */
+/** The values are quoted from the message, so a view that hides the message hides them too. */
 function writerOf(id: string, name: string, template: Template): Writer {
   const write = defineTexts(`cause.${id}`, { [name]: template })[name] as () => Text;
   const { id: textId } = write();
@@ -87,7 +87,7 @@ const CHAINCODE_ERROR = ENTRIES.find(({ id }) => id === 'chaincode_error') as Co
 /** An error that the peer returned to a chaincode, and that the chaincode passed on. */
 export const PEER_ERROR = /[A-Z] failed: transaction ID: /;
 
-/** What a peer can answer to a chaincode's call. */
+/** The causes of errors that a peer can return to a chaincode's call. */
 const PASSED_ON: ReadonlySet<string> = new Set([
   ...[CHAINCODE, COUCHDB, ENDORSEMENT, LIFECYCLE, PRIVATE_DATA].flatMap(({ entries }) => Object.keys(entries)),
   ...SUBJECTS.flatMap(({ entries }) => Object.keys(entries).filter((id) => PEER_ERROR.test(entries[id]!.example))),
@@ -101,11 +101,11 @@ export function hasForeignText(message: string): boolean {
   return isChaincodeText(text) || causesOfRequest(text) !== null;
 }
 
-/** Whether only a chaincode claims this fault. If the peer did return the error to it, the peer reports the fault itself. */
+/** Whether only a chaincode claims this fault. If the peer really returned the error to the chaincode, the peer logs the fault itself. */
 export const isHearsay = (message: string, { incident }: Cause): boolean =>
   incident !== null && incident !== 'misconfiguration' && isChaincodeText(plainMessage(message));
 
-/** A chaincode may return any words, and they say nothing about the network, unless it passes on an error of the peer. */
+/** A chaincode can return any text, which says nothing about the network unless it relays an error from the peer. */
 function possibleEntries(text: string): readonly Compiled[] {
   const ofRequest = causesOfRequest(text);
   const entries =
@@ -117,10 +117,10 @@ function possibleEntries(text: string): readonly Compiled[] {
   return entries.filter(({ id, isOfChaincode }) => isOfChaincode || (isPassedOn && PASSED_ON.has(id)));
 }
 
-/** What a chaincode printed while it ran, which may be any words too. FTL's peer appends it to the record of the exit. */
+/** The output that a chaincode printed while it ran, which can be any text. FTL's peer appends it to the record of the exit. */
 const LAST_OUTPUT = /(stream terminated: container exited with \w{1,12}(?: \(out of memory\))?: ).+/;
 
-/** What many kinds of messages name in the same words. An entry's own groups take precedence. */
+/** Values that many kinds of messages state in the same words. An entry's own groups take precedence. */
 const COMMON_VALUES = [
   /(?:dial tcp|ECONNREFUSED|remote_?addr(?:ess)?=) ?(?<address>[\w.[\]:-]+:\d+)/,
   /\bchannel(?:=|: | \[)(?<channel>[a-z][a-z\d.-]*)/,
@@ -133,8 +133,8 @@ interface Candidate {
 }
 
 /**
- * Compares two entries of one rank. Of two that read the same words, the one that knows more of their context wins. Otherwise the innermost
- * does, which ends last because Go wraps errors as `outer: inner`.
+ * Compares two entries of the same rank. If both match the same words, the entry that also matches their context wins. Otherwise the
+ * innermost error wins. It ends last, because Go wraps errors as `outer: inner`.
  */
 function beats(one: Candidate, other: Candidate): boolean {
   const overlaps = one.match.index < endOf(other.match) && other.match.index < endOf(one.match);
@@ -175,7 +175,7 @@ export const isSpecific = (cause: Cause): boolean =>
 /** Whether a cause only says that a step or a connection failed. */
 export const isVague = (cause: Cause): boolean => rankOf(cause) <= RANKS.indexOf('connection');
 
-/** How much a cause tells. Higher is more specific. */
+/** How informative a cause is. Higher is more specific. */
 export const rankOf = ({ id }: Pick<Cause, 'id'>): number => ENTRIES.find((entry) => entry.id === id)?.rank ?? 0;
 
 const endOf = (match: RegExpExecArray): number => match.index + match[0].length;

@@ -5,12 +5,12 @@ import { plainMessage } from './plainMessage.ts';
 
 const MAX_NEAREST = 3;
 const MIN_SHARED_WORDS = 2;
-/** The cosine of the two sets of words, each weighted by its rarity in the catalogue. */
+/** Similarity is the cosine of two sets of words, each word weighted by its rarity in the catalogue. */
 const MIN_SIMILARITY = 0.38;
-/** Enough of a word to equate `endorser` and `endorsement`. */
+/** Words are cut to this length, so that `endorser` and `endorsement` are equal. */
 const STEM_LENGTH = 6;
 const MAX_LINES = 300;
-/** Any error has them. */
+/** Words that occur in all kinds of errors, and are therefore ignored. */
 const FILLERS =
   /^(?:the|and|for|not|was|has|have|are|does|did|can|cannot|could|with|from|this|that|but|err|error|fail\w*|unable|exists?|found|exception|least|one|must|due|example|com)$/;
 const STACK_FRAME = /^\s+at |\.go:\d+/;
@@ -31,7 +31,7 @@ let index: ReturnType<typeof buildIndex> | undefined;
 
 function buildIndex() {
   const entries = SUBJECTS.flatMap((subject) => Object.entries(subject.entries))
-    // A resemblance is no reason to delete data or to blame a release.
+    // Similar wording is not enough to advise deleting data or to blame a release.
     .filter(([, { destroysData, defect }]) => destroysData === undefined && defect === undefined)
     .map(([id, { example, title, patterns }]) => ({
       id,
@@ -48,7 +48,7 @@ function buildIndex() {
   return { entries, weightOf };
 }
 
-/** The entries whose words are most like those of a line of an unknown error, the nearest first. They are not its cause. */
+/** The entries whose wording is most similar to a line of an unknown error, best match first. They are suggestions, not causes. */
 export function nearestCauses(text: string): Cause[] {
   const { entries, weightOf } = (index ??= buildIndex());
   const lines = text

@@ -1,4 +1,4 @@
-/** Of a longer message, the beginning and the end are read. */
+/** Only the beginning and the end of a longer message are read. */
 const MAX_LENGTH = 32_000;
 
 /** A colour code as a terminal gets it, escaped in JSON, or pasted without its first character. */

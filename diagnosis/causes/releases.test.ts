@@ -15,7 +15,7 @@ it.each([
   ['latest', /^If /],
   ['2.4.9', /^If /],
   ['2.5.10', /^The write-ahead log or the snapshots cannot be read/],
-])('judges a defect of 2.5.0 to 2.5.3 for the release %s', (release, words) => {
+])('reports a defect of 2.5.0 to 2.5.3 correctly for release %s', (release, words) => {
   expect(render(findCause(WAL, release)!.cause).en).toMatch(words);
 });
 
@@ -46,7 +46,7 @@ it('takes the release from a pasted text', () => {
 it.each([
   [['gossip/util.RandomUInt64', 'gossip/algo.pull'], 'gossip_random_panic'],
   [['core/other.Read', 'gossip/util.RandomUInt64'], 'go_runtime_error'],
-])('judges a crash in %j by its first function of Fabric', (names, id) => {
+])('identifies a crash in %j by the first Fabric function in its stack trace', (names, id) => {
   const stack = names.map((name) => `github.com/hyperledger/fabric/${name}(...)\n\t/a.go:1`).join('\n');
   expect(findCause(`panic: runtime error: index out of range [-1]\n\ngoroutine 1 [running]:\n${stack}`)?.id).toBe(id);
 });

@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 
-/** The releases of Go Fabric that have a defect, ascending. Those before 2.2 were not examined. */
+/** The releases of Go Fabric that have a defect, in ascending order. Releases before 2.2 were not examined. */
 export interface AffectedReleases {
   readonly affected: readonly (readonly [first: string, last: string])[];
   readonly fixedIn: readonly string[];
@@ -14,8 +14,8 @@ function ordinalOf(release: string): number {
 }
 
 /**
- * Null if the release does not decide it. One that is older than the defect does not: an orderer logs its release only after it has
- * opened its channels, so the log of a failed upgrade still shows the previous one.
+ * Null if the release does not settle the question. A release older than the defect does not settle it, because an orderer logs its release
+ * only after it has opened its channels. The log of a failed upgrade therefore still shows the previous release.
  */
 export function isAffected({ affected }: AffectedReleases, release = ''): boolean | null {
   const ordinal = ordinalOf(release);
@@ -45,7 +45,7 @@ const TEXTS = defineTexts('cause.defect', {
   ],
 });
 
-/** What can be said about a defect, given a release that does not rule it out. */
+/** The sentences about a defect, for a release that does not rule it out. */
 export function defectTexts(releases: AffectedReleases, release = '') {
   const fixed = { list: [...releases.fixedIn] };
   const affected = {

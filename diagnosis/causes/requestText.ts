@@ -1,6 +1,7 @@
 /**
- * Messages that repeat a part of a request, such as a chaincode name, a channel, an MSP ID or a key. A client can put any words there,
- * including those that seem to end the name. It cannot remove the node's words around it, so these decide which causes are possible.
+ * Messages that quote a part of a request, such as a chaincode name, a channel, an MSP ID or a key. A client can put any text there,
+ * including text that seems to end the name. It cannot remove the node's own words around the quotation, so those words decide which causes
+ * are possible.
  */
 const QUOTING: readonly (readonly [words: RegExp, ...causes: string[]])[] = [
   [/No metadata was found for chaincode |could not find chaincode with name /, 'chaincode_not_defined'],
@@ -36,7 +37,7 @@ const QUOTING: readonly (readonly [words: RegExp, ...causes: string[]])[] = [
 
 export const CAUSES_OF_REQUESTS: readonly string[] = QUOTING.flatMap(([, ...causes]) => causes);
 
-/** The IDs of the causes that a message may have; null if it repeats nothing of a request. */
+/** The IDs of the causes that a message may have; null if it does not quote a request. */
 export function causesOfRequest(text: string): readonly string[] | null {
   const found = QUOTING.filter(([words]) => words.test(text));
   return found.length === 0 ? null : found.flatMap(([, ...causes]) => causes);

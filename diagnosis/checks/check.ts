@@ -4,7 +4,7 @@ import type { Timeline } from '../signals/timeline.ts';
 import type { Hypothesis } from './hypothesis.ts';
 import type { Outage } from './nodes/outages.ts';
 
-/** What every check examines. */
+/** The input of every check. */
 export interface Signals {
   readonly timeline: Timeline;
   /** Sorted by start. */
@@ -13,5 +13,5 @@ export interface Signals {
   readonly harms: readonly Harm[];
 }
 
-/** Tests one possible cause. It knows no other check. */
+/** Tests one possible cause, independently of all other checks. */
 export type Check = (signals: Signals) => readonly Hypothesis[];

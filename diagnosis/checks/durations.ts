@@ -5,7 +5,7 @@ import { MINUTE, SECOND } from '../signals/time.ts';
 export const IN_FLIGHT_MS = 2 * SECOND;
 /** A working node takes at most this long for a step, such as a response or the opening of its channels. */
 export const BRIEF_MS = 3 * SECOND;
-/** Nodes notice one event up to this far apart, so a shorter absence proves nothing. */
+/** Nodes may notice the same event this far apart, so a shorter absence proves nothing. */
 export const APART_MS = 5 * SECOND;
 /** An election takes up to this long with Fabric's defaults. A longer wait for a leader or a block is a stall. */
 export const STALL_MS = 10 * SECOND;

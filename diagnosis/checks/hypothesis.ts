@@ -14,8 +14,9 @@ export interface Seen extends Omit<Observation, 'at'> {
 }
 
 /**
- * How well an incident explains a transaction. `by_cause`: its error has this cause. `by_node`: its error or delay is that of the node.
- * `by_time`: it failed or waited in the right stage and period. `late`: only the node's own copy of the ledger was late.
+ * How well an incident explains a transaction. `by_cause`: the transaction's error has this cause. `by_node`: its error or delay occurred
+ * at the incident's node. `by_time`: it failed or waited in the right stage and period. `late`: only the node's own copy of the ledger was
+ * late.
  */
 export const FITS = ['late', 'by_time', 'by_node', 'by_cause'] as const;
 export type Fit = (typeof FITS)[number];
@@ -24,42 +25,42 @@ export type Fit = (typeof FITS)[number];
 export interface Hypothesis
   extends Period,
     Pick<Incident, 'kind' | 'area' | 'severity' | 'channel' | 'nodes' | 'title' | 'cause' | 'remedy' | 'accusation'> {
-  /** The incident outlasts the period in which it disturbed the network, until this time. Null while it is open. */
+  /** The incident stays open until this time, although it stopped disturbing the network earlier. Null while it is open. */
   readonly openUntil?: number | null;
   readonly relapses?: number;
-  /** It stands for a series of faults of its nodes. */
+  /** The hypothesis represents a series of faults of its nodes. */
   readonly isRepetition?: true;
-  /** It looks like maintenance, so it is no error unless it cost a transaction. */
+  /** The fault looks like maintenance, so it is not an error unless it affected a transaction. */
   readonly mayBePlanned?: boolean;
   readonly evidence: readonly Seen[];
-  /** The harm that it was offered for. The hypotheses of one harm compete. */
+  /** The harm that this hypothesis explains. Hypotheses for the same harm compete. */
   readonly harm?: Harm;
-  /** Default: that of its nodes and its harm. */
+  /** Defaults to the place of the hypothesis' nodes and harm. */
   readonly place?: Incident['place'];
-  /** Of its place, until it has a harm. */
+  /** The chaincode for the incident's place, used while the hypothesis has no harm. */
   readonly chaincode?: string;
   /** The chaincode that could not be run, and the peers on which it failed. */
   readonly unavailable?: { readonly chaincode: string | null; readonly peers: readonly string[] };
-  /** Of the hypothesis for a harm: the kinds that are only its effects, at its time and place. */
+  /** For a hypothesis that explains a harm: the kinds of incidents that are only its effects if they have the same time and place. */
   readonly explains?: readonly IncidentKind[];
   /**
-   * It becomes part of the incidents that pass the test. `context` adds a sentence, and takes no harm. `failure` also rules out
-   * maintenance. `cause` also gives them its name and remedy.
+   * Merges this hypothesis into the incidents that pass the test. `context` only adds a sentence, and takes over no harm. `failure` also
+   * rules out maintenance. `cause` also gives those incidents its title and remedy.
    */
   readonly joins?: { readonly as: 'context' | 'failure' | 'cause'; readonly test: (other: Hypothesis) => boolean };
-  /** Evidence that does not fit it, and makes it a suspicion. */
+  /** Evidence that contradicts the hypothesis, which is then reported as suspected. */
   readonly against?: readonly Seen[];
-  /** The evidence fits it without deciding it, so it is told as a suspicion. This says what would decide it. */
+  /** Names the evidence that would confirm the hypothesis. If it is set, the hypothesis is reported as suspected. */
   readonly wouldTell?: Text;
-  /** Further nodes that report it or suffer from it. */
+  /** Other nodes that report the fault or are affected by it. */
   readonly affectedNodes?: readonly string[];
-  /** Tells it from other incidents of the kind that begin at the same time, such as the key of a storm. */
+  /** Distinguishes the incident from others of the same kind that begin at the same time, such as the key of a conflict storm. */
   readonly subject?: string;
-  /** Too short to be an incident unless it cost a transaction. */
+  /** The fault is too short to be an incident unless it affected a transaction. */
   readonly needsTransactions?: boolean;
-  /** It was reported only when a timer expired. It began at this time, or with an earlier transaction that it affected. */
+  /** The fault was reported only when a timer expired. It began at this time, or with an earlier transaction that it affected. */
   readonly waitingSince?: number;
-  /** How long after its end it may still affect transactions, if that is more than a few minutes. */
+  /** How long after its end the fault may still affect transactions, if that is more than a few minutes. */
   readonly reachMs?: number;
   readonly fit: (transaction: ReadTransaction) => Fit | null;
 }
@@ -74,7 +75,7 @@ export function bestFit(fits: readonly (Fit | null)[]): Fit | null {
 /** A crash loop absorbs thousands of outages, which would overflow the stack as nested calls. */
 const JOINED_FITS = new WeakMap<Hypothesis['fit'], readonly Hypothesis['fit'][]>();
 
-/** The incident with what another one would have had, which is only its consequence. */
+/** Merges a hypothesis that is only a consequence into the incident that caused it. */
 export function absorb(
   hypothesis: Hypothesis,
   consequence: Pick<Hypothesis, 'evidence' | 'fit' | 'nodes' | 'affectedNodes'>,
@@ -117,7 +118,7 @@ export function seenIn({
   };
 }
 
-/** The catalogue's words, or the message itself if the catalogue does not know it. */
+/** The catalogue's explanation, or the quoted message if the catalogue does not know it. */
 export const explained = (cause: Cause | null, { node, message }: Pick<Report, 'node' | 'message'>): Text =>
   cause?.cause ?? TEXTS.quote({ node: { node }, quote: { quote: message, by: node } });
 
@@ -129,6 +130,6 @@ export function nodeList(ids: readonly string[]): ListValue {
   return { list: count > 1 ? [...nodes.slice(0, MAX_NAMES - 1), TEXTS.others({ count })] : nodes };
 }
 
-/** Sorted, each once. */
+/** The IDs, sorted and without duplicates. */
 export const uniqueIds = (ids: Iterable<string | null>): string[] =>
   [...new Set(ids)].filter((id) => id !== null).toSorted();

@@ -9,12 +9,15 @@ type RunningFigures = Readonly<Record<string, RunningFigure | undefined>>;
 
 const BY_TEXT = new Map<string, RunningFigures>();
 
-/** Lets the horizon pass the start of an incident with these texts. If another value changes, all evidence is read. */
+/**
+ * Declares the running figures of some texts, which lets the horizon move past the start of an incident that uses them. If any other value
+ * changes, all evidence is read again.
+ */
 export function declareFigures(figures: RunningFigures, ...writers: readonly ((values: never) => Text)[]): void {
   for (const write of writers) {
     BY_TEXT.set(write({} as never).id, figures);
   }
 }
 
-/** By the name of the value. */
+/** The running figures of a text, by the name of the value. */
 export const runningFigures = (textId: string): RunningFigures => BY_TEXT.get(textId) ?? {};

@@ -6,7 +6,7 @@ import { expiredCertificatesInUse } from './certificateExpired.ts';
 import { reportedCertificates } from './certificateReported.ts';
 import type { NetworkFinding } from './networkFinding.ts';
 
-/** What the store knows of the network. */
+/** The store's knowledge of the network's certificates and nodes. */
 export interface NetworkEvidence {
   readonly certificates: readonly Certificate[];
   readonly nodes: readonly NodeSummary[];

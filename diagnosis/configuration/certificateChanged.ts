@@ -31,7 +31,7 @@ const TEXTS = defineTexts('certificateChanged', {
   otherIssuer: ['The issuer is different: {issuer} instead of {former}.', '颁发者不同：由 {former} 变为 {issuer}。'],
 });
 
-/** One finding for each remarkable change, and one for all plain renewals of a certificate. */
+/** Returns one finding for each notable change, and one finding for all ordinary renewals of a certificate. */
 export function certificateChanges(certificates: readonly Certificate[]): NetworkFinding[] {
   return [...Map.groupBy(certificates, holderOf).values()].flatMap(changesOf);
 }
@@ -70,7 +70,9 @@ function changesOf(certificates: readonly Certificate[]): NetworkFinding[] {
   return [...others.map((change) => findingOf(change, 1)), ...(last ? [findingOf(last, renewals.length)] : [])];
 }
 
-/** Several TLS certificates with one name in a block mean that servers share the name. Another certificate is then not a change. */
+/**
+ * Several TLS certificates with the same name in one block mean that servers share the name. A different certificate is then not a change.
+ */
 const haveSharedName = (certificates: readonly Certificate[]) =>
   new Set(certificates.map(({ seenAt }) => seenAt)).size < certificates.length;
 
@@ -133,5 +135,5 @@ function issuerSentence(previous: Certificate, next: Certificate): Text {
       });
 }
 
-/** The common name in a name such as `CN=ca.org1.example.com,O=org1.example.com`, or all of it without one. */
+/** Extracts the common name from a name such as `CN=ca.org1.example.com,O=org1.example.com`. Returns the whole name if it has none. */
 const commonNameOf = (name: string): string => /(?:^|,)CN=((?:\\.|[^,\\])*)/.exec(name)?.[1] ?? name;

@@ -10,7 +10,7 @@ const TEXTS = defineTexts('certificateReported', {
   ],
 });
 
-/** Only logs show the certificates for TLS, and those of networks without collected blocks. */
+/** Only logs show TLS certificates, and the certificates of networks whose blocks are not collected. */
 export function reportedCertificates(nodes: readonly NodeSummary[]): NetworkFinding[] {
   return nodes.flatMap(({ id, msp, starts, events }) => {
     const reports = events.filter(

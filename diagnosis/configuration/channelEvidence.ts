@@ -14,7 +14,7 @@ const TEXTS = defineTexts('configCheck', {
   ],
 });
 
-/** What the checks of the configuration know of one channel. */
+/** The data about one channel that the configuration checks use. */
 export interface ChannelEvidence {
   readonly channel: string;
   readonly history: ChannelHistory;
@@ -24,7 +24,10 @@ export interface ChannelEvidence {
   readonly now: number;
 }
 
-/** A later block that was not collected may have changed the configuration. */
+/**
+ * Names the configuration block that a finding is based on, because a later block that was not collected may have changed the
+ * configuration.
+ */
 export const basisOf = ({ block }: FromBlock<ChannelConfig>): Text => TEXTS.basis({ block });
 
 /** The newest collected definition of each chaincode. */
@@ -47,7 +50,7 @@ interface Checked {
   readonly since: string;
 }
 
-/** A finding that lasts until the configuration changes, so it has no last time. */
+/** Builds a finding that lasts until the configuration changes, and therefore has no `lastSeenAt`. */
 export function checkFinding(code: NetworkFindingCode, channel: string, checked: Checked): NetworkFinding {
   const { severity, sentences, subject = channel, key = [], organizations = [], identities = [], since } = checked;
   return {

@@ -3,13 +3,13 @@ import type { Severity } from '#trace/findings/rule.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { NetworkFindingCode } from './codes.ts';
 
-/** Something remarkable about the network that does not concern one transaction alone. */
+/** A notable fact about the network that does not concern just one transaction. */
 export interface NetworkFinding {
   /** Stays the same as long as the finding is about the same thing. */
   readonly id: string;
   readonly code: NetworkFindingCode;
   readonly severity: Severity;
-  /** For users who do not read logs. */
+  /** The message, written for users who do not read logs. */
   readonly text: Text;
   /** What the finding is about, such as an identity ID or an address. */
   readonly subject: string;

@@ -62,11 +62,11 @@ export function unsatisfiablePolicies(evidence: ChannelEvidence): NetworkFinding
 interface Policy {
   readonly rule: PolicyRule;
   readonly expression: string;
-  /** Organisations without the sub-policy that it refers to. */
+  /** The organisations that lack the sub-policy to which the policy refers. */
   readonly lacking: readonly string[];
 }
 
-/** Null if the records do not contain it. */
+/** The chaincode's endorsement policy. Null if the records do not contain it. */
 function policyOf({ rule, reference, expression }: ChaincodeDefinition, config: ChannelConfig): Policy | null {
   if (rule !== undefined) {
     return { rule, expression, lacking: [] };
@@ -97,7 +97,7 @@ const canSatisfy = (rule: PolicyRule, isPossible: (principal: string) => boolean
     ? isPossible(rule.principal)
     : rule.rules.filter((part) => canSatisfy(part, isPossible)).length >= rule.n;
 
-/** Why nobody can sign as the principal; null if somebody may. */
+/** Why no identity can sign as the principal; null if one may be able to. */
 function obstacleTo(principal: string, config: ChannelConfig, { channel, nodes }: ChannelEvidence): Text | null {
   const named = roleOf(principal);
   if (named === null) {
@@ -106,7 +106,7 @@ function obstacleTo(principal: string, config: ChannelConfig, { channel, nodes }
   const { msp, role } = named;
   const organization = config.organizations.find((one) => one.msp === msp);
   if (organization === undefined) {
-    // A block that was not collected may have added it.
+    // A block that was not collected may have added the organisation.
     const hasJoined = nodes.some((node) => node.msp === msp && node.channels.some((one) => one.channel === channel));
     return hasJoined ? null : TEXTS.notMember({ msp });
   }

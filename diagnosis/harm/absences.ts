@@ -21,10 +21,16 @@ const TEXTS = defineTexts('incident.absence', {
   ],
 });
 
-/** Both roles must be this common. Clients that pause leave their peers endorsing, and clients may avoid a peer without harm. */
+/**
+ * An organisation must have at least this share both as creator and as endorser. When its clients pause, its peers keep endorsing, and
+ * clients may avoid a peer without any harm.
+ */
 const MIN_SHARE = 0.1;
 
-/** Organisations that dropped out while others worked. Their clients' failures leave no record, but blocks alone show this. */
+/**
+ * Finds organisations that disappeared from the blocks while others kept working. Their clients' failures leave no record, but the blocks
+ * alone show the absence.
+ */
 export const absencesOf = (timeline: Timeline): Hypothesis[] =>
   timeline.channels.flatMap((channel) =>
     timeline.evidence.traffic.history(channel).flatMap((all) => {
@@ -67,7 +73,7 @@ function absenceOf(
         normal?.pairs.has(pairOf(starter, organization)) === true ? count : 0,
       ),
     );
-  // Transactions that need no other organisation say nothing, nor do those of clients that never ask this one.
+  // Transactions that need no other organisation are not evidence, nor are those of clients that never ask this organisation.
   const missed = slots
     .slice(first, end)
     .map(({ measured }) => Math.min(ofPartners(measured), sum([...measured.endorsers.values()])))

@@ -30,7 +30,7 @@ function extentOf(harm: Harm): (Text | null)[] {
     const usual = Math.round((100 * (normal.outcomes.get(outcome) ?? 0)) / normal.calls);
     const values = { share: wholePercent(share), place };
     return [
-      // If the very first calls failed, the time before is no measure.
+      // If the very first calls failed, the time before the harm is not a usable baseline.
       usual < values.share ? HARM.failed({ ...values, usual }) : HARM.failedWithoutNormal(values),
       effect === 'invalid' ? HARM.code({ code: outcome }) : null,
     ];
@@ -38,7 +38,7 @@ function extentOf(harm: Harm): (Text | null)[] {
   const { stage } = harm.place;
   const own = located.filter((one) => one.stage === harm.step);
   const isInStage = harm.step !== null && own.length >= located.length / 2;
-  // Medians of different calls could make a stage longer than the whole.
+  // Medians taken over different calls could make one stage longer than the whole call.
   const typical = isInStage && own.length > 0 ? own.map(({ transaction }) => transaction) : transactions;
   const usualMs = median(typical.map(({ summary }) => usualDuration(summary, normal) ?? 0));
   const usual = durationValue(usualMs);
@@ -63,7 +63,7 @@ function extentOf(harm: Harm): (Text | null)[] {
   ];
 }
 
-/** As a key, a function is hidden from other organisations. */
+/** The function is passed as a key value, which hides it from other organisations. */
 function functionText({ place: { chaincode, nodes }, transactions, ...harm }: Harm): Text | null {
   if (chaincode === null) {
     return null;
@@ -80,7 +80,7 @@ function functionText({ place: { chaincode, nodes }, transactions, ...harm }: Ha
   return nodes.length === 0 ? HARM.unnamedFunction({ chaincode }) : null;
 }
 
-/** Such as a nightly batch: functions without a normal of their own take long everywhere, and hold up no other calls. */
+/** Detects work such as a nightly batch: functions without a baseline that take long everywhere and delay no other calls. */
 const isNewWork = ({ effect, place, transactions, normal: { fastest } }: Harm): boolean =>
   effect === 'slow' &&
   place.stage === 'endorse' &&
@@ -123,13 +123,13 @@ function commonErrors({ channel, transactions }: Harm): Parameters<typeof seenIn
   return [...alike.values()].toSorted((a, b) => b.length - a.length)[0]?.slice(0, MIN_COMPARED) ?? [];
 }
 
-/** The words belong to the caller. Without an author, they are hidden from all accounts that are limited to organisations. */
+/** The error belongs to the caller. If the caller is unknown, it is hidden from all accounts that are limited to organisations. */
 const errorText = ({ message, node, starter }: Parameters<typeof seenIn>[0]): Text =>
   HARM.error({ quote: { quote: message, ...(starter === mspIdOf(node) && { by: node }) } });
 
 type Offer = Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy'> & Partial<Hypothesis>;
 
-/** A cause for a harm. Period, place, transactions and the comparison with normal are those of the harm. */
+/** Builds a hypothesis for a harm. Its period, place, transactions and comparison with the baseline come from the harm. */
 export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
   const { channel, from, to, place, outcome, effect } = harm;
   const own = new Set(harm.transactions);
@@ -147,7 +147,7 @@ export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
     nodes: place.nodes,
     from,
     to,
-    // The incident stays the same when its cause is found.
+    // The incident keeps its identity when its cause is found.
     subject: `${channel} ${outcome} ${harm.transactions[0]!.summary.txId.slice(0, 8)}`,
     fit: (transaction) => (own.has(transaction) ? 'by_node' : null),
     ...offer,
@@ -175,11 +175,11 @@ export const unexplained = (harm: Harm): Hypothesis =>
     remedy: HARM.remedy({ time: timeValue(harm.from) }),
   });
 
-/** The calls a second in each slot shortly before a time. */
+/** The calls per second in each slot shortly before a time. */
 export const ratesBefore = ({ evidence }: Timeline, channel: string, at: number): number[] =>
   evidence.traffic.rates({ channel, chaincode: null }, at - 3 * MINUTE, at - SLOT_MS);
 
-/** Says so if clearly fewer calls were made than in nearly all the time before. */
+/** Returns a sentence if clearly fewer calls were made than in nearly all of the preceding time. */
 export function missingTraffic(timeline: Timeline, hypothesis: Hypothesis): Text | null {
   const { channel, from, severity } = hypothesis;
   const { traffic, isBehind } = timeline.evidence;

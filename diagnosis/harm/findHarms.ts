@@ -11,18 +11,18 @@ import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, split
 import { commonValues, median } from './statistics.ts';
 import { type Call, SLOT_MS } from './traffic.ts';
 
-/** The logarithm of how much more likely a fault must make the calls than a healthy network does. */
+/** The minimum log-likelihood ratio of a fault against a healthy network, given the observed calls. */
 export const MIN_EVIDENCE = 9;
-/** Harm has ended after this time and this many calls without it. Without calls, it ends after the longer time. */
+/** A harm has ended after this time and this many unharmed calls. Without any calls, it ends after the longer time. */
 const QUIET_MS = 20 * SECOND;
 const QUIET_CALLS = 10;
 const IDLE_MS = 15 * MINUTE;
-/** One pause of a busy machine ends the calls that it held up at one moment. */
+/** A single pause of a busy machine releases all delayed calls at the same moment, so several moments are required. */
 const MIN_MOMENTS = 4;
-/** So many calls that failed or waited for seconds are more than a hiccup. */
+/** This many calls that failed or waited for seconds are more than a brief glitch. */
 const MANY_CALLS = 100;
 
-/** The steady share of an outcome that hardly occurs. */
+/** The baseline share of an outcome that hardly ever occurs. */
 const RARE = 0.02;
 
 /** What harmed clients, whatever the cause. @param transactions sorted by start */
@@ -63,8 +63,8 @@ const isQuiet = ({ evidence }: Timeline, { at, endedAt, summary }: ReadTransacti
   (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS && evidence.traffic.count(summary, at, until) >= QUIET_CALLS);
 
 /**
- * The runs in which an outcome exceeds its steady share, by Page's cumulative sum: each such call adds evidence, and each other call takes
- * some away. A run lasts from the last zero to the maximum.
+ * Finds the runs in which an outcome exceeds its baseline share, using Page's cumulative sum (CUSUM). Each call with the outcome adds
+ * evidence, and each other call removes some. A run lasts from the last zero to the maximum.
  */
 function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTransaction[]): ReadTransaction[][] {
   const { traffic } = timeline.evidence;
@@ -82,10 +82,10 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
       score += gain;
       [best, last] = score > best ? [score, next] : [best, last];
     }
-    // The sum takes the calls of a slot as evenly spread. Those of a batch, and of the slot that has just begun, are not.
+    // The sum assumes that the calls of a slot are evenly spread. That is not true for a batch, or for the slot that has just begun.
     const calls = () => traffic.countAround(alike[first]!.summary, alike[first]!.at, alike[last]!.at);
     const run = alike.slice(first, last + 1);
-    // Of another organisation's fault, our gateways may meet only a few calls.
+    // Our gateways may see only a few of the calls that another organisation's fault affects.
     const isOfOnePeer = () =>
       outcome === SLOW && steady < RARE && awaitedEndorsers(locate(timeline, outcome, run)).length > 0;
     if ((best >= MIN_EVIDENCE && exceedsChance(run.length, calls(), steady)) || isOfOnePeer()) {
@@ -114,7 +114,7 @@ function harmsOfRun(timeline: Timeline, outcome: string, run: readonly ReadTrans
   return splitByPlace(timeline, all, unharmedBeside(timeline, all)).map((part) => harmOf(timeline, outcome, part));
 }
 
-/** A few refusals of the application within a short time, or one burst of its errors, are somebody's attempts. */
+/** A few rejections by the application within a short time, or a single burst of its errors, are treated as someone's manual attempts. */
 function areAttempts(all: readonly ReadTransaction[]): boolean {
   const span = all.at(-1)!.at - all[0]!.at;
   const areFew = all.length < QUIET_CALLS && span < QUIET_MS;
@@ -167,7 +167,7 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
   };
 }
 
-/** Submissions after the last block. The later ones prove that the records did not just end. */
+/** Finds submissions after the last block. The later submissions prove that the records did not simply end. */
 function standstillOf(timeline: Timeline, channel: string): Harm[] {
   const { traffic } = timeline.evidence;
   const waiting = traffic

@@ -36,7 +36,7 @@ describe.for(Object.entries(FAULTS))('%s', ([, fault]) => {
     expect(wordsOf(incidents[0]!)).toMatch(fault.words);
   });
 
-  test('is noticed and placed without any check', async () => {
+  test('is detected and located without any check', async () => {
     expect(await withChecks([], recordsOf(fault))).toMatchObject([{ certainty: 'unknown', place: fault.place }]);
   });
 });
@@ -99,11 +99,14 @@ test.for([
   ['a slow link', P02, { party: 'own', nodes: [P02.id] }],
   ['a slow leader', P01, { party: 'ordering' }],
   ['delays without a cause', P01, { party: 'other', organization: P02.msp }],
-] as const)('names the party of %s from the log of one peer and the blocks', async ([name, peer, place]) => {
-  const records = recordsOf({ ...FAULTS[name]!, rate: () => 2 });
-  const own = records.filter(({ record }) => (record['service.node.name'] ?? peer.name) === peer.name);
-  expect((await incidentsOf(own)).incidents).toMatchObject([{ place }]);
-});
+] as const)(
+  'names the party responsible for %s from the log of one peer and the blocks',
+  async ([name, peer, place]) => {
+    const records = recordsOf({ ...FAULTS[name]!, rate: () => 2 });
+    const own = records.filter(({ record }) => (record['service.node.name'] ?? peer.name) === peer.name);
+    expect((await incidentsOf(own)).incidents).toMatchObject([{ place }]);
+  },
+);
 
 test('does not blame the leader for a slow link if no blocks are collected', async () => {
   const logged = recordsOf(LINK).filter(({ record }) => !record.ftl.point.startsWith('block.'));
@@ -111,7 +114,7 @@ test('does not blame the leader for a slow link if no blocks are collected', asy
 });
 
 test.for(['state', 'simulate'] as const)(
-  'does not trust the time for "%s" of a peer that is also late to take up blocks',
+  'does not trust the time that a peer measured for "%s" if the peer also starts its commits late',
   async (step) => {
     const incidents = await found({
       fault: ({ index }) => ({ [step]: on(P02, 3), deliver: on(P02, index % 4 === 0 ? 4 : 0) }),
@@ -124,7 +127,7 @@ test.for(['state', 'simulate'] as const)(
 test.for<[string, Effects]>([
   ['fails', REFUSED],
   ['is slow', { simulate: () => 3 }],
-])('does not place a function that %s everywhere on the only peers that are observed', async ([, effects]) => {
+])('does not blame the only observed peers for a function that %s everywhere', async ([, effects]) => {
   const records = recordsOf({
     rate: () => 2,
     fault: ({ isSettle, gateway }) => (isSettle ? { ...effects, endorsers: [gateway] } : {}),
@@ -147,7 +150,7 @@ const ofOrg1 = (scenario: FaultScenario) =>
     recordsOf(scenario).filter(({ record }) => [P01.name, P11.name].includes(record['service.node.name'] ?? P01.name)),
   );
 
-test('places slow chaincode on the own peers if the endorsers that they ask next are quick', async () => {
+test('blames slow chaincode on our own peers if the endorsers that they ask next are fast', async () => {
   const { incidents } = await ofOrg1({
     fault: ({ gateway, index }) => ({ simulate: slowInOrg1, ...(index % 3 > 0 && { endorsers: [gateway] }) }),
   });
@@ -167,7 +170,7 @@ test('names no function if the failed calls are of all functions', async () => {
   expect(incidents.map(wordsOf)).toEqual([expect.stringContaining('do not name the function')]);
 });
 
-test('only warns of a batch whose function has no normal, and which delays no other call', async () => {
+test('only warns of a batch whose function has no baseline and which delays no other call', async () => {
   const incidents = await found({
     otherwise: ({ isSettle }) => (isSettle ? { endorsers: [] } : {}),
     fault: ({ isSettle }) => (isSettle ? { simulate: () => 3 } : {}),
@@ -175,12 +178,12 @@ test('only warns of a batch whose function has no normal, and which delays no ot
   expect(incidents).toMatchObject([{ severity: 'warning' }]);
 });
 
-test('notices and places a crashed peer without any check', async () => {
+test('detects and locates a crashed peer without any check', async () => {
   const { records } = new Scenario().blocks(0, 4).report(10, P02, 'panic', 'panic: runtime error');
   expect(await withChecks([], records)).toMatchObject([{ certainty: 'unknown', place: { nodes: [P02.id] } }]);
 });
 
-test('marks an open incident whose clients make fewer calls as harmful beyond its count', async () => {
+test('marks an open incident as having uncounted harm if its clients make fewer calls', async () => {
   const { records: crash } = new Scenario().report(
     60,
     exampleNode('peer', 'Org3MSP', 'peer0.org3', 7051),
@@ -205,7 +208,7 @@ test('says that the traffic was halved during an incident', async () => {
 test.for([
   [5, 'misconfiguration'],
   [3, 'node_slow'],
-] as const)('takes waits of 4 s after the batch timeout was raised to %i s for %s', async ([seconds, kind]) => {
+] as const)('classifies waits of 4 s after the batch timeout was raised to %i s as %s', async ([seconds, kind]) => {
   const configs = [2, seconds].map((timeout, index) =>
     stored(T0 + index * 59e6, null, {
       point: 'channel.config',
@@ -224,12 +227,12 @@ const rival =
   (signals) =>
     slowLink(signals).map((link) => Object.assign({}, link, { kind: 'node_slow' }, change(link)));
 
-test('states the hypothesis that no evidence is against, whichever check comes first', async () => {
+test('reports the hypothesis that no evidence contradicts, whichever check runs first', async () => {
   const checks = [rival(({ evidence }) => ({ against: evidence })), slowLink];
   expect(await withChecks(checks, recordsOf(LINK))).toMatchObject([{ kind: 'link_slow', certainty: 'established' }]);
 });
 
-test('tells two equally supported hypotheses as one suspicion', async () => {
+test('reports two equally supported hypotheses as one suspected incident', async () => {
   const incidents = await withChecks([slowLink, rival(() => ({}))], recordsOf(LINK));
   expect(incidents.map(wordsOf)).toEqual([
     expect.stringMatching(/^Suspected: .*fits another explanation equally well/),
@@ -246,7 +249,7 @@ test('keeps a lasting delay open at one call a minute', async () => {
   expect(await found({ ...slow, rate: () => 1 / 60, until: 80 * 60 })).toMatchObject([{ to: null }]);
 });
 
-test('misses no organisation when two that deal only with each other stop for the day', async () => {
+test('reports no missing organisation when two that only trade with each other stop for the day', async () => {
   const partners = [3, 4].map((n) => exampleNode('peer', `Org${n}MSP`, `peer0.org${n}.example.com`, 7051));
   const scenario = always(({ index, second }) => {
     const usual = second < 60 ? {} : { endorsers: [] };
@@ -260,7 +263,7 @@ test('does not blame the client for a pause in which an endorser without a log m
   expect(incidents).toMatchObject([{ place: { stage: 'endorse' } }]);
 });
 
-test('places calls that reach no orderer in their submission, and quotes the error', async () => {
+test('locates calls that reach no orderer in the submission step, and quotes the error', async () => {
   const response = {
     stage: 'gave_up',
     status: undefined,
@@ -288,7 +291,7 @@ test('quotes the most frequent error of a chaincode, but not to other organisati
   expect(render(textSeenBy({ organizations: [P01.msp] }, incident!.cause)).en).not.toContain('no pool');
 });
 
-test('places the refusals of one caller on its organisation, not on the peers that refuse it', async () => {
+test('attributes the refusals of one caller to its organisation, not to the peers that refuse it', async () => {
   const records = recordsOf({ fault: ({ gateway }) => (gateway === P01 ? { error: 'denied', endorsers: [P01] } : {}) });
   for (const { record } of records.filter((one) => one.record.ftl.error !== undefined)) {
     Object.assign(record.ftl, { refused_certificate: { msp: P01.msp, name: 'alice', serial: '11' } });
@@ -301,7 +304,7 @@ test.for([
   ['stopped with it', 68, 120, true],
   ['may not have been summarised yet', 68, 85, false],
 ] as const)(
-  'tells of missing calls during a crash only if it may be the reason: they %s',
+  'mentions missing calls during a crash only if the crash may be the reason: they %s',
   async ([, until, now, isTold]) => {
     const { records } = new Scenario().report(68, P02, 'panic', 'panic: runtime error').start(now, P11);
     const { incidents } = await incidentsOf([...recordsOf({ fault: () => ({}), until }), ...records]);

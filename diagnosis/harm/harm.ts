@@ -10,38 +10,38 @@ export interface Located {
   readonly transaction: ReadTransaction;
   /** `client`: between its endorsement and its submission. */
   readonly stage: Place['stage'] | 'client';
-  /** The nodes that may have failed it or held it up. */
+  /** The nodes that may have failed or delayed the transaction. */
   readonly nodes: readonly string[];
-  /** Of a slow one: the time in that stage. */
+  /** For a slow transaction, the time that it spent in that stage. */
   readonly ms: number;
 }
 
-/** Failures, losses or delays that clients felt, beyond what is normal and with one place. */
+/** Failures, losses or delays that clients experienced, that exceed the baseline, and that have one location. */
 export interface Harm extends Period {
   readonly channel: string;
   /** `waiting`: transactions were submitted, and no block has come. */
   readonly effect: 'slow' | 'rejected' | 'invalid' | 'lost' | 'waiting';
-  /** As `outcomeOf` gives it. */
+  /** The key that `outcomeOf` returns. */
   readonly outcome: string;
   /** The end of its last transaction. */
   readonly lastAt: number;
   /** Sorted by start. */
   readonly transactions: readonly ReadTransaction[];
   readonly located: readonly Located[];
-  /** Its part of all calls of that time. */
+  /** The harmed calls' share of all calls in that period. */
   readonly share: number;
-  /** Before it began. */
+  /** The baseline before the harm began. */
   readonly normal: Normal;
   readonly place: Place;
-  /** More exact than the stage of its place. `submit`: a gateway reached no orderer. */
+  /** More precise than the stage in `place`. `submit` means that a gateway reached no orderer. */
   readonly step: Located['stage'] | 'submit';
-  /** Further things that set its transactions apart. Other organisations must not see them. */
+  /** The function and the key that distinguish the harmed transactions. Other organisations must not see them. */
   readonly function: string | null;
   readonly key: StateKey | null;
-  /** Of calls that reached no block: the function that the blocks lacked meanwhile. */
+  /** For calls that reached no block: the function that was missing from the blocks at that time. */
   readonly missingFunction: string | null;
-  /** What its gateways logged meanwhile about failed or slow calls, without naming a transaction. */
+  /** The gateways' log lines about failed or slow calls in that period that name no transaction. */
   readonly untraced: readonly Report[];
-  /** A hiccup. It is not an incident by itself. */
+  /** The harm is a brief glitch, and not an incident by itself. */
   readonly isBrief: boolean;
 }

@@ -7,7 +7,7 @@ import type { Located } from './harm.ts';
 import { durationOf, type Normal } from './normal.ts';
 import { NEARLY_ALL, sum } from './statistics.ts';
 
-/** A step that normally takes milliseconds is late from this time on. */
+/** A step that normally takes milliseconds counts as late if it takes at least this long. */
 export const LATE_MS = SECOND / 2;
 
 const BY_NUMBER = new WeakMap<readonly OrderedBlock[], Map<number, OrderedBlock>>();
@@ -32,7 +32,10 @@ export function locateFailure(transaction: ReadTransaction): Located {
   return { transaction, stage: 'endorse', nodes: isSampled ? nodes : [], ms: 0 };
 }
 
-/** The endorsers whose simulation took long, or those that the missing time may have gone to. None if both own and others' endorsers were slow. */
+/**
+ * The endorsers whose simulation took long, or that may account for the unexplained time. Empty if both our own and other organisations'
+ * endorsers were slow.
+ */
 function slowEndorsers({ at, summary, simulations, errors, gateway }: ReadTransaction, ms: number): string[] {
   const slow = simulations.filter((one) => one.ms >= ms / 4).map(({ node }) => node);
   if (sum(simulations.map((one) => one.ms)) >= 0.7 * ms) {
@@ -64,7 +67,7 @@ function awaitedPeer(
 
 const MAX_QUEUE = 100;
 
-/** How long the peer committed earlier blocks after that of the transaction was ordered. */
+/** How long the peer was still committing earlier blocks after the transaction's block was ordered. */
 function queuedFor(timeline: Timeline, transaction: ReadTransaction, peer: string): number {
   const { at } = blockOf(timeline, transaction)!;
   let ms = 0;
@@ -90,7 +93,7 @@ function wasEndorsed(
 
 export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]): Located[] {
   const { traffic } = timeline.evidence;
-  // Slow Endorse calls that overlap hide each other's time, but not that of the first.
+  // Slow Endorse calls that overlap hide each other's duration, except for the first call.
   const waiting = new Set(run.filter((one) => one.endorseCallMs >= 2 * LATE_MS).map(({ gateway }) => gateway));
   return run.map((transaction) => {
     const { at, summary, gateway, pauseMs } = transaction;
@@ -123,7 +126,7 @@ function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usu
   const endorse = gateway !== null && submission !== null ? submission.at - at : measured;
   const after = Math.max(lag, commit);
   const rest = whole - endorse - after;
-  // The wait for a block varies by the whole batch timeout, so a late step counts before it.
+  // The wait for a block varies by up to the whole batch timeout, so a late step is blamed before that wait.
   const least = Math.max(LATE_MS, (rest - (usual.order ?? 0)) / 4);
   const [inEndorsement, afterOrdering] = [endorse - (usual.endorse ?? 0), after - (usual.commit ?? 0)];
   if (inEndorsement >= Math.max(least, afterOrdering)) {

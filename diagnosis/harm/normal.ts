@@ -6,7 +6,7 @@ import { median, sum, tally } from './statistics.ts';
 
 const MEASURES = ['valid', 'query', 'unknown', 'endorse', 'order', 'commit'] as const;
 
-/** What the calls of a chaincode were like in some time. */
+/** The baseline of a chaincode's calls in some period. */
 export interface Normal {
   /** Medians in milliseconds: of whole calls by their state, and of stages. */
   readonly ms: Readonly<Partial<Record<TxState | (typeof MEASURES)[number], number>>>;
@@ -34,14 +34,14 @@ export const durationOf = ({ durationUs }: TraceSummary): number => (durationUs 
 
 type Times = Pick<Normal, 'ms' | 'fastest'>;
 
-/** A function that has never been fast is allowed its own time. */
+/** A function that has never been fast is compared with its own usual duration. */
 export function usualDuration({ state, function: name }: TraceSummary, { ms, fastest }: Times): number | undefined {
   const usual = ms[state] ?? ms.valid ?? ms.unknown ?? ms.query;
   const own = (fastest?.get(name ?? '') ?? 0) - (ms.endorse ?? 0);
   return usual !== undefined && own > FELT_MS / 2 ? usual + own : usual;
 }
 
-/** Clients choose the names. */
+/** Limits the memory used, because clients choose the function names. */
 const MAX_FUNCTIONS = 200;
 
 /** Returns the same map if nothing was faster, so that slots share it. */
@@ -61,7 +61,10 @@ export function fastestOf(
 
 const isMuchLonger = (ms: number, usual = Infinity): boolean => ms > Math.max(SLOW_FACTOR * usual, usual + FELT_MS);
 
-/** What went wrong, as a key that is equal for calls that fared alike. Null if nothing did. A call that timed out is slow. */
+/**
+ * What went wrong, as a key that is equal for calls with the same outcome. Null if nothing went wrong. A call that timed out counts as
+ * slow.
+ */
 export function outcomeOf(summary: TraceSummary, normal: Times | null): string | null {
   const { state, code, findings } = summary;
   if (state === 'lost' || state === 'invalid') {
@@ -135,7 +138,7 @@ export function combine(parts: readonly Normal[]): Normal {
   };
 }
 
-/** By more than three standard deviations. */
+/** Whether the count exceeds the expected number by more than three standard deviations. */
 export const exceedsChance = (count: number, calls: number, share: number): boolean =>
   count > Math.max(1, calls * share + 3 * Math.sqrt(calls * share * (1 - share)));
 

@@ -10,7 +10,7 @@ import { exceedsChance, functionsIn, type Normal } from './normal.ts';
 import { commonValues, NEARLY_ALL, shareOf, sum } from './statistics.ts';
 import { type Call, SLOT_MS } from './traffic.ts';
 
-/** Fewer transactions have something in common by chance. */
+/** Fewer transactions may have something in common by chance. */
 export const MIN_COMPARED = 3;
 
 export const spanOf = (all: readonly Located[]): { from: number; to: number } => ({
@@ -18,7 +18,7 @@ export const spanOf = (all: readonly Located[]): { from: number; to: number } =>
   to: all.reduce((most, { transaction }) => Math.max(most, transaction.at, transaction.endedAt), -Infinity),
 });
 
-/** The value that nearly all harmed calls have, if chance would rarely give that among all calls of the time. */
+/** The value that nearly all harmed calls share, if that is unlikely to be chance given all calls of the period. */
 function setsApart(
   harmed: readonly Located[],
   unharmed: readonly Call[],
@@ -32,7 +32,7 @@ function setsApart(
   return isKnown && share < 0.6 && share ** own.length < 0.01 ? (value ?? null) : null;
 }
 
-/** Go's logs do not name functions. If the calls of one fail, it alone loses its usual share of the blocks. */
+/** Go logs do not name functions. If the calls of one function fail, only that function loses its usual share of the blocks. */
 export function missingFunction({ functions: usual }: Normal, calls: readonly Call[]): string | null {
   const seen = functionsIn(calls.map(({ summary }) => summary));
   const [before, during] = [sum([...usual.values()]), sum([...seen.values()])];
@@ -73,7 +73,7 @@ function outpacedGateways(located: readonly Located[]): string[] {
     : [];
 }
 
-/** The node, or the nodes of one organisation, that nearly all of these point to. */
+/** The node, or the nodes of one organisation, to which nearly all of these transactions point. */
 function commonNodes(located: readonly Located[], unharmed: readonly Call[]): string[] {
   const named = located.filter(({ nodes }) => nodes.length > 0);
   if (named.length < Math.max(MIN_COMPARED, located.filter(({ transaction }) => transaction.isSampled).length * 0.7)) {
@@ -84,7 +84,7 @@ function commonNodes(located: readonly Located[], unharmed: readonly Call[]): st
   }
   const others = unharmed.filter(({ summary }) => summary.state !== 'query');
   for (const unitOf of [(id: string) => id, (id: string) => mspIdOf(id) ?? id]) {
-    // What takes part in every call is in the harmed ones too.
+    // A node that takes part in every call also takes part in the harmed calls, which is not evidence against it.
     const cleared = (unit: string) => shareOf(others, ({ summary }) => summary.endorsers.map(unitOf).includes(unit));
     const [first, second] = commonValues(named, ({ nodes }) => nodes.map(unitOf), 0.85).toSorted(
       (a, b) => cleared(a) - cleared(b),
@@ -99,7 +99,7 @@ function commonNodes(located: readonly Located[], unharmed: readonly Call[]): st
   return [];
 }
 
-/** The gateways from which these reached the ordering service late, while it ordered later transactions of others. */
+/** The gateways whose transactions reached the ordering service late, while it ordered later transactions from other gateways. */
 function overtakenGateways(timeline: Timeline, located: readonly Located[], unharmed: readonly Call[]): string[] {
   const all = located.map(({ transaction }) => transaction);
   const overtaken = shareOf(
@@ -130,7 +130,7 @@ function refusedGateways(located: readonly Located[], unharmed: readonly Call[])
   return isOrdering && isUnreached ? commonValues(all, ({ gateway }) => [gateway], 0.9) : [];
 }
 
-/** The share that an orderer accepted without delay, which clears the link to it. */
+/** The share of the transactions that an orderer accepted without delay, which rules out the link to it. */
 export const acceptedAtOnce = (located: readonly Located[]): number =>
   shareOf(located, ({ transaction }) => (transaction.submission?.ms ?? Infinity) < LATE_MS);
 
@@ -140,7 +140,7 @@ const collectedNodes = ({ nodes }: Timeline): string[] =>
 const isOnlyReported = ({ ms, nodes, transaction: { errors } }: Located) =>
   ms === 0 && nodes.every((id) => errors.some(({ by }) => by === id));
 
-/** All observed peers fared alike, and no other peer ran these calls, so they may fare the same everywhere. */
+/** Whether all observed peers behaved alike and no other peer ran these calls. The calls may then behave the same everywhere. */
 const lacksComparison = (located: readonly Located[], shared: readonly string[], peers: readonly string[]): boolean =>
   peers.length > 1 &&
   peers.every((id) => shared.includes(id)) &&
@@ -157,7 +157,7 @@ function gatewaysAtFault(timeline: Timeline, located: readonly Located[], unharm
   return stage === 'endorse' ? outpacedGateways(located) : [];
 }
 
-/** What sets the harmed transactions apart from the others of their time. */
+/** Locates a harm by what distinguishes the harmed transactions from the other transactions of the same period. */
 export function placeOf(
   timeline: Timeline,
   located: readonly Located[],
@@ -170,14 +170,14 @@ export function placeOf(
     return { place: placeAt(timeline, null, [], starter), step: most, function: null, key: null };
   }
   const shared = commonNodes(own, unharmed);
-  // A refused caller may claim any organisation, so only one with collected nodes is named. Another organisation that alone refuses
-  // it may be at fault itself.
+  // A refused caller can claim any organisation, so an organisation is named only if its nodes are collected. If only another organisation
+  // refuses the caller, that organisation may be at fault itself.
   const [caller] = commonValues(own, ({ transaction }) => transaction.errors.flatMap(({ refused }) => refused ?? []));
   const ofCaller = placeAt(timeline, null, [], mspIdOf(caller ?? ''));
   if (ofCaller.party === 'own' && shared.every((id) => mspIdOf(id) === ofCaller.organization)) {
     return { place: { ...ofCaller, stage: most }, step: most, function: null, key: null };
   }
-  // With the logs of one organisation, its gateways report every failure.
+  // If only one organisation's logs are collected, every failure is reported by its gateways.
   const peers = collectedNodes(timeline).filter((id) => timeline.names.kindOf(id) === 'peer');
   const isOneSided = new Set(peers.map(mspIdOf)).size < 2;
   // An orderer that rejects an invalid request is not at fault.
@@ -228,7 +228,7 @@ export function placeAt(
 const keyOf = ({ stage, nodes }: Located) =>
   stage === 'deliver' || stage === 'commit' ? `${stage} ${nodes[0]}` : stage;
 
-/** Splits the transactions that fared alike at one time into those of different faults. */
+/** Splits transactions that had the same outcome at the same time into one group for each fault. */
 export function splitByPlace(timeline: Timeline, located: readonly Located[], unharmed: readonly Call[]): Located[][] {
   const parts = [...Map.groupBy(located, keyOf).values()]
     .map((all) => Object.assign(spanOf(all), placeOf(timeline, all, unharmed).place, { all }))

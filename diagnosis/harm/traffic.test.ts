@@ -29,7 +29,7 @@ test('keeps the same sample whatever the order and repetition of changes, and es
   expect(Math.abs(traffic.count(QUERY, 0, MINUTE) / calls.length - 1)).toBeLessThan(0.15);
 });
 
-test('takes a delay for normal only after an hour, and keeps earlier normals when it drops old samples', () => {
+test('treats a delay as normal only after an hour, and keeps earlier baselines when it drops old samples', () => {
   const traffic = trafficOf(callsOf(150, 6, (at) => (at < 5 * MINUTE ? 10 : 3000)));
   expect([4, 60, 80].map((minute) => traffic.normalAt(QUERY, minute * MINUTE)!.ms.query)).toEqual([10, 10, 3000]);
   expect(traffic.calls(QUERY, 0, Infinity).length).toBeLessThan(30_000);

@@ -5,15 +5,15 @@ import { combine, fastestOf, isUnusual, measure, type Normal } from './normal.ts
 import { sum } from './statistics.ts';
 
 export const SLOT_MS = 10 * SECOND;
-/** Of one chaincode in one slot. */
+/** The maximum number of sampled calls for one chaincode in one slot. */
 export const MAX_SAMPLE = 64;
 const MAX_CALLS = 50_000;
 const MAX_SLOTS = 50_000;
-/** Normal is made of this many slots, and needs at least a few. */
+/** The baseline is computed from this many slots, and needs at least a few. */
 const NORMAL_SLOTS = 60;
 const MIN_SLOTS = 2;
 const MIN_CALLS = 15;
-/** What has lasted this long begins to count as normal. */
+/** Behaviour that has lasted this long begins to count as normal. */
 export const HABIT_MS = 60 * MINUTE;
 const HABIT_SLOTS = HABIT_MS / SLOT_MS;
 
@@ -26,22 +26,22 @@ export interface Call {
 export interface MeasuredSlot {
   readonly at: number;
   readonly measured: Normal;
-  /** At its end. */
+  /** The baseline at the end of the slot. */
   readonly normal: Normal | null;
 }
 
 interface Slot {
   readonly at: number;
-  /** By rank. The lowest ranks are kept, so that neither the order of arrival nor repetition changes the sample. */
+  /** The sampled calls by rank. The lowest ranks are kept, so that neither the order of arrival nor repetition changes the sample. */
   readonly calls: Map<number, Call>;
   /** The lowest rank that was left out, which is also the share that was kept. */
   limit: number;
-  /** The share of its calls that was read. */
+  /** The share of the slot's calls that was read. */
   coverage: number;
-  /** The number of its calls, once the sample is dropped. */
+  /** The number of the slot's calls, once the sample is dropped. */
   count?: number;
   measured?: Normal;
-  /** What follows from it and all earlier slots. */
+  /** The figures that are derived from this slot and all earlier slots. */
   after?: {
     readonly normal: Normal | null;
     readonly isUsual: boolean;
@@ -50,7 +50,7 @@ interface Slot {
   };
 }
 
-/** Evenly spread between 0 and 1, and equal for an ID and its shortened form. */
+/** A hash that is evenly spread between 0 and 1, and is equal for an ID and its shortened form. */
 function rankOf(txId: string): number {
   let hash = 0;
   for (let index = 0; index < 8; index++) {
@@ -64,10 +64,10 @@ const countOf = ({ count, calls, limit, coverage }: Slot): number => count ?? ca
 /** The calls of one chaincode on one channel. */
 class Series {
   readonly slots: Slot[] = [];
-  /** The slots before this index have their `after`. */
+  /** `after` has been computed for the slots before this index. */
   learnt = 0;
 
-  /** The slot of a time, for a change. */
+  /** Returns the slot that contains a time, so that the caller can change it. */
   open(time: number): Slot {
     const at = time - (time % SLOT_MS);
     const index = indexAfter(this.slots, at - 1);
@@ -122,13 +122,13 @@ class Series {
   }
 }
 
-/** A null chaincode stands for all of the channel. */
+/** A null chaincode means all chaincodes of the channel. */
 type Scope = Pick<TraceSummary, 'channel' | 'chaincode'>;
 
 /** A bounded sample of the calls of applications over time, and what was normal before each moment. */
 export class Traffic {
   readonly #channels = new Map<string, Map<string | null, Series>>();
-  /** Where each rank is, because later records can change the start and the chaincode of a call. */
+  /** The location of each rank, because later records can change the start and the chaincode of a call. */
   readonly #kept = new Map<number, readonly [Series, number]>();
 
   clear(): void {
@@ -168,7 +168,10 @@ export class Traffic {
     }
   }
 
-  /** Keeps only the figures of old slots, and nothing of the oldest. The samples of unusual slots go last, because places are found with them. */
+  /**
+   * Keeps only the figures of old slots, and drops the oldest slots. The samples of unusual slots are dropped last, because they are needed
+   * to locate faults.
+   */
   compact(): void {
     if (this.#kept.size <= MAX_CALLS) {
       return;
@@ -201,7 +204,7 @@ export class Traffic {
     return this.#series(scope).flatMap(({ slots }) => between(slots, from - SLOT_MS, to));
   }
 
-  /** From the calls before this time alone. Null while they are too few. */
+  /** The baseline from the calls before this time. Null while there are too few calls. */
   normalAt(scope: Scope, at: number): Normal | null {
     const normals = this.#series(scope)
       .map((series) => series.normalAt(at))
@@ -224,7 +227,7 @@ export class Traffic {
       .toSorted((a, b) => a.at - b.at || a.summary.txId.localeCompare(b.summary.txId));
   }
 
-  /** About how many calls began in this time. */
+  /** The approximate number of calls that began in this time range. */
   count(scope: Scope, from: number, to: number): number {
     const within = ({ at }: Slot) => Math.max(0, Math.min(to, at + SLOT_MS) - Math.max(from, at)) / SLOT_MS;
     const countIn = ({ slots }: Series) =>
@@ -232,12 +235,12 @@ export class Traffic {
     return sum(this.#series(scope).map(countIn));
   }
 
-  /** About how many calls began in the whole slots that this time touches. */
+  /** The approximate number of calls that began in the whole slots that this time range touches. */
   countAround(scope: Scope, from: number, to: number): number {
     return sum(this.#slots(scope, from, to).map(countOf));
   }
 
-  /** The calls a second in each slot of this time, from the first call on. */
+  /** The calls per second in each slot of this time range, starting with the first call. */
   rates(scope: Scope, from: number, to: number): number[] {
     const rates: number[] = [];
     const first = Math.min(...this.#series(scope).map(({ slots }) => slots[0]?.at ?? Infinity));

@@ -10,13 +10,13 @@ const TEXTS = defineTexts('incident.unexplainedOutage', {
   remedy: ['Read the logs of {nodes} around {time}.', '请阅读 {nodes} 在 {time} 前后的日志。'],
 });
 
-/** The outages for which no check has a hypothesis. Calls to a node that is away leave no record, so no other harm shows them. */
+/** The outages for which no check has a hypothesis. Calls to an unavailable node leave no record, so no other harm shows these outages. */
 export function unexplainedOutages({ timeline, outages }: Signals, offered: readonly Hypothesis[]): Hypothesis[] {
   const explained = new Set(offered.map((one) => ('outage' in one ? one.outage : null)));
   const rest = outages.filter((one) => !explained.has(one) && !one.isIsolated);
   return groupsOf(rest, (a, b) => b.from - a.from < (a.node === b.node ? 3 * SLOT_MS : SLOT_MS)).map((group) => {
     const { from } = group[0]!;
-    // A node that only lacks blocks may be waiting for one of the others.
+    // A node that only lacks blocks may be waiting for one of the other failed nodes.
     const failed = group.filter(({ symptoms }) => symptoms.some(({ type }) => type !== 'lag'));
     const nodes = uniqueIds((failed.length > 0 ? failed : group).map(({ node }) => node));
     return {

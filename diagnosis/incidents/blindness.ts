@@ -4,18 +4,24 @@ import { EFFECTS, type Incident, type IncidentReport } from './incident.ts';
 /** A fault of FTL's sources, not of the network. */
 export const isBlindSpot = ({ kind }: Incident): boolean => kind === 'blind_spot';
 
-/** It proves no present fault, so the verdict is unknown. Only a call shows whether a chaincode that nobody has missed is there. */
+/**
+ * Whether the incident proves no current fault, so that the verdict is unknown. If no call to a chaincode has failed, only a call can show
+ * whether it is available.
+ */
 export const isInconclusive = (incident: Incident): boolean =>
   isBlindSpot(incident) ||
   (incident.kind === 'chaincode_unavailable' &&
     incident.certainty === 'suspected' &&
     EFFECTS.every((effect) => incident.transactions[effect] === 0));
 
-/** No node reported it, and no record shows a transaction that failed or waited. A lost one is only missing. */
+/**
+ * Whether no node reported the incident and no record shows a transaction that failed or waited. A lost transaction is only an absence of
+ * records.
+ */
 const restsOnSilence = ({ evidence, transactions: { rejected, invalid, delayed } }: Incident): boolean =>
   rejected + invalid + delayed === 0 && !evidence.some(({ node, records }) => node !== null && records.length > 0);
 
-/** An incident that is concluded from missing records or summaries may only show that FTL has not got to them. */
+/** An incident that is inferred from missing records or summaries may only mean that FTL has not processed them yet. */
 export function holdsDespiteLag(incident: Incident, lag: Lag | null, isLive: boolean): boolean {
   // A live report is about a time up to which all logs have been read.
   if (lag?.reading != null && !isLive) {
@@ -24,7 +30,7 @@ export function holdsDespiteLag(incident: Incident, lag: Lag | null, isLive: boo
   return lag?.summarising == null || !restsOnSilence(incident);
 }
 
-/** While FTL is behind, silence opens no incident. The known ones stay. */
+/** While FTL is behind, silence opens no new incident. Incidents that are already known remain. */
 export function withoutNewSilences(
   report: IncidentReport,
   lag: Lag | null,

@@ -8,7 +8,7 @@ import type { Timeline } from '../signals/timeline.ts';
 import { type Inhibition, INHIBITIONS, STARVATION } from './inhibitions.ts';
 import { APART_MS } from '../checks/durations.ts';
 
-/** One hypothesis for each cause. */
+/** Merges consequences into their causes, so that one hypothesis remains for each cause. */
 export function withoutConsequences(timeline: Timeline, offered: readonly Hypothesis[]): Hypothesis[] {
   const apply = (all: readonly Hypothesis[], rule: Inhibition) => inhibit(timeline, all, rule);
   // An orderer that only waits for a failed leader does not count against the quorum.
@@ -19,7 +19,9 @@ export function withoutConsequences(timeline: Timeline, offered: readonly Hypoth
   return withRelapses(timeline, withFailingSubmissions(timeline, spared));
 }
 
-/** An open incident would wake somebody for a restart that is under way. What the platform confirms is shown, as a warning. */
+/**
+ * An open incident would wake someone up for a restart that is in progress. If the platform confirms the stop, it is shown as a warning.
+ */
 function sparingMaintenance(timeline: Timeline, one: Hypothesis): Hypothesis {
   const mayBePlanned = one.mayBePlanned === true && one.severity === 'error';
   const isUnderWay =
@@ -30,7 +32,7 @@ function sparingMaintenance(timeline: Timeline, one: Hypothesis): Hypothesis {
   return { ...one, mayBePlanned, ...(isUnderWay && { needsTransactions: true }) };
 }
 
-/** Each target joins a source to which it is linked. If several pass that test, the latest one has made the difference. */
+/** Merges each target into a source that caused it. If several sources qualify, the latest one is taken as the cause. */
 function inhibit(timeline: Timeline, all: readonly Hypothesis[], rule: Inhibition): Hypothesis[] {
   const kept = all.filter((one) => !rule.target(one));
   const unexplained: Hypothesis[] = [];

@@ -15,13 +15,16 @@ export interface Observation {
   readonly text: Text;
   /** IDs of records. */
   readonly records: readonly string[];
-  /** Of a node's report, to decide who sees its words. `starter` only for the error of a transaction: its organisation, or null if unknown. */
+  /**
+   * For a node's report: decides who may see its text. `starter` is set only for the error of a transaction, and is the organisation that
+   * started it, or null if unknown.
+   */
   readonly about?: { readonly channel: string | null; readonly starter?: string | null | undefined };
 }
 
 export const LANE_STATES = ['leader', 'follower', 'no_leader', 'running', 'silent', 'down'] as const;
 
-/** What a node did around an incident. In the time between two periods, it is unknown. */
+/** What a node did around the time of an incident. Its state between two periods is unknown. */
 export interface Lane {
   readonly node: string;
   readonly periods: readonly {
@@ -47,10 +50,10 @@ export interface EquivocationProof {
 /** `proved`: by the suspect's signatures. `corroborated`: more consenters report it than may be faulty. `reported`: neither. */
 export const ACCUSATION_BASES = ['proved', 'corroborated', 'reported'] as const;
 
-/** Who says that an orderer misbehaved, and how far that is established. */
+/** Who reports that an orderer misbehaved, and how well that is established. */
 export interface Accusation {
   readonly basis: (typeof ACCUSATION_BASES)[number];
-  /** Null if the reports do not name it. */
+  /** Null if the reports do not name the suspect. */
   readonly suspect: string | null;
   readonly reporters: readonly string[];
   /** BFT's f. Null without the channel's configuration, and for the reports of peers. */
@@ -58,13 +61,13 @@ export interface Accusation {
   readonly proof: EquivocationProof | null;
 }
 
-/** How sure the cause is. With `unknown`, only the harm and its place are known. */
+/** How certain the cause is. With `unknown`, only the harm and its place are known. */
 export const CERTAINTIES = ['established', 'suspected', 'unknown'] as const;
 
 /** `own`: an organisation whose nodes' records are collected. `other`: any other one. */
 export const PARTIES = ['own', 'ordering', 'other'] as const;
 
-/** Where a fault is. What the evidence does not single out is null or empty. */
+/** Where a fault is. A field is null or empty if the evidence does not determine it. */
 export interface Place {
   readonly stage: (typeof STAGE_NAMES)[number] | null;
   readonly party: (typeof PARTIES)[number] | null;
@@ -74,36 +77,36 @@ export interface Place {
   readonly chaincode: string | null;
 }
 
-/** One cause and what it did. Times in ISO 8601 and UTC. */
+/** One cause and its effects. Times are in ISO 8601 and UTC. */
 export interface Incident {
-  /** Once it is stored, it stays the same whatever later evidence changes. */
+  /** Once the incident is stored, its ID stays the same whatever later evidence changes. */
   readonly id: string;
-  /** Later evidence does not support it. Only its ID finds it. */
+  /** Later evidence does not support the incident. It is no longer listed, and can be found only by its ID. */
   readonly isWithdrawn?: true;
   readonly kind: IncidentKind;
   readonly area: Area;
   /** `critical`: a channel cannot work, or its ledgers differ. `error`: a node or transactions fail. */
   readonly severity: 'warning' | 'error' | 'critical';
-  /** Null if it concerns a node with several channels, or none that is known. */
+  /** Null if the incident concerns a node with several channels, or with no known channel. */
   readonly channel: string | null;
   /** Identity IDs of the nodes at fault. Empty if no node is, or if it is unknown which. */
   readonly nodes: readonly string[];
   readonly certainty: (typeof CERTAINTIES)[number];
   readonly place: Place;
-  /** Of misbehaviour. Its suspect is in `nodes` only if it is proved. */
+  /** Set for incidents of misbehaviour. The suspect is in `nodes` only if the misbehaviour is proved. */
   readonly accusation?: Accusation;
   /** Time of the first evidence. */
   readonly from: string;
-  /** Time of the proof that it works again. Null while the incident is open. */
+  /** The time of the evidence that the fault is over. Null while the incident is open. */
   readonly to: string | null;
-  /** How often it came back before that proof, such as crashes after a restart. */
+  /** How often the fault recurred before it was over, such as crashes after a restart. */
   readonly relapses: number;
   /** A headline without a full stop. */
   readonly title: Text;
   readonly cause: Text;
   readonly remedy: Text;
   readonly transactions: Readonly<Record<Effect, number>>;
-  /** Of an open error: calls are missing or still wait, so `transactions` cannot count them. */
+  /** Set for an open error if calls are missing or still waiting, so that `transactions` cannot count them. */
   readonly hasUncountedHarm?: true;
   /** Sorted by time. */
   readonly evidence: readonly Observation[];
@@ -118,7 +121,10 @@ export interface AffectedTransaction {
   readonly effect: Effect;
 }
 
-/** `late`: the failed peer committed it late or still lacks it, and its client did not wait for that peer. `unknown`: its outcome is unknown. */
+/**
+ * `late`: the failed peer committed the transaction late or still lacks it, and its client did not wait for that peer. `unknown`: the
+ * transaction's outcome is unknown.
+ */
 export const RELATIONS = ['late', 'unknown'] as const;
 
 export interface RelatedTransaction extends Omit<AffectedTransaction, 'effect'> {
@@ -139,14 +145,14 @@ export interface IncidentReport {
   readonly at: string | null;
   /** Whether a collector is running, so that `at` is now. */
   readonly isLive: boolean;
-  /** Open ones first, the most severe first. Then the ended ones, the latest first. */
+  /** Open incidents come first, ordered by severity. Ended incidents follow, the latest first. */
   readonly incidents: readonly Incident[];
   /** By incident ID, oldest first. A transaction belongs to at most one incident. */
   readonly affected: ReadonlyMap<string, readonly AffectedTransaction[]>;
-  /** By incident ID: transactions that point to it, but are not counted as its cost. */
+  /** By incident ID: transactions that are related to the incident, but are not counted as its cost. */
   readonly related?: ReadonlyMap<string, readonly RelatedTransaction[]>;
   /** What each check or step threw, by its name. If any did, incidents or their causes may be missing. */
   readonly failedChecks?: ReadonlyMap<string, unknown>;
-  /** By ID. `incidentById` follows them. */
+  /** Merged and withdrawn incidents by ID. `incidentById` follows them to their successors. */
   readonly retired?: ReadonlyMap<string, RetiredIncident>;
 }

@@ -14,7 +14,10 @@ const TEXTS = defineTexts('incident.withdrawn', {
 export const currentId = ({ retired }: Pick<IncidentReport, 'retired'>, id: string): string =>
   retired?.get(id)?.successor ?? id;
 
-/** Finds an incident by any ID that it has had. A withdrawn one says so in its texts, so that no view states it as a fact. */
+/**
+ * Finds an incident by any ID that it has had. The texts of a withdrawn incident say that it is withdrawn, so that no view states it as a
+ * fact.
+ */
 export function incidentById(report: Pick<IncidentReport, 'incidents' | 'retired'>, id: string): Incident | undefined {
   const current = currentId(report, id);
   const withdrawn = report.retired?.get(current)?.incident;

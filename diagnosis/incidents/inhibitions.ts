@@ -25,7 +25,7 @@ type Matcher = (hypothesis: Hypothesis) => boolean;
 export interface Inhibition<Target = Hypothesis> {
   readonly source: Matcher;
   readonly target: Matcher;
-  /** Tests the causal link. To happen at the same time is not enough. */
+  /** Tests the causal link. Happening at the same time is not enough. */
   readonly isLinked: (source: Hypothesis, target: Target, timeline: Timeline) => boolean;
   readonly merge?: (source: Hypothesis, target: Target, timeline: Timeline) => Hypothesis;
 }
@@ -35,7 +35,7 @@ const kindIs =
   ({ kind }) =>
     kinds.includes(kind);
 const isOfCertificate = kindIs('certificate_expired', 'certificate_wrong_name', 'orderer_not_consenter');
-/** It comes from the errors of calls. */
+/** Whether the hypothesis is derived from the errors of calls. */
 const isOfErrors =
   (...kinds: IncidentKind[]): Matcher =>
   (one) =>
@@ -51,7 +51,7 @@ const hasNodesOf = (source: Hypothesis, { nodes }: Hypothesis): boolean =>
 /** Nodes report some causes only once a minute. */
 const coincide = ({ from, to }: Hypothesis, target: Hypothesis): boolean =>
   overlaps({ from: from - MINUTE, to }, target);
-/** What outlasts its cause has another one. */
+/** A target that outlasts the source must have a different cause. */
 const endsWith = (source: Hypothesis, target: Hypothesis, { at }: Timeline, within: number): boolean =>
   Math.min(endOf(target), at) <= endOf(source) + within;
 
@@ -72,7 +72,7 @@ export const STARVATION: Inhibition = {
     suppliedBlocks(timeline, source.nodes[0]!, target),
 };
 
-/** In the order in which they apply. */
+/** The inhibition rules, in the order in which they apply. */
 export const INHIBITIONS: readonly Inhibition[] = [
   // These targets say what failed, and the sources say why.
   {
@@ -93,14 +93,14 @@ export const INHIBITIONS: readonly Inhibition[] = [
       Math.abs(source.from - target.from) <= STALL_MS &&
       endsWith(source, target, timeline, BACKOFF_MS),
   },
-  // A peer commits nothing while a chaincode that hangs holds the lock of its state.
+  // A peer commits nothing while a hanging chaincode holds the lock on its state.
   {
     source: kindIs('chaincode_unavailable'),
     target: isPlainLag,
     isLinked: (source, target) => isWithin(target.from, source, STALL_MS) && involvesAll(source, target),
     merge: spanning,
   },
-  // The errors of calls say again what a removal or a node's outage says.
+  // The errors of calls only repeat what a removal or a node's outage already explains.
   {
     source: kindIs('orderer_removed', 'orderer_not_consenter'),
     target: isOfErrors('orderer_not_consenter'),
@@ -112,7 +112,7 @@ export const INHIBITIONS: readonly Inhibition[] = [
     isLinked: (source, target) => source.kind === target.kind && coincide(source, target) && hasNodesOf(source, target),
   },
   { source: kindIs('node_down', 'node_frozen'), target: kindIs('chaincode_unavailable'), isLinked: tookChaincodeAlong },
-  // An orderer that returns learns late of the change that its own absence caused.
+  // An orderer that comes back learns late of the leader change that its own absence caused.
   leaderless(
     isOfNode,
     (source, period) =>
@@ -126,7 +126,7 @@ export const INHIBITIONS: readonly Inhibition[] = [
   leaderless(kindIs('quorum_lost'), (source, period) => isWithin(period.from, source, STALL_MS)),
   leaderless(isOfCertificate, (source, period) => period.affectedNodes!.some((node) => involves(source, node))),
   leaderless(mayCostLeader, (source, period, timeline) => involvesLeader(source, period, timeline) === true),
-  // The leader is unknown, or the orderers that missed it are the ones with the fault.
+  // The leader is unknown, or the fault is in the orderers that lost contact with it.
   leaderless(
     mayCostLeader,
     (source, period, timeline) =>
@@ -137,7 +137,8 @@ export const INHIBITIONS: readonly Inhibition[] = [
       isOnlyReporter(source, period) ||
       involvesLeader(source, period, timeline) === null,
   ),
-  // Orderers that lose their leader tell their peers. A peer that was not told, and lacks the next block, pulled from the silent one.
+  // Orderers that lose their leader tell their peers. A peer that was not told and lacks the next block was pulling from the silent
+  // orderer.
   {
     source: kindIs('no_leader'),
     target: isPlainLag,
@@ -148,7 +149,7 @@ export const INHIBITIONS: readonly Inhibition[] = [
       endsWith(source, target, timeline, BACKOFF_MS),
     merge: (source, target) => ({ ...spanning(source, target), needsTransactions: false }),
   },
-  // Each round of a loop is an outage.
+  // Each restart of a restart loop is also an outage.
   {
     source: ({ isRepetition }) => isRepetition === true,
     target: isOfNode,
@@ -158,7 +159,7 @@ export const INHIBITIONS: readonly Inhibition[] = [
       (source.kind !== 'leader_flapping' || (hasVanished(target) && target.kind !== 'node_down')),
     merge: spanning,
   },
-  // Nodes miss each other, their databases and their chaincode while a network goes down.
+  // While a network shuts down, nodes lose contact with each other, their databases and their chaincode.
   {
     source: kindIs('network_stopped'),
     target: ({ kind }) => kind !== 'network_stopped',
@@ -190,7 +191,10 @@ function suppliedBlocks({ evidence, names, views }: Timeline, source: string, st
   );
 }
 
-/** The chaincode failed on the peer as it stopped, froze or started, or for its organisation as it vanished, and came back with it. */
+/**
+ * Whether the chaincode failed because its peer stopped, froze or started, or because its organisation vanished, and recovered together
+ * with it.
+ */
 function tookChaincodeAlong(source: Hypothesis, target: Hypothesis, timeline: Timeline): boolean {
   const peer = source.nodes[0]!;
   const mspOf = (id: string) => timeline.evidence.network.resolve({ id }).msp;
@@ -213,7 +217,7 @@ function leaderless(source: Matcher, isLinked: Inhibition<NoLeaderHypothesis>['i
       (cause.channel ?? period.channel) === period.channel &&
       isWithin(period.from, cause, STALL_MS, SETTLING_MS) &&
       !hasFailedAfter(timeline, cause, period) &&
-      // A brief restart may not be shown, and must not take the complaints about a named leader with it.
+      // A brief restart may be hidden, and must not hide the complaints about a named leader as well.
       !(cause.needsTransactions === true && period.nodes.length > 0) &&
       isLinked(cause, period, timeline),
     merge: withLeaderlessTime,
@@ -241,7 +245,9 @@ function involvesLeader(
   return id === undefined ? null : [...source.nodes, source.accusation?.suspect].includes(timeline.names.of({ id }));
 }
 
-/** The orderer failed only when the channel had a leader again. It says so itself, or it wrote a block in between. */
+/**
+ * Whether the orderer failed only after the channel had a leader again. The evidence is its own log, or a block that it wrote in between.
+ */
 function hasFailedAfter(timeline: Timeline, hypothesis: Hypothesis, period: NoLeaderHypothesis): boolean {
   if (!isOfNode(hypothesis) || hypothesis.from <= endOf(period) + SECOND) {
     return false;

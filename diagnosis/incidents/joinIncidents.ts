@@ -5,7 +5,7 @@ import { laterEnd } from '../signals/time.ts';
 import { spanning } from './inhibitions.ts';
 import { WITHOUT_CAUSE } from './kinds.ts';
 
-/** Adds each hypothesis with `joins` to the incidents that pass its test. Without any, it is an incident itself. */
+/** Adds each hypothesis with `joins` to the incidents that pass its test. If none passes, the hypothesis becomes an incident itself. */
 export const joinIncidents = (stated: readonly Hypothesis[], joining: readonly Hypothesis[]): Hypothesis[] =>
   joining.reduce(join, [...stated]);
 
@@ -15,7 +15,7 @@ function join(stated: Hypothesis[], added: Hypothesis): Hypothesis[] {
   if (linked.length === 0) {
     return added.needsTransactions === true ? stated : [...stated, added];
   }
-  // An incident that began earlier, or that is also of other nodes, keeps its name.
+  // An incident that began earlier, or that also concerns other nodes, keeps its title.
   const effects = linked.filter(
     ({ nodes, from, kind, joins }) =>
       as === 'cause' &&
@@ -51,7 +51,7 @@ function explained(effects: readonly Hypothesis[], cause: Hypothesis): Hypothesi
     openUntil: [cause, ...effects]
       .map(({ openUntil, to }) => (openUntil === undefined ? to : openUntil))
       .reduce(laterEnd),
-    // A lag or a complaint says that the reason is unknown.
+    // The text of a lag or a complaint says that the reason is unknown, so it is left out.
     cause: WITHOUT_CAUSE.has(latest.kind) ? cause.cause : paragraph(cause.cause, latest.cause),
   };
 }

@@ -56,7 +56,7 @@ export const INCIDENT_KINDS = {
 export type IncidentKind = keyof typeof INCIDENT_KINDS;
 export const INCIDENT_KIND_NAMES = Object.keys(INCIDENT_KINDS) as [IncidentKind, ...IncidentKind[]];
 
-/** These say what happened and where, but not why. */
+/** These kinds say what happened and where, but not why. */
 export const WITHOUT_CAUSE: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'transactions_slow',
   'transactions_failing',

@@ -5,7 +5,7 @@ import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 const inView = (node: number, view: number) =>
   ({ point: 'leader.consensus', consensus: { node, leader: view + 1, view } }) as const;
 
-test('shows a BFT view change as a time without a leader, and a former leader that restarts as no second leader', async () => {
+test('shows a BFT view change as a time without a leader, and does not show a restarted former leader as a second leader', async () => {
   const scenario = new BftScenario().blocks(0, 20).blocks(40, 60, [2, 3, 4]).blocks(66, 90);
   const event = { point: 'node.event', event: 'no_leader' } as const;
   const unreachable = { point: 'node.event', event: 'consenter_unreachable', receiver: consenter(1).full } as const;

@@ -14,7 +14,7 @@ type State = Lane['periods'][number]['state'];
 const MARGIN_MS = 15 * SECOND;
 const MAX_LANES = 12;
 const MAX_BLOCKS = 200;
-/** The latest of a lane. */
+/** A lane keeps only this many of its latest periods. */
 const MAX_PERIODS = 500;
 
 /** What the nodes did from shortly before an incident until shortly after it. */
@@ -39,7 +39,7 @@ export function lanesOf(
   };
 }
 
-/** Those of one derivation of an incident until a time, and those of another from then on. */
+/** Combines the lanes of one derivation of an incident, up to a time, with the lanes of another derivation after that time. */
 export function joinLanes(earlier: Incident, later: Incident, time: string): Pick<Incident, 'lanes' | 'blockTimes'> {
   const lanes = later.lanes.map(({ node, periods }) => {
     const before = earlier.lanes.find((one) => one.node === node)?.periods.filter(({ from }) => from < time) ?? [];
@@ -53,12 +53,12 @@ export function joinLanes(earlier: Incident, later: Incident, time: string): Pic
   if (times.length <= MAX_BLOCKS) {
     return { lanes, blockTimes: times };
   }
-  // By time, because the earlier ones are a sample already. Slots that only double keep the same blocks.
+  // Sample by time, because the earlier blocks are already a sample. The slot width only ever doubles, so the same blocks are kept.
   const slotMs = 2 ** Math.ceil(Math.log2((Date.parse(times.at(-1)!) - Date.parse(times[0]!)) / (MAX_BLOCKS - 1)));
   return { lanes, blockTimes: [...new Map(times.map((at) => [Math.floor(Date.parse(at) / slotMs), at])).values()] };
 }
 
-/** Each incident of a node asks for them. */
+/** Memoised, because every incident of a node needs the node's absences. */
 const absencesOf = memoised((timeline: Timeline) =>
   memoised((outages: readonly Outage[]) => memoised(({ id }: NodeHistory) => findAbsences(timeline, id, outages))),
 );
@@ -144,7 +144,7 @@ function periodsOf(
   return periods.slice(-MAX_PERIODS);
 }
 
-/** Finds the first period that contains a time, without passing all those of a crash loop. */
+/** Finds the first period that contains a time, without scanning all periods of a crash loop. */
 function periodFinder<T extends Period>(periods: readonly T[]): (at: number) => T | undefined {
   let [latest, earliest] = [-Infinity, Infinity];
   const ends = periods.map((one) => (latest = Math.max(latest, endOf(one))));

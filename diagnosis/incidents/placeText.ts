@@ -14,7 +14,7 @@ const TEXTS = defineTexts('incident.where', {
   parts: ['{first}, {next}', '{first}，{next}'],
 });
 
-/** A place in a few words, from the party to the stage; null if nothing of it is known. */
+/** Describes a place in a few words, from the party to the stage; null if nothing about it is known. */
 export function placeText({ party, organization, nodes, chaincode, stage }: Place): Text | null {
   const owner = party === 'other' && organization !== null ? TEXTS.other({ organization }) : organization;
   const parts: (TextValue | null)[] = [

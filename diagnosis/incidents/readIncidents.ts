@@ -5,5 +5,5 @@ import type { WholeIncidentSource } from './stored/incidentStore.ts';
 
 export const incidentReaderOf = memoised((store: WholeIncidentSource) => new IncidentReader(store));
 
-/** The incidents of a store that shows everything. Callers of one store share the work, so it is cheap to call this often. */
+/** The incidents of a store without visibility limits. Callers that use the same store share the work, so frequent calls are cheap. */
 export const readIncidents = (store: WholeIncidentSource): Promise<IncidentReport> => incidentReaderOf(store).read();

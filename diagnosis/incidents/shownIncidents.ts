@@ -3,7 +3,7 @@ import { readIncidents } from './readIncidents.ts';
 import type { WholeIncidentSource } from './stored/incidentStore.ts';
 import type { LimitedReader } from '#trace/reader.ts';
 
-/** Incidents cannot be derived from a part of the records, so a limited reader limits those of the whole store. */
+/** Incidents cannot be derived from a part of the records, so a limited reader filters the incidents of the whole store. */
 export interface LimitedIncidentSource extends LimitedReader {
   incidents(): Promise<IncidentReport>;
 }

@@ -18,7 +18,7 @@ interface Candidate {
   readonly distance: number;
 }
 
-/** An incident is not asked about transactions that began this long before it or after it. */
+/** An incident is not matched with transactions that began more than this long before or after it. */
 const REACH_MS = 5 * MINUTE;
 
 /**
@@ -60,7 +60,7 @@ export function tieTransactions(
   return ties;
 }
 
-/** The application's own errors also occur during a fault, and are not its cost. */
+/** The application's own errors also occur during a fault, but the fault did not cause them. */
 const isBystander = ({ kind }: Hypothesis, { errors }: ReadTransaction): boolean =>
   kind !== 'repeated_error' &&
   kind !== 'transactions_failing' &&

@@ -22,7 +22,7 @@ const TEXTS = defineTexts('incident.weigh', {
 const supportOf = (hypothesis: Hypothesis): number =>
   Number(certaintyOf(hypothesis) === 'established') - (hypothesis.against?.length ?? 0);
 
-/** The best supported one. If another is as good, it is only a suspicion. */
+/** The best supported hypothesis. If another is supported equally well, the result is only suspected. */
 function bestOf(rivals: readonly Hypothesis[]): Hypothesis | undefined {
   const causes = rivals.filter((one) => !rivals.some((other) => other.explains?.includes(one.kind)));
   const [best, next] = causes.toSorted((a, b) => supportOf(b) - supportOf(a));
@@ -37,14 +37,14 @@ const fits = (hypothesis: Hypothesis, transaction: ReadTransaction): boolean =>
 const isDuring = (hypothesis: Hypothesis, { at, endedAt }: ReadTransaction): boolean =>
   overlaps({ from: hypothesis.from - SLOT_MS, to: endOf(hypothesis) + SLOT_MS }, { from: at, to: endedAt });
 
-/** Whether the harm began with this fault, and where this fault acts. */
+/** Whether the harm began together with this fault, and at a place that the fault affects. */
 function isAtPlace(hypothesis: Hypothesis, { place, channel, from, outcome, key }: Harm): boolean {
   const { nodes, area, severity, harm } = hypothesis;
   const isOnChannel = (hypothesis.channel ?? channel) === channel;
   if (area === 'ordering' && severity === 'critical' && (place.stage === 'order' || place.stage === null)) {
     return isOnChannel;
   }
-  // A node that has been down for long does not explain what begins now.
+  // A node that has been down for a long time does not explain a harm that begins now.
   if (Math.abs(from - hypothesis.from) > 3 * SLOT_MS || !isWithin(from, hypothesis, SLOT_MS, SLOT_MS)) {
     return false;
   }
@@ -59,7 +59,7 @@ function isAtPlace(hypothesis: Hypothesis, { place, channel, from, outcome, key 
 
 /** The fault that accounts for most of a harm. */
 function explanationOf(harm: Harm, hypotheses: readonly Hypothesis[], hasOwnCause: boolean): Hypothesis | undefined {
-  // A missing log harms nobody.
+  // A missing log causes no harm.
   const near = hypotheses.filter(
     (one) =>
       one.kind !== 'blind_spot' &&
@@ -78,7 +78,7 @@ function explanationOf(harm: Harm, hypotheses: readonly Hypothesis[], hasOwnCaus
     ?.hypothesis;
 }
 
-/** A standstill costs more than this. */
+/** Whether the transaction was affected too mildly for a halt of ordering to be the cause. */
 const isMild = ({ summary }: ReadTransaction): boolean =>
   summary.state === 'valid' && (summary.durationUs ?? 0) < DELAYED_US;
 
@@ -88,7 +88,7 @@ const joined = (first: Hypothesis, second: Hypothesis): Hypothesis => ({
   to: laterEnd(first.to, second.to),
 });
 
-/** Decides which hypotheses become incidents. Each harm ends up in one, with or without a cause. */
+/** Decides which hypotheses become incidents. Each harm ends up in an incident, with or without a cause. */
 export function weigh(signals: Signals, offered: readonly Hypothesis[]): Hypothesis[] {
   const { timeline, harms } = signals;
   const byHarm = Map.groupBy(offered, ({ harm }) => harm);
@@ -149,7 +149,7 @@ function explainsAbsence({ timeline }: Signals, fault: Hypothesis, absence: Hypo
   );
 }
 
-/** The same fault on another channel or in another stage, or one of its effects. */
+/** Whether `other` is the same fault on another channel or in another stage, or is one of its effects. */
 const isPartOf = (other: Hypothesis, whole: Hypothesis): boolean =>
   overlaps({ from: other.from - SLOT_MS, to: endOf(other) + SLOT_MS }, whole) &&
   // Repeated errors are one kind with many causes.
@@ -161,7 +161,7 @@ const isPartOf = (other: Hypothesis, whole: Hypothesis): boolean =>
 
 function merged(whole: Hypothesis, part: Hypothesis): Hypothesis {
   const isSame = part.kind === whole.kind;
-  // A limit that refuses calls is the more exact name for an overload.
+  // If a limit refuses calls, `limit_reached` is a more precise diagnosis than an overload.
   if (!isSame && part.kind !== 'limit_reached') {
     return joined(whole, part);
   }

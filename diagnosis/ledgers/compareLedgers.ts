@@ -8,9 +8,9 @@ import { findConflict } from './findConflict.ts';
 import type { LedgerComparison, LedgerPeer } from './ledgerComparison.ts';
 import { orderedHeight } from './orderedHeight.ts';
 
-/** Number of blocks in which a common commit hash is searched. */
+/** The number of blocks that are searched for a common commit hash. */
 const LOOKED_AT = 5;
-/** A peer that lacks a block for longer, without a sign of life, has stopped, or its records are no longer collected. */
+/** A peer that lacks a block for longer than this, and shows no sign of life, has stopped or is no longer collected. */
 const STOPPED_AFTER_US = 60e6;
 
 export type LedgerStore = Pick<TraceReader, 'block' | 'channels' | 'nodes' | 'trace' | 'traces'>;
@@ -125,7 +125,7 @@ class ChannelLedgers {
       const own = channels.find(({ channel }) => channel === this.#channel);
       if (own !== undefined && own.height > 0) {
         const lastBlock = own.height - 1;
-        // Without facts about a node, lists have only its name, but its commits have its whole identity.
+        // Without facts about a node, lists have only its name, but its commits have its full identity.
         const commits = (await this.#block(lastBlock))?.commits ?? [];
         const named = commits.find(({ peer }) => peer === id) ?? commits.find(({ peer }) => peer.endsWith(`/${id}`));
         known.push({ id: named?.peer ?? id, lastBlock, lastSeenAt });
@@ -134,7 +134,7 @@ class ChannelLedgers {
     return known.toSorted((a, b) => b.lastBlock - a.lastBlock || (a.id < b.id ? -1 : 1));
   }
 
-  /** Compares the peers with one of them, which shares its commit hashes with as many others as possible. */
+  /** Compares the peers with a reference peer, which is the peer that shares its commit hashes with the most others. */
   async #matches(known: readonly Known[]): Promise<ReadonlyMap<string, Match>> {
     let most: ReadonlyMap<string, Match> = new Map();
     for (const reference of known) {
@@ -222,7 +222,7 @@ class ChannelLedgers {
     return { progress: ofNext === undefined ? 'unknown' : 'current', lacksSince };
   }
 
-  /** Peers of the channel without known commits, as the trace of a recent transaction names them. */
+  /** The channel's peers that have no known commits, according to the trace of a recent transaction. */
   async #unobserved(known: readonly Known[]): Promise<readonly string[]> {
     const newest = await this.#block(known[0]?.lastBlock ?? this.#height - 1);
     const tx = newest?.txs.find(({ id }) => id !== '');

@@ -4,7 +4,7 @@ import type { TraceReader } from '#trace/reader.ts';
 /** A Raft leader without a quorum creates `MaxInflightBlocks` blocks, 5 by default. */
 const MAX_PROPOSED = 32;
 
-/** Whether only its leader knows of the block, so that no peer can have it. */
+/** Whether only the leader knows of the block, so that no peer can have it. */
 const isOnlyProposed = ({ ordering, commits, deliveries, collected }: BlockDetails): boolean =>
   !collected &&
   commits.length + deliveries.length === 0 &&

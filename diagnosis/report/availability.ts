@@ -5,16 +5,16 @@ import type { Incident } from '../incidents/incident.ts';
 import { lengthOf, outside, type Period, within } from './period.ts';
 import type { Availability, UNSEEN_REASONS } from './periodReport.ts';
 
-/** A longer time without a logged transaction is unseen, because an idle network and a lost log leave the same records. */
+/** A longer time without a logged transaction counts as not observed, because an idle network and a lost log leave the same records. */
 export const MAX_PAUSE_MS = 5 * MINUTE_MS;
 
 /** Times in milliseconds. `-Infinity` where nothing is lacking. */
 export interface AvailabilityEvidence {
   readonly now: number;
-  /** Logs show transactions at most `MAX_PAUSE_MS` apart. */
+  /** The periods in which logs show transactions at most `MAX_PAUSE_MS` apart. */
   readonly logged: readonly Period[];
   readonly incidents: readonly Incident[];
-  /** Open incidents are known to last until then. */
+  /** Open incidents are known to last until this time. */
   readonly diagnosedUntil: number;
   readonly keptFrom: number;
   readonly readFrom: number;
@@ -38,7 +38,7 @@ export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
     return [];
   }
   const { from, to } = spanOf(incident, diagnosedUntil);
-  // A leader may stay down for days after the others have replaced it. The cause tells only of the first standstill.
+  // A leader may stay down for days after the others have replaced it. The cause text gives only the duration of the first halt.
   const stated = relapses === 0 && kind !== 'quorum_lost' ? standstillMs(cause) : null;
   return [{ from, to: stated === null ? to : Math.min(to, from + stated) }];
 }
@@ -47,7 +47,7 @@ const before = (to: number) => [{ from: -Infinity, to }];
 
 export function timelineOf(period: Period, evidence: AvailabilityEvidence): Timeline {
   const { now, logged, incidents, diagnosedUntil } = evidence;
-  // The first that applies decides, so only what nothing else claims is available.
+  // The first state that applies wins, so a moment is available only if no other state applies.
   const claims: readonly (readonly [State, readonly Period[]])[] = [
     ['future', [{ from: now, to: Infinity }]],
     ['unavailable', incidents.flatMap((one) => outageOf(one, diagnosedUntil))],

@@ -2,13 +2,13 @@ import { type Content, tag } from './markup.ts';
 import type { PeriodReport } from './periodReport.ts';
 import { wordingOf } from './wording.ts';
 
-/** From the top. */
+/** The parts of a bar, from top to bottom. */
 const PARTS = [
   ['unseen', 'rect.unseen'],
   ['unavailable', 'rect.bad'],
   ['available', 'rect.good'],
 ] as const;
-/** An outage of seconds must show in the bar of its day. */
+/** The minimum height of a part, so that an outage of seconds is visible in the bar of its day. */
 const MIN_SHARE = 0.1;
 
 /** A bar for each slice of the period. */

@@ -5,12 +5,12 @@ import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
 
 type Traffic = Omit<PeriodReport['organizations'][number], 'incidents' | 'msp'> & { readonly msp?: string | null };
 
-/** The cells about some transactions of a period. */
+/** The table cells for a subset of a period's transactions. */
 function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled }: Traffic = period) {
   // A 0 would claim that nothing happened.
   const isUnknown = period.availability.percent === null && countOf('total', period.states) === 0;
   const scope = { channel: report.channel, org: msp ?? report.organization, since: period.from, until: period.to };
-  // A valid one without a creator is a channel's configuration.
+  // A valid transaction without a creator is a channel configuration.
   const mayBeOwn = msp !== null && scope.org !== null ? { ...period.withoutCreator, valid: 0 } : {};
   // Blocks do not show what was rejected or lost.
   const isPartial = !period.isComplete || period.availability.percent === null;
@@ -30,7 +30,7 @@ function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled
   };
 }
 
-/** The period beside the one before. */
+/** Compares the period with the previous period. */
 export function comparisonTable(report: PeriodReport): Content {
   const { say, span, duration } = wordingOf(report);
   const rowsOf = (period: Figures): (readonly [string, Content])[] => {

@@ -5,7 +5,7 @@ import { type Content, lines, table, tag } from './markup.ts';
 import type { PeriodReport } from './periodReport.ts';
 import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
 
-/** What fits on two pages of A4 when every row is as high as it can be. */
+/** The number of rows that fit on two A4 pages when every row has its maximum height. */
 export const MAX_ROWS = { organizations: 10, ledgers: 4, incidents: 7, changes: 6 } as const;
 
 /** The summary has the first rows of a list. The appendix has all, with details. */

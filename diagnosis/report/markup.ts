@@ -14,7 +14,7 @@ export type Content = Markup | false | readonly Content[];
 
 function flatten(content: Content): Markup[] {
   if (typeof content === 'string') {
-    // Names come from users, and must not reverse the text after them.
+    // Names come from users, and must not reverse the direction of the text after them.
     return [terminalText(content)];
   }
   return content === false ? [] : 'name' in content ? [content] : content.flatMap(flatten);
@@ -29,12 +29,12 @@ export function tag(selector: string, content: Content = [], attributes: Tag['at
 
 export const section = (title: string, ...content: Content[]): Tag => tag('section', [tag('h2', title), content]);
 
-/** On paper it takes at most so many lines, which bounds the number of pages. */
+/** Limits the content to this many lines in print, which bounds the number of pages. */
 export const lines = (count: 1 | 2, content: Content): Tag => tag(`div.lines${count}`, content);
 
 export type Column = readonly [heading: string, percent: number, kind?: 'number'];
 
-/** Nothing without rows. */
+/** Returns nothing if there are no rows. */
 export function table(columns: readonly Column[], rows: readonly (readonly Content[])[]): Tag | false {
   const cell = (name: string, n: number) => (columns[n]?.[2] === 'number' ? `${name}.number` : name);
   const headings = columns.map(([heading, percent], n) =>

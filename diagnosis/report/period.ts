@@ -15,7 +15,7 @@ export const within = (periods: readonly Period[], window: Period): Period[] =>
     .map(({ from, to }) => ({ from: Math.max(from, window.from), to: Math.min(to, window.to) }))
     .filter(({ from, to }) => from < to);
 
-/** The parts of `window` outside all `periods`, ascending. These may overlap. */
+/** The parts of `window` outside all `periods`, in ascending order. The `periods` may overlap. */
 export function outside(periods: readonly Period[], window: Period): Period[] {
   const gaps: Period[] = [];
   let end = window.from;
@@ -56,7 +56,7 @@ export function unitAround(unit: Unit, at: number, zone: string): Period {
 export const lastUnit = (unit: Unit, now: number, zone: string): Period =>
   periodBefore(unitAround(unit, now, zone), zone);
 
-/** As many whole months, or else as long by the zone's clocks, so that days are compared with days. */
+/** The previous period. It has as many whole months, or else the same length in local time, so that days are compared with days. */
 export function periodBefore({ from, to }: Period, zone: string): Period {
   const [first, end] = [monthAt(from, zone), monthAt(to, zone)];
   if (isSame(months(first, end - first, zone), { from, to })) {
@@ -74,7 +74,7 @@ export const isUnit = (unit: Unit, period: Period, zone: string): boolean =>
 export const isWholeDays = ({ from, to }: Period, zone: string): boolean =>
   [from, to].every((at) => localTime(at, zone).endsWith('00:00:00') && at % 1000 === 0);
 
-/** The calendar days of a period. The first and the last may be parts. */
+/** The calendar days of a period. The first and the last day may be partial. */
 export function daysIn(period: Period, zone: string): Period[] {
   const days: Period[] = [];
   for (let { from } = period; from < period.to; from = days.at(-1)!.to) {

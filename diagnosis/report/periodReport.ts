@@ -10,7 +10,7 @@ export const UNSEEN_REASONS = ['before_logs', 'nothing_logged', 'blind_spot', 'd
 const list = <Shape extends z.ZodRawShape>(shape: Shape) => z.array(z.object(shape));
 const Names = z.array(z.string());
 const Severity = z.enum(['info', 'warning', 'error', 'critical']);
-const PERIOD = { from: z.string(), to: z.string().describe('Not included') };
+const PERIOD = { from: z.string(), to: z.string().describe('The end of the period, exclusive') };
 const TIMES = { availableMs: z.number(), unavailableMs: z.number(), unseenMs: z.number() };
 const TRAFFIC = {
   states: z.partialRecord(z.enum(TX_STATES), z.int()),
@@ -22,8 +22,11 @@ const TRAFFIC = {
 const Availability = z.object({
   ...TIMES,
   allowedMs: z.number().describe('The unavailable time that the target allows'),
-  percent: z.number().nullable().describe('Of the seen time, rounded down. Null if FTL saw nothing'),
-  result: z.enum(['met', 'missed', 'unknown']).describe('`unknown` if it depends on the unseen time'),
+  percent: z
+    .number()
+    .nullable()
+    .describe('Percentage of the observed time, rounded down. Null if FTL observed nothing'),
+  result: z.enum(['met', 'missed', 'unknown']).describe('`unknown` if the result depends on the unobserved time'),
 });
 export type Availability = z.infer<typeof Availability>;
 
@@ -80,14 +83,14 @@ const Appendix = z.object({
 });
 export type Appendix = z.infer<typeof Appendix>;
 
-/** All that the report of a period says. Sentences are in its language. */
+/** The complete contents of a report for a period. Sentences are in the report's language. */
 export const PeriodReport = z.object({
   madeAt: z.string(),
   version: z.string(),
   language: z.enum(REPORT_LANGUAGES),
   timeZone: z.string(),
   target: z.number(),
-  maxPauseMs: z.number().describe('A longer time without a logged transaction is unseen'),
+  maxPauseMs: z.number().describe('A longer time without a logged transaction counts as not observed'),
   channel: z.string().nullable(),
   organization: z.string().nullable(),
   limitedTo: Names.nullable().describe('The organisations and channels of a limited account'),
@@ -103,7 +106,7 @@ export const PeriodReport = z.object({
   organizations: list({
     msp: z.string().nullable().describe('Null for transactions whose creator is unknown'),
     ...TRAFFIC,
-    incidents: z.int().describe('Those whose fault is at this organisation'),
+    incidents: z.int().describe('Number of incidents whose fault is at this organisation'),
   }),
   incidents: list({
     id: z.string(),
@@ -129,7 +132,7 @@ export const PeriodReport = z.object({
   ledgers: list({
     channel: z.string(),
     state: z.enum(LEDGER_STATES),
-    block: z.int().nullable().describe('Up to which they agree, or since which they differ'),
+    block: z.int().nullable().describe('The block up to which the ledgers agree, or at which they begin to differ'),
     height: z.int(),
     peers: list({
       id: z.string(),
@@ -140,7 +143,11 @@ export const PeriodReport = z.object({
   }).describe('As of `madeAt`, the worst first'),
   channelsWithoutBlocks: Names,
   nodesWithoutLogs: Names,
-  recordGaps: list({ node: z.string(), isMissing: z.boolean().describe('Otherwise altered'), ...PERIOD }),
+  recordGaps: list({
+    node: z.string(),
+    isMissing: z.boolean().describe('True if the records are missing, false if they were altered'),
+    ...PERIOD,
+  }),
   hasFailedChecks: z.boolean().describe('Incidents may be missing'),
   appendix: Appendix.optional(),
 });

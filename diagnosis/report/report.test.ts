@@ -29,12 +29,12 @@ test.for([
   ['before_logs', { firstLogAt: 5000 }],
   ['nothing_logged', { logged: [{ from: 2000, to: 997_000 }] }],
   ['blind_spot', { incidents: [incident(1000, 6000, { kind: 'blind_spot', severity: 'warning' })] }],
-] as const)('does not count unseen time as available: %s', ([reason, evidence]) => {
+] as const)('does not count unobserved time as available: %s', ([reason, evidence]) => {
   expect(lengthOf(timeline(evidence).get(reason)!)).toBe(5000);
   expect(judged(evidence)).toMatchObject({ availableMs: 995_000, unseenMs: 5000, result: 'unknown' });
 });
 
-test('decides the target only if the unseen time cannot change the result', () => {
+test('decides whether the target is met only if the unobserved time cannot change the result', () => {
   expect(judged({ incidents: [incident(0, 1000)] })).toMatchObject({ result: 'met', percent: 99.9 });
   expect(judged({ incidents: [incident(0, 1001)] })).toMatchObject({ result: 'missed', percent: 99.899 });
   expect(judged({ incidents: [incident(0, 1000)], now: 999_999 }).result).toBe('unknown');

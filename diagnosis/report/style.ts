@@ -1,4 +1,4 @@
-/** The variables are those of FTL's pages. A file and paper have none, and get light colours. */
+/** The CSS variables come from FTL's pages. An exported file and a printout lack them, and use light colours. */
 export const REPORT_STYLE = `
 .doc-report { max-width: 900px; margin: 0 auto; color: var(--text, #1c2430); overflow-wrap: anywhere;
   font: 14px/1.35 system-ui, "Segoe UI", "Noto Sans", "PingFang SC", "Microsoft YaHei", sans-serif; }

@@ -49,7 +49,7 @@ export function wordingOf({ language, timeZone }: PeriodReport) {
   return { say, time, duration, span };
 }
 
-/** Without an extension. */
+/** The file name of a report, without an extension. */
 export function fileNameOf({ organization, channel, period, timeZone }: PeriodReport): string {
   const { from, to } = periodOf(period);
   const days = new Set([from, to - 1].map((at) => localTime(at, timeZone).slice(0, 10)));

@@ -9,7 +9,7 @@ export interface BlockWork {
     readonly by: PartialIdentity;
     readonly at: number;
     readonly commitHash: string | undefined;
-    /** Of a commit, and of its steps. */
+    /** The duration of a commit, and of its steps. */
     readonly durationUs?: number | undefined;
     readonly durationsUs?: TraceRecord['ftl']['durations_us'];
     /** The log's time zone is ambiguous, so the time cannot be compared with those of other logs. */
@@ -17,9 +17,9 @@ export interface BlockWork {
   }[];
   /** The orderers that signed a collected copy. */
   readonly signers: readonly PartialIdentity[];
-  /** The time that a collected copy contains, by a client's clock. */
+  /** The timestamp in a collected copy of the block, which comes from a client's clock. */
   readonly requestedAt: number | null;
-  /** Of the copies that FTL has read itself. The signatures of a forged one are invalid. */
+  /** The headers of the copies that FTL has read itself. The signatures of a forged copy are invalid. */
   readonly headers: readonly { readonly hash: string; readonly previousHash: string; readonly isForged: boolean }[];
 }
 

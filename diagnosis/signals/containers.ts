@@ -15,15 +15,15 @@ export interface ContainerSignal
   > {
   readonly at: number;
   readonly record: string;
-  /** The same for the containers that replace each other. */
+  /** A key that is equal for containers that replace each other. */
   readonly slot: string;
   readonly stage: string | undefined;
   readonly message: string | undefined;
-  /** Of an exit. */
+  /** For an exit, the time at which the container had started. */
   readonly startedAt: number;
 }
 
-/** Its period is the time until the next start. */
+/** A container's exit. Its period lasts until the next start. */
 export interface Exit extends ContainerSignal, Period {
   /** `orderly`: it was told to stop, even if it then took so long that it was killed. `killed`: by SIGKILL, without a known request. */
   readonly manner: 'orderly' | 'killed' | 'failed' | 'unknown';
@@ -34,7 +34,7 @@ export interface Exit extends ContainerSignal, Period {
 /** The time in which a container was stopping, and kept its replacement from starting. */
 interface Handover extends Period {
   readonly request: ContainerSignal;
-  /** The replacement's reports of the lock. */
+  /** The replacement's reports that the ledger is locked. */
   readonly refusals: readonly Report[];
 }
 
@@ -45,11 +45,11 @@ const MANNERS: Readonly<Record<number, Exit['manner']>> = {
   143: 'orderly',
   137: 'killed',
 };
-/** Kubernetes cuts its times to seconds, so two times of one event can differ. */
+/** Kubernetes truncates its times to seconds, so two times of the same event can differ. */
 const SAME_EVENT_MS = 2 * SECOND;
 /** Kubernetes waits 30 s for a process to stop. */
 const GRACE_MS = 35 * SECOND;
-/** A process that has ignored a signal for longer ends for another reason. */
+/** A process that has ignored a signal for longer than this exits for a different reason. */
 const MAX_STOP_MS = 15 * MINUTE;
 const EVALUATION_MS = 10 * SECOND;
 
@@ -78,7 +78,7 @@ function namedNode(network: Network, { node, role }: Pick<ContainerEvent, 'node'
   return network.resolve({ kind: role === 'orderer' ? role : 'peer', name, ...(msp !== null && { msp }) }).id;
 }
 
-/** What Docker or Kubernetes reported. The signals of each container are sorted by time. */
+/** The events that Docker or Kubernetes reported. The signals of each container are sorted by time. */
 export const containersOf = memoised((timeline: Timeline) => {
   const { network } = timeline.evidence;
   const all = network.facts.flatMap(({ id, record }): ContainerSignal[] => {
@@ -161,7 +161,7 @@ function seenAgainAt(timeline: Timeline, { node, at }: ContainerSignal): number 
   return since > at ? (firstAfter(timeline.node(node).work, since)?.at ?? null) : null;
 }
 
-/** A block also shows a return that FTL has missed. */
+/** A new block also shows that the container is back, even if FTL missed its start. */
 function backAt(timeline: Timeline, { node, role, at }: ContainerSignal, reported?: number | null): number | null {
   const work = role === 'chaincode' ? [] : timeline.node(node).work;
   const back = Math.min(reported ?? Infinity, firstAfter(work, at + GRACE_MS)?.at ?? Infinity);
@@ -182,7 +182,7 @@ function mannerOf({ reports }: Timeline, exit: ContainerSignal, requestedAt: num
       : (MANNERS[exit.exit_code] ?? 'failed');
 }
 
-/** Until when FTL has the log of a node. The lines that it had missed take a moment to be evaluated. */
+/** The time until which FTL has a node's log. Lines that FTL had missed take a moment to be evaluated. */
 export const observedUntil = (timeline: Timeline, node: string): number =>
   containersOf(timeline).unobserved.find((one) => one.node === node && timeline.at < endOf(one) + EVALUATION_MS)
     ?.from ?? timeline.at;

@@ -12,7 +12,7 @@ export interface Disagreement {
   readonly chaincode: string;
   /** The endorsers, grouped by their result. */
   readonly sides: readonly (readonly string[])[];
-  /** Null if the gateway had several calls open. That is recorded once a minute. */
+  /** Null if the gateway had several calls open. Such a disagreement is recorded once a minute. */
   readonly transaction: ReadTransaction | null;
   readonly record: string;
 }
@@ -28,7 +28,7 @@ export function disagreementsOf(timeline: Timeline, transactions: readonly ReadT
     .flatMap(({ message, at, node, record }) => {
       const { type = '', chaincode, initial = '', invoked = '' } = detailsIn(message, 'mismatch')[0] ?? {};
       const sides = [initial, invoked].map((address) => [names.of({ kind: 'peer', address })]);
-      // The line names no channel, and only those who see that may see the chaincode's name.
+      // The line names no channel, but only users who may see the channel may see the chaincode's name.
       const [channel, ...others] = channels.filter(
         (one) => channels.length === 1 || evidence.network.definition(one, chaincode ?? '', Infinity) !== null,
       );
@@ -39,7 +39,7 @@ export function disagreementsOf(timeline: Timeline, transactions: readonly ReadT
   return [...ofNodes, ...transactions.flatMap((one) => ofTransaction(timeline, one) ?? [])].toSorted(byTime);
 }
 
-/** A gateway compares each result with the first, so two others agree if they differ from that in the same way. */
+/** A gateway compares each result with the first result, so two other results agree if they differ from the first in the same way. */
 function ofTransaction({ names }: Timeline, transaction: ReadTransaction): Disagreement | null {
   const { at, summary, mismatches } = transaction;
   const { channel, chaincode, state } = summary;

@@ -18,24 +18,24 @@ export interface SuccessQuestion {
   readonly endorsedBy?: string;
   /** True for valid transactions only, false for the other calls only. */
   readonly isCommitted?: boolean;
-  /** Only calls whose outcome no collected block tells. */
+  /** Selects only calls whose outcome is in no collected block. */
   readonly isUnknown?: true;
 }
 
-/** What incidents are derived from. All times in this folder are milliseconds since 1970. */
+/** The input from which incidents are derived. All times in this folder are milliseconds since 1970. */
 export interface IncidentEvidence {
   readonly network: Network;
   readonly nodes: readonly NodeSummary[];
   /** The last line of each imported log, by the name of its node. */
   readonly logEnds: ReadonlyMap<string, number>;
-  /** Those in blocks, the first to expire first. May be empty unless one was revoked or refused as expired. */
+  /** The certificates in blocks, the first to expire first. May be empty unless a certificate was revoked or refused as expired. */
   readonly certificates: readonly Certificate[];
   /** By channel, ascending. At least the latest blocks, and those around each report of a problem. */
   readonly blocks: ReadonlyMap<string, readonly BlockWork[]>;
   /** Sorted by start. */
   readonly transactions: readonly TroubledTransaction[];
   readonly traffic: Traffic;
-  /** The start of the transaction; null if there is none. */
+  /** Returns the start of the first matching transaction; null if there is none. */
   readonly firstSuccess: (question: SuccessQuestion) => number | null;
   /** Now if a collector is running, otherwise the time of the last record. */
   readonly at: number;

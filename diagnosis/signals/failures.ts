@@ -27,6 +27,6 @@ const FAILURES: readonly (readonly [RegExp, Failure | null])[] = [
 export const failureOf = (message: string): Failure | null =>
   FAILURES.find(([words]) => words.test(message))?.[1] ?? null;
 
-/** A frozen process causes none of these. */
+/** Whether the failure shows that the process is gone. A frozen process causes none of these failures. */
 export const isOfLostProcess = (failure: Failure | null): boolean =>
   failure === 'refused' || failure === 'unresolved' || failure === 'closed';

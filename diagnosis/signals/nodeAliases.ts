@@ -6,7 +6,7 @@ import { between, SECOND } from './time.ts';
 
 type Alias = readonly [vague: PartialIdentity, better: PartialIdentity];
 
-/** Two lines about one failed call. */
+/** Two lines about the same failed call are at most this far apart. */
 const SAME_CALL_MS = 1.5 * SECOND;
 
 /**
@@ -30,7 +30,7 @@ export function nodeAliases(network: Network, called: readonly PartialIdentity[]
   return aliases;
 }
 
-/** Gateways and the channel's configuration name the organisation at an address, and other lines do not. */
+/** Gateways and the channel's configuration name the organisation that an address belongs to. Other lines do not. */
 function* organisations({ facts }: Network, called: readonly PartialIdentity[]): Generator<Alias> {
   const configured = facts
     .flatMap(({ record }) => record.ftl.config?.organizations ?? [])
@@ -49,7 +49,7 @@ function* organisations({ facts }: Network, called: readonly PartialIdentity[]):
   }
 }
 
-/** Gossip logs a peer's PKI-ID with its address. That is a hash of the certificate with which it endorses. */
+/** Gossip logs a peer's PKI-ID with its address. The PKI-ID is a hash of the certificate with which the peer endorses. */
 function* gossipMembers(network: Network, known: ReadonlySet<string>): Generator<Alias> {
   for (const { record } of network.facts) {
     const { event, receiver, error = '' } = record.ftl;
@@ -90,7 +90,7 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
     all.every(([other, who]) => (idOf(other) === idOf(seat)) === (idOf(who) === idOf(node)));
   const pairs = pairsOf(numbered);
   yield* pairs.filter((pair) => isOnlyOne(pair, pairs));
-  // The log of a pod has its consenter ID, but neither its name nor its certificate tells the address at which the others call it.
+  // A pod's log has its consenter ID, but neither its name nor its certificate reveals the address at which the others call it.
   const called = new Set(named.map(({ who }) => idOf(who)));
   const ofLogs = calls.filter(({ who }) => who.seat !== undefined && known.has(idOf(who)) && !called.has(idOf(who)));
   const logPairs = pairsOf(ofLogs);

@@ -4,8 +4,8 @@ import type { TraceRecord } from '#trace/record/record.ts';
 import { nodeAliases } from './nodeAliases.ts';
 
 /**
- * Gives each node one ID. Without a node's own log, others name it by its address, its certificate or its consenter ID, and it must not
- * become three nodes that are down.
+ * Gives each node one ID. If a node's own log is not collected, other nodes name it by its address, its certificate or its consenter ID,
+ * and these must not appear as three nodes that are down.
  */
 export class NodeNames {
   readonly #network: Network;

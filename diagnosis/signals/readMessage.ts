@@ -5,19 +5,19 @@ import { type Failure, failureOf } from './failures.ts';
 import { SECOND } from './time.ts';
 
 /**
- * What a message of a node can state. Checks ask for these and match no text. The table is applied to stored records and not in the
- * decoder, so that a new entry also serves the records that a store already has.
+ * The facts that a node's message can state. Checks ask for these facts and never match text themselves. The table is applied to stored
+ * records and not in the decoder, so that a new entry also applies to the records that a store already has.
  */
 const STATEMENTS = {
   // Consensus
-  /** Raft's list of the consenters that the leader reaches. A follower only passes it on. */
+  /** Raft's list of the consenters that the leader reaches. A follower only relays the list. */
   active_nodes: /ActiveNodes/,
   cluster_call: /StepRequest|^Send of /,
   step_failed: /^Failed to send StepRequest/,
   stream_ended: / but failed due to EOF$/,
   first_election: /election at term 1\b/,
   heartbeat_timeout: /^Heartbeat timeout/,
-  /** A follower of BFT has waited in vain for the leader to order a request. */
+  /** A BFT follower timed out waiting for the leader to order a request. */
   request_timeout: /leader-forwarding timeout expired/,
   consenter_error: /because of consenter error$/,
   evicted: /our own eviction|Evicted in reconfiguration/,
@@ -34,9 +34,9 @@ const STATEMENTS = {
   /** Gossip calls a configured address that has never responded. */
   never_responded: /PKI-ID: <nil>/,
   committer_silent: /^no answer from the committer /,
-  /** Go's peer tries this once for a new definition and at its start, although no client has called. */
+  /** A Go peer tries this once for a new definition and once at startup, even if no client has called the chaincode. */
   launch_in_advance: /^could not launch chaincode '/,
-  /** Only a starting peer asks for it. */
+  /** Only a starting peer requests CouchDB's root URL. */
   couchdb_root: /Get "?https?:\/\/[^/\s]+\/"?:/,
 
   // Certificates
@@ -49,17 +49,17 @@ const STATEMENTS = {
   caller_address: /called from/,
 
   // Calls
-  /** What the called node answered, which may be about a third one. */
+  /** The response of the called node, which may be about a third node. */
   relayed: /rejected by Order|status=|response from orderer|chaincode|couchdb|_all_docs/i,
   /** The peer's own error, which a chaincode has passed on. */
   peer_error: PEER_ERROR,
   timed_out: /timed out|deadline|timeout|canceled/i,
   forbidden: /FORBIDDEN|\b403\b|access denied|permission denied/,
-  /** An orderer rejects these whatever its own state is. */
+  /** An orderer rejects these requests regardless of its own state. */
   invalid_request:
     /FORBIDDEN|BAD_REQUEST|REQUEST_ENTITY_TOO_LARGE|\b(?:400|403|413)\b|permission denied|policy evaluation failed/,
   too_many_requests: /too many requests/i,
-  /** The peer's own line about a call that it has not read. */
+  /** The peer's own line about a call that it refused without reading it. */
   call_over_limit: /^Too many requests for /,
   too_few_peers:
     /no combination of peers|no peer combination|no peers available|no endorsement plan|failed to select a set of endorsers|eligible peers/i,
@@ -67,7 +67,7 @@ const STATEMENTS = {
   too_few_endorsements: /failed to collect enough transaction endorsements/,
   /** The level of a line that no rule of the decoder knows. */
   warning: /^WARN /,
-  /** A node warns of it at each start, and then works. */
+  /** A node warns about a default value at each start, and then works normally. */
   default_used: /^WARN .*\bdefaulting to\b/i,
   too_few_orderers: /insufficient number of orderers/i,
 } as const;
@@ -77,7 +77,7 @@ export type Statement = keyof typeof STATEMENTS;
 /** The values that a message can name, each in the first group. */
 const VALUES = {
   leaderSeat: /(?:^Heartbeat timeout \(\S+\) from|about leader:) (\d+)/,
-  // A client may ask for a channel whose name contains that of another, so the node's words must surround it alone.
+  // A client may ask for a channel whose name contains another channel's name, so only the node's own words may surround the name.
   missingChannel: /^(?:(?!channel)[^])*channel:? ([^\s\]]+)(?:\]| not found)(?![^]*(?:\] | not found))/,
   certifiedNames: /certificate is valid for (.+?), not /,
   pkiId: /\bPKI(?:id:|-ID: )([\da-f]{64})\b/,
@@ -92,7 +92,7 @@ const DETAILS = {
   /** common/policies/implicitmeta.go. */
   subPolicies:
     /(?<signed>\d+) sub-policies were satisfied, but this policy requires (?<needed>\d+) of the '(?<policy>[^']*)' sub-policies/g,
-  /** Only FTL's own orderers add them. */
+  /** Only FTL's own orderers name the missing signers. */
   missingSigners: /is not satisfied: missing (?<principals>[^;()]+)/g,
   /** CouchDB's warning, as Go peers log it. */
   queryWarning: /^The query \[(?<query>.*)\] caused the following warning: /gs,
@@ -114,7 +114,7 @@ export interface ReadMessage {
   readonly failure: Failure | null;
   /** How long the node had waited for a heartbeat, a block or the ordering of a request; null if unknown. */
   readonly waitedMs: number | null;
-  /** The consenter ID of the BFT leader that it complains about. */
+  /** The consenter ID of the BFT leader that the message complains about. */
   readonly leaderSeat: number | null;
   /** The channel that the node does not have. */
   readonly missingChannel: string | null;
@@ -129,7 +129,7 @@ export interface ReadMessage {
 }
 
 const NAMES = Object.keys(STATEMENTS) as Statement[];
-/** The same messages are judged every few seconds. */
+/** Caches the results, because the same messages are evaluated every few seconds. */
 const READ = new BoundedMap<string, ReadMessage>(50_000);
 
 export function readMessage(message: string): ReadMessage {

@@ -29,13 +29,13 @@ interface ReadDetails {
   readonly orderers: readonly string[];
   /** Milliseconds from its start until it was first sent to an orderer; null if no record shows that. */
   readonly submittedAfter: number | null;
-  /** When it was first sent to an orderer, and how long that took to accept it, if known. */
+  /** When the transaction was first sent to an orderer, and how long the orderer took to accept it, if known. */
   readonly submission: { readonly at: number; readonly ms: number | null } | null;
-  /** The time without any record before it was submitted. */
+  /** The time without any record before the transaction was submitted. */
   readonly pauseMs: number;
   /** Its gateway recorded the responses of the other endorsers. */
   readonly hasResponses: boolean;
-  /** The least time of its Endorse call, if Go's access log shows a wait in it. Otherwise 0. */
+  /** A lower bound for the duration of the Endorse call, if Go's access log shows a wait in it. Otherwise 0. */
   readonly endorseCallMs: number;
   /** How long the chaincode ran on each endorser, with its reads of the state. */
   readonly simulations: readonly { readonly node: string; readonly at: number; readonly ms: number }[];
@@ -46,7 +46,7 @@ interface ReadDetails {
 /** A troubled transaction with the IDs of its nodes. */
 export interface ReadTransaction extends ReadDetails {
   readonly at: number;
-  /** Its last record. */
+  /** The time of the transaction's last record. */
   readonly endedAt: number;
   readonly summary: TraceSummary;
   readonly isSampled: boolean;
@@ -68,7 +68,7 @@ const NO_DETAILS: ReadDetails = {
 
 const isOfOrdering = ({ point }: Step): boolean => point === 'gateway.submit' || point.startsWith('broadcast.');
 
-/** It succeeded late, and a slow endorsement is part of the reason. */
+/** Whether the transaction succeeded late, partly because of a slow endorsement. */
 export const waitedForEndorsers = ({ state, durationUs, stages }: TraceSummary): boolean =>
   (state === 'valid' || state === 'query') &&
   (durationUs ?? 0) >= DELAYED_US &&
@@ -130,6 +130,6 @@ function readDetails({ steps, conflictKeys, mismatches }: TransactionDetails, na
   };
 }
 
-/** An orderer rejected it for a reason that does not depend on the state of the ordering service. */
+/** Whether an orderer rejected the transaction for a reason that does not depend on the state of the ordering service. */
 export const isInvalidRequest = ({ errors }: Pick<ReadTransaction, 'errors'>): boolean =>
   errors.some((error) => error.isOfOrdering && error.says.has('invalid_request'));

@@ -3,7 +3,7 @@ import { between, lastUntil, MINUTE, SECOND } from './time.ts';
 
 type History = Readonly<Record<'starts' | 'work', readonly { readonly at: number }[]>>;
 
-/** Go's own panic has the time of the entry before it, and other goroutines may finish a block meanwhile. */
+/** A Go panic gets the time of the preceding log entry, and other goroutines may finish a block in the meantime. */
 const DYING_MS = 2 * SECOND;
 /** After a longer silence, the part of the log with the restart may be missing. */
 const WORKING_MS = 30 * SECOND;

@@ -28,7 +28,7 @@ export interface Report extends ReadMessage {
   readonly source: 'log' | 'node' | 'probe';
 }
 
-/** What an orderer took for the leader from a time on. */
+/** Which node an orderer regarded as the leader, starting at a time. */
 export interface LeaderView {
   readonly at: number;
   readonly orderer: string;
@@ -50,7 +50,7 @@ export interface LeaderComplaint {
   readonly channel: string;
   readonly leader: string;
   readonly reason: string | undefined;
-  /** How long it had not heard the leader, if that is the reason. */
+  /** How long the orderer had not heard from the leader, if that is the reason for the complaint. */
   readonly waitedMs: number | null;
 }
 
@@ -72,7 +72,7 @@ export function reportsOf(
     const complaint = read.says.has('heartbeat_timeout')
       ? between(complaints, at - SECOND, at + SECOND).find((one) => one.orderer === node && one.channel === channel)
       : undefined;
-    // An orderer that was frozen learns of a new leader, and then blames it for the time before.
+    // An orderer that was frozen learns of a new leader, and then blames that leader for the time before.
     const isOfNewLeader =
       read.leaderSeat !== null &&
       read.waitedMs !== null &&

@@ -6,7 +6,7 @@ import type { DurationValue, TimeValue } from '#trace/texts/text.ts';
 export const SECOND = 1000;
 export const MINUTE = 60_000;
 
-/** `to` is null while it lasts. */
+/** `to` is null while the period lasts. */
 export interface Period {
   readonly from: number;
   readonly to: number | null;
@@ -18,17 +18,17 @@ export const durationValue = (ms: number): DurationValue => ({ durationUs: ms * 
 
 export const endOf = ({ to }: Period): number => to ?? Infinity;
 
-/** Whether the time is in the period, or at most `before` its start or `after` its end. */
+/** Whether the time is in the period, extended by `before` at its start and by `after` at its end. */
 export const isWithin = (at: number, period: Period, before = 0, after = 0): boolean =>
   at >= period.from - before && at <= endOf(period) + after;
 
 export const overlaps = (a: Period, b: Period): boolean => a.from <= endOf(b) && b.from <= endOf(a);
 
-/** The later end; null if either period lasts. */
+/** The later end; null if either period is still open. */
 export const laterEnd = (a: number | null, b: number | null): number | null =>
   a === null || b === null ? null : Math.max(a, b);
 
-/** The end of the last period; null while one lasts. */
+/** The end of the last period; null while any period is open. */
 export const endOfAll = (periods: readonly Period[]): number | null => periods.map(({ to }) => to).reduce(laterEnd);
 
 /** The index of the first item after a time, in a list sorted by time. */
@@ -62,7 +62,7 @@ export const between = <T extends { readonly at: number }>(items: readonly T[], 
 
 export const byTime = (a: { readonly at: number }, b: { readonly at: number }): number => a.at - b.at;
 
-/** Splits a sorted list wherever two neighbours are apart. */
+/** Splits a sorted list wherever `isApart` is true for two neighbours. */
 export function runsOf<T>(items: readonly T[], isApart: (before: T, next: T) => boolean): T[][] {
   const runs: T[][] = [];
   for (const [index, item] of items.entries()) {
@@ -74,13 +74,13 @@ export function runsOf<T>(items: readonly T[], isApart: (before: T, next: T) => 
   return runs;
 }
 
-/** The runs among the items that agree in some fields. */
+/** Splits the items into runs, separately for each combination of values in `fields`. */
 export function runsBy<T>(items: readonly T[], fields: readonly (keyof T)[], isApart: (a: T, b: T) => boolean): T[][] {
   const alike = Map.groupBy(items, (item) => fields.map((field) => String(item[field])).join('\0'));
   return [...alike.values()].flatMap((all) => runsOf(all, isApart));
 }
 
-/** Puts each item of a sorted list into the first group with an earlier item that it belongs to. */
+/** Puts each item of a sorted list into the first group that has an earlier item to which it belongs. */
 export function groupsOf<T>(items: readonly T[], belong: (earlier: T, next: T) => boolean): T[][] {
   const groups: T[][] = [];
   for (const item of items) {

@@ -25,10 +25,13 @@ export interface Work extends Moment {
 export interface NodeHistory {
   readonly id: string;
   readonly starts: readonly Moment[];
-  /** Times of its own records. */
+  /** The times of the node's own records. */
   readonly life: readonly Moment[];
   readonly work: readonly Work[];
-  /** Another node or a probe reached it, or it reached the consensus. `by` is the node that reached it, if known. */
+  /**
+   * The times when another node or a probe reached this node, or when it reached the other consenters. `by` is the node that reached it, if
+   * known.
+   */
   readonly contacts: readonly (Moment & { readonly by: string | null; readonly source: Report['source'] })[];
   readonly channels: ReadonlySet<string>;
 }
@@ -189,7 +192,7 @@ export class Timeline {
       if (isEnd && source === 'probe') {
         this.#growing(node).contacts.push({ at, by: null, source });
       } else if (isEnd && other !== null && kind.endsWith('_unreachable')) {
-        // A follower only passes on whom the leader has reached.
+        // A follower only relays which consenters the leader has reached.
         this.#growing(other).contacts.push({ at, by: says.has('active_nodes') ? null : node, source });
       } else if (isEnd && source === 'node' && kind !== 'panic' && kind !== 'stopped') {
         this.#growing(node).contacts.push({ at, by: null, source });
@@ -204,7 +207,7 @@ export class Timeline {
   }
 
   #addTransactions(): void {
-    // Without a channel's configuration, the orderers that gateways call are its orderers.
+    // Without a channel's configuration, the orderers that gateways call are taken as the channel's orderers.
     for (const { summary, details } of this.evidence.transactions.filter((one) => one.summary.channel !== '')) {
       for (const { point, called } of details?.steps ?? []) {
         if (point === 'gateway.submit' && called !== null) {

@@ -7,7 +7,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { byTime } from './time.ts';
 import { writerOf } from './writer.ts';
 
-/** A client that waits this long notices it. Microseconds. */
+/** A client notices a wait of this length, in microseconds. */
 export const DELAYED_US = 5_000_000;
 
 /** A step of a transaction, as a node recorded it. */
@@ -53,11 +53,11 @@ export interface TroubledTransaction {
   readonly summary: TraceSummary;
   /** Null if its records were not read. */
   readonly details: TransactionDetails | null;
-  /** Its own records were read. Otherwise any details are those of a transaction like it. */
+  /** The transaction's own records were read. Otherwise any details come from a similar transaction. */
   readonly isSampled: boolean;
 }
 
-/** Selects what `hasProblem` and `minDurationUs` of a search select. */
+/** Selects the same transactions as a search with `hasProblem` or `minDurationUs`. */
 export const isTroubled = ({ state, findings, durationUs }: TraceSummary): boolean =>
   (FAILED_STATES as readonly TxState[]).includes(state) ||
   findings.some(({ severity }) => severity !== 'info') ||

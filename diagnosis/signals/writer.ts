@@ -2,7 +2,7 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 
-/** The same object for the same node, because thousands of cached blocks and transactions name a few nodes. */
+/** Reuses one object for each node, because thousands of cached blocks and transactions name the same few nodes. */
 const WRITERS = new BoundedMap<string, PartialIdentity>(10_000);
 
 /**

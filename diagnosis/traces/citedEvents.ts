@@ -9,12 +9,12 @@ import type { Trace } from '#trace/trace.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { MINUTE, SECOND } from '../signals/time.ts';
 
-/** Lines about the same failure are written this far apart. */
+/** Lines about the same failure are written at most this far apart. */
 const SAME_MOMENT_MS = 100;
 /** A node that does not respond shows the reason only when a timeout expires. */
 const SHOWN_WITHIN_MS = 30 * SECOND;
 
-/** They are about one request without naming it, or about no failure. */
+/** These events concern one request without naming it, or are not failures. */
 const NEVER_CITED: ReadonlySet<NodeEventKind> = new Set([
   'request_refused',
   'endorsements_differ',
@@ -31,7 +31,7 @@ const MINOR: Readonly<Partial<Record<NodeEventKind, readonly FindingCode[]>>> = 
   disk_slow: ['slow_stage', 'late_commit'],
 };
 
-/** From its first step until the last time at which a node can report what held it up. */
+/** The period from a transaction's first step until the last time at which a node can report what delayed it. */
 function periodOf({ state, startedAt, endedAt, commits, missing, findings }: Trace) {
   const times = [startedAt, endedAt, ...commits.map(({ at }) => at)].flatMap((at) =>
     at === null ? [] : Date.parse(at),
@@ -41,7 +41,7 @@ function periodOf({ state, startedAt, endedAt, commits, missing, findings }: Tra
   return { first: Math.min(...times), last, shownBy: isWaiting ? last + SHOWN_WITHIN_MS : last };
 }
 
-/** No incident counts a transaction whose records just end. These were in its way at that time. */
+/** No incident counts a transaction whose records simply end. Returns the incidents that affected its path at that time. */
 export function incidentsInTheWay(
   trace: Trace,
   incidents: readonly Incident[],
@@ -61,7 +61,7 @@ export function incidentsInTheWay(
   );
 }
 
-/** What nodes reported of the incidents, or of a minor problem, while the transaction ran. Reports of a node at fault come first. */
+/** The nodes' reports about the incidents, or about a minor problem, while the transaction ran. Reports from a node at fault come first. */
 export function citedEvents(trace: Trace, incidents: readonly Incident[], events: readonly NodeEvent[]): NodeEvent[] {
   const { first, last, shownBy } = periodOf(trace);
   const evidence = new Set(incidents.flatMap((incident) => incident.evidence.flatMap(({ records }) => records)));
@@ -108,7 +108,10 @@ export function citedEvents(trace: Trace, incidents: readonly Incident[], events
     .toSorted((a, b) => rankOf(b) - rankOf(a) || a.from.localeCompare(b.from));
 }
 
-/** The gateway peer found too few endorsers, and missed a peer of another organisation. Just after a start, that is not an incident. */
+/**
+ * Whether the gateway peer found too few endorsers while it could not reach a peer of another organisation. Just after a start, that is not
+ * an incident.
+ */
 const leftTooFewPeers = ({ findings }: Trace, { kind, node, other }: NodeEvent): boolean =>
   kind === 'peer_unreachable' &&
   mspIdOf(other ?? '') !== mspIdOf(node) &&

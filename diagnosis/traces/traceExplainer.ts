@@ -36,7 +36,7 @@ export interface Tie {
   readonly effect: Effect | RelatedTransaction['effect'];
 }
 
-/** Adds to traces what the incidents say about them. It reads the incidents once, so use one object for one request or export. */
+/** Adds information from incidents to traces. It reads the incidents once, so create one object for each request or export. */
 export class TraceExplainer {
   readonly #store: IncidentSource;
   #report: ReturnType<typeof shownIncidents> | undefined;
@@ -46,9 +46,9 @@ export class TraceExplainer {
     this.#store = store;
   }
 
-  /** The incidents of a trace, and the trace with what nodes reported of them, in `events` and in a finding. */
+  /** Returns the incidents of a trace, and the trace with the nodes' reports about them added to `events` and to a finding. */
   async explain(trace: Trace): Promise<{ readonly trace: Trace; readonly ties: readonly Tie[] }> {
-    // Status and the list of incidents report a diagnosis that fails. Traces and their exports do not depend on it.
+    // The status and the list of incidents report a failed diagnosis. Traces and their exports must work without it.
     const report = await (this.#report ??= shownIncidents(this.#store)).catch(() => null);
     if (report === null) {
       return { trace, ties: [] };
@@ -80,7 +80,7 @@ export class TraceExplainer {
     };
   }
 
-  /** For formats without a field for incidents: a finding tells the incident. */
+  /** For formats without a field for incidents. The incident is described in a finding instead. */
   async selfContained(stored: Trace): Promise<Trace> {
     if (stored.findings.length === 0) {
       return stored;
@@ -93,7 +93,7 @@ export class TraceExplainer {
 }
 
 type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;
-/** An export asks for each of an incident's transactions, which may be 100,000. */
+/** An export looks up each of an incident's transactions, and there may be 100,000. */
 const BY_ID = new WeakMap<readonly Tied[], Map<string, Tied[]>>();
 
 function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }: Trace): Tied | undefined {
@@ -131,7 +131,7 @@ function withSentences(trace: Trace, finding: Finding, sentences: readonly Text[
   return { ...trace, findings: trace.findings.map((one) => (one === finding ? longer : one)) };
 }
 
-/** The catalogue's words, unless they repeat what is told or compete with the incident's cause. */
+/** The catalogue's explanation, unless the message already contains it or it competes with the incident's cause. */
 function explanationOf({ message }: NodeEvent, told: string, ties: readonly Tie[]): Text | null {
   const cause = findCause(message);
   if (cause === null || cause.isSymptom || told.includes(english(cause.cause))) {
@@ -140,7 +140,10 @@ function explanationOf({ message }: NodeEvent, told: string, ties: readonly Tie[
   return ties.every(({ incident }) => incident.kind === cause.incident) ? inPlainWords(cause) : null;
 }
 
-/** Several nodes report the same problem of a third one, or of the ordering service, and one line can give two events. */
+/**
+ * Removes duplicates. Several nodes report the same problem of a third node or of the ordering service, and one line can produce two
+ * events.
+ */
 const isNews = ({ kind, node, other, message }: NodeEvent, index: number, all: readonly NodeEvent[]): boolean =>
   all.findIndex((one) =>
     one.kind === kind

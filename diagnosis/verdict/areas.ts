@@ -11,11 +11,11 @@ import { AREA_TEXTS as TEXTS } from './texts.ts';
 import { AFTERMATH_MS, CURRENT_MS, isInIncident } from './unrecognizedErrors.ts';
 import type { AreaVerdict, UnrecognizedError } from './verdict.ts';
 
-/** What the records show of an area, apart from incidents. */
+/** What the records show about an area, apart from incidents. */
 interface Judged extends Pick<AreaVerdict, 'state' | 'summary' | 'hint'> {
-  /** It is unknown because something looks wrong, not because records are absent. */
+  /** The state is unknown because something looks wrong, not because records are missing. */
   readonly isSuspect?: true;
-  /** Only blocks show it, and no log of its nodes. */
+  /** Only blocks show the area's state, because no log of its nodes is collected. */
   readonly isFromBlocks?: true;
 }
 export type JudgedArea = AreaVerdict & Judged;
@@ -72,7 +72,7 @@ export function judgeAreas(
 
 /** The nodes of a kind, and a hint if the logs of some are not read. */
 function coverage({ nodes }: VerdictEvidence, kind: NodeSummary['kind']) {
-  // A limited account learns of the incidents of all orderers, but not of those of other organisations' peers.
+  // A limited account sees the incidents of all orderers, but not the incidents of other organisations' peers.
   const all = nodes.filter((node) => node.kind === kind && (kind === 'orderer' || node.hidden === undefined));
   const unread = all.filter(({ observed }) => !observed);
   const list = unread.slice(0, MAX_NAMED).map(({ id }) => ({ node: id }));
@@ -152,7 +152,7 @@ function judgePeers(evidence: VerdictEvidence): Judged {
   return hint === null ? ok(TEXTS.peers({ count, total })) : ok(TEXTS.peersRead({ count, total }), hint);
 }
 
-/** A peer that has shown no sign of life since another one failed to reach it. */
+/** Finds a peer that has shown no sign of life since another peer failed to reach it. */
 function reportedOffline({ nodes, report }: VerdictEvidence) {
   const now = Date.parse(report.at ?? '');
   const complaints = nodes.flatMap(({ events, starts }) =>
@@ -160,7 +160,7 @@ function reportedOffline({ nodes, report }: VerdictEvidence) {
       ({ kind, ended, to }) =>
         kind === 'peer_unreachable' &&
         !ended &&
-        // The first calls of a new process may fail, and those of an earlier one are out of date.
+        // The first calls of a new process may fail, and the calls of an earlier process are out of date.
         starts.every((start) => Date.parse(to) - Date.parse(start) > SETTLING_MS),
     ),
   );
@@ -216,7 +216,7 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
   if (!nodes.some(({ kind, observed }) => kind === 'peer' && observed)) {
     return unknown(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
   }
-  // What failed in an incident says nothing about the time after it, or about the chaincode.
+  // A call that failed during an incident says nothing about the time after it, or about the chaincode.
   const counted = calls.filter(
     ({ at, result }) => result === 'succeeded' || !isInIncident(Date.parse(at ?? ''), report.incidents),
   );
@@ -252,7 +252,7 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
   if (doubted.length === 0 && count >= MIN_CALLS) {
     return ok((open === 0 ? TEXTS.responded : TEXTS.knownSuccesses)({ count, total: calls.length }), note);
   }
-  // Each call is at least one proposal, so metrics with fewer have missed some.
+  // Each call is at least one proposal, so metrics that count fewer proposals have missed some.
   const isCovered = ({ own, metrics }: (typeof chaincodes)[number]) =>
     (metrics?.total ?? 0) >=
     Math.max(MIN_CALLS, own.filter(({ at }) => Date.parse(at ?? '') >= proposals!.since).length);

@@ -12,7 +12,7 @@ const LOOKED_AT = 50;
 /** Asks the metrics of these peers. Never rejects. @param since in milliseconds */
 export type CountProposals = (peers: readonly NodeSummary[], since: number) => Promise<ProposalCounts>;
 
-/** That a chaincode has run says nothing about its response, which a Go peer does not log at level info. */
+/** The fact that a chaincode ran says nothing about its response, which a Go peer does not log at level info. */
 function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['result'] {
   const hasFailed = findings.some(
     ({ code }) =>
@@ -23,7 +23,7 @@ function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['r
   return hasFailed ? 'failed' : endorsers.length > 0 || block !== null ? 'succeeded' : 'unknown';
 }
 
-/** Without system chaincodes, which are part of the peer, and without calls in progress, which have no findings yet. */
+/** Reads the latest calls. Excludes system chaincodes, which are part of the peer, and calls in progress, which have no findings yet. */
 export async function readCalls(store: IncidentSource): Promise<Call[]> {
   const not = { chaincode: [...SYSTEM_CHAINCODES].filter((name) => name !== undefined), state: 'in_progress' } as const;
   const { items } = await store.traces({ not, limit: LOOKED_AT });
@@ -34,7 +34,7 @@ export async function readCalls(store: IncidentSource): Promise<Call[]> {
   );
 }
 
-/** What the peers' metrics say about the time of the calls, if the traces lack a result. */
+/** Reads the peers' metrics for the period of the calls, if the traces lack a result. */
 export async function readProposals(
   {
     calls,
@@ -45,13 +45,13 @@ export async function readProposals(
   },
   count: CountProposals | undefined,
 ): Promise<VerdictEvidence['proposals']> {
-  // Metrics are about now, and imported logs are not.
+  // Metrics describe the present, but imported logs do not.
   if (count === undefined || !report.isLive || calls.every(({ result }) => result !== 'unknown')) {
     return null;
   }
   const first = Math.min(...calls.flatMap(({ at }) => (at === null ? [] : Date.parse(at))));
   const ends = report.incidents.flatMap((one) => (one.to === null || isBlindSpot(one) ? [] : Date.parse(one.to)));
-  // What failed in an incident says nothing about the time after it.
+  // A call that failed during an incident says nothing about the time after it.
   const since = Math.max(first, ...ends.map((end) => end + AFTERMATH_MS));
   const peers = nodes.filter(({ kind, observed }) => kind === 'peer' && observed);
   const counts = await count(peers, since);

@@ -5,12 +5,12 @@ import { readMessage } from '../signals/readMessage.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { UnrecognizedError } from './verdict.ts';
 
-/** An error is past once the node has continued to work for this long without repeating it. */
+/** An error no longer applies once the node has kept working for this long without repeating it. */
 export const CURRENT_MS = 2 * 60_000;
 /** Nodes notice a recovery one after the other. */
 export const AFTERMATH_MS = 10_000;
 
-/** Whether a fault of the network covers what happened at this time. */
+/** Whether this time is within an incident of the network. */
 export const isInIncident = (ms: number, incidents: readonly Incident[]): boolean =>
   incidents.some(
     (one) =>
@@ -35,7 +35,7 @@ export function unrecognizedErrors(
           ({ kind, message }) =>
             kind === 'unrecognised' && !readMessage(message).says.has('warning') && !hasForeignText(message),
         )
-        // An incident tells it, unless the node has repeated it since.
+        // An incident already reports the error, unless the node has repeated it since.
         .filter(({ records, to }) => !(records.some(isCited) && isInIncident(Date.parse(to), incidents)))
         .map(({ from, to, message, release, count = 1 }) => {
           const isLast = lastSeenAt === null || Date.parse(to) >= Date.parse(lastSeenAt);

@@ -10,7 +10,9 @@ const TEXTS = defineTexts('adoptedCodes', {
   ],
 });
 
-/** For findings that list peers on each side of a disagreement, where endorsers would look like a majority. */
+/**
+ * For findings that list the peers on each side of a disagreement. Endorsers copy their committer's codes, and would look like a majority.
+ */
 export function adoptedCodes(commits: readonly Commit[]): readonly Text[] {
   const endorsers = commits.filter(({ role }) => role === 'endorser').map(({ peer }) => peer);
   return endorsers.length === 0 ? [] : [TEXTS.adopted({ peers: listOf(endorsers.toSorted()) })];

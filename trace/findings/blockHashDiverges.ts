@@ -31,7 +31,7 @@ const TEXTS = defineTexts('blockHashDiverges', {
   conflicts: ['Block {block} has {conflicts}.', '区块 {block} 的 {conflicts}。'],
 });
 
-/** The witnesses of each kind of hash on which they disagree. The transactions of a block share them, and there may be a thousand. */
+/** The witnesses of each kind of hash on which they disagree. Memoised, because up to a thousand transactions of a block share them. */
 const diverging = memoised((all: readonly HashWitness[]): readonly (readonly HashWitness[])[] =>
   ['hash', 'commit']
     .map((kind) => all.filter((one) => one.kind === kind))
@@ -40,7 +40,7 @@ const diverging = memoised((all: readonly HashWitness[]): readonly (readonly Has
 
 const hashesIn = (some: readonly HashWitness[]) => new Set(some.map(({ hash }) => hash)).size;
 
-/** Whether most peers have had each of the hashes. The sides of a fork have one each. */
+/** Whether most peers have had each of the hashes. In a fork, each side has had only one. */
 const isCommittedAgain = memoised((witnesses: readonly HashWitness[]): boolean => {
   const all = hashesIn(witnesses);
   const peers = [...Map.groupBy(witnesses, ({ peer }) => peer).values()].filter((own) => own[0]!.peer !== null);

@@ -34,7 +34,7 @@ const TEXTS = defineTexts('blocksToFetch', {
   ],
 });
 
-/** Which blocks would show the outcome of a transaction that is in no collected one. Names none that was collected. */
+/** Says which blocks would show the outcome of a transaction that is in no collected block. Never names a block that was collected. */
 export function blocksToFetch(half: TraceWithoutFindings): Text[] {
   const { startedAt, laterBlocks, hasLiveBlocks } = half;
   const gap = firstGap(half);
@@ -100,7 +100,7 @@ function firstGap(half: TraceWithoutFindings): { readonly first: number; readonl
 /** Clocks of nodes may differ by this much. */
 const SKEW_MS = 2000;
 
-/** Whether the block was committed before the transaction began: by an endorser's own clock, or well before by another one. */
+/** Whether the block was committed before the transaction began: by an endorser's own clock, or well before by another node's clock. */
 function isOlder({ commits, firstSeenAt }: BlockSummary, { edges, startedAt }: TraceWithoutFindings): boolean {
   if (Date.parse(commits[0]?.at ?? firstSeenAt ?? '') + SKEW_MS < Date.parse(startedAt ?? '')) {
     return true;

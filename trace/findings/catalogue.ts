@@ -76,12 +76,12 @@ export function findAll(half: TraceWithoutFindings): BareFinding[] {
   }));
 }
 
-/** What a summary keeps of `findAll`. It composes no message. */
+/** The part of `findAll` that a summary keeps. It composes no message. */
 export function findBriefly(half: TraceWithoutFindings): TraceSummary['findings'] {
   return applyRules(half, (code, { severity, identities }) => ({ code, severity, ...nodesOf(identities) }));
 }
 
-/** Whether a trace that has settled has a finding that it could not have before. */
+/** Whether a settled trace has a finding that it could not have had before it settled. */
 export const isAnythingAbsent = (half: TraceWithoutFindings): boolean =>
   ABOUT_ABSENCE.some((rule) => rule.find(half) !== null);
 

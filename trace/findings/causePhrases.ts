@@ -38,7 +38,7 @@ export const CAUSE_PHRASES: Readonly<Record<NodeEventKind, () => Text>> = define
   panic: ['panicked', '因严重错误而崩溃'],
 });
 
-/** If the other node is known. */
+/** The phrases for events whose other node is known. */
 export const CAUSE_PHRASES_WITH_OTHER: Readonly<
   Partial<Record<NodeEventKind, (values: { other: NodeValue }) => Text>>
 > = defineTexts('nodeEventWithOther', {

@@ -72,7 +72,7 @@ function failureText({ call, peer, error }: GatewayFailure): Text {
   return call === 'evaluate' ? TEXTS.queryFailed(values) : TEXTS.gatewayFailed(values);
 }
 
-/** The gateway peer's error, unless it only repeats those of the endorsers or refers to them. */
+/** The gateway peer's error, unless it only repeats or refers to the endorsers' errors. */
 function ownErrorOf({ gateway }: TraceWithoutFindings, failed: readonly Edge[]): Text[] {
   const failure = gateway?.failure ?? null;
   if (failure === null || failure.call === 'submit' || failure.error === undefined) {

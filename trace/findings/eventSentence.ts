@@ -13,7 +13,7 @@ const TEXTS = defineTexts('causes', {
   since: ['since {from}', '自 {from} 起'],
 });
 
-/** What findings say of a node's problem. */
+/** The sentence in which a finding describes a node's problem. */
 export function eventSentence(event: NodeEvent, explanation: Text | null = null): Text {
   const { node, kind, other, message } = event;
   const withOther = CAUSE_PHRASES_WITH_OTHER[kind];

@@ -26,7 +26,7 @@ const TEXTS = defineTexts('explanation', {
 
 export const inPlainWords = ({ cause, remedy }: KnownCause): Text => TEXTS.plain({ cause, remedy });
 
-/** The finding's own sentences, then the catalogue's cause and remedy for the quotation that tells the most. */
+/** The finding's own sentences, followed by the catalogue's cause and remedy for the most informative quoted error. */
 export function explained({ text, errors = [] }: BareFinding, catalogue: CauseCatalogue): Text {
   const cause = best(
     errors.map((error) => causeOf(error, catalogue)),
@@ -39,7 +39,7 @@ export function explained({ text, errors = [] }: BareFinding, catalogue: CauseCa
 const causeOf = (error: QuotedError, { findCause }: CauseCatalogue): KnownCause | null =>
   typeof error === 'string' ? findCause(error) : findCause(error.returned) && findCause(asReturned(error.returned));
 
-/** Of equal ones, the first. */
+/** The most specific cause. If several are equally specific, the first wins. */
 const best = (causes: readonly (KnownCause | null)[], { rankOf }: CauseCatalogue): KnownCause | null =>
   causes
     .filter((one): one is KnownCause => one !== null && !one.isSymptom)

@@ -87,7 +87,7 @@ describe('endorsing', () => {
     expect(finding.records.toSorted()).toEqual([asked.id, refused.id].toSorted());
   });
 
-  test('endorsement_failed is a warning where enough others endorsed', () => {
+  test('endorsement_failed is a warning if enough other peers endorsed', () => {
     expect(only('endorsement_failed', [...blockRecords(), { ...refused, id: 'other' }]).severity).toBe('warning');
   });
 
@@ -344,7 +344,7 @@ describe('commits', () => {
       message: 'Block 4 is missing on peer1.org2.example.com. 3 other peers committed it, the first at 00:20:43.532.',
     });
     expect(finding.records).toHaveLength(3);
-    // It has later blocks: its records are incomplete, not the peer.
+    // The peer has later blocks, so its records are incomplete, but its ledger is not.
     const gap = { channel: CHANNEL, txId: TX_ID, network, heights: new Map([...heights, [P12.name, 5]]) };
     expect(assemble(behind, gap)).toMatchObject({ missing: [], unobserved: [P12.id], findings: [] });
   });

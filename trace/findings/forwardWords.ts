@@ -27,9 +27,9 @@ const TEXTS = defineTexts('forward', {
 
 const MAX_SENTENCES = 3;
 
-/** Why orderers handed the transaction to a leader late or again. */
+/** Says why orderers forwarded the transaction to a leader late or repeatedly. */
 export function lateForwards({ edges }: Pick<TraceWithoutFindings, 'edges'>): Text[] {
-  // All BFT followers forward it at about the same time.
+  // All BFT followers forward an overdue transaction at about the same time.
   const firstOverdue = edges.find(({ held }) => held?.reason === 'overdue');
   return edges
     .filter((edge) => edge.held?.reason !== 'overdue' || edge === firstOverdue)

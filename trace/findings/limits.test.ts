@@ -40,7 +40,7 @@ describe('thresholds of findings', () => {
     ['a commit less than 5 s after the first', delay(4_999_999), []],
     ['a commit 5 s after the first', delay(5_000_000), ['late_commit warning']],
     ['a late commit of a peer that joined later', { ...delay(60_000_000), joinedLater: [P12.id] }, []],
-  ])('reports a finding only from its threshold: %s', ([, changes, expected]) => {
+  ])('reports a finding only at or above its threshold: %s', ([, changes, expected]) => {
     expect(found(changes)).toEqual(expected);
   });
 });
@@ -74,7 +74,7 @@ test.for<[FindingCode, number, (count: number) => Partial<TraceWithoutFindings>,
     ', also Org1MSP/peer5.',
   ],
   ['mvcc_conflict', 3, readKeys, 'Keys read: asset0, asset1, asset2 and more.'],
-])('%s names up to %i, and says that there are more', ([code, most, changes, more]) => {
+])('%s names at most %i items, and says that there are more', ([code, most, changes, more]) => {
   expect(message(code, changes(most))).not.toMatch(/more|also/);
   expect(message(code, changes(most + 1))).toContain(more);
 });

@@ -27,7 +27,7 @@ const edge = (point: Edge['point'], to: string, more: Partial<Edge> = {}): Edge 
 const endorsed = (to: string) => edge('endorse', to, { status: 200 });
 const sent = (to: string, more: Partial<Edge> = {}) => edge('broadcast', to, more);
 
-/** In no block: what became of it is not known. */
+/** A transaction that is in no block and whose outcome is unknown. */
 const open = (...edges: Edge[]): Partial<TraceWithoutFindings> => ({
   state: 'unknown',
   code: null,
@@ -427,7 +427,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'a.example prints times in CST, which can mean several time zones. The times are shown as printed. To resolve the offset, import another node’s log or the transaction’s block.',
   ],
   [
-    // What its time zone explains is no skew. Equally wrong clocks are named by their IDs.
+    // An offset that the time zone explains is not skew. Clocks with equal offsets are sorted by ID.
     'clock_skew',
     {
       clockOffsets: { [B]: 20_000, [C]: 20_000, [A]: 3_600_020_000 },

@@ -210,7 +210,7 @@ function whatToCollect(half: TraceWithoutFindings): Text[] {
   return [...blocksToFetch(half), ...(mayBeHeld && isAtEndOfBlocks(half) ? [TEXTS.mayStillBeOrdered()] : [])];
 }
 
-/** What may tell more although every block is known. */
+/** Suggests where else to look when all blocks are already collected. */
 function whereToLook({ edges }: TraceWithoutFindings): Text {
   if (edges.some(({ point }) => point === 'broadcast')) {
     return TEXTS.seeOrderers();

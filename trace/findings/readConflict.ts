@@ -52,14 +52,14 @@ const readKeys = (keys: readonly string[]): Text =>
     more: keys.length > MAX_KEYS ? TEXTS.andMore() : '',
   });
 
-/** The same one, whatever the order of the records. */
+/** Always picks the same reason, whatever the order of the records. */
 export const firstReason = (reasons: readonly Reason[]): Reason | undefined =>
   reasons.toSorted((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : a.record < b.record ? -1 : 1))[0];
 
 export const peerReported = (reason: Reason | undefined): Text[] =>
   reason === undefined ? [] : [TEXTS.peerReported({ reason: quoted(reason.text, reason.peer) })];
 
-/** A value of a finding's text, without the ID of the conflicting transaction if that is one of these. */
+/** A value of a finding's text, without the ID of the conflicting transaction if that ID is in `txIds`. */
 export function withoutWriter(value: TextValue, txIds: readonly string[]): TextValue {
   if (!isText(value) || value.id !== 'readConflict.writer' || !txIds.some((id) => id === value.values['txId'])) {
     return value;
@@ -81,7 +81,7 @@ export function withoutKeyOfRange(value: TextValue, txIds: readonly string[]): T
   return isHidden ? { id, values: { ...values, key: HIDDEN_VALUE } } : value;
 }
 
-/** What `withoutWriter` has left of the write. */
+/** The key and block of the conflicting write that remain after `withoutWriter` has hidden its ID. */
 export function hiddenWriteIn(text: Text): { readonly key: string; readonly block: number } | null {
   const sentence = valuesIn(text).find((value) => isText(value) && value.id === 'readConflict.hiddenWriter');
   const { key, number } = sentence !== undefined && isText(sentence) ? sentence.values : {};

@@ -62,7 +62,7 @@ function denied({ denials, block }: TraceWithoutFindings): readonly Contradictio
   ];
 }
 
-/** An orderer refuses an invalid request with such a status. After any other one, it may have ordered the transaction all the same. */
+/** An orderer refuses an invalid request with one of these statuses. After any other status, it may still have ordered the transaction. */
 const isRefused = (status: number | string | null): boolean =>
   typeof status === 'number' && status >= 400 && status < 500;
 

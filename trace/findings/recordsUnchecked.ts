@@ -40,7 +40,7 @@ export const recordsUnchecked: FindingRule = {
               why: REASONS[reason],
             });
       }),
-      // One for each node, because a large network has hundreds.
+      // Cite one record for each node, because a large network has hundreds.
       records: [...new Map(uncheckedRecords.map(({ node, record }) => [node, record])).values()],
       identities: uncheckedRecords.map(({ node }) => node),
     };

@@ -98,7 +98,10 @@ export function openFailovers({ edges, state, block, gateway, isAbsenceProved }:
 const isAccepted = ({ status }: Edge): boolean => typeof status === 'number' && status < 400;
 const isUnanswered = (edge: Edge): boolean => edge.status === null && edge.error !== undefined && !isRefusedCall(edge);
 
-/** What the rejections do not say: who did not respond, how many accepted it, and the error that the client received. */
+/**
+ * Adds what the rejections do not say: which orderers did not respond, how many accepted the transaction, and the error that the client
+ * received.
+ */
 function gaveUp({ peer, error, quorum }: GatewayFailure, sent: readonly Edge[]): Text[] {
   const silent = distinct(sent.filter(isUnanswered).map(({ to }) => to));
   const accepted = distinct(sent.filter(isAccepted).map(({ to }) => to));
@@ -135,7 +138,7 @@ export function rejection({ from, to, status, error }: Edge): Text {
   });
 }
 
-/** The other orderers that may have it, whether it was sent to them before or after. */
+/** The other orderers that may have the transaction, whether it was sent to them earlier or later. */
 function alsoSent(sent: readonly Edge[], rejected: readonly Edge[]): Text {
   const others = distinct(sent.map(({ to }) => to)).filter((id) => rejected.every(({ to }) => to !== id));
   return others.length === 0 ? TEXTS.sentAgain() : TEXTS.alsoSent({ orderers: listOf(others) });

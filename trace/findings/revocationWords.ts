@@ -12,7 +12,7 @@ const TEXTS = defineTexts('revocation', {
   ],
 });
 
-/** The sentence that gives a revoked certificate as the reason of a refusal, if it is. */
+/** The sentence that names a revoked certificate as the reason for a refusal, if that is the reason. */
 export function revocationOf({ revokedCreator }: Pick<TraceWithoutFindings, 'revokedCreator'>): Text[] {
   if (revokedCreator === undefined || revokedCreator === null) {
     return [];

@@ -48,7 +48,7 @@ const NAMES = defineTexts('stage', {
   deliver: ['delivery', '分发'],
   commit: ['commit', '提交'],
 });
-/** At the beginning of a sentence. */
+/** The names of the stages at the beginning of a sentence. */
 const FIRST_NAMES = defineTexts('firstStage', {
   endorse: ['Endorsement', '背书'],
   order: ['Ordering', '排序'],
@@ -66,7 +66,7 @@ export const slowStage: FindingRule = {
     if (slow.length === 0) {
       return null;
     }
-    // On a network at its limit every transaction is slow, and a summary needs only the nodes.
+    // On a saturated network every transaction is slow, and a summary needs only the nodes, so the message is built lazily.
     return new SlowStages(half, slow);
   },
 };
@@ -117,7 +117,7 @@ function placeOf(half: TraceWithoutFindings, stage: Stage): TextValue {
   return node === null ? '' : TEXTS.on({ node: { node } });
 }
 
-/** The node that took the time; null if several did or it is unknown. */
+/** The node that caused the delay; null if several did or the node is unknown. */
 function nodeOf(half: TraceWithoutFindings, stage: Stage): string | null {
   // A quorum of BFT orderers does not wait for one that is slow to respond.
   if (stage === 'order' && half.isInBftBlock === true) {
@@ -136,7 +136,7 @@ function nodeOf(half: TraceWithoutFindings, stage: Stage): string | null {
   return took.every(({ to }) => to === node) ? node : null;
 }
 
-/** The endorsers' own times, unless one of them took the whole stage. */
+/** The time of each endorser, unless one endorser took the whole stage. */
 function endorsersOf(half: TraceWithoutFindings): Text[] {
   const timed = half.edges.filter(({ point, durationUs }) => point === 'endorse' && durationUs !== null);
   if (timed.length === 0 || nodeOf(half, 'endorse') !== null) {

@@ -2,7 +2,7 @@ import { messageOf } from '../texts/render.ts';
 import type { BareFinding, BareTrace, Finding, Trace } from '../trace.ts';
 import { type CauseCatalogue, explained } from './explanation.ts';
 
-/** The trace with its texts as sentences, for those who read it. */
+/** Returns the trace with its texts rendered as sentences. */
 export function withMessages(trace: BareTrace, catalogue: CauseCatalogue): Trace {
   const findings = trace.findings.map((finding) => withMessage({ ...finding, text: explained(finding, catalogue) }));
   return { ...trace, policy: withReason(trace.policy), findings };

@@ -29,7 +29,7 @@ export function listOf(ids: readonly string[], most = 5): TextValue {
   );
 }
 
-/** Like `listOf`, for what is not an ID. */
+/** Like `listOf`, for values that are not IDs. */
 export function enumerate(names: readonly TextValue[], most = 5): TextValue {
   if (names.length > most) {
     return TEXTS.andOthers({

@@ -1,12 +1,12 @@
 import type { Subject } from '../entry.ts';
 
-/** Go's runtime error with this function as the first of Fabric's, in a pasted stack trace or as the decoder records it. */
+/** Matches a Go runtime error whose first Fabric function is `source`, in a pasted stack trace or as the decoder records it. */
 const crashIn = ({ source }: RegExp): RegExp =>
   new RegExp(
     String.raw`panic: (?:runtime error|send on)(?:(?!hyperledger/fabric/(?!vendor)|panic: ).){0,3000}?(?:hyperledger/fabric/|, in )${source}`,
   );
 
-/** It shows in several messages, which have other reasons too. */
+/** This defect shows in several messages, which can also have other causes. */
 export const RENEWED_TOO_LATE = {
   affected: [
     ['2.2.0', '2.5.10'],
@@ -19,7 +19,10 @@ export const RENEWED_TOO_LATE = {
   ],
 } as const;
 
-/** From the release notes and the commits that fix them. A defect whose message has other reasons too is among that entry's `possibleDefects`. */
+/**
+ * Taken from Fabric's release notes and from the commits with the fixes. If a defect's message can also have other causes, the defect is
+ * listed in the `possibleDefects` of that message's entry.
+ */
 export const DEFECTS: Subject = {
   heading: 'Known defects of Fabric',
   entries: {

@@ -29,7 +29,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** What a running collector finds at a second. */
+/** The incidents that a running collector finds at the given second. */
 async function found(second: number, ...parts: Pick<Scenario, 'records'>[]) {
   const until = T0 / 1000 + second * 1000;
   vi.useFakeTimers({ toFake: ['Date'], now: until });
@@ -81,7 +81,7 @@ describe('a peer that continues after a freeze on an idle network', () => {
   );
 });
 
-describe('a kill for lack of memory', () => {
+describe('an out-of-memory kill', () => {
   test('names the outage of its peer, and hides the limit from other organisations', async () => {
     const incidents = await found(
       90,
@@ -129,7 +129,7 @@ describe('a kill for lack of memory', () => {
     ]);
   });
 
-  test('of two orderers is told with the lost quorum', async () => {
+  test('of two orderers is reported together with the lost quorum', async () => {
     const containers = [O1, O2].map((node) => new ContainerEvents(node).outOfMemory(20));
     expect(await found(90, working(), probed(22, [O1, O2]), ...containers)).toMatchObject([
       { kind: 'quorum_lost', cause: having(/512 MiB.*512 MiB/) },
@@ -165,26 +165,26 @@ describe('a kill for lack of memory', () => {
   });
 });
 
-test('exit code 137 alone is not called a lack of memory', async () => {
+test('does not report exit code 137 alone as an out-of-memory kill', async () => {
   expect(await found(90, vanished(), new ContainerEvents(P01).exit(19.5, 137))).toMatchObject([
     { title: having(/is down$/), cause: having(/code 137.*did not report an out-of-memory kill/) },
   ]);
 });
 
-test('a panic keeps its name and gains the exit code', async () => {
+test('keeps the title of a panic and adds the exit code', async () => {
   expect(
     await found(90, without(P01).report(20, P01, 'panic', 'bad block'), new ContainerEvents(P01).exit(20.2, 2)),
   ).toMatchObject([{ title: having(/crashed/), cause: having(/bad block.*code 2/) }]);
 });
 
-test('an eviction is an error with its reason, although the node stopped in order', async () => {
+test('reports an eviction as an error with its reason, although the node shut down cleanly', async () => {
   const container = new ContainerEvents(P01).exit(20.2, 0, 'evicted', 'low on ephemeral-storage');
   expect(await found(90, without(P01).report(20, P01, 'stopped', STOP), container)).toMatchObject([
     { severity: 'error', title: having(/was evicted/), cause: having(/ephemeral-storage/) },
   ]);
 });
 
-test('an upgrade of the only known container is no incident while it runs, and then a warning that names the images', async () => {
+test('reports no incident during an upgrade of the only known container, and afterwards a warning that names the images', async () => {
   const container = new ContainerEvents(O3).exit(19.5, 0);
   expect(await found(45, working().blocks(20, 45, { without: [O3] }), probed(22, [O3]), container)).toEqual([]);
   const done = working()
@@ -220,7 +220,7 @@ test('stopping only the orderers is critical', async () => {
 });
 
 describe('CPU throttling', () => {
-  test('without harm is no incident', async () => {
+  test('is not an incident if it causes no harm', async () => {
     expect(await found(60, working(60), new ContainerEvents(P02).pressure(5, 'cpu_throttled'))).toEqual([]);
   });
 
@@ -254,7 +254,7 @@ describe('CPU throttling', () => {
   });
 });
 
-test('a nearly full disk is a warning at once, and memory after 5 minutes', async () => {
+test('warns of a nearly full disk at once, and of nearly full memory after 5 minutes', async () => {
   const container = new ContainerEvents(P01).pressure(5, 'disk_pressure').pressure(5, 'memory_pressure');
   expect(await found(60, working(), container)).toMatchObject([
     { severity: 'warning', title: having(/96 % of its 1 GiB disk/) },
@@ -333,7 +333,7 @@ const restarted = () =>
     .report(50.5, P11, 'peer_unreachable', REFUSED, P01)
     .start(65, P01);
 
-describe('a stop that the platform was asked for, and that ends in a kill', () => {
+describe('a requested stop that ends in a kill', () => {
   const planned = {
     kind: 'node_down',
     severity: 'warning',
@@ -349,7 +349,7 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
     ]);
   });
 
-  test('of two nodes at once is not taken for the failure of a host', async () => {
+  test('of two nodes at once is not mistaken for a host failure', async () => {
     const scenario = new Scenario()
       .blocks(0, 120, { timeOf: awayFrom50(P01, O3) })
       .start(65, P01)
@@ -358,7 +358,7 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
     expect(await found(120, scenario, probed(51, [P01, O3]), ...containers)).toMatchObject([planned, planned]);
   });
 
-  test('does not excuse a kill for lack of memory meanwhile', async () => {
+  test('does not hide an out-of-memory kill during the stop', async () => {
     expect(
       await found(120, restarted(), new ContainerEvents(P01).stopping(20).outOfMemory(50).start(64)),
     ).toMatchObject([{ severity: 'error', title: having(/exceeding 512 MiB/) }]);
@@ -375,7 +375,7 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
       return [scenario, pod] as const;
     };
 
-    test('is no crash loop', async () => {
+    test('is not a crash loop', async () => {
       const old = new ContainerEvents(P01).stopping(20);
       expect(await found(45, ...failing(working(45), [21, 23, 37]), old)).toEqual([]);
       const [scenario, pod] = failing(restarted(), [21, 23, 37]);
@@ -394,7 +394,7 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
 const blind = () => PEERS.map((node) => new ContainerEvents(node).unobserved(20));
 
 describe('nodes whose logs the platform does not deliver', () => {
-  test('are one blind spot, although the orderers go on', async () => {
+  test('are one blind spot, although the orderers keep working', async () => {
     expect(await found(90, without(...PEERS), ...blind())).toMatchObject([
       { kind: 'blind_spot', severity: 'warning', isOpen: true, title: having(/FTL cannot see peer0/) },
     ]);

@@ -21,7 +21,7 @@ export const KINDS = {
   chaincode: 'chaincode_unavailable',
 } as const;
 
-/** Kills for lack of memory, evictions and exit codes. The same failure again and again is one hypothesis. */
+/** Finds out-of-memory kills, evictions and exit codes. Repetitions of the same failure form one hypothesis. */
 export const containerExit: Check = ({ timeline }) =>
   runsBy(
     containersOf(timeline).exits,
@@ -87,7 +87,7 @@ export function isEffect(signal: ContainerSignal, other: Hypothesis): boolean {
     : unavailable?.peers.includes(node) === true && mayRun(signal, unavailable.chaincode);
 }
 
-/** A new image is told with the incidents of its node that it falls into or shortly precedes. It is not called their cause. */
+/** Mentions a new image in the node's incidents that occur during or shortly after the change. The image is not called their cause. */
 export const imageChange: Check = ({ timeline }) =>
   containersOf(timeline)
     .upgrades.filter(({ start }) => start.role !== 'chaincode')
@@ -108,7 +108,10 @@ export const imageChange: Check = ({ timeline }) =>
       });
     });
 
-/** A network that was stopped on purpose is a warning while it lasts, and afterwards an incident only if it took long or cost a transaction. */
+/**
+ * A network that was stopped on purpose is a warning while it is down. Afterwards it remains an incident only if the stop was long or
+ * affected a transaction.
+ */
 export const tearDown: Check = ({ timeline }) =>
   tearDownsOf(timeline).map(({ from, to, exits }) => {
     const nodes = uniqueIds(exits.map(({ node }) => node));

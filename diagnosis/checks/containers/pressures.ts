@@ -11,7 +11,7 @@ import { faultOf } from '../nodes/faultOf.ts';
 import { ledChannels } from '../nodes/nodeIncidents.ts';
 import { AREAS, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 
-/** A garbage collector lets memory come close to the limit for a while. */
+/** With garbage collection, memory use may be close to the limit for a while without being a problem. */
 const LASTING_MS = 5 * MINUTE;
 const EFFECTS = {
   peer: ['node_slow', 'peer_behind'],
@@ -20,7 +20,7 @@ const EFFECTS = {
   chaincode: ['chaincode_slow', 'peer_behind'],
 } as const;
 
-/** Calls wait where a container is throttled. Throttling that delays nobody is how a limit works. */
+/** Finds calls that are delayed by a throttled container. Throttling that delays no call is the normal effect of a CPU limit. */
 export const cpuThrottling: Check = (signals) =>
   delaysOf(signals).flatMap((harm) => {
     const throttled = containersOf(signals.timeline).pressures.filter(

@@ -5,7 +5,7 @@ import { between, byTime, endOf, firstAfter, isWithin, lastUntil, runsOf } from 
 import type { Timeline } from '../../signals/timeline.ts';
 import { APART_MS, STOPPING_MS } from '../durations.ts';
 
-/** The periods from a stop of all nodes' containers to the first start. Without an orderer, they are only a part of a network. */
+/** The periods from a stop of all nodes' containers to the first start. Containers that include no orderer are only a part of a network. */
 export const tearDownsOf = memoised((timeline: Timeline) => {
   const all = containersOf(timeline).exits.filter(runsNode).toSorted(byTime);
   const stops = all.filter(({ manner }) => manner !== 'failed');

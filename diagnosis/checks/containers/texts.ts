@@ -81,7 +81,10 @@ function sizeOf(bytes: number): string {
   return `${Number(size.toFixed(2))} ${unit}`;
 }
 
-/** Settings are quotations, which other organisations do not see. A chaincode's container is not named, because its channel is unknown. */
+/**
+ * Settings are passed as quotations, which other organisations do not see. A chaincode's container is not named, because its channel is
+ * unknown.
+ */
 export function valuesOf({ node, role, limit_bytes = 0, share = 0, at }: ContainerSignal) {
   return {
     who: role === 'couchdb' || role === 'chaincode' ? TEXTS[role]({ node: { node } }) : { node },

@@ -21,7 +21,10 @@ const TEXTS = defineTexts('incident.unobserved', {
   ],
 });
 
-/** The platform does not deliver the logs of nodes. A short blindness leaves no incident, because the logs are read afterwards. */
+/**
+ * Finds periods in which Docker or Kubernetes does not deliver the nodes' logs. A short gap leaves no incident, because the logs are read
+ * afterwards.
+ */
 export const unobservedNodes: Check = ({ timeline }) =>
   groupsOf(containersOf(timeline).unobserved.toSorted(byTime), (a, b) => b.from <= endOf(a) + APART_MS).map(
     (periods) => {

@@ -22,10 +22,10 @@ const TEXTS = defineTexts('incident.overload', {
 const SUSPICIOUS_FACTOR = 3;
 /** The calls that pile up during a fault also arrive at once, but they are fewer. */
 const CERTAIN_FACTOR = 6;
-/** Calls a second that any network can take. */
+/** Any network can handle this many calls per second. */
 const LIGHT_LOAD = 10;
 
-/** The delays began with a surge of calls. */
+/** Finds delays that began with a surge of calls. */
 export const overload: Check = (signals) =>
   signals.harms
     .filter(({ effect }) => effect === 'slow')

@@ -14,26 +14,26 @@ const TEXTS = defineTexts('incident.peerPace', {
   ],
 });
 
-/** How a peer dealt with one block. Milliseconds. */
+/** How a peer processed one block. Times are in milliseconds. */
 interface Commit {
   readonly at: number;
   /** From the first node that had the block until the commit began. */
   readonly arrival: number;
-  /** The part of `arrival` in which the peer was not busy with the block before. */
+  /** The part of `arrival` in which the peer was not busy with the previous block. */
   readonly idle: number;
   readonly took: number;
   /** The parts of `took`. Null if the peer did not record them. */
   readonly parts: { readonly state: number; readonly blockStore: number } | null;
-  /** Reading the versions of keys, which waits for no simulation. */
+  /** The time spent reading the versions of keys. This step does not wait for simulations. */
   readonly readsMs: number;
-  /** It ended with a long simulation, which holds the lock that a commit needs. */
+  /** The commit ended together with a long simulation, which holds the lock that a commit needs. */
   readonly wasLocked: boolean;
 }
 
 export const delaysOf = ({ harms }: Signals): Harm[] =>
   harms.filter(({ effect, isBrief }) => effect === 'slow' && !isBrief);
 
-/** The commits of a harm's peers while it lasted. */
+/** The commits of the affected peers during a harm. */
 export function commitsOf(
   { timeline, transactions }: Signals,
   { channel, from, lastAt, place, transactions: harmed }: Harm,
@@ -66,24 +66,24 @@ export function commitsOf(
 }
 
 /**
- * A starved peer measures its own pauses as the time of whatever it waits for. So what one peer alone measured
- * counts only if it took up its blocks at once. Otherwise this says what would decide it.
+ * A peer that is short of CPU measures its own pauses as time spent in whatever it waits for. A time that only one peer measured therefore
+ * counts only if that peer began its commits promptly. Otherwise this returns a text that names the evidence needed.
  */
 export const doubtOfPeer = ({ place }: Harm, commits: readonly Commit[]): Text | null =>
   place.nodes.length === 1 && (commits.length === 0 || shareOf(commits, ({ idle }) => idle >= LATE_MS) > 0.05)
     ? TEXTS.wouldTell()
     : null;
 
-/** Chaincode cannot keep a peer from taking up blocks, and a slow database would also hold up the commit of each. */
+/** Chaincode cannot keep a peer from starting its commits, and a slow database would also delay every commit. */
 export function keepsPausing(commits: readonly Commit[]): boolean {
   const late = commits.filter(({ idle }) => idle >= FELT_MS);
   return late.length > 1 && late.some(({ took }) => took < LATE_MS);
 }
 
-/** A link delays everything by about the same time. A process that pauses does not. */
+/** A slow link delays everything by about the same time, unlike a process that pauses. */
 export const isSteady = (delays: readonly number[]): boolean =>
   quantile(delays, 0.2) >= LATE_MS && quantile(delays, 0.8) - quantile(delays, 0.2) < median(delays) / 5;
 
-/** A node that was away does all its work at one moment. */
+/** A node that was unavailable catches up on all its work at one moment. */
 export const keptWorking = (work: readonly { readonly at: number }[]): boolean =>
   runsOf(work, (a, b) => b.at - a.at > LATE_MS).length >= 3;

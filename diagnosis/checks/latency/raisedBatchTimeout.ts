@@ -19,7 +19,7 @@ const TEXTS = defineTexts('incident.raisedBatchTimeout', {
   ],
 });
 
-/** The update is blamed only if the new timeout accounts for the waits. Then even those of one block are no hiccup. */
+/** Blames the update only if the new timeout accounts for the waits. In that case, even the waits for a single block are an incident. */
 export const raisedBatchTimeout: Check = (signals) =>
   signals.harms.flatMap((harm) => {
     const { current, usual } = batchTimeoutsAt(

@@ -28,7 +28,7 @@ const TEXTS = defineTexts('incident.slowChaincode', {
   ],
 });
 
-/** The endorsers measured the time inside the chaincode. */
+/** Finds slow chaincode from the execution times that the endorsers measured. */
 export const slowChaincode: Check = (signals) =>
   delaysOf(signals).flatMap((harm) => {
     const endorsed = harm.located.filter(({ stage }) => stage === 'endorse');
@@ -38,7 +38,8 @@ export const slowChaincode: Check = (signals) =>
     const all = long.flat();
     const chaincode = harm.place.chaincode ?? endorsed[0]?.transaction.summary.chaincode ?? null;
     const commits = commitsOf(signals, harm);
-    // Calls of a chaincode that hangs end at one moment, like those of a frozen peer. But its peer goes on logging.
+    // The calls of a hanging chaincode all end at the same moment, like those of a frozen peer. The difference is that its peer keeps
+    // logging.
     const hangs = () =>
       commits.some(({ took, wasLocked }) => wasLocked && took >= LATE_MS) &&
       all.some(

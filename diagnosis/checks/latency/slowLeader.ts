@@ -24,7 +24,7 @@ const TEXTS = defineTexts('incident.slowLeader', {
   ],
 });
 
-/** Ordering is slow under one leader. It is the leader's fault if it alone is also slow to accept transactions. */
+/** Finds slow ordering under one leader. The leader is at fault if it is also the only orderer that is slow to accept transactions. */
 export const slowLeader: Check = (signals) =>
   delaysOf(signals).flatMap((harm) => {
     const { channel, from, lastAt, place, transactions } = harm;

@@ -20,7 +20,7 @@ const TEXTS = defineTexts('incident.slowLink', {
   ],
 });
 
-/** A peer works at its usual speed, and only what travels between it and the orderers is late. */
+/** Finds a peer that works at its usual speed, while only the messages between it and the orderers are late. */
 export const slowLink: Check = (signals) =>
   delaysOf(signals).flatMap((harm) => {
     const commits = commitsOf(signals, harm);
@@ -31,7 +31,7 @@ export const slowLink: Check = (signals) =>
       return [];
     }
     const nodes = nodeList(harm.place.nodes);
-    // Late blocks alone may be those of a slow gossip leader, or of a clock that is fast.
+    // Late blocks alone could also be caused by a slow gossip leader or by a clock that is fast.
     const submitted = harm.located.filter(({ transaction }) => transaction.submission !== null);
     const isSteadilyLate = isSteady(commits.map(({ arrival }) => arrival));
     if (acceptedAtOnce(submitted) > 0.5 && !isSteadilyLate) {

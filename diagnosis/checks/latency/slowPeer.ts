@@ -21,7 +21,7 @@ const TEXTS = defineTexts('incident.slowPeer', {
   ],
 });
 
-/** A peer is late with blocks by varying times. That it is also slow in its own work tells it from a congested link. */
+/** Finds a peer whose blocks are late by varying amounts. Unlike a peer behind a congested link, it is also slow in its own work. */
 export const slowPeer: Check = (signals) =>
   delaysOf(signals).flatMap((harm) => {
     const commits = commitsOf(signals, harm);
@@ -34,7 +34,7 @@ export const slowPeer: Check = (signals) =>
       return [];
     }
     const nodes = nodeList(harm.place.nodes);
-    // The blocks that queued up may be committed quickly afterwards. A pause falls into any step.
+    // Blocks that queued up may be committed quickly afterwards. A pause can occur in any step.
     const slow = late.filter(({ took }) => took >= LATE_MS);
     const isDiskSlow =
       !isPausing && slow.length > 1 && shareOf(slow, ({ parts }) => (parts?.blockStore ?? 0) >= LATE_MS) > 0.5;

@@ -27,7 +27,7 @@ const TEXTS = defineTexts('incident.slowStateDatabase', {
   ],
 });
 
-/** Most commits are slow in the state, although no simulation holds them up. */
+/** Finds peers whose commits mostly spend long in the state database, although no simulation blocks them. */
 export const slowStateDatabase: Check = (signals) =>
   delaysOf(signals).flatMap((harm) => {
     const commits = commitsOf(signals, harm);
@@ -40,7 +40,7 @@ export const slowStateDatabase: Check = (signals) =>
     if (slow.length < 2 || !isMost || keepsPausing(commits)) {
       return [];
     }
-    // Not all simulations are known that may have held the lock.
+    // Some simulations that held the lock may be unknown.
     const hasLongSimulations = harm.transactions.some(({ simulations }) => simulations.some(({ ms }) => ms >= LATE_MS));
     const doubt = doubtOfPeer(harm, commits);
     const isMeasured =

@@ -4,7 +4,7 @@ import { parseCommitMessage } from './commitMessage.ts';
 
 const write = (bytes: Buffer, file: string) => `echo ${bytes.toString('base64')} | openssl base64 -d -A > ${file}`;
 
-/** The lines of a shell script that checks a proof with OpenSSL alone. Its data are base64, which a shell does not interpret. */
+/** The lines of a shell script that verifies a proof using only OpenSSL. The data is in base64, which a shell does not interpret. */
 export function checkCommands({ certificate, commits }: EquivocationProof): string[] {
   const x509 = new X509Certificate(certificate);
   const digest = x509.publicKey.asymmetricKeyType === 'ed25519' ? '' : ' -digest sha256';

@@ -1,7 +1,7 @@
 import type { Misbehaviour } from '#trace/record/misbehaviour.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 
-/** What an orderer reports of another one. Nothing of it has been checked. */
+/** An orderer's report about another orderer. Nothing in it has been verified. */
 export interface Claim {
   readonly at: number;
   readonly channel: string;

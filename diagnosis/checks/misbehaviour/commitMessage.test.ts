@@ -28,7 +28,7 @@ test.each([
   );
 });
 
-test('refuses a commit message that is cut short or has further bytes', () => {
+test('rejects a commit message that is truncated or has trailing bytes', () => {
   const message = signedIn(148).messages[0]!;
   const changed = Array.from(message.keys()).flatMap((at) => [message.subarray(0, at), message.subarray(at + 1)]);
   expect([...changed, Buffer.concat([message, Buffer.of(0)])].filter(parseCommitMessage)).toEqual([]);

@@ -18,8 +18,9 @@ const [DER_SEQUENCE, DER_INTEGER, DER_OCTETS] = [0x30, 0x02, 0x04];
 const HASH_BYTES = 32;
 
 /**
- * Null unless the bytes have exactly the layout that Fabric's orderers sign. The signature covers three messages without delimiters, so a
- * lenient parser would let a liar move their borders, and pass off honest signatures of two views as those of one.
+ * Null unless the bytes have exactly the layout that Fabric's orderers sign. The signature covers three messages without delimiters. A
+ * lenient parser would let an attacker move the boundaries between them, and present honest signatures from two views as signatures from
+ * the same view.
  */
 export function parseCommitMessage(message: Buffer): CommitMessage | null {
   try {
@@ -56,7 +57,7 @@ export function parseCommitMessage(message: Buffer): CommitMessage | null {
   }
 }
 
-/** The first field of SmartBFT's `ViewMetadata`, which is absent in view 0. A later one would override it for an orderer. */
+/** Reads the first field of SmartBFT's `ViewMetadata`, which is absent in view 0. An orderer would let a later occurrence override it. */
 function viewOf(metadata: Reader): number {
   let view = 0;
   while (!metadata.isAtEnd) {

@@ -9,7 +9,7 @@ export const waitedMs = ({ misbehaviour }: Claim): number => (misbehaviour.waite
 
 /**
  * Whether a complaint about a transaction concerns a leader that could have ordered it. Followers make the same complaint about a leader
- * that has crashed, is frozen, lacks a quorum or works off a backlog, and when they were away themselves.
+ * that has crashed, is frozen, lacks a quorum or is clearing a backlog. They also make it after being unavailable themselves.
  */
 export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[], claim: Claim): boolean {
   const { at, channel, reporter, suspect, misbehaviour } = claim;
@@ -27,7 +27,7 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
       outages.some(
         (outage) => outage.node === id && overlaps(id === suspect ? untilRestart(outage, consenters) : outage, period),
       ) ||
-      // A restart may be too quick for an outage, and still loses the requests.
+      // A restart may be too quick to count as an outage, but the pending requests are still lost.
       timeline.node(id).starts.some((start, index) => index > 0 && start.at > period.from && start.at <= at),
   );
   const isBehind = between(timeline.blocks(channel), -Infinity, at - IN_FLIGHT_MS).some(

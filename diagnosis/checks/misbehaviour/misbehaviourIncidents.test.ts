@@ -10,7 +10,7 @@ import type { Visibility } from '#trace/visibility.ts';
 
 const numberOf = (id: string | null) => CONSENTERS.findIndex((one) => one.id === id) + 1;
 
-/** Each incident in a line, with consenter IDs. */
+/** One line for each incident, with consenter IDs. */
 async function found({ records }: BftScenario): Promise<string[]> {
   const { incidents } = await incidentsOf(records);
   return incidents.map(({ kind, severity, nodes, accusation: one, to }) =>
@@ -37,7 +37,7 @@ describe('two commit signatures of one consenter', () => {
     expect(await found(scenario.config(200, 15, [2, 2, 3, 3].map(keyOf)))).toEqual([`${told}, until 200`]);
   });
 
-  test('are a proof when two orderers have received one each, and take in the complaints that follow', async () => {
+  test('are a proof when two orderers have each received one, and absorb the complaints that follow', async () => {
     const [a, b] = pair().commits;
     const scenario = paused()
       .accuse(20, [2], { kind: 'differing_digest', voter: 1, commits: [a!] })
@@ -115,7 +115,7 @@ describe('a report without signatures', () => {
     expect(await found(paused().add(20, P01, { point: 'consensus.misbehaviour', misbehaviour }))).toEqual([]);
   });
 
-  test('shows a limited account the reason only in the words of its own orderer', async () => {
+  test('shows a limited account the reason only if its own orderer reported it', async () => {
     const store = await openStore('sqlite::memory:');
     await store.append(paused().accuse(20, [2], { kind: 'invalid_proposal' }, 'bad creator alice').records);
     await settle(store);

@@ -15,10 +15,13 @@ import { CAUSES, OBSERVATIONS, REMEDIES, TITLES } from './texts.ts';
 import type { Check, Signals } from '../check.ts';
 import { seenAt } from '../nodes/faultOf.ts';
 
-/** Reports this close belong to one incident. It stays open for as long, because a view change may be over before an alert fires. */
+/**
+ * Reports this close together belong to one incident. The incident stays open for the same time, because a view change may be over before
+ * an alert fires.
+ */
 const QUIET_MS = 2 * MINUTE;
 
-/** The first of these kinds among its reports describes an incident. */
+/** An incident is described by the first of these kinds that occurs among its reports. */
 const BY_WEIGHT: readonly MisbehaviourKind[] = [
   'conflicting_commits',
   'second_proposal',
@@ -27,7 +30,7 @@ const BY_WEIGHT: readonly MisbehaviourKind[] = [
   'request_not_ordered',
 ];
 
-/** What BFT orderers report of each other. Only a proof puts a node at fault. */
+/** Turns the reports of BFT orderers about each other into incidents. A node is blamed only if there is a proof. */
 export const misbehavingOrderer: Check = (signals) =>
   [...Map.groupBy(claimsOf(signals.timeline), ({ channel }) => channel)].flatMap(([channel, claims]) =>
     incidentsOfChannel(signals, channel, claims),
@@ -76,7 +79,7 @@ const isApart = (a: Claim, b: Claim): boolean => b.at - a.at > QUIET_MS;
 
 const spanOf = (run: readonly Claim[]) => ({ from: run[0]!.at, to: run.at(-1)!.at });
 
-/** By the name in its certificate, because a liar's records can claim any address and consenter ID. */
+/** Identifies the consenter by the name in its certificate, because a malicious node's records can claim any address and consenter ID. */
 function idOf({ names }: Timeline, channel: string, { signer: { node, name, msp } }: Proved): string {
   return name === undefined || msp === undefined
     ? names.ofSeat(channel, node)
@@ -98,7 +101,7 @@ function valuesOf(timeline: Timeline, claim: Claim) {
   };
 }
 
-/** What all incidents of misbehaviour have in common. */
+/** The fields that all incidents of misbehaviour have in common. */
 function draftOf(timeline: Timeline, claims: readonly Claim[], suspect: string | null) {
   const { channel } = claims[0]!;
   const periods = runsOf(claims, isApart).map((run) => {
@@ -116,7 +119,7 @@ function draftOf(timeline: Timeline, claims: readonly Claim[], suspect: string |
     channel,
     nodes: [],
     affectedNodes: uniqueIds([suspect, ...claims.map(({ reporter }) => reporter)]),
-    // Further reports may change its kind, and the incident stays the same.
+    // Later reports may change the incident's kind, but its identity must stay the same.
     subject: `misbehaviour ${channel} ${suspect} ${suspect === null ? claims[0]!.reporter : ''}`,
     from: Math.round(periods[0]!.from),
     to: periods.at(-1)!.to,
@@ -197,7 +200,7 @@ function refutedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis 
 
 function reportedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis {
   const byKind = Map.groupBy(run, ({ misbehaviour }) => misbehaviour.kind);
-  // One liar must not hide what several orderers agree on behind a graver report of its own.
+  // A single malicious orderer must not be able to hide what several orderers agree on by making a more serious report.
   const reportersOf = (kind: MisbehaviourKind) => uniqueIds(byKind.get(kind)?.map(({ reporter }) => reporter) ?? []);
   const faulty = faultsAt(timeline, run[0]!);
   const isEnough = (kind: MisbehaviourKind) => faulty !== null && reportersOf(kind).length > faulty;

@@ -10,7 +10,7 @@ import { type CommitMessage, parseCommitMessage } from './commitMessage.ts';
 
 type Consenter = NonNullable<ChannelConfig['consenters']>[number];
 
-/** A commit signature that a consenter of the channel made for a block of this chain. */
+/** A commit signature that a consenter of the channel made for a block of this chain, and that FTL has verified. */
 interface Verified {
   readonly claim: Claim;
   readonly commit: SignedCommit;
@@ -27,7 +27,7 @@ export interface Proved {
   readonly claims: readonly Claim[];
 }
 
-/** The blocks that decide on commit signatures: the configurations of their channels, and the predecessors of the signed blocks. */
+/** The blocks needed to verify commit signatures: the configuration blocks of their channels, and the predecessors of the signed blocks. */
 export function blocksForProofs(network: Network): { readonly channel: string; readonly number: number }[] {
   const signed = network.facts.flatMap(({ record: { ftl } }) =>
     ftl.channel === undefined || ftl.misbehaviour?.commits === undefined
@@ -40,7 +40,7 @@ export function blocksForProofs(network: Network): { readonly channel: string; r
   return [...configs, ...signed];
 }
 
-/** Checks commit signatures against what FTL has read from a channel's blocks. It believes nothing else of a report. */
+/** Checks commit signatures against the blocks that FTL has read from a channel. It trusts nothing else in a report. */
 export class ProofChecker {
   readonly #blocks: ReadonlyMap<number, BlockWork>;
   /** Ascending by block. */
@@ -48,7 +48,7 @@ export class ProofChecker {
 
   constructor({ network, blocks }: Pick<IncidentEvidence, 'network' | 'blocks'>, channel: string) {
     this.#blocks = new Map(blocks.get(channel)?.map((work) => [work.number, work]));
-    // `network.configs` also has configurations from record files, in which a liar could give its victim another key.
+    // `network.configs` also has configurations from record files, in which an attacker could give the victim a different key.
     this.#configs = network.facts
       .flatMap(({ record }) => {
         const { channel: own, block, config } = record.ftl;
@@ -80,13 +80,13 @@ export class ProofChecker {
     });
   }
 
-  /** Whether the blocks that would decide on a signature of the report have not been collected. */
+  /** Whether the blocks needed to verify a signature of the report are missing. */
   lacksBlocksFor(claim: Claim): boolean {
     const results = new Set((claim.misbehaviour.commits ?? []).map((commit) => this.#check(claim, commit)));
     return results.has('unknown') && !results.has('invalid');
   }
 
-  /** When a configuration took the consenter's certificate off the channel; null if none has. */
+  /** When a configuration update removed the consenter's certificate from the channel; null if none has. */
   replacedAt({ proof, signer }: Proved): number | null {
     const later = this.#configs.filter(({ block }) => block >= proof.number);
     const lastWith = later.findLastIndex(({ config }) =>
@@ -114,7 +114,7 @@ export class ProofChecker {
     if (certificate === null) {
       return 'invalid';
     }
-    // A signature does not name its channel, and an orderer uses one key for all. Only the previous hash ties it to this one.
+    // A signature does not name its channel, and an orderer uses one key for all channels. Only the previous hash ties it to this channel.
     const headersOf = (number: number) => this.#blocks.get(number)?.headers.filter(({ isForged }) => !isForged) ?? [];
     const hashes = new Set([
       ...headersOf(message.number - 1).map(({ hash }) => hash),
@@ -131,7 +131,7 @@ export class ProofChecker {
 const hasCertificates = ({ consenters = [] }: ChannelConfig): boolean =>
   consenters.some(({ certificate }) => certificate !== undefined);
 
-/** Incidents are derived again every few seconds. */
+/** Caches the results, because incidents are derived again every few seconds. */
 const CHECKED = new WeakMap<SignedCommit, { readonly der: string; readonly result: X509Certificate | null }>();
 
 /** The certificate, if its key made the signature. */

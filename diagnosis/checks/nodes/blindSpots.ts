@@ -28,7 +28,7 @@ const TEXTS = defineTexts('incident.blindSpot', {
   ],
 });
 
-/** Periods in which FTL lacks the log of a node that has no outage. */
+/** Finds periods in which FTL lacks a node's log, although the node has no outage. */
 export const blindSpots: Check = ({ timeline, outages }) =>
   timeline.nodes.flatMap((history) => {
     const { id } = history;
@@ -39,7 +39,7 @@ export const blindSpots: Check = ({ timeline, outages }) =>
       // Imported blocks may reach beyond all logs.
       .filter(({ lag, from, to }) => (to ?? (lag.isProved ? timeline.at : lag.last.at)) - from >= NOTICE_MS)
       .filter((gap) => !known.some((one) => one.node === id && overlaps(one, gap)));
-    // Each of its channels shows the same gap.
+    // Each of the node's channels shows the same gap, so report it once.
     return groupsOf(gaps, overlaps).flatMap(([gap]) => {
       const { lag, from, to } = gap!;
       const sign = signOfWork(timeline, id, lag);
@@ -61,7 +61,10 @@ export const blindSpots: Check = ({ timeline, outages }) =>
     });
   });
 
-/** Collected blocks that no log has, as when the logs of one organisation stop together. The node's last block dates the gap. */
+/**
+ * Finds collected blocks that appear in no log, as happens when all logs of one organisation stop together. The gap begins at the node's
+ * last block.
+ */
 function unloggedBlocks(timeline: Timeline, { work, life }: NodeHistory): Lag[] {
   return [...timeline.evidence.blocks].flatMap(([channel, all]) => {
     const unlogged = all.filter(({ steps, requestedAt }) => steps.length === 0 && requestedAt !== null);
@@ -90,7 +93,7 @@ function signOfWork(timeline: Timeline, id: string, lag: Lag): Text | null {
   if (until !== null) {
     return timeline.ranThrough(id, first.at, until - 1) ? TEXTS.continued({ time: timeValue(until) }) : null;
   }
-  // Only the sample of calls dates a transaction that no log has.
+  // Only the sample of calls has the time of a transaction that appears in no log.
   const endorsed = () =>
     timeline.evidence.traffic
       .calls({ channel: lag.channel, chaincode: null }, lag.last.at - NOTICE_MS / 2, lag.last.at)

@@ -30,7 +30,7 @@ const TEXTS = defineTexts('incident.link', {
   ],
 });
 
-/** Connections that fail although both nodes run. */
+/** Finds connections that fail although both nodes are running. */
 export const brokenLink: Check = ({ timeline, outages }) => {
   const links = linksOf(timeline).filter(({ ends, from, to, reports }) => {
     const reach = reports[0]!.source === 'log' ? BACKOFF_MS : IN_FLIGHT_MS;
@@ -50,7 +50,7 @@ export const brokenLink: Check = ({ timeline, outages }) => {
 
 const hasLapsed = (last: Report, at: number) => last.source === 'log' && at - last.at > 2 * REPORT_HOLDS_MS;
 
-/** The first end of each is the caller. */
+/** The first end of each link is the caller. */
 function linksOf(timeline: Timeline): Link[] {
   const calls = timeline.reports.filter(
     ({ kind, other, source, isEnd, failure }) =>
@@ -75,7 +75,7 @@ function linksOf(timeline: Timeline): Link[] {
   });
 }
 
-/** FTL's peers report an orderer only when they reach none of the channel, and name the first. */
+/** FTL's peers report an orderer only when they can reach none of the channel's orderers, and then name only the first. */
 function calledIn(timeline: Timeline, { at, kind, source, channel, other }: Report, to: number | null): string[] {
   const isOfAll = kind === 'orderer_unreachable' && source === 'node' && channel !== null;
   const all = isOfAll ? consentersOf(timeline, channel).at(at) : [];
@@ -92,7 +92,7 @@ function incidentOf(timeline: Timeline, links: readonly Link[]): Hypothesis {
   const isSilent = (id: string) =>
     between(timeline.node(id).life, from + SECOND, to ?? Infinity).length === 0 &&
     !links.some((link) => link.ends[0] === id);
-  // An endorser asks its committer every second, so a silent one is the cause.
+  // An endorser polls its committer every second, so a committer that does not respond is the cause.
   const isLostCommitter = reports[0]!.says.has('committer_silent') && isSilent(called);
   const centre = theOnly(centresOf(links)) ?? (isLostCommitter ? called : caller);
   const values = { node: { node: centre }, others: othersOf(links, centre), time: timeValue(from) };

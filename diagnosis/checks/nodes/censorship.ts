@@ -19,16 +19,16 @@ const TEXTS = defineTexts('incident.censorship', {
   ],
 });
 
-/** How long the peer had waited for the block. Go's peers do not say it, so Fabric's default counts. */
+/** How long the peer had waited for the block. Go peers do not log this, so Fabric's default is assumed. */
 const waitOf = (waitedMs: number | null): number => (waitedMs === null ? NOTICE_MS : waitedMs + SECOND);
 
-/** Peers of a BFT channel that report an orderer which was not away at the time. */
+/** Finds peers of a BFT channel that accuse an orderer of withholding blocks while that orderer was running. */
 export const withheldBlocks: Check = ({ timeline, outages }) => {
   const reports = timeline.reports.filter(
     (report) =>
       !report.isEnd &&
       isCensorship(report) &&
-      // A peer that was frozen itself finds its timers expired.
+      // A peer that was frozen finds its own timers expired, so its report does not count.
       !outages.some(
         (outage) =>
           isWithin(report.at, outage, 0, waitOf(report.waitedMs)) &&

@@ -4,7 +4,7 @@ import type { Timeline } from '../../signals/timeline.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { BRIEF_MS, REPORT_HOLDS_MS } from '../durations.ts';
 
-/** The reports that a channel has failed while its process runs on. Go's nodes log the event for other reasons too. */
+/** The reports that a channel has failed while the node's process keeps running. Go nodes also log this event for other reasons. */
 export const channelStopsOf = (own: readonly Report[]): Report[] =>
   own.filter(
     ({ kind, source, says }) => kind === 'channel_stopped' && (source === 'node' || says.has('ledger_not_loaded')),

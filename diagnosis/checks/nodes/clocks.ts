@@ -24,9 +24,9 @@ const TEXTS = defineTexts('incident.clock', {
   ],
 });
 
-/** Nodes whose times of blocks differ from those of the others by a steady amount. */
+/** Finds nodes whose block timestamps differ from those of the other nodes by a constant amount. */
 export const clockSkew: Check = ({ timeline }) => {
-  // An ambiguous time zone is a matter of reading the log, not of the node.
+  // An ambiguous time zone is a problem of reading the log, not a fault of the node.
   const offsets = timeline.clockOffsets
     .filter(({ isZoneUnknown }) => !isZoneUnknown)
     .toSorted((a, b) => a.from - b.from);

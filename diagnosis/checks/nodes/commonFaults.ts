@@ -28,16 +28,16 @@ const TEXTS = defineTexts('incident.common', {
   ],
 });
 
-/** The node ran, and only lacked blocks. */
+/** Whether the node was running and only lacked blocks. */
 export const isStarved = (one: Hypothesis): one is NodeHypothesis =>
   isOfNode(one) && one.outage.starts.length === 0 && one.outage.symptoms.every(isOfLag);
 
 export const isPlainLag = (one: Hypothesis): boolean => one.kind === 'peer_behind' && isStarved(one);
 
-/** The orderers refused it the blocks. */
+/** Whether the node lacked blocks because the orderers refused to deliver them. */
 export const isDeniedLag = (one: Hypothesis): boolean => isStarved(one) && one.reports !== undefined;
 
-/** Peers that fall behind together have one cause. */
+/** Merges the incidents of peers that fall behind together, because they have a common cause. */
 export function withCommonLags(hypotheses: readonly Hypothesis[]): Hypothesis[] {
   const groups = groupsOf(
     hypotheses.filter(isPlainLag),
@@ -68,11 +68,11 @@ function commonLag(group: readonly Hypothesis[]): Hypothesis {
   return { ...all, relapses, title, cause, remedy };
 }
 
-/** It failed without a word. */
+/** Whether the node failed without logging anything. */
 export const hasVanished = (one: Hypothesis): one is NodeHypothesis =>
   isOfNode(one) && one.basis !== 'blocks' && one.outage.own.every(({ kind }) => kind === 'behind');
 
-/** Nodes that vanish together have one cause, unless one outlived the other, or one froze and the other died. */
+/** Merges the incidents of nodes that vanish together, unless one outlived the other, or one froze and the other died. */
 export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   // A rollout stops several nodes at once.
   const isUnexplained = (one: Hypothesis): one is NodeHypothesis =>
@@ -112,7 +112,7 @@ function commonFailure(group: readonly Hypothesis[]): Hypothesis {
   };
 }
 
-/** Without a peer's log, its restarts are unknown, and others only lose it again and again. */
+/** Merges repeated outages of a peer whose log is not collected. Its restarts are unknown, and other nodes only lose contact repeatedly. */
 export function withRelapses(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   const isOnlyHeardOf = (one: Hypothesis) =>
     isOfNode(one) && one.area === 'peers' && !one.needsTransactions && timeline.node(one.outage.node).life.length === 0;

@@ -9,13 +9,16 @@ import { timeValue } from '../../signals/time.ts';
 
 const isContradicted = ({ against = [] }: Diagnosis): boolean => against.length > 0;
 
-/** What nothing contradicts, then the most direct evidence, then the latest. */
+/** Sorts uncontradicted diagnoses first, then by the most direct evidence, then the latest first. */
 const bySupport = (a: Diagnosis, b: Diagnosis): number =>
   Number(isContradicted(a)) - Number(isContradicted(b)) ||
   BASES.indexOf(b.basis) - BASES.indexOf(a.basis) ||
   (b.reports?.at(-1)?.at ?? 0) - (a.reports?.at(-1)?.at ?? 0);
 
-/** The best supported reason why a node did not work. Other faults that it reported are told too, because one often leads to the next. */
+/**
+ * The best supported reason why a node did not work. Other faults that it reported are mentioned too, because one fault often leads to the
+ * next.
+ */
 export function diagnose(timeline: Timeline, outage: Outage, wasLeader: boolean): Diagnosis {
   const known = caseOf(timeline, outage, wasLeader);
   const offered = [...REPORTED_FAULTS, ...OBSERVED_STATES].flatMap((offer) => offer(known) ?? []).toSorted(bySupport);

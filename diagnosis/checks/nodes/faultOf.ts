@@ -4,7 +4,7 @@ import type { Timeline } from '../../signals/timeline.ts';
 
 type Usual = 'nodes' | 'area' | 'severity' | 'channel' | 'fit';
 
-/** A hypothesis about nodes. By default it is an error in their area, of no single channel, and costs no transaction. */
+/** A hypothesis about nodes. By default it is an error in the nodes' area, belongs to no single channel, and affects no transaction. */
 export const faultOf = (
   { names }: Timeline,
   nodes: readonly string[],

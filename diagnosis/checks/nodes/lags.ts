@@ -7,16 +7,16 @@ import { between, lastUntil } from '../../signals/time.ts';
 import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
 import { BRIEF_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../durations.ts';
 
-/** Blocks in a row that a node wrote or committed late, or not at all. */
+/** Consecutive blocks that a node wrote or committed late, or not at all. */
 export interface Lag {
   readonly channel: string;
   readonly first: OrderedBlock;
   readonly last: OrderedBlock;
-  /** When it had caught up; null if it has not. */
+  /** When the node had caught up; null if it has not. */
   readonly until: number | null;
   /** False if the node's log may just have a gap, or end earlier than the others. */
   readonly isProved: boolean;
-  /** The node has no record of these blocks, and no other from their time. */
+  /** The node has no record of these blocks, and no other record from that time. */
   readonly isSilent: boolean;
 }
 
@@ -31,8 +31,8 @@ export const lagsOf = (timeline: Timeline, node: NodeHistory): readonly Lag[] =>
 const MIN_BACKLOG = 3;
 
 /**
- * The blocks that a node fetched after a start, if no log covers its absence. Their requests show that the network went on, and date the
- * first block.
+ * The blocks that a node fetched after a start, if no log covers its absence. Their requests show that the network kept working, and give
+ * the time of the first block.
  */
 export function backlogsOf(timeline: Timeline, { id, starts, life, work }: NodeHistory): Lag[] {
   return starts.flatMap(({ at: start }) => {
@@ -73,7 +73,7 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
   const readUntil = Math.min(timeline.at, observedUntil(timeline, id));
   const lags: Lag[] = [];
   let lag = null as Lag | null;
-  // A node that joins fetches the old blocks, and is not late with them.
+  // A node that joins a channel fetches the old blocks, which does not count as being late.
   let hasKeptUp = false;
   for (const block of blocks) {
     const at = block.times.get(id);
@@ -106,20 +106,23 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
     };
   }
   if (lag !== null) {
-    // It has caught up only if it has all blocks, also those that are not yet due.
+    // The node has caught up only if it has all blocks, including those that are not yet due.
     lags.push(highest === blocks.at(-1) ? lag : { ...lag, until: null });
   }
   return lags;
 }
 
-/** Go's BFT orderer does not log each block that it fetches, so only its report of the whole silence tells a freeze from a gap in its log. */
+/**
+ * A Go BFT orderer does not log each block that it fetches. Only its report of missed heartbeats distinguishes a freeze from a gap in its
+ * log.
+ */
 const missedHeartbeats = ({ reports }: Timeline, id: string, from: number, to: number): boolean =>
   between(reports, from, to + BRIEF_MS).some(
     ({ at, node, says, waitedMs }) =>
       node === id && says.has('heartbeat_timeout') && at - (waitedMs ?? 0) <= from + BRIEF_MS,
   );
 
-/** Under load, all peers follow the orderers at some distance, so nodes of another kind may be further ahead. */
+/** Under load, all peers lag somewhat behind the orderers, so a node is allowed to be further behind nodes of the other kind. */
 function dueOf({ names }: Timeline, block: OrderedBlock, id: string): number {
   const kind = names.kindOf(id);
   let due = block.at + NOTICE_MS;

@@ -27,14 +27,14 @@ const TEXTS = defineTexts('incident.refusal', {
   ],
 });
 
-/** Expired certificates and wrong names are incidents at once. */
+/** Excludes expired certificates and wrong host names, which are incidents immediately. */
 const isOfHandshake = ({ kind, other, failure, message }: Report): boolean =>
   kind === 'handshake_failed' && other !== null && failure === null && causeOf(message)?.incident == null;
 
-/** A refusal during a start or a change of the configuration is over before its second report, a minute later. */
+/** A refusal during a start or a configuration change ends before its second report, which would come a minute later. */
 const lasts = (run: readonly Report[]) => run.at(-1)!.at - run[0]!.at >= MINUTE - APART_MS;
 
-/** A node that others answer, but keep refusing. */
+/** Finds a node that can reach other nodes, but is persistently refused by them. */
 export const lastingRefusal: Check = ({ timeline }) => {
   const reports = timeline.reports.filter(({ isEnd }) => !isEnd);
   const ofBlocks = reports.filter(
@@ -51,17 +51,17 @@ export const lastingRefusal: Check = ({ timeline }) => {
   ];
 };
 
-/** The node's next block of the channel. On an idle channel, a subscription that was not refused. */
+/** When the node next received a block of the channel. On an idle channel, a subscription that was not refused counts instead. */
 function deliveredAfter(timeline: Timeline, { node, channel, at }: Report): number | null {
   const work = between(timeline.node(node).work, at, Infinity).find(({ block }) => block.channel === channel);
   const last = timeline.evidence.network.subscriptions(channel!).findLast(({ peer }) => peer === node);
   const subscribed = last === undefined ? -Infinity : Date.parse(last.from);
-  // A refusal within a minute of the last report gives no record.
+  // A refusal within a minute of the last report is not recorded.
   const wait = subscribed - at < MINUTE ? NODE_QUIET_MS : NOTICE_MS;
   return work?.at ?? (subscribed > at && timeline.at - subscribed > wait ? subscribed : null);
 }
 
-/** Work after a restart of either side, or any record after the reports have stopped. */
+/** When the connection worked again. The evidence is work after a restart of either side, or any record after the reports have stopped. */
 function connectedAfter(timeline: Timeline, { node, other, at }: Report): number | null {
   const { work, life } = timeline.node(node);
   const restart = Math.min(...[node, other!].map((id) => firstAfter(timeline.node(id).starts, at)?.at ?? Infinity));

@@ -26,11 +26,11 @@ export interface Link extends Period {
 export const nodesOf = (links: readonly Link[]): string[] => uniqueIds(links.flatMap(({ ends }) => ends));
 export const othersOf = (links: readonly Link[], id: string) => nodeList(nodesOf(links).filter((one) => one !== id));
 
-/** The nodes that are an end of every link. A single link has two. */
+/** The nodes that are an end of every link. For a single link, these are both its ends. */
 export const centresOf = (links: readonly Link[]): string[] =>
   nodesOf(links).filter((id) => links.every(({ ends }) => ends.includes(id)));
 
-/** Broken links, sorted by start, as told from one of their ends. */
+/** Describes broken links from the point of view of one of their ends. The links must be sorted by start. */
 export function cutOff(links: readonly Link[], id: string, isLeader = false) {
   const [node, others, to] = [{ node: id }, othersOf(links, id), endOfAll(links)];
   return {
@@ -50,7 +50,7 @@ export function cutOff(links: readonly Link[], id: string, isLeader = false) {
 
 const isApart = (a: Link, b: Link): boolean => b.from - a.from > APART_MS || (a.to === null) !== (b.to === null);
 
-/** Names each broken link once, beginning with the node that has lost most. */
+/** Names each broken link once, beginning with the node that has lost the most links. */
 export function sentencesOf(links: readonly Link[]): Text[] {
   const ofNode = (id: string) => links.filter(({ ends }) => ends.includes(id));
   const [centre] = nodesOf(links).toSorted((a, b) => nodesOf(ofNode(b)).length - nodesOf(ofNode(a)).length);

@@ -42,10 +42,10 @@ export const isOfNode = (hypothesis: Hypothesis): hypothesis is NodeHypothesis =
 
 const describerOf = memoised((timeline: Timeline) => memoised((outage: Outage) => describe(timeline, outage)));
 
-/** Several checks ask for it. */
+/** Memoised, because several checks need the same incident. */
 export const nodeIncident = (timeline: Timeline, outage: Outage): NodeHypothesis => describerOf(timeline)(outage);
 
-/** Nodes that did not work, each with the best supported reason. */
+/** Finds the nodes that did not work, each with the best supported reason. */
 export const nodeOutage: Check = ({ timeline, outages }) =>
   outages.filter((one) => !one.isIsolated).map((one) => nodeIncident(timeline, one));
 
@@ -82,7 +82,10 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   };
 }
 
-/** It was stopped, or has no log that would tell, and has not been away for longer than a restart takes. */
+/**
+ * Whether the outage looks like a planned restart: the node was stopped or has no collected log, and has not been away for longer than a
+ * restart takes.
+ */
 function mayBePlanned(timeline: Timeline, { node, from, to, starts, symptoms, own }: Outage): boolean {
   const isStopped =
     own.some(({ kind, at }) => kind === 'stopped' && at - from < APART_MS) ||

@@ -13,10 +13,10 @@ import { seenLate } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
 import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS, STALL_MS } from '../durations.ts';
 
-/** Explanations from what the node's process, its blocks and the other nodes show. The last one always applies. */
+/** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
 export const OBSERVED_STATES = [down, frozen, stuck, unreachable];
 
-/** Problems of the node itself with which it may still work. */
+/** Problems of a node that do not necessarily stop it from working. */
 const WARNINGS = new Set<Report['kind']>([
   'unrecognised',
   'state_database_error',
@@ -25,7 +25,7 @@ const WARNINGS = new Set<Report['kind']>([
   'object_storage_failed',
 ]);
 
-/** Its last warning around the start of the outage. It is quoted, and not called the cause. */
+/** The node's last warning around the start of the outage. It is quoted, but not called the cause. */
 function lastWarning({ timeline, outage }: Case, until: number): Text | null {
   const report = between(timeline.reports, outage.from - STALL_MS, until).findLast(
     ({ node, kind, isEnd, says }) => node === outage.node && !isEnd && WARNINGS.has(kind) && !says.has('default_used'),
@@ -39,7 +39,7 @@ function down(known: Case): Diagnosis | null {
   const { timeline, outage, own, probes, complaints, next, node, subject, isOpen } = known;
   const stop = own.find(({ kind }) => kind === 'stopped');
   const refusal = [...probes, ...complaints].find(({ failure }) => failure === 'refused');
-  // A node that runs on after it fell behind, and is restarted later, was not down all the time.
+  // A node that keeps running after it fell behind, and is restarted later, was not down for the whole time.
   const isRestarted = outage.starts.length > 0 && next?.isStart !== false;
   const time = timeValue(outage.from);
   const exit = exitAt(timeline, outage.node, outage.from);
@@ -104,28 +104,28 @@ function frozen({ timeline, outage, own, probes, complaints, next, node, subject
   const time = timeValue(outage.from);
   // Without a complaint, a silent peer may just have received no blocks.
   const isMissed = complaints.length > 0 || probes.length > 0 || timeline.names.kindOf(outage.node) === 'orderer';
-  // An orderer that misses the others as they miss it runs. Its further attempts to be elected give no records.
+  // An orderer that loses the others while they lose it is still running. Its further election attempts are not recorded.
   const view = between(timeline.views, outage.from - APART_MS, outage.from + IN_FLIGHT_MS).findLast(
     ({ orderer }) => orderer === outage.node,
   );
   if (next !== null && !next.isStart && next.at - outage.from >= 7 * SECOND && isMissed && view?.leader !== null) {
-    // A node that thaws catches up. Behind a slow link, later blocks are just as late.
+    // A node that resumes after a freeze catches up. Behind a slow link, later blocks are just as late.
     const stillLate = between(timeline.node(outage.node).work, next.at, endOf(outage)).filter(
       ({ at, block }) => block.at > next.at + APART_MS && at - block.at >= next.at - outage.from - BRIEF_MS,
     );
-    // One that is cut off breaks its silence to say so, and still gets no block.
+    // A node that is cut off logs this fact, and still receives no block.
     const workedAt = firstAfter(timeline.node(outage.node).work, next.at - 1)?.at ?? timeline.at;
     const calls = between(timeline.reports, outage.from, Math.min(workedAt, endOf(outage)) - STALL_MS);
     return {
       ...common,
       against: [
-        // A timer that ran through the silence expires after a freeze too.
+        // A timer that was running during the silence also expires after a freeze.
         ...calls.filter((one) => isFailedCall(outage, one) && one.waitedMs === null).map(seenIn),
         ...own.filter(({ at }) => at < next.at).map(seenIn),
         ...stillLate.slice(0, 1).map(({ block }) => seenLate(outage.node, block)),
       ],
       title: TITLES.froze({ node: subject }),
-      // On an idle channel, others hear it long before it has something to record.
+      // On an idle channel, other nodes hear from the node long before it has something to record.
       cause: CAUSES.froze({ node, time, until: timeValue(Math.min(next.at, endOf(outage))) }),
       remedy: REMEDIES.lookAtHost({ node }),
     };
@@ -141,7 +141,7 @@ const CONNECTION_PROBLEMS = new Set(['orderer_unreachable', 'consenter_unreachab
 const isFailedCall = ({ node }: Outage, one: Report): boolean =>
   one.node === node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind);
 
-/** It runs, but does not get or does not commit blocks. */
+/** Diagnoses a node that is running, but does not receive or does not commit blocks. */
 function stuck(known: Case): Diagnosis | null {
   const { timeline, outage, own, complaints, probes, lags, node, subject, isOpen } = known;
   const lag = lags.find(({ isProved }) => isProved);
@@ -149,7 +149,7 @@ function stuck(known: Case): Diagnosis | null {
   if (own.length === 0 && (lag === undefined || (!isAlive && complaints.length + probes.length > 0))) {
     return null;
   }
-  // A later stop does not explain it.
+  // A later stop does not explain the missing blocks.
   const stated = own.find((one) => reasonOf(one) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
   const reports = between(timeline.reports, outage.from - APART_MS, endOf(outage)).filter(
     (one) => one.node === outage.node,
@@ -163,7 +163,7 @@ function stuck(known: Case): Diagnosis | null {
   );
   const denial = refusals.find(({ says }) => says.has('blocks_denied'));
   const reason = stated ?? denial ?? refusals[0];
-  // A link that drops packets breaks no stream. One silent orderer may have failed itself.
+  // A link that drops packets breaks no stream. If only one orderer is silent, that orderer may have failed.
   const unanswered = between(
     unansweredSubmissions(timeline),
     outage.from,

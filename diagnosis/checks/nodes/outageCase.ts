@@ -10,17 +10,17 @@ import type { Outage } from './outages.ts';
 import { CAUSES, TITLES } from './outageTexts.ts';
 import { IN_FLIGHT_MS } from '../durations.ts';
 
-/** What a diagnosis rests on, from the least direct evidence to the most direct. */
+/** What a diagnosis is based on, from the least direct evidence to the most direct. */
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
 
 /** One possible explanation of an outage. */
 export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses' | 'against'> {
   readonly basis: (typeof BASES)[number];
-  /** What the node itself said for it. */
+  /** The node's own reports that support this diagnosis. */
   readonly reports?: readonly Report[];
 }
 
-/** An outage with what its explanations have in common. */
+/** An outage, with the facts that all its possible explanations need. */
 export type Case = ReturnType<typeof caseOf>;
 
 export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
@@ -42,7 +42,7 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
     crashes: runsOf(exits, (a, b) => b.at - a.at > SECOND || starts.some((at) => at > a.at && at <= b.at)).map(
       (run) => run.find((one) => reasonOf(one) !== null) ?? run.at(-1)!,
     ),
-    /** Its first record after the outage had begun. */
+    /** The node's first record after the outage had begun. */
     next: timeline.nextLife(outage.node, outage.from + IN_FLIGHT_MS),
   };
 }
@@ -53,7 +53,7 @@ export function reasonOf({ message, release }: Report): Cause | null {
   return cause?.isSymptom === true ? null : cause;
 }
 
-/** The last start after a time, and that it proves nothing yet. */
+/** The sentences about the node's last start after a time, and that this start does not yet prove a recovery. */
 export function afterwards({ outage, isOpen }: Case, after: number): Text | null {
   const start = outage.starts.findLast((at) => at > after);
   return start === undefined

@@ -49,7 +49,7 @@ const stopped = () => working().report(19.5, O3, 'stopped', STOP);
 const killed = () => working().report(20, P11, 'peer_unreachable', REFUSED, P01);
 const looping = (until: number) => new Scenario().blocks(0, until).start(21, P01).start(41, P01).start(61, P01);
 
-test('does not take the IP address of a frozen orderer for another node', async () => {
+test('does not mistake the IP address of a frozen orderer for another node', async () => {
   const scenario = working();
   for (const second of [30, 40, 50]) {
     scenario
@@ -65,7 +65,7 @@ test('does not take the IP address of a frozen orderer for another node', async 
   expect((await found(scenario, 90)).map(({ nodes }) => nodes)).toEqual([[O3.id]]);
 });
 
-test('keeps the outage of an orderer that only peers have missed, after it has continued', async () => {
+test('keeps the outage of an orderer that only peers noticed, after the orderer has resumed', async () => {
   const scenario = working().blocks(120, 130);
   for (const second of [30, 90]) {
     for (const peer of [P01, P02]) {
@@ -76,7 +76,7 @@ test('keeps the outage of an orderer that only peers have missed, after it has c
 });
 
 describe('a follower that is stopped without harm', () => {
-  test('is no incident while its restart may be under way', async () => {
+  test('is not an incident while its restart may be in progress', async () => {
     expect(await found(stopped().blocks(20, 60, { without: [O3] }), 60)).toEqual([]);
   });
 
@@ -103,7 +103,7 @@ describe('a follower that is stopped without harm', () => {
 });
 
 describe('a peer whose log stops', () => {
-  test('is a blind spot while no other peer misses it', async () => {
+  test('is a blind spot while no other peer reports it as unreachable', async () => {
     expect(await found(working().blocks(20, 80, { without: [P01] }), 80)).toMatchObject([
       { kind: 'blind_spot', severity: 'warning', nodes: [P01.id], isOpen: true },
     ]);
@@ -177,7 +177,7 @@ describe('a restart of all peers whose logs are read', () => {
     ]);
   });
 
-  test('is no outage if the blocks only look old because the clock of a client is slow', async () => {
+  test('is not an outage if the blocks only look old because a client’s clock is slow', async () => {
     expect(await restarted((second) => second + 42)).toEqual([]);
   });
 });
@@ -188,7 +188,7 @@ describe('a restart loop', () => {
     expect(await found(looping(130))).toMatchObject([{ kind: 'node_crashing', isOpen: false }]);
   });
 
-  test('is not seen in restarts of the whole network', async () => {
+  test('is not reported for restarts of the whole network', async () => {
     const scenario = new Scenario().blocks(0, 90);
     for (const node of [...ORDERERS, ...PEERS]) {
       scenario.start(21, node).start(41, node).start(61, node);
@@ -197,18 +197,18 @@ describe('a restart loop', () => {
   });
 });
 
-test('does not call an orderer frozen whose blocks keep arriving late', async () => {
+test('does not report an orderer as frozen if its blocks keep arriving late', async () => {
   const scenario = working().blocks(20, 60, { timeOf: (node, at) => (node === O3 ? 32 + (at - 20) * 1.4 : at) });
   expect(await found(scenario)).toMatchObject([{ kind: 'peer_behind', nodes: [O3.id] }]);
 });
 
-test('blames a peer, and not the orderers, if it alone misses two of them while another peer gets blocks', async () => {
+test('blames a peer, not the orderers, if only that peer loses two orderers while another peer receives blocks', async () => {
   const scenario = new Scenario().blocks(0, 20, { without: ORDERERS }).blocks(20, 90, { without: [...ORDERERS, P11] });
   scenario.report(21, P11, 'orderer_unreachable', REFUSED, O1).report(35, P11, 'orderer_unreachable', REFUSED, O2);
   expect(await found(scenario)).toMatchObject([{ kind: 'node_cut_off', nodes: [P11.id] }]);
 });
 
-test('counts the election after a broken stream as flapping if the former leader ran on', async () => {
+test('counts the election after a broken stream as flapping if the former leader kept running', async () => {
   const scenario = new Scenario().blocks(0, 120).report(40, O2, 'consenter_unreachable', 'EOF', O1);
   for (const [round, leader] of [3, 1, 2].entries()) {
     for (const [seat, orderer] of ORDERERS.entries()) {
@@ -219,7 +219,7 @@ test('counts the election after a broken stream as flapping if the former leader
   expect(await found(scenario)).toMatchObject([{ kind: 'leader_flapping' }]);
 });
 
-test('tells one incident if a peer without a log is lost again right after its return', async () => {
+test('reports one incident if a peer without a log becomes unreachable again right after its return', async () => {
   const other = exampleNode('peer', 'Org3MSP', 'peer0.org3.example.com', 11051);
   const scenario = new Scenario().blocks(0, 120);
   for (const second of [20, 50]) {
@@ -263,7 +263,7 @@ test('suspects an outage if all followed logs stop as their organisation drops o
   ]);
 });
 
-/** A gateway tries these orderers in vain. */
+/** A gateway tries to submit to these orderers without success. */
 function submit(
   scenario: Scenario,
   second: number,
@@ -288,7 +288,7 @@ const heldUntil = (second: number, ...nodes: ExampleNode[]) => ({
 });
 
 describe('a gateway whose submissions get no response', () => {
-  test('is cut off if it briefly misses all orderers while they make blocks', async () => {
+  test('is cut off if it briefly reaches no orderer while they produce blocks', async () => {
     const scenario = ofPeers(20).blocks(20, 120, { without: ORDERERS, ...heldUntil(26, P11) });
     [21, 31, 41].forEach((second) => submit(scenario, second, ORDERERS, 'connection reset by peer'));
     expect(await found(scenario)).toMatchObject([{ kind: 'node_cut_off', nodes: [P11.id], isOpen: false }]);
@@ -316,13 +316,13 @@ describe('a gateway whose submissions get no response', () => {
   });
 });
 
-test('blames no link or orderer for responses that pass on a broken connection to the leader', async () => {
+test('blames no link or orderer for responses that relay a broken connection to the leader', async () => {
   const scenario = ofPeers(20).blocks(20, 120, { without: ORDERERS, ...heldUntil(26, P11) });
   [21, 31].forEach((second) => submit(scenario, second, ORDERERS, REFUSED, { status: 503 }));
   expect((await found(scenario)).filter(({ kind }) => kind.startsWith('node_'))).toEqual([]);
 });
 
-test('does not call peers cut off from an orderer that refuses them its blocks', async () => {
+test('does not report peers as cut off from an orderer that refuses to deliver blocks to them', async () => {
   const scenario = working().blocks(20, 80, heldUntil(60, ...PEERS));
   for (const peer of PEERS) {
     scenario.report(21, peer, 'delivery_refused', 'received bad status FORBIDDEN from orderer', O1);
@@ -348,14 +348,14 @@ const loseLeader = (scenario: Scenario, second: number, orderer: ExampleNode) =>
     .report(second, orderer, 'no_leader', 'Raft leader changed: 2 -> 0');
 
 test.for([19, 29])(
-  'does not call an orderer frozen that misses the others at second %i, and stays behind',
+  'does not report an orderer as frozen if it loses the others at second %i and stays behind',
   async (second) => {
     const scenario = loseLeader(working().blocks(20, 80, heldUntil(50, O3)), second, O3);
     expect(await found(scenario)).toMatchObject([{ kind: 'node_cut_off', nodes: [O3.id] }]);
   },
 );
 
-test('does not call a leader frozen that only one follower has lost', async () => {
+test('does not report a leader as frozen if only one follower has lost it', async () => {
   const incidents = await found(loseLeader(working().blocks(40, 60), 26, O1));
   expect(incidents.filter(({ nodes }) => nodes.includes(O2.id))).toEqual([]);
 });

@@ -10,20 +10,20 @@ import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
 import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../durations.ts';
 
-/** A period in which one node did not work, from the first symptom to the proof of work. */
+/** A period in which one node did not work, from the first symptom until the proof that it works again. */
 export interface Outage extends Period, Readonly<ReturnType<typeof byOrigin>> {
   readonly node: string;
   readonly symptoms: readonly Symptom[];
   readonly recovery: Recovery | null;
   /** Starts of its process in the period. */
   readonly starts: readonly number[];
-  /** It was so short that it matters only if it cost a transaction. */
+  /** The outage was so short that it matters only if it affected a transaction. */
   readonly isBrief: boolean;
-  /** It only lacked blocks because of a cut. */
+  /** The node only lacked blocks, because its connections were cut. */
   readonly isIsolated?: true;
 }
 
-/** The node itself said when the outage began. Other outages are noticed some seconds late. */
+/** Whether the node itself logged the start of the outage. Other outages are noticed a few seconds late. */
 export const beganWithStop = ({ symptoms: [first] }: Outage): boolean =>
   first?.type === 'own' && first.report.kind === 'stopped';
 
@@ -43,10 +43,10 @@ export function outagesOf(timeline: Timeline, transactions: readonly ReadTransac
 
 const asIsolated = (outage: Outage): Outage => ({ ...outage, isIsolated: true });
 
-/** Long outages repeat their symptoms, and later ones tell nothing new. */
+/** Long outages repeat their symptoms, and later repetitions add nothing. */
 const MAX_COMPLAINTS = 200;
 
-/** It proves an outage by itself. */
+/** A crash proves an outage by itself. */
 const isCrash = (one: Symptom): boolean =>
   one.type === 'own' && (one.report.kind === 'panic' || one.report.kind === 'start_failed');
 
@@ -106,7 +106,7 @@ function isOfCut(timeline: Timeline, symptom: Symptom): boolean {
   );
 }
 
-/** A node that has not reached it since its last outage still has the old connection. */
+/** A node that has not reached this node since its last outage still uses the old, broken connection. */
 function isAftermath(node: NodeHistory, before: Outage | undefined, symptom: Symptom): boolean {
   return (
     symptom.type === 'complaint' &&
@@ -143,7 +143,10 @@ function judge(timeline: Timeline, symptoms: readonly Symptom[], recovery: Recov
   return isRestart && to !== null ? { ...outage, isBrief: true } : null;
 }
 
-/** Only its log is missing if it still works, or if others of its kind run, which would miss it. */
+/**
+ * Whether only the node's log is missing. That is so if the node still works, or if other nodes of its kind are running and would have
+ * reported it.
+ */
 function isBlindSpot(timeline: Timeline, node: string, lag: Lag): boolean {
   const { names } = timeline;
   return (
@@ -168,7 +171,7 @@ function isOwnProof(timeline: Timeline, outage: Outage, kind: string, length: nu
   }
 }
 
-/** Whether another node ran on while this one was away. Otherwise the whole network was stopped, or the logs end there. */
+/** Whether another node kept running while this node was away. Otherwise the whole network was stopped, or the logs end there. */
 function hasWitness(timeline: Timeline, { node, from, starts }: Outage, forMs: number): boolean {
   if ((starts[0] ?? Infinity) < from + forMs) {
     return false;
@@ -187,7 +190,7 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
       !isEarly && (source !== 'node' || isStanding === true || hasMissed || outage.starts.length > 0),
   );
   if (complaints.length === 0) {
-    // It has never been reached. Starting takes a while, but not this long.
+    // The node has never been reached. Starting takes a while, but not this long.
     const { at } = all.at(-1)!;
     return (
       all[0]!.source !== 'node' &&
@@ -204,15 +207,15 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
     return true;
   }
   const certain = complaints.filter(({ seen }) => seen.text.id !== 'incident.symptom.lostLeader');
-  // A leader that can agree no block gives no records, so its silence does not confirm a single follower.
+  // A leader that cannot reach agreement on a block writes no records, so its silence does not confirm the complaint of a single follower.
   if (certain.length === 0 && complaints.length === 1 && node.life.length > 0) {
     return false;
   }
   const hasLostIt = complaints.some(({ failure }) => failure === 'inactive');
   if (next !== null) {
-    // The same process went on, so it was at most frozen.
+    // The same process continued, so at worst it was frozen.
     const silence = next.at - (lastUntil(node.life, complaints[0]!.at)?.at ?? outage.from);
-    // No other consenter misses a single orderer, but the peers' attempts to connect keep timing out.
+    // If there is only one orderer, no other consenter can report it, but the peers' connection attempts keep timing out.
     const late = certain.filter(
       ({ failure, at }) => failure === 'silent' && at >= outage.from + NOTICE_MS && at < next.at,
     );
@@ -221,7 +224,7 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   if (areOnlyStreams(timeline, node, complaints)) {
     return false;
   }
-  // A leader that nobody misses afterwards may just have lost an election.
+  // A leader about which no node complains afterwards may just have lost an election.
   if (certain.length === 0) {
     return !timeline.views.some(({ at, leader }) => leader !== null && at > outage.from && at < outage.from + APART_MS);
   }
@@ -243,7 +246,9 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   );
 }
 
-/** Go's BFT orderers call again with their next message and report a refusal, or miss the heartbeats. A quick restart gives neither. */
+/**
+ * A Go BFT orderer reconnects with its next message and reports a refusal, or it reports missed heartbeats. A quick restart causes neither.
+ */
 function areOnlyStreams(timeline: Timeline, { channels }: NodeHistory, complaints: readonly Complaint[]): boolean {
   const joined = channels.size > 0 ? [...channels] : timeline.channels;
   return (
@@ -253,7 +258,7 @@ function areOnlyStreams(timeline: Timeline, { channels }: NodeHistory, complaint
   );
 }
 
-/** All that complain were stopped themselves right afterwards. */
+/** Whether all nodes that complain were stopped themselves right afterwards. */
 function isNetworkStop({ reports }: Timeline, from: number, complaints: readonly Complaint[]): boolean {
   const stopped = between(reports, from - STOPPING_MS, from + STOPPING_MS).filter(
     ({ kind, isEnd }) => kind === 'stopped' && !isEnd,

@@ -14,7 +14,7 @@ export interface Recovery {
   readonly at: number;
   /** The block that it wrote or committed. Null if there was no work to do, and it was only reached. */
   readonly work: Work | null;
-  /** A symptom until this time is a relapse. */
+  /** A symptom before this time is a relapse of the same outage. */
   readonly holdsAt: number;
   /** The outage ends without a proof: the node is no longer needed, or its new process was paused. */
   readonly isUnproved?: true;
@@ -55,7 +55,7 @@ export function recoveryOf(
   const pause = containersOf(timeline).pauses.find((one) => one.node === node.id && runsNode(one) && one.at > after);
   const until = Math.min(found?.holdsAt ?? Infinity, next + APART_MS);
   if (pause !== undefined && pause.at < until && own.every(({ kind }) => EXITS.has(kind))) {
-    // The pause is an outage of its own, and keeps the new process from proving that it works.
+    // The pause is a separate outage, and keeps the new process from proving that it works.
     const start = between(node.starts, (own.at(-1) ?? symptoms[0]!).at, pause.at).at(-1);
     if (start !== undefined) {
       const at = Math.max(start.at, after);
@@ -79,7 +79,10 @@ export function recoveryOf(
   return found;
 }
 
-/** Those symptoms that give the same recovery as all, if the node reported any itself. A crash loop has thousands. */
+/**
+ * A subset of the symptoms that gives the same recovery as all of them, if the node reported any itself. A crash loop has thousands of
+ * symptoms.
+ */
 export function decidingSymptoms(symptoms: readonly Symptom[]): Symptom[] {
   const last = new Map(symptoms.map((one) => [sortOf(one), one]));
   return symptoms.filter((one, n) => n === 0 || one.type === 'lag' || last.get(sortOf(one)) === one);
@@ -111,7 +114,7 @@ function contactAfter(
   return holdsAt > timeline.at || isBehind ? null : { at: contact.at, work: null, holdsAt };
 }
 
-/** Whether the node's log goes on, and it lacks a block that was ordered by then. */
+/** Whether the node's log continues while the node lacks a block that had been ordered by then. */
 function owesBlock(timeline: Timeline, node: NodeHistory, from: number, until: number): boolean {
   const isFollowed = timeline.isFollowedAt(from) && node.work.length > 0;
   // The log of a replaced pod is gone, so the node's log may begin only later.

@@ -9,10 +9,10 @@ import { hasLostChannel } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
 import { BRIEF_MS } from '../durations.ts';
 
-/** Explanations from what the node said about itself. */
+/** Explanations based on the node's own reports. */
 export const REPORTED_FAULTS = [fullDisk, expiredCertificate, lostDatabase, crashed, stoppedChannel, lostChannel];
 
-/** The reports that name a fault. A later process that fails without naming it has got past it. */
+/** The reports that name a fault. If a later process fails without naming the fault, it has got past that fault. */
 function evidenceOf({ outage, own, probes, crashes, isOpen }: Case, kind: Diagnosis['kind'], event?: Report['kind']) {
   const reports = [...own, ...probes].filter((one) => one.kind === event || causeOf(one.message)?.incident === kind);
   if (reports[0] === undefined) {
@@ -85,7 +85,7 @@ function crashed(known: Case): Diagnosis | null {
   }
   const cause = reasonOf(last);
   const original = reasonOf(first);
-  // A fault with a kind of its own is a diagnosis of its own.
+  // A fault with its own kind of incident is diagnosed separately.
   const isOther = original !== null && original.id !== cause?.id && (original.incident ?? 'node_').startsWith('node_');
   const reason = paragraph(
     explained(cause, last),

@@ -35,7 +35,7 @@ const TEXTS = defineTexts('incident.loop', {
 });
 declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause, TEXTS.remedy);
 
-/** Nodes that are restarted again and again, although they may work in between. */
+/** Finds nodes that are restarted repeatedly, although they may work in between. */
 export const restartLoops: Check = (signals) =>
   signals.timeline.nodes.flatMap((node) =>
     repetitionsOf(restartsOf(signals.timeline, node), signals.timeline.at).flatMap((loop) =>
@@ -43,7 +43,7 @@ export const restartLoops: Check = (signals) =>
     ),
   );
 
-/** Without its first start, those of the whole network, and those of a replacement that waits for the old pod. */
+/** The node's restarts. Excludes its first start, restarts of the whole network, and starts of a replacement that waits for the old pod. */
 function restartsOf(timeline: Timeline, { id, starts, life }: NodeHistory): Moment[] {
   const others = timeline.nodes.filter((one) => one.id !== id && one.life.length > 0);
   const isOfAll = (at: number) =>
@@ -64,7 +64,7 @@ function loopOf(
     .map((one) => nodeIncident(timeline, one));
   const reported = parts.findLast(({ reports }) => reports !== undefined);
   if (reported !== undefined && reported.outage.starts.length >= events.length) {
-    // It never worked in between, and its outage says why.
+    // The node never worked between the restarts, and its outage already gives the reason.
     return [];
   }
   const stops = between(timeline.reports, first - everyMs, last).filter(

@@ -20,7 +20,7 @@ const TEXTS = defineTexts('incident.silentPeers', {
   ],
 });
 
-/** All logs stop as their organisation drops out of the blocks. No node is left that could report it. */
+/** Finds peers whose logs all stop when their organisation disappears from the blocks. No node is left that could report the outage. */
 export const silentPeers: Check = ({ timeline, outages }) => {
   const logged = timeline.nodes.filter(({ life }) => life.length > 0);
   const from = Math.max(...logged.map(({ life }) => life.at(-1)!.at));
@@ -31,7 +31,7 @@ export const silentPeers: Check = ({ timeline, outages }) => {
     .map(({ id }) => id)
     .filter((id) => begun.some(({ place }) => place?.organization === mspIdOf(id)))
     .filter((id) => !outages.some(({ node, to }) => node === id && to === null));
-  // A stop is known, and needs no suspicion.
+  // If the peers logged a stop, the cause is known and nothing has to be suspected.
   if (ids.length === 0 || between(timeline.reports, from - STOPPING_MS, from).some(({ kind }) => kind === 'stopped')) {
     return [];
   }

@@ -15,8 +15,8 @@ const TEXTS = defineTexts('incident.stopped', {
 });
 
 /**
- * A network that was stopped on purpose is no incident afterwards, or at the end of imported logs. But while a collector waits for its
- * records, it is not in order. FTL's own nodes are left to the probes, which know when `ftl network` stops them.
+ * Reports a network that was stopped on purpose, but only while a collector is waiting for its records. It is not an incident afterwards,
+ * or at the end of imported logs. FTL's own nodes are left to the probes, which know when `ftl network` stops them.
  */
 export const stoppedNetwork: Check = ({ timeline, outages }) => {
   const observed = timeline.nodes.filter(({ life }) => life.length > 0);

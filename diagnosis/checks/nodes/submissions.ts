@@ -17,7 +17,7 @@ export const unansweredSubmissions = memoised(({ evidence, names }: Timeline) =>
         ({ by, isOfOrdering, failure, says }) =>
           by === node && isOfOrdering && failure !== null && !says.has('relayed'),
       );
-      // The client's deadline ends the call to the last orderer, and its error does not name it.
+      // The client's deadline ends the call to the last orderer, and the error does not name that orderer.
       const missed = uniqueIds(
         own.map(({ called, failure }) => called ?? (failure === 'silent' ? (orderers.at(-1) ?? null) : null)),
       );
@@ -30,7 +30,7 @@ export const unansweredSubmissions = memoised(({ evidence, names }: Timeline) =>
     .toSorted(byTime);
 });
 
-/** Periods in which a gateway reached none of the orderers, while they made blocks and no other node missed several of them. */
+/** Periods in which a gateway reached no orderer, while the orderers produced blocks and no other node lost several of them. */
 export const gatewayCutsOf = memoised((timeline: Timeline) => {
   // Orderers that wait for a leader are all silent too.
   const total = unansweredSubmissions(timeline).filter(

@@ -27,7 +27,7 @@ const TEXTS = defineTexts('incident.symptom', {
   ],
 });
 
-/** Another node could not reach it. */
+/** A report that another node could not reach this node. */
 export interface Complaint {
   readonly type: 'complaint';
   readonly at: number;
@@ -36,13 +36,16 @@ export interface Complaint {
   readonly channel: string | null;
   readonly failure: Failure;
   readonly source: Report['source'];
-  /** The other node has just started and has not reached it yet, as in every start of a network. */
+  /** The other node has just started and has not reached this node yet, as happens in every start of a network. */
   readonly isEarly?: boolean;
-  /** Raft's leader calls twice a second and logs only the first failure, so this one holds until it reports success. FTL's consenters do the same. */
+  /**
+   * A Raft leader calls twice a second and logs only the first failure, so the complaint holds until the leader reports success. FTL's
+   * consenters do the same.
+   */
   readonly isStanding?: boolean;
-  /** It is the error of a gateway's call for one transaction. */
+  /** The complaint is the error of a gateway's call for one transaction. */
   readonly isOfCall?: true;
-  /** A stream between orderers had ended at some time before. */
+  /** The complaint is about a stream between orderers that had ended at some earlier time. */
   readonly isOfStream?: boolean;
   readonly seen: Seen;
 }
@@ -67,7 +70,7 @@ export const seenLate = (node: string, { at, number: block }: Lag['first']): See
 export const isOfLag = (one: Symptom): boolean =>
   one.type === 'lag' || (one.type === 'own' && one.report.kind === 'behind');
 
-/** Problems with which a node does no work. */
+/** Problems that stop a node from working. */
 const OWN = new Set<NodeEventKind>([
   'panic',
   'start_failed',
@@ -84,10 +87,10 @@ const ABOUT_OTHERS = new Set<NodeEventKind>([
   'peer_unreachable',
   'handshake_failed',
 ]);
-/** A node that reports these has started, whatever the request or the chaincode says. */
+/** A node that reports one of these kinds has started, whatever the request or the chaincode says. */
 const OF_REQUESTS = new Set<NodeEventKind>(['request_refused', 'chaincode_unavailable', 'query_without_index']);
 
-/** By node, sorted by time. */
+/** The symptoms of each node, sorted by time. */
 export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransaction[]): Map<string, Symptom[]> {
   const own = timeline.reports
     .filter((one) => !one.isEnd && (one.source === 'probe' || isOwnFailure(timeline, one)))
@@ -111,7 +114,7 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
   return Map.groupBy(symptoms.toSorted(byTime), ({ node }) => node);
 }
 
-/** A node's own fault before or after it still counts. */
+/** Whether the symptom is caused by a shutdown of the network. A node's own fault before or after the shutdown still counts. */
 function isOfTearDown(timeline: Timeline, one: Symptom): boolean {
   const margin = one.type === 'own' && one.report.kind !== 'stopped' ? 0 : SETTLING_MS;
   return tearDownsOf(timeline).some((period) => isWithin(one.at, period, margin, margin));
@@ -136,13 +139,13 @@ const isOwnFailure = (timeline: Timeline, one: Report): boolean =>
   hasLostChannel(timeline, one) ||
   (!ABOUT_OTHERS.has(one.kind) && !OF_REQUESTS.has(one.kind) && causeOf(one.message)?.incident === 'node_not_starting');
 
-/** An orderer is stopped after it has been removed from all its channels. */
+/** Whether an orderer was stopped after it had been removed from all its channels. */
 function isRetirement(timeline: Timeline, { at, node, kind }: Report): boolean {
   const channels = kind === 'stopped' ? [...timeline.node(node).channels] : [];
   return channels.length > 0 && channels.every((channel) => consentersOf(timeline, channel).isRemovedAt(node, at));
 }
 
-/** A starting peer asks for CouchDB's root until it responds, and does nothing else. If it goes on, CouchDB has come up. */
+/** A starting peer polls CouchDB's root URL until it responds, and does nothing else. If the peer continues, CouchDB has started. */
 function isWaitAtStart(timeline: Timeline, { at, node, kind, says }: Report): boolean {
   if (kind !== 'state_database_unreachable' || !says.has('couchdb_root')) {
     return false;
@@ -158,7 +161,7 @@ function isWaitAtStart(timeline: Timeline, { at, node, kind, says }: Report): bo
   );
 }
 
-/** An orderer that has ordered a channel does not know it after a restart. */
+/** Whether an orderer no longer has a channel that it ordered before its restart. */
 export function hasLostChannel(timeline: Timeline, { at, node, missingChannel: channel }: Report): boolean {
   if (
     channel === null ||
@@ -173,7 +176,7 @@ export function hasLostChannel(timeline: Timeline, { at, node, missingChannel: c
 }
 
 function* reported(timeline: Timeline): Generator<Complaint> {
-  // A handshake has the IP address that a name was resolved to. Unless it is known otherwise, it would become a second node.
+  // A handshake error contains the IP address that a name resolved to. Unless that address is already known, it would become a second node.
   const known = new Set([
     ...timeline.evidence.network.nodes.map(({ id }) => id),
     ...timeline.reports.flatMap(({ kind, other }) => (kind === 'handshake_failed' ? [] : other)),
@@ -208,7 +211,9 @@ function* reported(timeline: Timeline): Generator<Complaint> {
   }
 }
 
-/** Missing heartbeats are reported long after the last one. If the node worked until shortly before the report, that refutes it. */
+/**
+ * Missing heartbeats are reported long after the last heartbeat. If the node worked until shortly before the report, the report is refuted.
+ */
 function silentSince(timeline: Timeline, node: string, { at, waitedMs: waited }: Report): number {
   if (waited === null) {
     return at;
@@ -264,7 +269,7 @@ function* failedCalls(transactions: readonly ReadTransaction[]): Generator<Compl
   }
 }
 
-/** A peer that alone misses several orderers, while other nodes get new blocks, is cut off itself. */
+/** A peer that is the only one to lose several orderers, while other nodes receive new blocks, is cut off itself. */
 function madeWhileCutOff(timeline: Timeline, peer: string, all: readonly Complaint[]): Complaint[] {
   const lags = timeline.names.kindOf(peer) === 'peer' ? lagsOf(timeline, timeline.node(peer)) : [];
   return lags
@@ -281,7 +286,7 @@ function madeWhileCutOff(timeline: Timeline, peer: string, all: readonly Complai
     });
 }
 
-/** A node that was frozen itself finds that all its timers have expired. It then catches up. */
+/** A node that was frozen finds that all its timers have expired, and then catches up. Its complaints are not about the other nodes. */
 function hasThawed(timeline: Timeline, { by, failure, seen: { at } }: Complaint): boolean {
   if (failure !== 'inactive') {
     return false;
@@ -300,7 +305,7 @@ const wasAway = (timeline: Timeline, id: string, at: number): boolean =>
   timeline.reports.findLast((one) => one.at <= at && one.node === id && one.kind === 'not_answering')?.isEnd ===
     false || containersOf(timeline).pauses.some((one) => one.node === id && runsNode(one) && isWithin(at, one));
 
-/** Connections stay broken for a while after a restart, so a complaint counts only if the node itself shows no life. */
+/** Connections stay broken for a while after a restart, so a complaint counts only if the node itself shows no sign of life. */
 function showsLife(timeline: Timeline, { node, at, failure }: Complaint): boolean {
   const next = timeline.nextLife(node, at - 0.1 * SECOND);
   if (next === null || next.isStart) {
@@ -315,8 +320,8 @@ function showsLife(timeline: Timeline, { node, at, failure }: Complaint): boolea
 }
 
 /**
- * A BFT consenter that is cut off misses all others, and Go's write nothing while they wait for it. If the same process then helps to
- * make the next block, and the consenter that misses it does not, it has not failed.
+ * A BFT consenter that is cut off reports all others as missing, and Go consenters log nothing while they wait for it. A reported node has
+ * not failed if the same process then helps to make the next block and the reporting consenter does not.
  */
 function wentOnWithout(timeline: Timeline, { node, by, channel, source, isStanding, seen }: Complaint): boolean {
   if (source !== 'node' || !isStanding || channel === null || !consentersOf(timeline, channel).isBft) {
@@ -330,7 +335,7 @@ function wentOnWithout(timeline: Timeline, { node, by, channel, source, isStandi
   return tookPart(node) && !tookPart(by) && timeline.ranThrough(node, seen.at, block.at - SECOND);
 }
 
-/** A peer does not answer one whose certificate it refuses, and repeats that every minute. */
+/** A peer does not respond to a peer whose certificate it refuses, and logs the refusal every minute. */
 function isIgnored({ reports }: Timeline, { node, at, by, failure }: Complaint): boolean {
   return (
     failure === 'silent' &&

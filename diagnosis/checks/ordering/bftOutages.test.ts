@@ -31,7 +31,7 @@ test('calls a failed BFT orderer the leader only if leaders do not rotate', asyn
   expect(incidents[0]?.lanes.flatMap(({ periods }) => periods.map(({ state }) => state))).not.toContain('leader');
 });
 
-test('does not end the incident of a BFT leader because a starting orderer takes it for the leader', async () => {
+test('does not end the incident of a BFT leader just because a starting orderer assumes that it is the leader', async () => {
   const scenario = killed()
     .add(40, consenter(3), { point: 'leader.consensus', consensus: { node: 3, leader: 1, view: 0 } })
     .add(60, consenter(2), { point: 'node.identity' });
@@ -59,7 +59,7 @@ test('does not date the stop of an orderer back to a view change that ended befo
   expect(await periodsOf(restarted(replaced(), 44))).toEqual([['node_down', 44, 50]]);
 });
 
-test('gives a view change to the reports that led to it, and not to an outage that ended before', async () => {
+test('attributes a view change to the reports that led to it, not to an outage that ended earlier', async () => {
   const complaint = { kind: 'request_not_ordered', waited_us: 7e6, silent_us: 1e6, number: 11 } as const;
   const scenario = restarted(replaced(), 22)
     .accuse(5, [2, 3], { kind: 'invalid_proposal' }, 'bad signature')
@@ -80,7 +80,7 @@ test('does not let a brief restart hide that Go’s followers complained about t
   expect(await periodsOf(complainedInLogs(scenario))).toEqual([['no_leader', 35, 41]]);
 });
 
-test('tells no outage of a BFT orderer of which Go’s logs show only a broken stream', async () => {
+test('reports no outage of a BFT orderer if the Go logs show only a broken stream', async () => {
   const scenario = new BftScenario().blocks(0, 20, [2, 3, 4]).blocks(41, 60, [2, 3, 4]);
   const error =
     'Send of ConsensusRequest for channel  to orderer1.example.com(127.0.0.1:7051) took 1ms but failed due to EOF';

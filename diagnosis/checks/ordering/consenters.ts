@@ -19,16 +19,16 @@ export interface Removal {
 /** The orderers of a channel over time. */
 export interface Consenters {
   readonly isBft: boolean;
-  /** Whether a configuration lists them. Otherwise there may be more than the logs name. */
+  /** Whether a configuration lists the consenters. Otherwise there may be more than the logs name. */
   readonly isComplete: boolean;
   readonly removals: readonly Removal[];
   at(time: number): readonly string[];
   isRemovedAt(orderer: string, time: number): boolean;
-  /** Such a channel has no leader, and needs only one orderer. */
+  /** A channel on Kafka has no leader, and needs only one orderer. */
   isOnKafkaAt(time: number): boolean;
 }
 
-/** BFT's f: the number of orderers that may lie. */
+/** BFT's f: the number of faulty orderers that the channel tolerates. */
 export const toleratedFaults = (count: number): number => Math.floor((count - 1) / 3);
 
 /** The number of orderers that must respond. */
@@ -41,7 +41,7 @@ const byChannel = memoised<Timeline, Map<string, Consenters>>(() => new Map());
 export const consentersOf = (timeline: Timeline, channel: string): Consenters =>
   getOrMake(byChannel(timeline), channel, () => findConsenters(timeline, channel));
 
-/** Others no longer expect an answer from an orderer that one of the channels has removed. */
+/** Other nodes no longer expect a response from an orderer that was removed from one of the channels. */
 export const wasRemoved = (timeline: Timeline, orderer: string, at: number): boolean =>
   timeline.channels.some((channel) => consentersOf(timeline, channel).isRemovedAt(orderer, at + SECOND));
 
@@ -65,7 +65,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
           ),
         },
   );
-  // After a start, Raft applies old changes of the configuration again. FTL's orderer does not report those.
+  // After a start, Raft applies old configuration changes again. FTL's orderer does not report those replays.
   const reported = timeline.reports.filter(
     (one) =>
       one.channel === channel &&
@@ -105,7 +105,10 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
   };
 }
 
-/** A consenter ID or the name of a log file may stand for an orderer that others call by its host, which must not count twice. */
+/**
+ * A consenter ID or the name of a log file may refer to an orderer that other nodes call by its host name. That orderer must not count
+ * twice.
+ */
 function withoutSecondNames(timeline: Timeline, ids: readonly string[]): string[] {
   const hosts = ids.filter((id) => !isSeat(id) && timeline.node(id).life.length === 0);
   return ids.filter((id) => !hosts.some((host) => isSeat(id) || nameOf(host).startsWith(`${commonNameOf(id) ?? id}.`)));
@@ -113,7 +116,7 @@ function withoutSecondNames(timeline: Timeline, ids: readonly string[]): string[
 
 const isSeat = (id: string): boolean => id.startsWith('consensus node ');
 
-/** Only BFT has views, loggers of that name, and gateways that need several orderers. */
+/** Only BFT has views, loggers with BFT in their names, and gateways that need several orderers. */
 const showsBft = ({ evidence: { network, transactions }, views }: Timeline, channel: string): boolean =>
   views.some((view) => view.channel === channel && view.bftView !== null) ||
   network.facts.some(({ record }) => record.ftl.channel === channel && /bft/i.test(record['log.logger'] ?? '')) ||

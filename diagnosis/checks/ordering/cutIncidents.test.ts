@@ -6,7 +6,7 @@ import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 
-/** Consenter 1 leads. The last block before the trouble is from second 18. */
+/** Consenter 1 leads. The last block before the fault is from second 18. */
 function working(): BftScenario {
   const scenario = new BftScenario().blocks(0, 20);
   for (const node of [1, 2, 3, 4]) {
@@ -38,7 +38,7 @@ async function told({ records }: BftScenario) {
 
 const whatOf = async (scenario: BftScenario) => (await told(scenario)).map(({ what }) => what);
 
-test('tells a BFT leader that is cut off from all as one incident, with the time in which the channel stood', async () => {
+test('reports a BFT leader that is cut off from all others as one incident, with the time for which ordering stopped', async () => {
   const scenario = working().blocks(41, 60, [2, 3, 4]).blocks(61, 80).replace(40, 'request').pull(60, 1, 11, 20);
   expect(await told(cut(scenario, [1], [2, 3, 4], 60))).toEqual([
     {
@@ -57,7 +57,7 @@ test('names only the broken links of a BFT leader that still reaches one followe
   ]);
 });
 
-test('says how long a transaction waited for a cut-off BFT leader that was not replaced, but nothing of an idle channel', async () => {
+test('reports how long a transaction waited for a cut-off BFT leader that was not replaced, but no wait on an idle channel', async () => {
   const [busy] = await told(cut(working().transaction(20, 37).blocks(37, 60), [1], [2, 3, 4], 36));
   expect(busy?.what.slice(0, 2)).toEqual(['node_cut_off', 'critical']);
   expect(busy?.cause).toMatch(/ The channel mychannel ordered no transactions for 17 s\.$/);
@@ -91,14 +91,14 @@ test("dates a BFT leader's freeze from its last heartbeat, although the follower
   expect(evidence.filter(({ text }) => render(text).en.includes(error))).toHaveLength(3);
 });
 
-test('does not blame the BFT orderers that only a cut-off one misses, if they go on without it', async () => {
+test('does not blame BFT orderers that only a cut-off orderer reports, if they continue without it', async () => {
   const scenario = working().blocks(50, 60, [1, 2, 3]);
   [1, 2, 3].forEach((other) => scenario.miss(4, other, 19, null));
   const { incidents } = await incidentsOf(scenario.records);
   expect(incidents.map(({ nodes }) => nodes)).toEqual([[consenter(4).full.id]]);
 });
 
-test('tells a peer that reaches no orderer as cut off from all, although its report names the first', async () => {
+test('reports a peer that reaches no orderer as cut off from all, although its report names only the first', async () => {
   const report = { point: 'node.event', event: 'orderer_unreachable', receiver: consenter(1).full } as const;
   const scenario = working()
     .blocks(20, 80)
@@ -109,14 +109,14 @@ test('tells a peer that reaches no orderer as cut off from all, although its rep
   ]);
 });
 
-test('does not call a cut-off BFT follower frozen, although it writes nothing else', async () => {
+test('does not report a cut-off BFT follower as frozen, although it logs nothing else', async () => {
   const scenario = working().blocks(20, 60, [1, 2, 3]).blocks(61, 80).pull(60, 4, 11, 30);
   expect(await whatOf(cut(scenario, [4], [1, 2, 3], 60))).toEqual([
     ['node_cut_off', 'error', 19, 60, 'orderer4 was cut off from orderer1, orderer2 and orderer3'],
   ]);
 });
 
-test('tells one cut, and no long outage, if the isolated orderer is restarted during it', async () => {
+test('reports one partition, not a long outage, if the isolated orderer is restarted during it', async () => {
   const scenario = working()
     .blocks(20, 80, [1, 2, 3])
     .blocks(81, 100)
@@ -132,7 +132,7 @@ test('tells one cut, and no long outage, if the isolated orderer is restarted du
   ]);
 });
 
-test('keeps two cuts of an idle BFT channel apart, although no election and no block lies between them', async () => {
+test('keeps two partitions of an idle BFT channel apart, although there is no election or block between them', async () => {
   const scenario = cut(cut(working(), [4], [1, 2, 3], 50), [1], [2], 130, 100);
   const report = { point: 'node.event', event: 'no_leader' } as const;
   const error = 'Heartbeat timeout expired, complaining about leader: 1';
@@ -147,7 +147,7 @@ test('keeps two cuts of an idle BFT channel apart, although no election and no b
   ]);
 });
 
-test('does not reopen an ended cut when some of its links break again 12 seconds later', async () => {
+test('does not reopen an ended partition when some of its links break again 12 seconds later', async () => {
   const scenario = cut(cut(working(), [4], [1, 2, 3], 50), [1, 2], [3, 4], 100, 62);
   expect((await whatOf(scenario)).map((what) => what.slice(0, 4))).toEqual([
     ['quorum_lost', 'critical', 62, 100],
@@ -155,7 +155,7 @@ test('does not reopen an ended cut when some of its links break again 12 seconds
   ]);
 });
 
-test('tells two halves of a BFT channel as a lost quorum, while it lasts and afterwards', async () => {
+test('reports a BFT channel that is split in half as a lost quorum, during the partition and afterwards', async () => {
   expect(await whatOf(cut(working(), [1, 2], [3, 4], null))).toEqual([
     ['quorum_lost', 'critical', 19, null, 'Nothing can be ordered on mychannel: the quorum is lost'],
   ]);
@@ -169,7 +169,7 @@ test('tells two halves of a BFT channel as a lost quorum, while it lasts and aft
   ]);
 });
 
-test('tells a lost quorum when an orderer fails while two others have long been cut off from each other', async () => {
+test('reports a lost quorum when an orderer fails while two others have long been cut off from each other', async () => {
   const scenario = cut(working().blocks(20, 100), [2], [3], null);
   for (const [by, other] of [
     [2, 3],
@@ -186,7 +186,7 @@ test('tells a lost quorum when an orderer fails while two others have long been 
   ]);
 });
 
-test('tells no cut between an orderer that died with a report open and one that was started afterwards', async () => {
+test('reports no partition between an orderer that died with an open report and one that was started afterwards', async () => {
   const scenario = working()
     .miss(3, 4, 19, null)
     .add(30, consenter(4), { point: 'node.start' })

@@ -45,7 +45,7 @@ const TEXTS = defineTexts('incident.cut', {
 /** An incident's nodes change with each further report, so they cannot identify it. */
 const SUBJECT = 'cut';
 
-/** Broken connections between BFT consenters, with the blocks that they delay and the quorums that they cost. */
+/** Finds broken connections between BFT consenters, with the blocks that they delay and the quorums that they break. */
 export const consenterCut: Check = ({ timeline, outages }) => {
   const hypotheses = outages.map((one) => nodeIncident(timeline, one));
   const groups = groupsOf(
@@ -66,7 +66,7 @@ export const consenterCut: Check = ({ timeline, outages }) => {
         (one) =>
           (one.channel ?? channel) === channel &&
           overlaps(one, quorum) &&
-          // One that has cost a node its blocks before is an incident of its own.
+          // A cut that had already kept a node from receiving its blocks is a separate incident.
           one.from >= quorum.from - (one.severity === 'warning' ? MINUTE : STALL_MS) &&
           Math.min(endOf(one), timeline.at) <= endOf(quorum) + MINUTE &&
           (one.to !== null || quorum.to === null),
@@ -97,7 +97,7 @@ const beganTogether = (first: Cut, next: Cut): boolean =>
   next.from - first.from <= MINUTE &&
   (first.channel === next.channel || first.ends.some((id) => next.ends.includes(id)));
 
-/** The same link, after a restart of one end or a moment in which it worked. */
+/** Whether both cuts are of the same link, separated only by a restart of one end or by a moment in which the link worked. */
 function continues(timeline: Timeline, first: Cut, next: Cut): boolean {
   const hasRestarted = first.ends.some(
     (id) => between(timeline.node(id).starts, first.from, next.from + SECOND).length > 0,
@@ -121,7 +121,7 @@ function cutIncident(timeline: Timeline, cuts: readonly Cut[], lagging: readonly
   );
   const withLeader = all.flatMap(led);
   const fits = [
-    // A leader that is cut off from too many makes no block.
+    // A leader that is cut off from too many consenters produces no block.
     ...withLeader.map((channel) =>
       fitOfStandstill(channel, { from, to: timeline.blockAfter(channel, from + IN_FLIGHT_MS) ?? healed }),
     ),
@@ -151,7 +151,7 @@ function canAvoid(cuts: readonly Cut[], spare: number): boolean {
   return cuts[0] === undefined || (spare > 0 && cuts[0].ends.some((id) => canAvoid(without(id), spare - 1)));
 }
 
-/** Periods in which enough consenters ran, but too few of them all reached each other. */
+/** Periods in which enough consenters were running, but too few of them could all reach each other. */
 function lostQuorums(timeline: Timeline, channel: string, outages: readonly NodeHypothesis[]): Hypothesis[] {
   const consenters = consentersOf(timeline, channel);
   const all = cutsOf(timeline).filter((cut) => cut.channel === channel);

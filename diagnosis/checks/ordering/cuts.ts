@@ -6,7 +6,9 @@ import { consentersOf } from './consenters.ts';
 import { APART_MS, REPORT_HOLDS_MS } from '../durations.ts';
 import type { Link } from '../nodes/links.ts';
 
-/** Two of FTL's BFT consenters each report that the other does not answer. Both therefore ran, and their connection was broken. */
+/**
+ * Two of FTL's BFT consenters each report that the other does not respond. Both were therefore running, and their connection was broken.
+ */
 export interface Cut extends Link {
   readonly channel: string;
 }
@@ -38,18 +40,21 @@ function findCuts(timeline: Timeline): Cut[] {
     .toSorted((a, b) => a.from - b.from);
 }
 
-/** Half of a cut: one process, the first end, did not hear the other. */
+/** One direction of a cut: the process at the first end did not hear from the other end. */
 function silenceOf(timeline: Timeline, run: readonly Report[]): Cut | [] {
   const [{ at, node, other, channel, waitedMs, isEnd }, last] = [run[0]!, run.at(-1)!];
   const { starts, life } = timeline.node(node);
-  // A process that has ended or is frozen repeats its report no more.
+  // A process that has exited or is frozen stops repeating its report.
   const lapse = Math.min(firstAfter(starts, last.at)?.at ?? Infinity, last.at + REPORT_HOLDS_MS);
   const to = last.isEnd ? last.at : lapse <= timeline.at ? (lastUntil(life, lapse - SECOND)?.at ?? last.at) : null;
   const reports = run.filter((one) => !one.isEnd);
   return isEnd ? [] : { channel: channel!, ends: [node, other!], from: at - (waitedMs ?? 0), to, reports };
 }
 
-/** The time that two silences share, if both ends ran in it. One may have failed with a report open, before the other was started. */
+/**
+ * The overlap of two silences, if both ends were running during it. One end may have failed with an open report before the other was
+ * started.
+ */
 function mutual(timeline: Timeline, one: Cut, other: Cut): Cut | [] {
   const from = Math.round(Math.max(one.from, other.from));
   const end = Math.min(endOf(one), endOf(other));

@@ -30,7 +30,7 @@ const TEXTS = defineTexts('incident.flapping', {
 });
 declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause, TEXTS.remedy);
 
-/** Raft channels that replace one running leader after the other. BFT's view changes state their own reasons. */
+/** Finds Raft channels that keep replacing leaders that are still running. BFT's view changes state their own reasons. */
 export const flappingLeaders: Check = (signals) =>
   signals.timeline.channels
     .filter((channel) => !consentersOf(signals.timeline, channel).isBft)
@@ -71,7 +71,7 @@ interface Election {
   readonly former: string | null;
 }
 
-/** Those that neither the end of a process nor a removal explains. */
+/** The elections that neither a process exit nor a removal explains. */
 function electionsOf(signals: Signals, channel: string): Election[] {
   const { timeline, outages } = signals;
   const terms = termsOf(timeline, channel).map(({ node, from }) => ({

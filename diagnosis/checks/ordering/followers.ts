@@ -18,7 +18,7 @@ const TEXTS = defineTexts('incident.follower', {
   ],
 });
 
-/** Orderers that follow a channel without being among its consenters, unless they were removed from them. */
+/** Finds orderers that follow a channel without being among its consenters, unless they were removed from the consenters. */
 export const notConsenter: Check = ({ timeline }) => {
   const reports = timeline.reports.filter(
     ({ at, node, kind, channel, says, isEnd }) =>

@@ -38,18 +38,21 @@ const TEXTS = defineTexts('incident.consequence', {
 
 const hadNoLeader = (channel: string, ms: number): Text => TEXTS.hadNoLeader({ channel, time: durationValue(ms) });
 
-/** How long an incident's cause says that a channel did not work. Stored incidents have that only there. Null if it does not say. */
+/**
+ * How long a channel did not work, according to the text of an incident's cause. Stored incidents keep the duration only there. Null if the
+ * text has none.
+ */
 export function standstillMs(cause: Text): number | null {
   const ids = [hadNoLeader, orderedNothing].map((write) => write('', 0).id);
   const times = valuesIn(cause)
     .filter(isText)
-    // `adoptTemplate` adds to the ID of an earlier wording.
+    // `adoptTemplate` appends a suffix to the ID of an earlier wording.
     .filter(({ id }) => ids.some((known) => id.startsWith(known)))
     .flatMap(({ values: { time } }) => (typeof time === 'object' && 'durationUs' in time ? time.durationUs : []));
   return times.length === 0 ? null : Math.ceil(times.reduce((sum, us) => sum + us) / 1000);
 }
 
-/** How long the channel did not work. Null if that was too short to tell. */
+/** The sentence that says how long the channel did not work. Null if the time was too short to mention. */
 function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderHypothesis): Text | null {
   const { channel, waitingSince } = period;
   const tell = (text: typeof orderedNothing, gap: Period) => {
@@ -59,7 +62,7 @@ function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderH
   if (isOfCuts(cause) && didLeaderKeepQuorum(timeline, channel, period.from)) {
     return null;
   }
-  // A leader that misbehaves is in office until the view change. So is a failed one whose followers wait for their requests.
+  // A misbehaving leader remains the leader until the view change. So does a failed leader whose followers wait for their requests.
   if (cause.accusation !== undefined) {
     return tell(hadNoLeader, period);
   }
@@ -70,7 +73,7 @@ function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderH
   return tell(orderedNothing, { from: Math.max(lastBlock, Math.min(cause.from, waitingSince)), to: period.to });
 }
 
-/** The incident that cost a channel its leader. It lasts until the channel works again. */
+/** Adds the time without a leader to the incident that caused it. The incident lasts until the channel works again. */
 export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis, timeline: Timeline): Hypothesis {
   const merged = { ...absorb(cause, period), from: Math.min(cause.from, period.from) };
   if (period.isLed || (cause.kind === 'orderer_removed' && period.needsTransactions === true)) {

@@ -57,7 +57,7 @@ export interface NoLeaderHypothesis extends Hypothesis {
   readonly hasNeverHadOne: boolean;
   /** A quorum had a leader, and only the reporting orderers did not know it. */
   readonly isLed: boolean;
-  /** The orderers that had no leader, as they logged or told a peer. */
+  /** The orderers that had no leader, according to their logs or their responses to a peer. */
   readonly orderers: readonly string[];
 }
 
@@ -70,7 +70,7 @@ const isSign = ({ kind, says, isEnd }: Report): boolean =>
     (kind === 'delivery_refused' && says.has('service_unavailable')) ||
     says.has('consenter_error'));
 
-/** Periods in which a channel had no leader. Most of them are consequences of other incidents. */
+/** Finds the periods in which a channel had no leader. Most of them are consequences of other incidents. */
 export function noLeader(signals: Signals): NoLeaderHypothesis[] {
   const { timeline } = signals;
   return timeline.channels.flatMap((channel) => {
@@ -104,7 +104,10 @@ function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[
   return at < (end?.at ?? Infinity) ? { at, holdsAt: at, seen: [] } : end;
 }
 
-/** When FTL's BFT followers heard the same leader again, after which an idle channel has no election and no block. Else infinity. */
+/**
+ * When FTL's BFT followers heard from the same leader again, or infinity. An idle channel has no election and no block that would show
+ * this.
+ */
 function leaderHeardAgain({ reports, views }: Timeline, channel: string, signs: readonly Report[]): number {
   if (!signs.every(({ source, says }) => source === 'node' && says.has('heartbeat_timeout'))) {
     return Infinity;
@@ -117,7 +120,7 @@ function leaderHeardAgain({ reports, views }: Timeline, channel: string, signs: 
   return between(views, signs[0]!.at, at + SECOND).some((view) => view.channel === channel) ? Infinity : at;
 }
 
-/** The next block. On an idle channel, an election that lasts is the proof, because it needs a quorum. */
+/** The period ends with the next block. On an idle channel, a lasting election ends it, because an election needs a quorum. */
 function endAfter(timeline: Timeline, channel: string, after: number): End | null {
   const block = timeline.blockAfter(channel, after);
   const view = timeline.views.find(({ at, channel: own, leader }) => own === channel && leader !== null && at >= after);
@@ -140,7 +143,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   const latest = new Map(views.filter(({ at }) => at <= until - SECOND).map((view) => [view.orderer, view.leader]));
   const consenters = consentersOf(timeline, channel);
   const reporters = uniqueIds(signs.map(({ node }) => node));
-  // One orderer that has lost the others is not the channel.
+  // One orderer that has lost contact with the others does not mean that the channel has no leader.
   const led = [...latest].filter(([orderer, leader]) => leader !== null && !reporters.includes(orderer));
   const isLed = led.length >= quorumOf(consenters.at(from).length, consenters.isBft);
   // Raft's first term has no leader.
@@ -185,7 +188,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   };
 }
 
-/** Reports that the connection to an orderer broke, unless its own log shows that its process ran on. */
+/** The reports that the connection to an orderer broke, unless the orderer's own log shows that its process kept running. */
 export const lostOrderers = (timeline: Timeline, from: number, to: number): Report[] =>
   between(timeline.reports, from, to).filter(
     ({ at, other, isEnd, failure }) =>
@@ -196,7 +199,7 @@ export const lostOrderers = (timeline: Timeline, from: number, to: number): Repo
       !timeline.ranThrough(other, at - SECOND, at + SECOND),
   );
 
-/** Of a leader that is killed, peers may see no more than one broken stream. */
+/** When a leader is killed, peers may see nothing more than one broken stream. */
 function breakBefore(timeline: Timeline, at: number): Text | null {
   const lost = lostOrderers(timeline, at - STALL_MS, at);
   const id = theOnly(lost.map(({ other }) => other));
@@ -211,7 +214,7 @@ const recordedComplaints = ({ complaints }: Timeline, channel: string, changedAt
     (one) => one.reason === 'request' && one.channel === channel,
   );
 
-/** BFT's followers name a leader that runs but leaves their requests unordered. */
+/** Finds a BFT leader that is running but, according to its followers, does not order their requests. */
 function stalledLeader(
   { timeline, outages }: Signals,
   channel: string,
@@ -234,7 +237,7 @@ function stalledLeader(
   const leader = { node: complaints[0].leader };
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
   return {
-    // FTL's orderers report a leader that they can blame in a record of its own.
+    // If FTL's orderers can blame a leader, they report that in a separate record.
     ...(logged.length > 0 && { nodes: [leader.node], needsTransactions: false }),
     waitingSince: signs.reduce(
       (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),

@@ -29,7 +29,7 @@ async function told({ records }: Scenario) {
   }));
 }
 
-test('names Kafka, and no leader or quorum, when no orderer reaches the brokers and peers are refused blocks', async () => {
+test('blames Kafka, not a leader or quorum, when no orderer reaches the brokers and peers are denied blocks', async () => {
   const scenario = onKafka();
   ORDERERS.forEach((node) => scenario.add(25, node, { ...OWN, event: 'channel_stopped', error: DOWN }));
   for (const second of [26, 50, 80]) {

@@ -34,7 +34,7 @@ test('does not blame a killed orderer for a transaction that was committed befor
 const sent = (at: number, deliver: number) =>
   ({ at, summary: { channel: 'trade', state: 'valid', stages: { deliver } } }) as unknown as ReadTransaction;
 
-test('ties a late delivery to the cut of its channel only while that lasts', () => {
+test('attributes a late delivery to a partition of its channel only while the partition lasts', () => {
   const fit = fitOfLateDelivery(['trade'], { from: 0, to: 10_000 });
   expect([fit(sent(1000, 7e6)), fit(sent(1000, 1e4)), fit(sent(11_000, 7e6))]).toEqual(['by_time', null, null]);
 });

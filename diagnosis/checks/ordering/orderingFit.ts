@@ -6,12 +6,12 @@ import { beganWithStop, type Outage } from '../nodes/outages.ts';
 import { isInvalidRequest, type ReadTransaction } from '../../signals/readTransaction.ts';
 import { BACKOFF_MS, SETTLING_MS } from '../durations.ts';
 
-/** A leader fails some seconds before the others notice, and takes the transactions of its unfinished block with it. */
+/** A leader fails a few seconds before the others notice, and the transactions of its unfinished block are lost with it. */
 const UNNOTICED_MS = 12 * SECOND;
 
 export const submittedAt = ({ at, submittedAfter }: ReadTransaction): number => at + (submittedAfter ?? 0);
 
-/** Whether the ordering service lost it, or did not accept it although nothing was wrong with it. */
+/** Whether the ordering service lost the transaction, or did not accept it although the request was valid. */
 export function didOrderingFail({ summary: { state }, errors, submittedAfter }: ReadTransaction): boolean {
   if (state === 'lost') {
     return true;
@@ -20,13 +20,13 @@ export function didOrderingFail({ summary: { state }, errors, submittedAfter }: 
   return state === 'rejected' && submittedAfter !== null && last !== undefined && !isInvalidRequest({ errors });
 }
 
-/** It came into a block late, or its outcome is open because an orderer holds it back or did not accept it. */
+/** Whether the transaction reached a block late, or has no outcome because an orderer holds it back or did not accept it. */
 const waitedForOrdering = ({ summary: { block, state, stages, findings } }: ReadTransaction): boolean =>
   block === null
     ? findings.some(({ code, severity }) => code === 'outcome_unknown' && severity === 'warning')
     : state === 'valid' && (stages.order ?? 0) >= DELAYED_US;
 
-/** For a period in which a channel ordered nothing. */
+/** Matches transactions to a period in which a channel ordered nothing. */
 export function fitOfStandstill(channel: string, period: Period): Hypothesis['fit'] {
   return (transaction) => {
     if (transaction.summary.channel !== channel && transaction.summary.channel !== '') {
@@ -71,7 +71,7 @@ export function fitOfOrderer(outage: Outage, led: readonly string[], workedAt = 
   };
 }
 
-/** Peers go on pulling from an orderer that is cut off from the others, and get its blocks only when it does. */
+/** Peers keep pulling from an orderer that is cut off from the others, and receive blocks only when that orderer does. */
 export function fitOfLateDelivery(channels: readonly string[], period: Period): Hypothesis['fit'] {
   return ({ at, summary: { channel, state, stages } }) =>
     channels.includes(channel) &&

@@ -54,7 +54,7 @@ const TEXTS = defineTexts('incident.quorum', {
   ],
 });
 
-/** Makes one incident of the outages that cost a channel its quorum. */
+/** Merges the outages that broke a channel's quorum into one incident. */
 export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHypothesis[]): Hypothesis[] {
   const quorums: Hypothesis[] = [];
   const kept = new Map<NodeHypothesis, Hypothesis>(hypotheses.map((one) => [one, one]));
@@ -81,7 +81,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
       }
       let quorum = lostQuorum(timeline, channel, period, away);
       for (const hypothesis of away) {
-        // Of an orderer without a log, nothing may be heard after the quorum is back.
+        // For an orderer whose log is not collected, there may be no news after the quorum is restored.
         const isOnlyHeardOf =
           timeline.node(hypothesis.outage.node).life.length === 0 &&
           hypothesis.outage.symptoms.at(-1)!.at < endOf(period);
@@ -98,16 +98,16 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
   return [...kept.values(), ...quorums];
 }
 
-/** Its remedy is more than to start it. */
+/** Whether the remedy involves more than starting the orderer. */
 const hasOwnCause = ({ outage }: NodeHypothesis): boolean => outage.own.some(({ kind }) => kind !== 'stopped');
 
-/** The outages that take a consenter from a channel. */
+/** The outages that make one of the channel's consenters unavailable. */
 export const membersOf = (timeline: Timeline, channel: string, all: readonly NodeHypothesis[]): NodeHypothesis[] =>
   all
     .filter(({ outage }) => !outage.isBrief && consentersOf(timeline, channel).at(outage.from).includes(outage.node))
     .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
 
-/** Periods without a block in which too many orderers were away. */
+/** Periods without a block in which too many orderers were unavailable. */
 function standstills(timeline: Timeline, channel: string, members: readonly NodeHypothesis[]) {
   const consenters = consentersOf(timeline, channel);
   const isLost = (at: number, since: number) => {
@@ -125,7 +125,7 @@ function standstills(timeline: Timeline, channel: string, members: readonly Node
   }));
 }
 
-/** The periods without a block in which faults cost the quorum. `back`: when enough of them had ended. */
+/** The periods without a block in which faults broke the quorum. `back` is the time when enough of the faults had ended. */
 export function standstillsOf(
   timeline: Timeline,
   channel: string,
@@ -170,13 +170,13 @@ export const quorumLost = (channel: string, period: Period) =>
 
 export const whatFailed = ({ title, from }: Hypothesis): Text => TEXTS.since({ what: title, time: timeValue(from) });
 
-/** An orderer without a log may be back although nothing shows it, so old complaints do not prove that it is still away. */
+/** An orderer without a collected log may have recovered unnoticed, so old complaints do not prove that it is still unavailable. */
 export function isAwayAt(timeline: Timeline, hypothesis: NodeHypothesis, at: number): boolean {
   const { node, symptoms } = hypothesis.outage;
   const isKnown = (symptom: Symptom) =>
     symptom.type !== 'complaint' ||
     symptom.isStanding === true ||
-    // Nobody reports that a silent orderer responds again.
+    // No node reports that a silent orderer responds again.
     isWithin(symptom.at, {
       from: at - (symptom.failure === 'silent' ? MINUTE : REPORT_HOLDS_MS),
       to: at + REPORT_HOLDS_MS,
@@ -196,7 +196,7 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const absent = isOpen ? uniqueIds(away.map(({ to, outage }) => (to === null ? outage.node : null))) : nodes;
   const responding = count - absent.length;
   const values = { responding, count, needed };
-  // An orderer whose channel has stopped runs already.
+  // An orderer whose channel has stopped is already running, so starting it is not the remedy.
   const failed = absent.filter((id) =>
     away.some(({ kind, to, outage }) => kind === 'channel_stopped' && to === null && outage.node === id),
   );
@@ -204,13 +204,13 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const start = TEXTS.start({ count: Math.min(needed - responding, down.length), nodes: nodeList(down) });
   const remedy =
     failed.length === 0 ? start : paragraph(down.length > 0 ? start : null, TEXTS.repair({ nodes: nodeList(failed) }));
-  // Nobody may have called the others.
+  // The other orderers may never have been called, so their state may be unknown.
   const isKnown =
     !isOpen ||
     consenters
       .at(period.from)
       .every((id) => absent.includes(id) || firstAfter(timeline.node(id).life, period.from + SECOND) !== undefined);
-  // A node that is cut off misses all others too. Refusals by only some show that it reached their hosts.
+  // A node that is cut off also reports all others as unreachable. If only some refuse its connections, it did reach their hosts.
   const witness = theOnly(
     away.flatMap(({ outage }) =>
       outage.symptoms.map((one) =>

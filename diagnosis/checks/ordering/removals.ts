@@ -34,7 +34,7 @@ const TEXTS = defineTexts('incident.removal', {
 /** Gateways keep their connections to a removed orderer. */
 const REACH_MS = 60 * MINUTE;
 
-/** Orderers that a configuration update took from the consenters. */
+/** Finds orderers that a configuration update removed from the consenters. */
 export const removedOrderer: Check = (signals) =>
   signals.timeline.channels.flatMap((channel) =>
     consentersOf(signals.timeline, channel).removals.map((removal) => removalIncident(signals, channel, removal)),
@@ -60,7 +60,7 @@ function removalIncident({ timeline, transactions }: Signals, channel: string, r
     channel,
     nodes: [orderer],
     from: at,
-    // The update itself is a block of the others. If the channel stops afterwards, that is an incident of its own.
+    // The update itself is in a block that the other orderers made. If the channel stops afterwards, that is a separate incident.
     to: Math.min(timeline.blockAfter(channel, at + SECOND) ?? at, at + STOPPING_MS),
     title: TEXTS.title({ node, channel }),
     cause: paragraph(

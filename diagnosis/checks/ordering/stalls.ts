@@ -30,7 +30,7 @@ export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
     if ((stages.order ?? 0) < STALL_MS * 1000 || !cuts.some(isAtCut)) {
       return [];
     }
-    // A block may have been agreed while it was being endorsed.
+    // A block may have been agreed while the transaction was being endorsed.
     const from = Math.max(at, lastUntil(timeline.blocks(channel), at + IN_FLIGHT_MS)?.at ?? at);
     const to = timeline.blockAfter(channel, at + IN_FLIGHT_MS) ?? from;
     return to - from >= STALL_MS ? [{ channel, from, to }] : [];
@@ -40,7 +40,7 @@ export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
   );
 }
 
-/** Whether the leader still reached enough consenters, however many of them missed it. */
+/** Whether the leader still reached enough consenters, however many others lost contact with it. */
 export function didLeaderKeepQuorum(timeline: Timeline, channel: string, at: number): boolean {
   const leader = termBefore(timeline, channel, at)?.node;
   const count = consentersOf(timeline, channel).at(at).length;

@@ -9,7 +9,7 @@ export const termsOf = ({ evidence }: Timeline, channel: string): LeaderTerm[] =
 export const termBefore = (timeline: Timeline, channel: string, at: number): LeaderTerm | undefined =>
   termsOf(timeline, channel).findLast(({ from }) => Date.parse(from) < at);
 
-/** The time between two terms in which a period lies. The period itself if the terms do not show it. */
+/** The time between two terms that contains a period. Returns the period itself if the terms show no such gap. */
 export function gapAround(timeline: Timeline, channel: string, period: Period): Period {
   const ended = termBefore(timeline, channel, period.from)?.to;
   const next = termsOf(timeline, channel).find(({ from }) => Date.parse(from) >= period.from);

@@ -27,7 +27,7 @@ const MAX_CERTIFICATES = 3;
 /** An orderer checks its certificates just before it logs its start. */
 const SAME_START_MS = 2 * SECOND;
 
-/** A certificate that has expired, or that lacks the name by which its node is called. */
+/** Finds certificates that have expired, or that lack the host name by which their node is called. */
 export const certificate: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(
@@ -42,7 +42,10 @@ export const certificate: Check = (signals) => {
 const holdersOf = (timeline: Timeline, errors: Errors): string[] =>
   uniqueIds(errors.map((one) => (one.kind === 'certificate_expired' ? expiredNode : misnamedNode)(timeline, one)));
 
-/** Its own monitor says so, a caller refused its certificate, or it refused that of a node which it called. */
+/**
+ * The node whose certificate has expired. The node logged the expiry itself, a caller refused its certificate, or it was called by the node
+ * that refused it.
+ */
 function expiredNode({ names }: Timeline, { report: { node, other, says } }: ReportedCause): string | null {
   if (says.has('own_certificate_expired') || says.has('refused_as_expired')) {
     return node;
@@ -50,7 +53,7 @@ function expiredNode({ names }: Timeline, { report: { node, other, says } }: Rep
   return says.has('tls') && other !== null && names.kindOf(other) !== 'chaincode' ? other : null;
 }
 
-/** A node that is called by a wrong name is known by the names in its certificate. */
+/** A node that is called by a wrong name is identified by the names in its certificate. */
 function misnamedNode({ names, evidence }: Timeline, { report }: ReportedCause): string | null {
   const { other: called, says, certifiedNames } = report;
   const isKnown = (id: string) => evidence.nodes.some((node) => node.id === id);
@@ -62,10 +65,13 @@ function misnamedNode({ names, evidence }: Timeline, { report }: ReportedCause):
   return holders.find(isKnown) ?? holders.find((id) => id.includes('.') && !/^[\d.]+$/.test(id)) ?? called;
 }
 
-/** A node loads its certificates when it starts. Without its log, a caller that reaches it again shows the same. */
+/**
+ * A node loads its certificates when it starts, so a restart can end the incident. Without its log, a caller that reaches it again is the
+ * evidence.
+ */
 function renewedEnd(timeline: Timeline, errors: Errors): End | null {
   const last = errors.at(-1)!.report;
-  // Its own warning is logged once, and holds until a restart.
+  // The node's own warning is logged once, and holds until a restart.
   const isOwnWarning = errors.some(({ report }) => report.says.has('own_certificate_expired'));
   const times = holdersOf(timeline, errors).map((id) => {
     const { starts, work, contacts } = timeline.node(id);

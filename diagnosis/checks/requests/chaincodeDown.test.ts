@@ -49,7 +49,7 @@ async function judged(...parts: Pick<Scenario, 'records'>[]) {
 }
 
 describe('a chaincode service that is started after its definition was committed', () => {
-  test('leaves the verdict unknown while nothing shows the service and no call has failed', async () => {
+  test('leaves the verdict unknown while there is no sign of the service and no call has failed', async () => {
     expect(await judged(deployed())).toMatchObject({
       state: 'unknown',
       chaincode: 'unknown',
@@ -66,7 +66,7 @@ describe('a chaincode service that is started after its definition was committed
     });
   });
 
-  test('does not count the wait for the first call as its absence', async () => {
+  test('does not count the wait for the first call as downtime', async () => {
     const later = new Transactions().next(OF_ORG1).next(OF_ORG1).commit();
     expect((await judged(deployed(), later)).ended).toMatchObject([{ to: 21 }]);
   });
@@ -89,7 +89,7 @@ describe('a chaincode service that is started after its definition was committed
   });
 });
 
-test('calls a chaincode that the peer itself fails to start unavailable without a call', async () => {
+test('reports a chaincode as unavailable, even without a call, if the peer fails to start it', async () => {
   const crashed = deployed(() => 'chaincode registration failed: container exited with 1');
   expect(await judged(crashed)).toMatchObject({ state: 'incident', chaincode: 'incident' });
 });

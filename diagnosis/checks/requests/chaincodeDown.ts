@@ -41,7 +41,7 @@ const TEXTS = defineTexts('incident.chaincode', {
   ],
 });
 
-/** A chaincode that cannot be built, started or reached, or that does not respond. */
+/** Finds chaincode that cannot be built, started or reached, or that does not respond. */
 export const chaincodeDown: Check = (signals) => {
   const { timeline, outages } = signals;
   const all = reportedCauses(signals, 'chaincode_unavailable').filter((one) => !waitsForDatabase(one, outages));
@@ -50,7 +50,7 @@ export const chaincodeDown: Check = (signals) => {
     .map((episode) => hypothesisOf(timeline, episode));
 };
 
-/** Such as the first call, which waits for the launch. */
+/** Whether only a single call was late, such as the first call, which waits for the launch. */
 function isOneLateCall({ transactions }: Signals, { errors, to }: Episode<ReportedCause>): boolean {
   if (to === null || errors.some(({ report }) => report.kind !== 'chaincode_overdue')) {
     return false;
@@ -82,11 +82,11 @@ function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors):
   return `${kind} ${call?.chaincode ?? chaincode ?? ''}`;
 }
 
-/** The peer that could not run it. Null if a gateway found no peer to ask. */
+/** The peer that could not run the chaincode. Null if a gateway found no peer to ask. */
 const peerOf = ({ cause, report, transaction }: ReportedCause): string | null =>
   cause?.id === 'endorsers_unavailable' ? null : transaction === null ? report.node : (report.other ?? report.node);
 
-/** Others than the peer start a service, often after its definition is committed. */
+/** A chaincode service is not started by the peer, and often starts only after its definition is committed. */
 const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chaincode_service_unreachable';
 
 /** How long a container must have run before this exit for its start to count. A service may take minutes to fail while it starts. */
@@ -110,7 +110,10 @@ function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
   return times.length === 0 ? null : Math.min(...times);
 }
 
-/** Each organisation runs the chaincode itself, so each one in which it failed must have run it again, or started its service. */
+/**
+ * Each organisation runs its own copy of the chaincode. The incident ends when every organisation in which it failed has run it again or
+ * started its service.
+ */
 function endOf(timeline: Timeline, errors: Errors): End | null {
   const chaincode = chaincodeOf(errors.toReversed());
   if (chaincode === null) {
@@ -126,7 +129,7 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
     }
     const msp = mspIdOf(participant);
     const endorsed = msp === null ? null : firstSuccess({ ...question, endorsedBy: msp });
-    // Every peer takes part in a committed transaction, but in a query only the one that ran it.
+    // Every peer takes part in a committed transaction, but a query involves only the peer that ran it.
     const answered = firstSuccess({ ...question, participant, isCommitted: false });
     return Math.min(endorsed ?? Infinity, answered ?? Infinity, serviceStart(timeline, last) ?? Infinity);
   });
@@ -137,7 +140,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   const { errors, to } = episode;
   const chaincode = chaincodeOf(errors);
   const { cause } = clearestOf(errors);
-  // A chaincode that has crashed is then refused or fails to start, and that needs another remedy.
+  // After a crash, a chaincode refuses connections or fails to start, and that later error needs a different remedy.
   const last = errors.findLast(
     (one) => one.cause?.isSymptom === false && one.cause.id !== 'no_peer_combination' && peerOf(one) !== null,
   );
@@ -145,7 +148,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   const peers = uniqueIds(errors.map(peerOf));
   const isNamed = chaincode !== null && chaincode !== '_lifecycle';
   const from = errors[0]!.at;
-  // Its peers are at fault only if transactions were endorsed without them.
+  // The chaincode's peers are at fault only if transactions were endorsed without them.
   const committed = isNamed ? timeline.evidence.firstSuccess({ after: from, chaincode, isCommitted: true }) : null;
   const isLocal = committed !== null && committed < (to ?? Infinity) && new Set(peers.map(mspIdOf)).size === 1;
   const isUncalled = errors.every((one) => lacksService(one) && one.report.says.has('launch_in_advance'));

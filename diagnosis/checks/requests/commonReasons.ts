@@ -15,11 +15,11 @@ const TEXTS = defineTexts('incident.commonReason', {
   ],
 });
 
-/** Calls fail more often than normal, and their validation code or their error gives the reason. */
+/** Finds calls that fail more often than usual, and whose validation code or error gives the reason. */
 export const commonReason: Check = ({ timeline, harms }) =>
   harms.flatMap((harm) => {
     const { effect, outcome, isBrief, key, transactions } = harm;
-    // Conflicts on changing keys follow from any delay.
+    // Any delay causes conflicts on frequently changing keys.
     if (
       isBrief ||
       (effect !== 'invalid' && effect !== 'rejected') ||
@@ -30,7 +30,7 @@ export const commonReason: Check = ({ timeline, harms }) =>
     const reasons = effect === 'invalid' ? [causeOf(outcome)] : transactions.map(reasonOf);
     const [id] = commonValues(reasons, (one) => (one === null ? [] : [one.id]));
     const reason = reasons.find((one) => one !== null && one.id === id);
-    // A cause with a kind of incident has its own check.
+    // A cause that has a kind of incident is handled by its own check.
     if (reason?.incident !== null) {
       return [];
     }

@@ -36,7 +36,7 @@ export const conflictStorm: Check = ({ timeline, transactions }) => {
     .filter((run) => run.some(({ at }, index) => (run[index + MIN_CONFLICTS - 1]?.at ?? Infinity) - at <= CALM_MS))
     .map((run) => Object.assign({ run, from: run[0]!.at, to: run.at(-1)!.at }, run[0]))
     .toSorted((a, b) => b.run.length - a.run.length || (a.subject < b.subject ? -1 : 1));
-  // Transactions that change several keys are one storm, on the most frequent key.
+  // Conflicts of transactions that change several keys count as one storm, on the most frequent key.
   const taken = new Set<ReadTransaction>();
   return storms.flatMap((one) => {
     const conflicts = one.run.map(({ transaction }) => transaction).filter((conflict) => !taken.has(conflict));

@@ -5,7 +5,7 @@ import { isWithin } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { NOTICE_MS } from '../durations.ts';
 
-/** Without upgrades, because clients already rely on those chaincodes. */
+/** The first deployments of chaincodes. Upgrades are excluded, because clients already rely on those chaincodes. */
 const deploymentsOf = memoised(({ channels, evidence }: Timeline) =>
   channels.flatMap((channel) =>
     evidence.network

@@ -55,12 +55,12 @@ const TEXTS = defineTexts('incident.results', {
   ],
 });
 
-/** Fewer are findings of their transactions. */
+/** With fewer calls, the differences are only findings of the individual transactions. */
 const MIN_CALLS = 3;
 /** A chaincode with two random results singles out the same organisation a few times by chance. */
 const CERTAIN_CALLS = 6;
 
-/** Tells non-deterministic chaincode from an organisation that runs other code, by who disagrees with whom. */
+/** Distinguishes non-deterministic chaincode from an organisation that runs different code, by which endorsers disagree. */
 export const differentResults: Check = ({ timeline, transactions }) =>
   episodesOf(
     disagreementsOf(timeline, transactions),
@@ -68,7 +68,7 @@ export const differentResults: Check = ({ timeline, transactions }) =>
     (errors, overdueMs) => {
       const last = errors.at(-1)!;
       const success = timeline.evidence.firstSuccess({ after: last.at, chaincode: last.chaincode });
-      // Other functions and endorsers succeed all the time.
+      // Calls of other functions and other endorsers succeed all the time, so a success does not end the incident.
       return heldFor(
         timeline,
         last,

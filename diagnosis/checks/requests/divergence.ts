@@ -19,10 +19,10 @@ const TEXTS = defineTexts('incident.divergence', {
   ],
 });
 
-/** Peers whose commit hashes differ. The hash covers all earlier blocks, so it differs until a peer's ledger is rebuilt. */
+/** Finds peers whose commit hashes differ. The hash covers all earlier blocks, so it differs until a peer's ledger is rebuilt. */
 export const divergence: Check = ({ timeline }) =>
   timeline.channels.flatMap((channel) => {
-    // The store then holds two networks with the same names.
+    // With several genesis blocks, the store holds two networks with the same names.
     if (timeline.evidence.network.beginnings(channel).length > 1) {
       return [];
     }
@@ -61,7 +61,7 @@ function hypothesisOf(
     area: 'ledgers',
     severity: 'critical',
     channel,
-    // Without a majority, any of them may be wrong.
+    // Without a majority, any of the peers may be wrong.
     nodes: most.length > rest[0]!.length ? differing : uniqueIds([...most, ...differing]),
     from: at,
     to: null,

@@ -5,12 +5,12 @@ import type { Moment, Timeline } from '../../signals/timeline.ts';
 export const CLIENT_QUIET_MS = 30 * SECOND;
 /** A node repeats its report every minute, and calls again within two. */
 export const NODE_QUIET_MS = 2.5 * MINUTE;
-/** Errors this close belong together, even if a call succeeded in between. */
+/** Errors this close together belong to one episode, even if a call succeeded in between. */
 export const IN_A_ROW_MS = 10 * SECOND;
 
 export interface End {
   readonly at: number;
-  /** An error until this time belongs to the same episode. */
+  /** An error before this time belongs to the same episode. */
   readonly holdsAt: number;
 }
 
@@ -49,11 +49,11 @@ export function episodesOf<T extends Moment>(
   });
 }
 
-/** The end at `at`, once `ms` have passed after the last error. */
+/** Ends an episode at `at`, but only once `ms` have passed since the last error. */
 export const heldFor = (timeline: Timeline, last: Moment, ms: number, at: number | null): End | null =>
   at !== null && timeline.at - last.at >= ms ? { at, holdsAt: last.at + ms } : null;
 
-/** The error has not returned for `ms`, and other work has succeeded. */
+/** Ends an episode if the error has not recurred for `ms` and other work has succeeded. */
 export function quietEnd(timeline: Timeline, last: Moment & { readonly node: string }, ms: number): End | null {
   const work =
     timeline.evidence.firstSuccess({ after: last.at }) ?? firstAfter(timeline.node(last.node).work, last.at)?.at;

@@ -14,7 +14,7 @@ import {
 } from './episodes.ts';
 import type { ReportedCause } from './reportedCauses.ts';
 
-/** What the checks have in common whose cause the errors name themselves. */
+/** Texts shared by the checks whose errors state their own cause. */
 
 const TEXTS = defineTexts('incident.cause', {
   title: ['{nodes} logged the same error repeatedly', '{nodes} 反复记录同一错误'],
@@ -25,12 +25,12 @@ const TEXTS = defineTexts('incident.cause', {
   reportedBy: ['Reported by {nodes}, starting at {time}.', '由 {nodes} 自 {time} 起报告。'],
 });
 
-/** Nobody makes the failing call any more, such as the installation of an abandoned package. */
+/** After this time without an error, the failing call is considered abandoned, like the installation of a package that was given up. */
 const ABANDONED_MS = 15 * MINUTE;
 
 export type Errors = readonly ReportedCause[];
 
-/** FTL's own nodes report the end of a problem. `endOf` decides for all others. */
+/** FTL's own nodes report the end of a problem. For all other nodes, `endOf` determines it. */
 export function episodesOfCause(
   timeline: Timeline,
   all: Errors,
@@ -66,14 +66,14 @@ export function successEnd(timeline: Timeline, errors: Errors, at: number | null
   return isDue ? null : { at, holdsAt: Math.max(at, report.at + Math.max(IN_A_ROW_MS, overdueMs)) };
 }
 
-/** Successes of others do not end a refusal. One that names no transaction is recorded only once a minute. */
+/** Successful calls of other clients do not end a refusal. A refusal that names no transaction is recorded only once a minute. */
 export function refusalEnd(timeline: Timeline, errors: Errors, overdueMs: number): End | null {
   const { report } = errors.at(-1)!;
   const isEachSeen = errors.some(({ transaction, at }) => transaction !== null && report.at - at < CLIENT_QUIET_MS);
   return quietEnd(timeline, report, Math.max(overdueMs, isEachSeen ? CLIENT_QUIET_MS : NODE_QUIET_MS));
 }
 
-/** The error that tells most. */
+/** The most informative error. */
 export const clearestOf = (errors: Errors): ReportedCause =>
   errors.find(({ cause }) => cause?.isSymptom === false && cause.id !== 'no_peer_combination') ??
   errors.find(({ cause }) => cause !== null) ??
@@ -83,13 +83,13 @@ export const chaincodeOf = (errors: Errors): string | null =>
   errors.find(({ chaincode }) => chaincode !== null)?.chaincode ?? null;
 
 export interface Particulars extends Partial<Omit<Hypothesis, 'cause' | 'fit'>> {
-  /** Sentences after the catalogue's. */
+  /** Sentences that follow the catalogue's explanation. */
   readonly details?: readonly (Text | null)[];
-  /** For the transactions of its period whose errors do not name the cause. */
+  /** Matches the transactions of the same period whose errors do not name the cause. */
   readonly fitOfOthers?: Hypothesis['fit'];
 }
 
-/** The hypothesis in the catalogue's words, with what the check knows better. */
+/** Builds a hypothesis from the catalogue's texts, overridden by what the check knows more precisely. */
 export function namedCause(
   timeline: Timeline,
   { subject, errors, to }: Episode<ReportedCause>,

@@ -22,7 +22,7 @@ const TEXTS = defineTexts('incident.limit', {
 });
 declareFigures({ count: 'total' }, TEXTS.refused, TEXTS.manyRefused);
 
-/** A node that fails calls because of a configured limit or its state database. */
+/** Finds a node that fails calls because of a configured limit or its state database. */
 export const nodeLimit: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(
@@ -51,7 +51,7 @@ function endOf(timeline: Timeline, errors: Errors, overdueMs: number): End | nul
   const at =
     timeline.evidence.firstSuccess({ after, participant: nodeOf(timeline, last) }) ??
     (isLimit ? firstAfter(timeline.node(node).work, after)?.at : null);
-  // Some calls succeed while a limit refuses others, and an alert must not end and begin with each of them.
+  // Some calls succeed while a limit refuses others, and the alert must not resolve and fire again with each success.
   return successEnd(
     timeline,
     errors,
@@ -60,7 +60,7 @@ function endOf(timeline: Timeline, errors: Errors, overdueMs: number): End | nul
   );
 }
 
-/** A peer refuses a call over its limit before it reads it. */
+/** A peer refuses a call over its limit before reading it, so the log does not name the transaction. */
 function refusedCalls(errors: Errors): Text | null {
   const reports = errors.map(({ report }) => report).filter(({ says }) => says.has('call_over_limit'));
   const count = [...Map.groupBy(reports, ({ message }) => message).values()]

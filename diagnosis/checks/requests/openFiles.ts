@@ -13,11 +13,11 @@ const TEXTS = defineTexts('incident.openFiles', {
   ],
 });
 
-/** A call that cannot get a socket fails in the caller. Only an answer is about the node that was called. */
+/** A call that cannot get a socket fails in the caller. The error concerns the called node only if it came in a response. */
 const nodeOf = ({ transaction, report: { node, other, says } }: ReportedCause): string =>
   transaction !== null && says.has('relayed') ? (other ?? node) : node;
 
-/** A process without free file descriptors. Its established connections still work, so no success ends this. */
+/** Finds a process without free file descriptors. Its established connections still work, so successful calls do not end the incident. */
 export const openFiles: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(

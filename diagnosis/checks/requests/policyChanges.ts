@@ -36,7 +36,7 @@ const TEXTS = defineTexts('incident.policy', {
   among: ['{policy} of {organizations}', '{organizations} 的 {policy}'],
 });
 
-/** Failures that begin later than this after the change, or pause as long, have another cause. */
+/** Failures that begin later than this after the change, or that pause for this long, have a different cause. */
 const REACH_MS = 5 * MINUTE;
 
 interface Change {
@@ -54,7 +54,7 @@ interface Policy {
   readonly organizations: readonly string[];
 }
 
-/** A new endorsement policy that rejects what the old one accepts. */
+/** Finds a new endorsement policy that rejects transactions which the old policy would accept. */
 export const policyChange: Check = ({ timeline, transactions }) => {
   const failed = transactions.filter(
     ({ summary }) => summary.code === 'ENDORSEMENT_POLICY_FAILURE' && summary.block !== null,
@@ -75,7 +75,7 @@ export const policyChange: Check = ({ timeline, transactions }) => {
   });
 };
 
-/** By the chaincode's policy that is in force for a block. Undefined if that or the endorsers are unknown. */
+/** Whether the endorsements satisfy the chaincode's policy at a block. Undefined if the policy or the endorsers are unknown. */
 export function isEndorsedEnough(
   { evidence: { network } }: Timeline,
   { summary }: ReadTransaction,
@@ -88,7 +88,7 @@ export function isEndorsedEnough(
     : evaluatePolicy(definition, network.config(summary.channel, block - 1), endorsers)?.satisfied;
 }
 
-/** Null if that cannot be tested. */
+/** Whether the transaction failed because of the policy change. Null if that cannot be tested. */
 function isDueTo(timeline: Timeline, { block }: Change, transaction: ReadTransaction): boolean | null {
   const [before, after] = [block, block + 1].map((number) => isEndorsedEnough(timeline, transaction, number));
   if (before === false || after === true) {
@@ -115,7 +115,7 @@ function changesOf(timeline: Timeline, channel: string, chaincode: string): Chan
     });
 }
 
-/** The policy after a block. */
+/** The policy that is in force after a block. */
 function policyAt(network: Network, channel: string, chaincode: string, block: number): Policy | null {
   const definition = network.definition(channel, chaincode, block + 1);
   if (definition?.reference === undefined) {
@@ -137,7 +137,7 @@ function incidentOf(timeline: Timeline, change: Change, failures: readonly ReadT
   const last = failures.at(-1)!;
   const next = { after: last.at, channel, chaincode };
   const valid = timeline.evidence.firstSuccess({ ...next, isCommitted: true });
-  // A valid transaction proves the end. But logs name only the invalid ones, so the first may be in a block that was not read.
+  // A valid transaction proves the end. Logs name only invalid transactions, so the first valid one may be in a block that was not read.
   const to =
     valid === null ? null : Math.min(valid, timeline.evidence.firstSuccess({ ...next, isUnknown: true }) ?? valid);
   const text = TEXTS.changed({ block, chaincode, before: shown(change.before), after: shown(change.after) });

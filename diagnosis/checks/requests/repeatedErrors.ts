@@ -14,13 +14,13 @@ const TEXTS = defineTexts('incident.repetition', {
   caller: ['The caller presented itself as {client}.', '调用方自称为 {client}。'],
 });
 
-/** Fewer failed calls, or those of less than `CLIENT_QUIET_MS`, are somebody's attempts. */
+/** Fewer failed calls, or failures that last less than `CLIENT_QUIET_MS`, are treated as someone's manual attempts. */
 const MIN_CALLS = 5;
-/** What starts and joins cause is over before its third report. */
+/** Errors that are caused by starting or joining stop before their third report. */
 const MIN_REPORTS = 3;
 const LASTING_MS = 2 * MINUTE;
 
-/** The other kinds are symptoms of an outage, or no errors. */
+/** The other kinds are symptoms of an outage, or are not errors. */
 const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'unrecognised',
   'request_refused',
@@ -29,7 +29,7 @@ const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'disk_slow',
   'object_storage_failed',
 ]);
-/** Working networks and applications cause these all day, or they only say again what another check decides. */
+/** Healthy networks and applications cause these errors all day, or the errors only repeat what another check decides. */
 const NO_EVIDENCE: ReadonlySet<string> = new Set([
   'already_done',
   'already_joined',
@@ -55,7 +55,7 @@ const NO_EVIDENCE: ReadonlySet<string> = new Set([
   'transaction_running',
 ]);
 
-/** An error that proves no fault by itself does so when it persists, whether the catalogue knows it or not. */
+/** An error that proves no fault by itself becomes an incident when it persists, whether or not the catalogue knows it. */
 export const repeatedError: Check = (signals) => {
   const { timeline } = signals;
   const all = reportedCauses(signals, 'repeated_error').filter(isEvidence);
@@ -67,7 +67,7 @@ export const repeatedError: Check = (signals) => {
   )
     .filter(({ errors }) => failsCalls(errors) || lasts(errors))
     .toSorted((a, b) => weightOf(b.errors) - weightOf(a.errors));
-  // One fault often gives several lines. The one that tells most stands for them.
+  // One fault often produces several log lines. The most informative line represents them all.
   return lasting
     .filter(
       ({ errors }, index) =>
@@ -106,8 +106,8 @@ const subjectOf = ({ cause, report }: ReportedCause): string =>
   `repeated ${cause?.id ?? wordsWithoutNumbers(report.message)}`;
 
 /**
- * Nodes log all sorts of errors while another one is away: failed connections, and lines that appear soon after it has left. A call's
- * specific reason counts unless its own node failed.
+ * While a node is unavailable, other nodes log all sorts of errors: failed connections, and lines that appear soon after it has left. A
+ * call's specific reason still counts, unless the call's own node failed.
  */
 const isOfOutage = ({ outages }: Signals, { at, transaction, report }: ReportedCause, alike: Errors): boolean =>
   outages
@@ -127,7 +127,7 @@ function failsCalls(errors: Errors): boolean {
   return calls.length >= MIN_CALLS && spanOf(calls) >= CLIENT_QUIET_MS;
 }
 
-/** On one node, because nodes that start one after the other each log the same. */
+/** The error must persist on one node, because nodes that start one after another each log the same error. */
 const lasts = (errors: Errors): boolean =>
   Map.groupBy(errors, ({ report }) => report.node)
     .values()
@@ -138,7 +138,7 @@ function weightOf(errors: Errors): number {
   return Number(failsCalls(errors)) + (cause === null ? 0 : isSpecific(cause) ? 2 : 1);
 }
 
-/** It came with an error that tells more. Calls that fail name their own reason. */
+/** Whether the error accompanied a more informative error. Failed calls state their own reason, so they are never a consequence. */
 function isConsequence(signals: Signals, errors: Errors, clearer: Errors): boolean {
   const { at, report } = errors[0]!;
   const isNear = (time: number) => Math.abs(time - at) <= CLIENT_QUIET_MS;

@@ -15,16 +15,16 @@ import { isOfDeployment } from './deployments.ts';
 /** An error of a node or of a transaction that reached no block. */
 export interface ReportedCause {
   readonly at: number;
-  /** `repeated_error` if it proves no fault by itself. */
+  /** `repeated_error` if the error proves no fault by itself. */
   readonly kind: IncidentKind;
-  /** Null if the catalogue does not know the words. */
+  /** Null if the catalogue does not know the message. */
   readonly cause: Cause | null;
   readonly report: Report;
   readonly chaincode: string | null;
   readonly transaction: ReadTransaction | null;
 }
 
-/** Kinds that an error proves by itself. The others need the state of a node. */
+/** The kinds of incidents that an error proves by itself. The other kinds also depend on the state of a node. */
 const KINDS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'chaincode_unavailable',
   'state_database_unavailable',
@@ -40,7 +40,7 @@ const BY_EVENT: Partial<Record<NodeEventKind, IncidentKind>> = {
   chaincode_unavailable: 'chaincode_unavailable',
   chaincode_overdue: 'chaincode_unavailable',
 };
-/** These are part of a node's outage. */
+/** These events are handled as part of a node's outage. */
 const OF_OUTAGES: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'panic',
   'start_failed',
@@ -58,7 +58,7 @@ export function reportedCauses(signals: Signals, ...kinds: readonly IncidentKind
 
 export const isOfOpenFiles = ({ cause }: ReportedCause): boolean => cause?.id === 'too_many_open_files';
 
-/** Orderers do not tell the caller why its signature does not count. */
+/** Orderers do not tell the caller why they reject its signature. */
 export const isForbidden = ({ summary, errors }: ReadTransaction): boolean =>
   summary.state === 'rejected' && errors.some(({ says }) => says.has('forbidden'));
 
@@ -95,7 +95,7 @@ function allCauses({ timeline, transactions }: Signals): ReportedCause[] {
   );
 }
 
-/** The line with which a node exits also gives an event of its cause. */
+/** The line with which a node exits also produces an event for its cause. */
 const isExit = ({ reports }: Timeline, { at, node }: Report): boolean =>
   between(reports, at - 1, at).some(
     (one) => one.node === node && (one.kind === 'panic' || one.kind === 'start_failed'),
@@ -120,12 +120,12 @@ function ofTransaction(transaction: ReadTransaction, releaseAt: ReleaseAt): Repo
     return error.by !== null && cause !== null && !isHearsay(error.message, cause) ? [{ error, cause }] : [];
   });
   const proving = known.filter(({ cause }) => cause.incident !== null && KINDS.has(cause.incident));
-  // What a chaincode returns is the application's business, however often.
+  // An error that a chaincode returns is the application's concern, however often it occurs.
   const found =
     proving.find(({ cause }) => !cause.isSymptom) ??
     proving[0] ??
     known.find(({ cause, error }) => isSpecific(cause) && !isChaincodeText(error.message));
-  // A gateway that waits in vain for a chaincode asks another endorser, so the transaction may still succeed.
+  // A gateway whose chaincode call times out asks another endorser, so the transaction may still succeed.
   if (found === undefined || (summary.block !== null && found.cause.incident !== 'chaincode_unavailable')) {
     return null;
   }

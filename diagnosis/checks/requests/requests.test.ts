@@ -47,7 +47,7 @@ describe('endorsers that disagree', () => {
     return found(all, 'endorsements_differ');
   }
 
-  test('calls a chaincode non-deterministic if three endorsers have three results', async () => {
+  test('reports a chaincode as non-deterministic if three endorsers return three different results', async () => {
     expect(await judged('abc def ghi')).toMatchObject([{ nodes: [], ...saying('is not deterministic') }]);
   });
 
@@ -111,7 +111,7 @@ describe('a repeated line', () => {
       'tls: first record does not look like a TLS handshake (called from 127.0.0.1:4000)',
       [10, 70, 130],
     ],
-  ] as const)('is no incident if it is %s', async ([, kind, error, seconds]) => {
+  ] as const)('is not an incident if it is %s', async ([, kind, error, seconds]) => {
     expect(await found(logged(kind, error, seconds, 180), 'repeated_error')).toEqual([]);
   });
 });
@@ -127,7 +127,7 @@ test('keeps a refusal open between its reports, which are a minute apart', async
   expect(await found(scenario, 'certificate_revoked')).toMatchObject([{ to: null }]);
 });
 
-test('keeps exhausted file descriptors open while the peer commits blocks', async () => {
+test('keeps an incident about exhausted file descriptors open while the peer commits blocks', async () => {
   const error = 'http: Accept error: accept tcp 127.0.0.1:9443: accept4: too many open files; retrying in 1s';
   expect(await found(logged('request_refused', error, [10, 20, 35], 50), 'limit_reached')).toMatchObject([
     { nodes: [P01.id], to: null, ...saying('has too many open files') },
@@ -143,7 +143,7 @@ test('adds up the refused calls of several bursts', async () => {
   expect(await found(scenario, 'limit_reached')).toMatchObject([saying('. 154 calls were refused')]);
 });
 
-test('ends a chaincode that is down in one organisation only when that organisation endorses again', async () => {
+test('ends the incident of a chaincode that is down in one organisation only when that organisation endorses again', async () => {
   const error = 'could not launch chaincode basic: chaincode registration failed: container exited with 1';
   const all = new Transactions().next(OF_ORG1).step(0.01, P02, { point: 'endorse.response', status: 500, error });
   all.next(OF_ORG1).commit({ tx: { endorsers: [P01.full] } });
@@ -151,7 +151,7 @@ test('ends a chaincode that is down in one organisation only when that organisat
   expect(await found(all.next(OF_ORG1).commit(), 'chaincode_unavailable')).toMatchObject([{ to: 60 }]);
 });
 
-test('tells the present error of a chaincode that has crashed, and counts no business error as its cost', async () => {
+test('reports the current error of a crashed chaincode, and does not count application errors as its cost', async () => {
   const errors = new Map([
     [60, 'failed to execute transaction 5e0cf7bd: error sending: chaincode stream terminated'],
     [70, 'chaincode response 500, the asset asset7 does not exist'],
@@ -216,7 +216,7 @@ test.for([
   },
 );
 
-test('tells oversized transactions from those that the orderers reject meanwhile for lack of a leader', async () => {
+test('distinguishes oversized transactions from those that the orderers reject at the same time for lack of a leader', async () => {
   const tooLarge = {
     status: 400,
     error: 'BAD_REQUEST: message payload is 303333 bytes and exceeds maximum allowed 262144 bytes',
@@ -235,7 +235,7 @@ test('tells oversized transactions from those that the orderers reject meanwhile
 test.for([
   [1, 0],
   [3, 1],
-] as const)('takes %i overdue calls that succeed for %i incidents', async ([calls, count]) => {
+] as const)('turns %i overdue calls that succeed into %i incidents', async ([calls, count]) => {
   const overdue = {
     point: 'node.event',
     source: 'record',

@@ -10,7 +10,7 @@ const TEXTS = defineTexts('incident.revocation', {
   sentence: ['{text}.', '{text}。'],
 });
 
-/** A revoked certificate that is still in use. */
+/** Finds a revoked certificate that is still in use. */
 export const revocation: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(timeline, reportedCauses(signals, 'certificate_revoked'), ({ kind }) => kind).map((episode) =>

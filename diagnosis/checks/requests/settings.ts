@@ -21,7 +21,7 @@ const TEXTS = defineTexts('incident.setting', {
   defined: ['Its definition changed at {time}.', '其定义于 {time} 变更。'],
 });
 
-/** A setting of a channel, a node or a chaincode, or a caller's clock. */
+/** Finds failures that are caused by a setting of a channel, a node or a chaincode, or by a caller's clock. */
 export const setting: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(
@@ -73,7 +73,9 @@ function nextCall(timeline: Timeline, errors: Errors, overdueMs: number): End | 
 const isOfMissingPeers = ({ cause }: ReportedCause): boolean =>
   cause?.id === 'no_peer_combination' || cause?.id === 'no_anchor_peers';
 
-/** Too few peers for a moment, under one configuration. A log need not show the start or the outage before that. */
+/**
+ * Whether too few peers were known only briefly, under one configuration. The log may not show the start or the outage that preceded it.
+ */
 function wasTransient(timeline: Timeline, errors: Errors): boolean {
   const [from, { at, report }] = [errors[0]!.at, errors.at(-1)!];
   const to = from + NOTICE_MS;
@@ -91,7 +93,7 @@ function wasTransient(timeline: Timeline, errors: Errors): boolean {
   );
 }
 
-/** A peer also knows too few others if one is away, or if gossip has just started. */
+/** A peer also knows too few other peers if one of them is unavailable, or if gossip has just started. */
 function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): boolean {
   const { at, report, cause } = error;
   if (cause?.id !== 'no_peer_combination' && !report.says.has('too_few_collection_peers')) {

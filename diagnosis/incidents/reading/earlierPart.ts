@@ -8,12 +8,12 @@ import { MAX_TRANSACTIONS } from './troubledTransactions.ts';
 
 export type TiedIncident = Pick<StoredIncident, 'incident' | 'affected' | 'related'>;
 
-/** Adds its earlier part to an incident that was derived from recent evidence. Null if it has become another diagnosis. */
+/** Completes an incident that was derived from recent evidence with its earlier part. Returns null if the diagnosis has changed. */
 export type EarlierPart = (recent: TiedIncident, recentTxIds: ReadonlySet<string>) => TiedIncident | null;
 
 type Figure = number | string;
 
-/** Replaces the totals, and the times before `border`, in texts. A total is named by its text, and a time by itself. */
+/** Replaces the totals in texts, and the times before `border`. A total is identified by its text, and a time by its value. */
 function mapFigures<T>(texts: T, border: string, replace: (name: string, figure: Figure) => Figure): T {
   const seen = new Map<string, number>();
   function visit(value: unknown, key: string, text: string): unknown {
@@ -49,7 +49,7 @@ function withoutPace(this: { readonly id?: unknown }, key: string, value: unknow
     : value;
 }
 
-/** Without the samples that illustrate it, and without the pace of a repetition, which is that of the recent rounds. */
+/** An incident without its illustrating samples, and without the pace of a repetition, which only reflects the recent rounds. */
 const statementOf = ({ evidence: _evidence, lanes: _lanes, blockTimes: _times, ...stated }: Incident): unknown =>
   JSON.parse(JSON.stringify(stated, withoutPace));
 

@@ -8,7 +8,7 @@ import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvi
 /** Both the lead-in before the border and the time after it have at least this many facts, and last as long as the slowest repetition needs. */
 const MIN_FACTS = 250;
 const MIN_MS = 60 * MINUTE;
-/** Fewer facts are not worth a second derivation. */
+/** Leaving out fewer facts is not worth a second derivation. */
 const MIN_LEFT_OUT = 500;
 
 export interface Look {
@@ -22,7 +22,7 @@ interface Cut {
   readonly since: number;
   readonly border: number;
   readonly standing: readonly StoredRecord[];
-  /** Of the incidents that span the border, by the ID that the recent evidence gives them. */
+  /** The earlier parts of the incidents that span the border, by the ID that the recent evidence gives each incident. */
   readonly parts: ReadonlyMap<string, EarlierPart>;
   readonly basis: string;
   /** The number of troubled transactions before the border. */
@@ -37,7 +37,7 @@ export class Horizon {
   /** The number of facts that the last attempt to move would have left out. */
   #tried = 0;
 
-  /** The next look takes all evidence if something has changed before the border. */
+  /** If something has changed before the border, the next derivation uses all evidence. */
   noteChange(at = -Infinity): void {
     if (at < (this.#cut?.border ?? -Infinity)) {
       [this.#cut, this.#tried] = [null, 0];
@@ -50,7 +50,7 @@ export class Horizon {
       this.noteChange();
       look = await derive(all);
     }
-    // What ends before the border must have been stored.
+    // Incidents that end before the border must already be stored.
     if (look.evidence.isBehind !== true && look.report.failedChecks === undefined) {
       await this.#move(all, look, derive);
     }
@@ -92,7 +92,7 @@ export class Horizon {
   }
 }
 
-/** Null if the recent evidence does not suffice any more. */
+/** Derives the incidents from the recent evidence. Null if that evidence is no longer sufficient. */
 async function lookAfter(cut: Cut, all: GrowingEvidence, derive: Derive): Promise<Look | null> {
   const { since, border, standing, parts } = cut;
   const { evidence, report } = await derive(recentEvidence(all, since, standing));
@@ -126,7 +126,7 @@ function stepBack(facts: readonly StoredRecord[], from: number): number {
   return fact === undefined ? -Infinity : Math.min(from - MIN_MS, Date.parse(fact.record['@timestamp']));
 }
 
-/** Differs after a late or deleted fact, and when the old ones may mean something else. */
+/** A fingerprint of the old facts. It changes when a fact arrives late or is deleted, and when the old facts may have a new meaning. */
 const basisOf = ({ network, nodes }: GrowingEvidence, { followedSince }: IncidentEvidence, border: number): string =>
   JSON.stringify([countFactsUntil(network.facts, border), followedSince, nodes.map(({ id }) => id)]);
 

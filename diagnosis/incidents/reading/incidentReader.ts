@@ -27,9 +27,9 @@ const NO_REPORT: IncidentReport = { at: null, isLive: false, incidents: [], affe
 /** After more changes than this, searching is faster than following them. */
 const MAX_CHANGES = 200_000;
 const CHANGES_AT_ONCE = 1000;
-/** An answer may lead to a further question. */
+/** An answer from the store may lead to a further question, so the derivation is repeated up to this many times. */
 const MAX_ROUNDS = 4;
-/** Beside a collector, a report is reused for this many times the time that it took, so that it costs little of the collector's CPU. */
+/** While a collector runs, a report is reused for this many times its computation time, so that it takes little CPU from the collector. */
 const PAUSE_FACTOR = 50;
 const MAX_PAUSE_MS = 4000;
 /** With very many troubled transactions, the pause may be longer: up to 10 s. */
@@ -68,7 +68,7 @@ export class IncidentReader {
     }
     this.#reading ??= withNormalPriority(async () => this.#derive())
       .then(async (report) => {
-        // An ID is stored before anybody sees it.
+        // Store each ID before any client sees it.
         await this.#history.table.save();
         report.failedChecks?.forEach((error, check) => this.onFailedCheck?.(check, error));
         return report;
@@ -85,9 +85,9 @@ export class IncidentReader {
   async #derive(): Promise<IncidentReport> {
     const store = this.#store;
     const started = this.#now();
-    // Before the evidence, so that this is at least as new as that of the process which stored them.
+    // Load the stored incidents first, so that our evidence is at least as new as the evidence of the process that stored them.
     const stored = await this.#history.table.load();
-    // Everything before the heartbeat is in the store when it is read first.
+    // Read the heartbeat first, so that everything before it is already in the store.
     const heartbeat = joinHeartbeats((await store.checkpoints(HEARTBEAT_PREFIX)).values(), started);
     const lag = await readLag(store, started);
     await this.#follow();
@@ -110,7 +110,7 @@ export class IncidentReader {
       const problems = problemTimes(part.network, part.transactions);
       const blocks = await this.#blocks.read(nodes, problems, blocksForProofs(part.network));
       const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
-      // A node's clock may be fast, and now is not.
+      // Prefer the collector's time, because a node's clock may be fast.
       const at = heartbeat?.until ?? Math.max(seen, ...requested, transactions.at(-1)?.at ?? -Infinity);
       this.#needsCertificates ||= hasRevocations(part.network) || reportsExpiry(part.network, part.transactions);
       const evidence: IncidentEvidence = {

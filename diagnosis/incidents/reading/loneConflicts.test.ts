@@ -30,11 +30,11 @@ test('keeps a whole run of four or more conflicts, and leaves out shorter ones',
 test.each<Partial<TraceSummary>>([
   { code: 'ENDORSEMENT_POLICY_FAILURE' },
   { findings: [{ code: 'codes_diverge', severity: 'critical' }] },
-])('keeps other trouble and the conflicts around it: %j', (other) => {
+])('keeps other problems and the conflicts around them: %j', (other) => {
   expect(keptOf([900, 510, 500, 490, 0], { 500: other })).toEqual([510, 500, 490]);
 });
 
-test('keeps the conflicts by which a stored incident measures its period', () => {
+test('keeps the conflicts that define the period of a stored incident', () => {
   expect(keptOf([900, 660, 440, 0], {}, [{ from: 500 * SECOND, to: 600 * SECOND }])).toEqual([660, 440]);
 });
 

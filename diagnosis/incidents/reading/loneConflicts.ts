@@ -14,8 +14,8 @@ const isPlainConflict = ({ code, findings }: Judged): boolean =>
   code === 'MVCC_READ_CONFLICT' && findings.every((one) => one.code === 'mvcc_conflict' || one.severity === 'info');
 
 /**
- * Passes on troubled transactions, except read conflicts without other trouble around them. A healthy network has those all the time, so
- * years of them would fill the memory and slow down each derivation.
+ * Passes on troubled transactions, except read conflicts with no other problem around them. A healthy network has such conflicts all the
+ * time, so years of them would fill the memory and slow down each derivation.
  */
 export class LoneConflictFilter<T extends Judged = TraceSummary> {
   readonly #incidents: readonly Period[];

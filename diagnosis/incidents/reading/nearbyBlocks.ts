@@ -4,25 +4,25 @@ import type { WholeReader } from '#trace/reader.ts';
 import { type BlockWork, blockWorkOf } from '../../signals/blockWork.ts';
 import { isoOf, MINUTE } from '../../signals/time.ts';
 
-/** Of a channel with at most this many blocks, all are read. */
+/** If a channel has at most this many blocks, all of them are read. */
 const ALL_BLOCKS = 2000;
-/** Otherwise the latest ones, and those from the minute before to the minute after each problem. */
+/** Otherwise FTL reads this many of the latest blocks, and the blocks from a minute before to a minute after each problem. */
 const LATEST_BLOCKS = 200;
 const MAX_BLOCKS = 20_000;
-/** At each end of a minute with more blocks. */
+/** If a minute has more blocks, this many are read at each of its ends. */
 const MAX_OF_MINUTE = 1200;
 const READ_AT_ONCE = 50;
-/** Blocks are found by time only roughly. */
+/** A search by time finds blocks only approximately, so a few more are read. */
 const MARGIN = 3;
 
-/** The work on those blocks of a store that can show when a problem began and ended. */
+/** Reads the nodes' work on the blocks that can show when a problem began and ended. */
 export class NearbyBlocks {
   readonly #store: WholeReader;
   /** By channel and number. Null if the store has no record of the block. */
   readonly #works = new Map<string, Map<number, BlockWork | null>>();
-  /** The first block of a minute that has passed. */
+  /** Caches the first block of each past minute. */
   readonly #firsts = new Map<string, number>();
-  /** By channel. Listing the channels each time would count all their transactions. */
+  /** The height of each channel. Listing the channels each time would count all their transactions. */
   #heights = new Map<string, number>();
 
   constructor(store: WholeReader) {
@@ -73,7 +73,7 @@ export class NearbyBlocks {
         }
       };
       add(height <= ALL_BLOCKS ? 0 : height - LATEST_BLOCKS, height);
-      // The last block of a peer that is behind, and the first one that it lacks.
+      // Read the last block of a peer that is behind, and the first block that it lacks.
       for (const own of nodes.flatMap((node) => node.channels.filter((one) => one.channel === channel))) {
         add(own.height - MARGIN, own.height + 1);
       }

@@ -5,7 +5,7 @@ import { isoOf, type Period } from '../../signals/time.ts';
 import { readPages } from './loadTraffic.ts';
 import { LoneConflictFilter } from './loneConflicts.ts';
 
-/** Reading fewer lone conflicts costs less than another search. */
+/** Reading fewer lone conflicts than this costs less than another search. */
 const MIN_SKIPPED = 50;
 const PROBLEMS = { hasProblem: true };
 
@@ -31,7 +31,7 @@ export async function readProblems(
     query = { ...PROBLEMS, to: isoOf(first) };
   }
   await readPages(store, { ...query, from: isoOf(oldest ?? 0) }, add, max);
-  // No time range includes those without a start. They sort before all others.
+  // Transactions without a start time are in no time range. They sort before all others.
   const earliest: TraceSummary[] = [];
   await readPages(store, { ...PROBLEMS, order: 'asc' }, (one) => earliest.push(one), outcomes.length - dated.length);
   earliest

@@ -7,7 +7,7 @@ import { between, countFactsUntil, isoOf } from '../../signals/time.ts';
 /** The evidence that grows with the history. It also decides which blocks are read. */
 export type GrowingEvidence = Pick<IncidentEvidence, 'network' | 'nodes' | 'transactions'>;
 
-/** Each restart or election writes them again. */
+/** Each restart or election writes these records again. */
 const REPEATED = new Set<Point>([
   'node.start',
   'node.identity',
@@ -30,7 +30,7 @@ function sortOf({ id, record }: StoredRecord): string {
   return JSON.stringify([point, source, channel, event ?? container?.event, stage, who, words]);
 }
 
-/** The facts that may still hold: of those that repeat, the last of each sort. */
+/** The facts that may still hold. Of the facts that repeat, only the last of each kind is kept. */
 export function standingFacts(facts: readonly StoredRecord[]): StoredRecord[] {
   const last = new Set(new Map(facts.map((one) => [sortOf(one), one])).values());
   return facts.filter((one) => last.has(one));

@@ -4,7 +4,10 @@ import type { TraceSummary } from '#trace/trace.ts';
 import type { SuccessQuestion } from '../../signals/evidence.ts';
 import { isoOf } from '../../signals/time.ts';
 
-/** Answers of a store to the questions that incidents ask. Deriving is pure, so it is repeated when it has asked a new one. */
+/**
+ * Caches the store's answers to the questions that the derivation asks. The derivation is pure, so it is repeated whenever it has asked a
+ * new question.
+ */
 export class Successes {
   readonly #store: WholeReader;
   readonly #answers = new Map<string, number | null>();
@@ -14,7 +17,7 @@ export class Successes {
     this.#store = store;
   }
 
-  /** Null also if the store has not been asked yet. */
+  /** Also returns null if the store has not been asked yet. */
   readonly first = (question: SuccessQuestion): number | null => {
     const key = JSON.stringify(question);
     if (!this.#answers.has(key)) {

@@ -4,7 +4,7 @@ import { openStore } from '#store/openStore.ts';
 import { transactionsOf } from '../../causes/explanation.ts';
 import { TroubledTransactions } from './troubledTransactions.ts';
 
-test('does not take a failed call for the transaction of another month with the same 8 characters', async () => {
+test('does not mistake a failed call for a transaction from another month whose ID has the same first 8 characters', async () => {
   const store = await openStore('sqlite::memory:');
   onTestFinished(() => store.close());
   const call = { channel: 'mychannel', node: P1, receiver: peer(P1), tx_id_prefix: 'abcdef01' };

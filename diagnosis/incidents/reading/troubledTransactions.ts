@@ -17,21 +17,21 @@ import {
   type TroubledTransaction,
 } from '../../signals/troubledTransaction.ts';
 
-/** The latest ones are kept. */
+/** If there are more transactions, the latest are kept. */
 export const MAX_TRANSACTIONS = 100_000;
 /** A faster call is never slow. The margin keeps out those that only waited for the default batch timeout. */
 const MAYBE_SLOW_US = 1.25 * FELT_MS * 1000;
-/** The records of so many transactions are read in a row. After that, of a few each second. */
+/** The records of this many transactions are read at once. After that, only a few are read each second. */
 const READ_BURST = 3000;
 const READS_PER_SECOND = 5;
 const MIN_OF_GROUP = 3;
-/** At a start, the records of older ones are not read. */
+/** At startup, the records of only this many of the latest transactions are read. */
 const MAX_READ = 10_000;
 const MAX_DATED_BLOCKS = 2000;
 const READ_AT_ONCE = 16;
-/** Transactions that are alike in everything that their summaries say, within this time. */
+/** A group consists of transactions within this time whose summaries are alike. */
 const GROUP_MS = 5 * SECOND;
-/** The others of a group count as its sample if this share of the sample is alike. */
+/** The rest of a group is assumed to be like its sample if this share of the sample is alike. */
 const AGREEMENT = 0.9;
 
 interface Entry {
@@ -47,17 +47,17 @@ export const timeOf = ({ startedAt, endedAt }: TraceSummary): number => Date.par
 
 /** The troubled transactions of a store, kept up to date from its changes. */
 export class TroubledTransactions {
-  /** All calls, to compare these with. */
+  /** A sample of all calls, with which the troubled transactions are compared. */
   readonly traffic = new Traffic();
-  /** Earlier transactions, or their records, are beyond the limits of the last list. */
+  /** Transactions before this time, or their records, were beyond the limits of the last list. */
   readSince = -Infinity;
   readonly #store: WholeReader;
   /** By full or shortened ID, with an entry for each trace. */
   readonly #entries = new Map<string, Entry[]>();
-  /** Known only from a block, so without a time. By ID. */
+  /** Transactions that are known only from a block and therefore have no time, by ID. */
   readonly #undated = new Map<string, TraceSummary>();
   #list: readonly TroubledTransaction[] | null = null;
-  /** Where `load` reached its limit. */
+  /** The time at which `load` reached its limit. */
   #loadedSince = -Infinity;
 
   constructor(store: WholeReader) {
@@ -95,7 +95,7 @@ export class TroubledTransactions {
     this.#keep(summary, at);
   }
 
-  /** Gives them the time in their block, which is by a client's clock. */
+  /** Gives undated transactions the timestamp in their block, which comes from a client's clock. */
   async #dateByBlocks(): Promise<void> {
     for (const [channel, all] of Map.groupBy(this.#undated.values(), (one) => one.channel)) {
       const blocks = Map.groupBy(all, ({ block }) => block!.number);
@@ -117,7 +117,7 @@ export class TroubledTransactions {
     } else {
       this.#undated.delete(txId);
     }
-    // A trace replaces those of its time that were known only by a shortened ID, or without a channel.
+    // A trace replaces earlier entries of the same time that were known only by a shortened ID, or without a channel.
     const key = keyOf(summary);
     const isReplaced = (one: Entry) =>
       [channel, ''].includes(one.summary.channel) &&

@@ -7,13 +7,13 @@ export interface IncidentRow {
   readonly json: string;
 }
 
-/** Stores incidents without understanding them. Every process sees a write at once, and no write changes the store's revision. */
+/** Stores incidents as opaque rows. Every process sees a write at once, and no write changes the store's revision. */
 export interface IncidentStore {
-  /** Changes with any row. Cheap enough to call every second. */
+  /** A value that changes whenever any row changes. Cheap enough to call every second. */
   incidentStamp(): Promise<string>;
   /** By ID, a number that changes with the row. */
   incidentVersions(): Promise<ReadonlyMap<string, number>>;
-  /** Those of at most `ROWS_AT_ONCE` IDs that exist. */
+  /** Returns the rows that exist. Pass at most `ROWS_AT_ONCE` IDs. */
   incidentRows(ids: readonly string[]): Promise<readonly IncidentRow[]>;
   /** Replaces the rows with the same IDs. Each row is written whole or not at all. */
   saveIncidents(rows: readonly IncidentRow[]): Promise<void>;
@@ -21,7 +21,7 @@ export interface IncidentStore {
 
 export const ROWS_AT_ONCE = 100;
 
-/** A store that shows everything, with what incidents need of it. */
+/** A store without visibility limits, with the methods that incidents need. */
 export interface WholeIncidentSource extends WholeReader, IncidentStore {
   journal(after: number): Promise<readonly { readonly seq: number; readonly subject: string }[]>;
 }

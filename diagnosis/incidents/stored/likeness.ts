@@ -6,7 +6,7 @@ import { periodOf, type StoredIncident } from './storedIncident.ts';
 /** Logs may have only the beginning of an ID. */
 export const shortIdOf = ({ txId }: { readonly txId: string }): string => txId.slice(0, 8);
 
-/** How much says that two diagnoses are about the same fault; 0 if nothing does. */
+/** Scores the evidence that two diagnoses are about the same fault; 0 if there is none. */
 export function likeness(stored: StoredIncident, derived: StoredIncident): number {
   const [a, b] = [stored.incident, derived.incident];
   const [first, second] = [periodOf(a), periodOf(b)];
@@ -23,7 +23,7 @@ export function likeness(stored: StoredIncident, derived: StoredIncident): numbe
     (nodes > 0 || hosts.some(({ length }) => length === 0));
   const isAlike = mayBeSamePlace && (a.kind === b.kind || (a.area === b.area && distance <= 1));
   const score = 2 * transactions + records + nodes + Number(isAlike) / 2;
-  // The start decides between repeated faults of one node.
+  // The start time decides between repeated faults of the same node.
   return score === 0 ? 0 : score + 1 / (1 + distance);
 }
 

@@ -4,14 +4,14 @@ import { between, byTime, countFactsUntil, indexAfter, MINUTE, SECOND } from '..
 import { isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import type { Incident } from '../incident.ts';
 
-/** Evidence this close to an incident is about its period. */
+/** Evidence this close to an incident belongs to its period. */
 export const MARGIN_MS = MINUTE;
-/** Another node's evidence of the same moment may be this far away. */
+/** Another node's evidence of the same event may be this far apart in time. */
 export const SLACK_MS = 10 * SECOND;
 
-/** The evidence about its period from which an ended incident was derived. */
+/** Measures the evidence from which an ended incident was derived. */
 export interface PeriodBasis {
-  /** Late evidence raises one of them. Retention and the limits of reading only lower them. */
+  /** Late evidence raises one of these amounts. Retention and the read limits only lower them. */
   readonly amounts: Readonly<Record<'until' | 'facts' | 'settings' | 'logs' | 'blocks' | 'renamed', number>>;
   /** A checksum of the troubled transactions. */
   readonly transactions: number;
@@ -20,7 +20,7 @@ export interface PeriodBasis {
   readonly since: number;
 }
 
-/** `reduced`: a part of the period was deleted or is not read any more, so a new derivation would know less. */
+/** `reduced`: a part of the period was deleted or is no longer read, so a new derivation would know less. */
 export type BasisChange = 'same' | 'grown' | 'reduced';
 
 export function changeOf(before: PeriodBasis, now: PeriodBasis): BasisChange {
@@ -87,7 +87,7 @@ function checksumOf({ summary }: TroubledTransaction): number {
   let checksum = CHECKSUMS.get(summary);
   if (checksum === undefined) {
     const { txId, state, code, startedAt, endedAt, findings } = summary;
-    // Whether the others count as slow depends on how much of the traffic around them is read.
+    // Whether the other transactions count as slow depends on how much of the surrounding traffic is read.
     checksum = isTroubled(summary) ? crc32([txId, state, code, startedAt, endedAt, findings.length].join()) : 0;
     CHECKSUMS.set(summary, checksum);
   }

@@ -58,7 +58,7 @@ test('keeps the IDs of two simultaneous faults apart when their nodes get names'
   expect(fates(after([a, b], named))).toEqual(['a is d', 'b is c']);
 });
 
-test('leads from a merged incident to its last successor, and restores it after a split', () => {
+test('resolves a merged incident to its last successor, and restores it after a split', () => {
   const [a, b, c] = [diagnosis('a', 'x'), diagnosis('b', 'y'), diagnosis('c', 'z')];
   const merged = after(after([a, b, c], [diagnosis('b', 'xy'), c]), [diagnosis('c', 'xyz')]);
   expect(fates(merged)).toEqual(['a → c', 'b → c', 'c is c']);
@@ -70,7 +70,7 @@ test('withdraws a refuted incident, and does not give its ID to a later fault', 
   expect(fates(after(after([diagnosis('a', '')], []), [later]))).toEqual(['a → null', 'b is b']);
 });
 
-test('merges what two processes stored under two IDs into the older one', () => {
+test('merges an incident that two processes stored under different IDs into the older ID', () => {
   const one = diagnosis('a', 'x', { to: at(9) });
   const older = { ...diagnosis('b', 'x', { to: at(9) }), derivedId: 'a', createdAt: -1 };
   expect(fates(after([one, older], [one]))).toEqual(['a → b', 'b is a']);
@@ -90,7 +90,7 @@ test('replaces an address in an ended incident by its name, and never the revers
   expect([...after([address], [name]), ...after([name], [address])]).toMatchObject([name, name]);
 });
 
-test('opens an ended incident again if its fault goes on', () => {
+test('reopens an ended incident if its fault continues', () => {
   expect(after([diagnosis('a', 'x', { to: at(9) })], [diagnosis('a', 'xy')])[0]!.incident.to).toBeNull();
 });
 

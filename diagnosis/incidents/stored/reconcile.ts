@@ -12,7 +12,7 @@ export interface Reconciliation {
   /** The ended incidents that no late evidence reopens. */
   readonly settled: ReadonlyMap<StoredIncident, BasisChange>;
   readonly basisOf: (incident: Incident) => PeriodBasis;
-  /** The end of an open incident that is not derived any more. */
+  /** Returns the end time for an open incident that is no longer derived. */
   readonly endOfWithdrawn: (incident: Incident) => string;
 }
 
@@ -67,7 +67,7 @@ export function reconcile(input: Reconciliation): Map<string, StoredIncident> {
   return withLastSuccessors(next);
 }
 
-/** Gives each derived incident at most one stored one. A retired incident returns if no current one fits. */
+/** Pairs each derived incident with at most one stored incident. A retired incident is restored if no current incident matches. */
 function pairsOf({ stored, derived, settled }: Reconciliation): Map<StoredIncident, StoredIncident> {
   const pairs = new Map<StoredIncident, StoredIncident>();
   const all = [...stored.values()].toSorted(
@@ -94,7 +94,7 @@ function pairsOf({ stored, derived, settled }: Reconciliation): Map<StoredIncide
   return pairs;
 }
 
-/** The pairs that are alike, the most alike first. */
+/** The pairs that are similar, the most similar first. */
 function ranked(all: readonly StoredIncident[], candidates: readonly StoredIncident[]) {
   return candidates
     .flatMap((derived) =>
@@ -103,7 +103,7 @@ function ranked(all: readonly StoredIncident[], candidates: readonly StoredIncid
     .toSorted((a, b) => b.score - a.score);
 }
 
-/** Whether the fault outlasted its supposed end. Keeping the incident as it is would then hide present harm. */
+/** Whether the fault outlasted its supposed end. Keeping the incident unchanged would then hide current harm. */
 function continues(before: StoredIncident, now: StoredIncident, change: BasisChange): boolean {
   const { to, relapses, evidence } = now.incident;
   const end = before.incident.to!;
@@ -142,11 +142,11 @@ function withoutTransactionsOf(others: readonly StoredIncident[], one: StoredInc
   return { ...one, incident: { ...one.incident, transactions }, affected: own };
 }
 
-/** The same in every process. */
+/** Returns an unused ID. Every process computes the same one. */
 const freeId = (id: string, taken: ReadonlyMap<string, unknown>): string =>
   taken.has(id) ? freeId(hash('sha256', id).slice(0, id.length), taken) : id;
 
-/** A merged incident leads to the end of its chain of successors, and is kept as long as that one. */
+/** A merged incident points to the end of its chain of successors, and is kept as long as that last successor. */
 function withLastSuccessors(all: Map<string, StoredIncident>): Map<string, StoredIncident> {
   for (const [id, one] of all) {
     if (one.retired === undefined || one.retired.successor === null) {
@@ -159,7 +159,7 @@ function withLastSuccessors(all: Map<string, StoredIncident>): Map<string, Store
     const last = [...chain].at(-1)!;
     const retired = { successor: last.incident.id, endedAt: endedAtOf(last) };
     if (last.retired?.successor) {
-      // An interrupted write has left no successor, or two writers a circle.
+      // An interrupted write has left no successor, or two writers have created a cycle.
       all.set(id, { ...one, retired: { successor: null, endedAt: one.incident.to ?? one.incident.from } });
     } else if (retired.successor !== one.retired.successor || retired.endedAt !== one.retired.endedAt) {
       all.set(id, { ...one, retired });
