@@ -2,10 +2,11 @@ import { approximateTime } from '#base/timestamps.ts';
 import type { Backlog, BacklogOptions } from '#trace/reader.ts';
 import { PRESENT_US } from '../core/present.ts';
 import { ignoreRefusal } from '../errors.ts';
-import { readFollower } from './changes.ts';
 import { markTotal, outdatedMark } from './concerned.ts';
 import type { FollowerDocument } from './documents.ts';
 import { headsOf, indexOf, isOnlyShard } from './feed.ts';
+import { readFollower } from './follower.ts';
+import { restOfRebuild } from './migrations/rebuild.ts';
 import type { Parts } from './parts.ts';
 import { readPresent, type UnreadByAge, unreadByAge } from './past.ts';
 import { type Positions, Unread } from './unread.ts';
@@ -91,11 +92,14 @@ export class BacklogReader {
     const [oldest] = this.#samples;
     const until = Math.max(...ages.values().map((age) => age.until ?? -Infinity));
     const present = Math.ceil((transactions * ages.values().reduce((sum, age) => sum + age.present, 0)) / unread.count);
+    // Summaries that wait for a rebuild count as the past, so they are not reported as a lag.
+    const rebuild = await restOfRebuild(this.#parts.cluster);
+    const past = (until >= 0 ? Math.max(1, transactions - present) : 0) + rebuild.count;
     return {
-      transactions,
+      transactions: transactions + rebuild.count,
       oldestAt: oldest === undefined ? null : new Date(oldest.at).toISOString(),
-      ...(until >= 0 && {
-        past: { transactions: Math.max(1, transactions - present), until: new Date(until).toISOString() },
+      ...(past > 0 && {
+        past: { transactions: past, until: new Date(Math.max(0, until, rebuild.until)).toISOString() },
       }),
     };
   }

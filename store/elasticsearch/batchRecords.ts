@@ -1,7 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { kindOf } from '../core/recordKind.ts';
-import { all, anyOf, not } from './clause.ts';
+import { all, anyOf, type Clause, not } from './clause.ts';
 import type { Hit } from './cluster.ts';
 import { indexOf, inRange } from './feed.ts';
 import type { Range } from './unread.ts';
@@ -36,7 +36,7 @@ export class BatchRecords {
   }
 
   /** The clauses that select all other records. */
-  get others(): object[] {
+  get others(): Clause[] {
     const own = this.#ranges.map(({ shard, range }) =>
       all({ term: { _index: indexOf(shard) } }, { ...inRange(range) }),
     );

@@ -2,8 +2,8 @@ import type { ChangeOptions, Changes, ChannelPast } from '#trace/reader.ts';
 import { checkChangesQuery, MAX_CHANGED_BLOCKS, pageOfChanges } from '../core/changes.ts';
 import { all } from './clause.ts';
 import type { Cluster, Hit } from './cluster.ts';
-import type { BlockDocument, FollowerDocument, SummaryDocument } from './documents.ts';
-import { FOLLOWER_ID } from './indices.ts';
+import type { BlockDocument, SummaryDocument } from './documents.ts';
+import { readFollower } from './follower.ts';
 import { holdsAt, SHOWN, toSummary } from './validity.ts';
 
 /**
@@ -49,16 +49,6 @@ const inPast = ({ channel, lastBlock, beforeUs }: ChannelPast) =>
 
 export async function newestRevision({ cluster }: { readonly cluster: Cluster }): Promise<number> {
   return (await readFollower(cluster))?.revision ?? 0;
-}
-
-export async function readFollower(cluster: Cluster): Promise<FollowerDocument | null> {
-  const { body } = await cluster.send<{ readonly _source?: FollowerDocument }>({
-    method: 'GET',
-    path: `/${cluster.names.state}/_doc/${FOLLOWER_ID}`,
-    accept: [404],
-  });
-  const { _source: follower = null } = body;
-  return follower;
 }
 
 /** The highest revision of any visible document, published or not. */

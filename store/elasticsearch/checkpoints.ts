@@ -6,7 +6,7 @@ import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { RETENTION_WAIT_PREFIX } from '#trace/checkpoints/retentionWaits.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
 import { ignoreRefusal } from '../errors.ts';
-import type { Cluster, Hit } from './cluster.ts';
+import { bulkLines, type Cluster, type Hit } from './cluster.ts';
 import type { CheckpointDocument } from './documents.ts';
 import { stateId } from './indices.ts';
 import type { Parts } from './parts.ts';
@@ -27,15 +27,11 @@ const POLLED = [
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {
   const { state } = cluster.names;
-  const lines: string[] = [];
-  for (const [name, value] of checkpoints) {
-    const document: CheckpointDocument = { kind: 'checkpoint', name, value };
-    lines.push(
-      JSON.stringify({ index: { _index: state, _id: stateId('checkpoint', name) } }),
-      JSON.stringify(document),
-    );
-  }
-  const items = await cluster.write(lines.map((line) => `${line}\n`).join(''), [state]);
+  const lines = [...checkpoints].flatMap(([name, value]) => [
+    { index: { _index: state, _id: stateId('checkpoint', name) } },
+    { kind: 'checkpoint', name, value } satisfies CheckpointDocument,
+  ]);
+  const items = await cluster.write(bulkLines(lines), [state]);
   const created = [...checkpoints.keys()].filter((_, n) => items[n]?.status === 201 || items[n]?.repeated === true);
   if (created.some((name) => POLLED.some((prefix) => name.startsWith(prefix)))) {
     await cluster.show(state);

@@ -64,6 +64,17 @@ export interface BulkItem {
   readonly repeated?: true;
 }
 
+export type Version = Readonly<Record<'if_seq_no' | 'if_primary_term', number>>;
+
+export const versionOf = ({ _seq_no: seqNo = -1, _primary_term: term = -1 }: Partial<WireHit>): Version => ({
+  if_seq_no: seqNo,
+  if_primary_term: term,
+});
+
+/** Formats actions and documents as the body of a bulk request. */
+export const bulkLines = (lines: readonly unknown[]): string =>
+  lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+
 interface BulkOptions {
   /** The index must be an alias. */
   readonly isAlias?: boolean;
@@ -164,6 +175,17 @@ export class Cluster {
       const query = { ...WHOLE, ...(isLimited && ONE_SHARD), ...more };
       return (await this.send<WireAnswer>({ method: 'POST', path, query, body, isWhole: true })).body;
     });
+  }
+
+  /** Reads a document of `state` by ID. `version` has the parameters with which a write succeeds only if the document is unchanged. */
+  async stateDocument<T>(id: string): Promise<{ readonly document: T | null; readonly version: Version }> {
+    const { body } = await this.send<WireHit>({
+      method: 'GET',
+      path: `/${this.names.state}/_doc/${id}`,
+      accept: [404],
+    });
+    const { source = null } = toHit<T | undefined>(body);
+    return { document: source, version: versionOf(body) };
   }
 
   /** Reads documents by ID, which needs no refresh. Returns one entry per ID, in order. A missing index counts as empty. */

@@ -1,7 +1,7 @@
-import { SUMMARY_KINDS } from '#trace/assemble/dependence.ts';
 import { ABSENCE, outdatedBases } from '../core/readBasis.ts';
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../core/undecided.ts';
 import type { BatchRecords } from './batchRecords.ts';
+import { all, type Clause } from './clause.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
 import type { BlockDocument, Mark } from './documents.ts';
 import { readMarkOf, readMarkSearch } from './evidence.ts';
@@ -20,21 +20,6 @@ const MIN_BLOCKS = 50;
 export type OfSummaries = Exclude<Mark, { what: 'trace' }>;
 
 function queryOf(mark: OfSummaries): object {
-  if ('spanning' in mark) {
-    const { began, beyond } = mark.spanning;
-    return filter(
-      { range: { firstRecord: { gte: began[0], lt: began[1] } } },
-      { range: { lastRecord: { gt: beyond } } },
-    );
-  }
-  if (mark.what === 'all') {
-    return 'inNoBlock' in mark
-      ? { bool: { filter: [{ range: { block: { lt: 0 } } }], must_not: [{ term: { state: 'query' } }] } }
-      : { match_all: {} };
-  }
-  if (mark.what === 'channel') {
-    return { term: { channel: mark.channel } };
-  }
   if (mark.what === 'settled') {
     return { range: { until: { lte: mark.until } } };
   }
@@ -42,7 +27,7 @@ function queryOf(mark: OfSummaries): object {
     return { bool: { should: mark.bases.map(([gt, lt]) => ({ range: { readBasis: { gt, lt } } })) } };
   }
   if (mark.what === 'blocks') {
-    return filter({ term: { channel: mark.channel } }, { range: { blocks: { gte: mark.first, lte: mark.until } } });
+    return all({ term: { channel: mark.channel } }, { range: { blocks: { gte: mark.first, lte: mark.until } } });
   }
   if (mark.what === 'undecided') {
     const started = { range: { started: { gte: mark.first, lte: mark.until } } };
@@ -52,27 +37,17 @@ function queryOf(mark: OfSummaries): object {
     return { bool: { filter: clauses, must_not: [{ exists: { field: 'from' } }] } };
   }
   if (mark.what === 'times') {
-    return filter(
+    return all(
       { range: { firstRecord: { lte: mark.until } } },
       { bool: { should: ['lastRecord', 'examinedUntil'].map((end) => ({ range: { [end]: { gte: mark.first } } })) } },
       ...(mark.channel === undefined ? [] : [{ term: { channel: mark.channel } }]),
       ...[mark.kinds, mark.handles].flatMap((terms) => (terms === undefined ? [] : [dependsOnAny(terms)])),
     );
   }
-  const { channel, first } = mark;
-  const ofChannel = channel === null ? [] : [{ term: { channel } }];
-  return filter({ exists: { field: 'blocks' } }, { range: { lastRecord: { gte: first } } }, ...ofChannel);
+  return { match_all: {} };
 }
 
-/** The summary of an earlier release may depend on anything. */
-function dependsOnAny(terms: readonly (string | number)[]): object {
-  const isOlder = { bool: { must_not: [{ terms: { dependence: SUMMARY_KINDS } }] } };
-  return { bool: { should: [{ terms: { dependence: terms.map(String) } }, isOlder] } };
-}
-
-function filter(...clauses: readonly object[]): object {
-  return { bool: { filter: clauses } };
-}
+const dependsOnAny = (terms: readonly (string | number)[]): Clause => ({ terms: { dependence: terms.map(String) } });
 
 /** Returns the mark for the undecided transactions that new blocks concern; null if the channel has none. */
 export async function undecidedMark(
@@ -80,15 +55,15 @@ export async function undecidedMark(
   channel: string,
   [firstBlock, lastBlock]: BlockRange,
 ): Promise<Mark | null> {
-  const all = { what: 'undecided', channel, first: 0, until: Number.MAX_SAFE_INTEGER } as const;
-  if ((await markTotal(cluster, all)) === 0) {
+  const everyUndecided = { what: 'undecided', channel, first: 0, until: Number.MAX_SAFE_INTEGER } as const;
+  if ((await markTotal(cluster, everyUndecided)) === 0) {
     return null;
   }
   const timeOf = async (field: 'number' | 'time', side: 'lt' | 'gt', value: number) => {
     const { hits } = await cluster.search<BlockDocument>(cluster.names.blocks, {
       size: 1,
       track_total_hits: false,
-      query: filter({ term: { channel } }, { exists: { field: 'time' } }, { range: { [field]: { [side]: value } } }),
+      query: all({ term: { channel } }, { exists: { field: 'time' } }, { range: { [field]: { [side]: value } } }),
       sort: [{ [field]: side === 'lt' ? 'desc' : 'asc' }],
     });
     return hits[0]?.source.time;
@@ -96,9 +71,9 @@ export async function undecidedMark(
   const previous = await timeOf('number', 'lt', firstBlock);
   const from = previous === undefined ? undefined : await timeOf('time', 'lt', previous - LONGEST_HOLD_US);
   return {
-    ...all,
+    ...everyUndecided,
     first: (from ?? 0) - LONGEST_CALL_US,
-    until: (await timeOf('number', 'gt', lastBlock)) ?? all.until,
+    until: (await timeOf('number', 'gt', lastBlock)) ?? everyUndecided.until,
   };
 }
 
@@ -162,7 +137,7 @@ export async function idsOfPrefixes(cluster: Cluster, prefixes: readonly string[
       ['ftl.txs.id', BLOCK_POINTS],
     ] as const) {
       const should = some.map((prefix) => ({ prefix: { [field]: prefix } }));
-      const query = filter({ bool: { should } }, { terms: { 'ftl.point': points } });
+      const query = all({ bool: { should } }, { terms: { 'ftl.point': points } });
       for (const { key: id } of await values(cluster, field, query)) {
         if (lengths.some((length) => wanted.has(id.slice(0, length)))) {
           ids.add(id);
@@ -192,9 +167,9 @@ export async function idsInBlocks(
     range: { 'ftl.block.number': { gte: first, lte: last } },
   }));
   const perSearch = Math.max(MIN_BLOCKS, Math.ceil(numbers.length / (blocks.size > 0 ? 1 : SEARCHES_AT_ONCE)));
-  const read = async (should: readonly object[], among: readonly object[] = []) => {
+  const read = async (should: readonly object[], among: readonly Clause[] = []) => {
     for (const field of ['ftl.tx_id', 'ftl.txs.id']) {
-      const query = filter({ term: { 'ftl.channel': channel } }, { bool: { should } }, ...among);
+      const query = all({ term: { 'ftl.channel': channel } }, { bool: { should } }, ...among);
       for (const { key, block } of await values(cluster, field, query)) {
         blocks.set(key, block.value ?? 0);
       }

@@ -7,7 +7,7 @@ import { SEVERITIES } from '#trace/severities.ts';
 import type { TxState } from '#trace/states.ts';
 import { all, anyOf, type Clause, literal, not } from './clause.ts';
 import { ENDORSER } from './documents.ts';
-import { inStates } from './validity.ts';
+import { OLDER_ENDORSERS, olderInStates, olderWithEndorser } from './migrations/olderDocuments.ts';
 
 /** Below the default of `index.max_terms_count`. */
 const MAX_TERMS = 50_000;
@@ -20,7 +20,7 @@ const SOURCES: Readonly<Record<TextAttribute, string | ((test: TextTest) => Clau
   chaincode: 'chaincode',
   function: 'function',
   code: 'code',
-  state: ({ values }) => inStates(values as readonly TxState[]),
+  state: ({ values }) => anyOf([{ terms: { state: values } }, olderInStates(values as readonly TxState[])]),
   creator: 'creator',
   unnamedCreator: (test) => anyOf(test.values.flatMap((value) => unnamedCreators(test.kind, value))),
   starter: (test) => {
@@ -34,11 +34,7 @@ const SOURCES: Readonly<Record<TextAttribute, string | ((test: TextTest) => Clau
   otherParticipants: () => {
     throw new RangeError('otherParticipants must be replaced by names');
   },
-  endorsers: (test) => {
-    // Of documents of earlier releases, the source is read. Endorsers are participants, so the index rules out some of them.
-    const read = all(not({ term: { words: ENDORSER } }), match(test, 'participants'), match(test, 'summary.endorsers'));
-    return anyOf([match(test, 'words', [ENDORSER]), read]);
-  },
+  endorsers: (test) => anyOf([match(test, 'words', [ENDORSER]), olderWithEndorser((field) => match(test, field))]),
   asked: (test) => {
     const kinds = ASKED_IN.flatMap((code) => SEVERITIES.map((severity) => `${code} ${severity}\0`));
     return match(test, 'findingIdentities', kinds);
@@ -59,7 +55,7 @@ const SOURCES: Readonly<Record<TextAttribute, string | ((test: TextTest) => Clau
 /** Belongs in every request with a compiled condition. It costs nothing unless a clause reads such a field. */
 export const RUNTIME_FIELDS = {
   runtime_mappings: Object.fromEntries(
-    ['summary.endorsers', ...Object.values(SOURCES)]
+    [OLDER_ENDORSERS, ...Object.values(SOURCES)]
       .filter((source) => typeof source === 'string' && source.startsWith('summary.'))
       .map((field) => [field, { type: 'keyword' }]),
   ) as object,

@@ -41,7 +41,7 @@ function gramsOf(text: string): string[] {
   return characters.map((_, n) => characters.slice(n, n + GRAM).join(''));
 }
 
-/** A text contains another exactly if it has that one's trigrams in a row. Up to version 6, all texts are in `texts`. */
+/** A text contains the search term exactly if it has the term's trigrams in a row. Texts without trigrams are scanned. */
 function textClause(text: string): Clause {
   const grams = gramsOf(text);
   return anyOf([

@@ -82,7 +82,7 @@ export interface SummaryDocument {
   readonly findingIdentities: readonly string[];
   /**
    * Fields that the text search covers besides the ID: chaincode, function, creator, code, participants, findings. Distinct values in lower
-   * case. Also contains `ENDORSER`, and the ID of each endorser after it, because earlier releases have no field for endorsers.
+   * case. Also contains `ENDORSER`, and the ID of each endorser after that prefix.
    */
   readonly words: readonly string[];
   readonly stages: {
@@ -94,9 +94,9 @@ export interface SummaryDocument {
   /** The transaction's own edges with a known caller. `edgesOf` (ownEdges.ts) reads all three fields. */
   readonly calls?: readonly string[] | undefined;
   readonly callUs?: readonly number[] | undefined;
-  /** Nested. Those that took too long for `callUs`, and all up to version 6. */
+  /** Nested documents for the edges whose durations do not fit into `callUs`. */
   readonly edges?: readonly EdgeDocument[] | undefined;
-  /** The edges of its block. Absent if there are none, and up to version 3, where they are in `edges`. */
+  /** The edges of its block. Absent if there are none. */
   readonly blockEdges?: BlockEdgesDocument | undefined;
   /** Start of the trace, for Kibana; absent if unknown. */
   readonly '@timestamp'?: string | undefined;
@@ -106,9 +106,9 @@ export interface SummaryDocument {
   readonly written: readonly string[];
   /** Keys in `written` that the transaction deleted. Not indexed. */
   readonly removed: readonly string[];
-  /** Not indexed. Absent in summaries of earlier releases. */
+  /** Not indexed. */
   readonly deletions?: DeletionHint;
-  /** How it used each key, for the histories of keys (keyTerms.ts). Absent up to version 5. */
+  /** How it used each key, for the histories of keys (keyTerms.ts). */
   readonly keyUses: readonly string[];
   /** The collected block whose first transaction it is. Further ones, which begin with a duplicate, are apart so that this can be counted. */
   readonly opens?: number | undefined;
@@ -204,7 +204,7 @@ export interface CheckpointDocument {
 /** Its ID is `incident-ID`. */
 export interface IncidentDocument {
   readonly kind: 'incident';
-  /** Its end in ISO 8601, which sorts as text. The mapping of every release indexes this field, so retention can search it. */
+  /** Its end in ISO 8601, which sorts as text. The mapping indexes `name`, so retention can search by the end. */
   readonly name: string | null;
   readonly json: string;
 }
@@ -264,15 +264,6 @@ export interface MarkDocument {
 export type Mark =
   | FactEffect
   | { readonly what: 'all' }
-  /** Only earlier releases write these two. `since`: in a block, and with a record at or after a time. */
-  | { readonly what: 'channel'; readonly channel: string }
-  | { readonly what: 'since'; readonly channel: string | null; readonly first: number }
-  /** Transactions in no block, except queries. Only earlier releases write it. */
-  | { readonly what: 'all'; readonly inNoBlock: true }
-  /** Traces whose first record is between two times, and whose last is after a third. A form of `all` for the same reason. */
-  | { readonly what: 'all'; readonly spanning: { readonly began: readonly [number, number]; readonly beyond: number } }
-  /** Transactions in blocks `first` to `until` of the channel. */
-  | { readonly what: 'blocks'; readonly channel: string; readonly first: number; readonly until: number }
   /** Undecided transactions (undecided.ts) of the channel that started between two times. Never stored. */
   | { readonly what: 'undecided'; readonly channel: string; readonly first: number; readonly until: number }
   /** Traces that have settled because their time has passed. Never stored. */
@@ -346,8 +337,7 @@ export const peerKey = ({ channel, node }: { readonly channel: string; readonly 
   `${node}\0${channel}`;
 
 export interface ShareTask {
-  /** Absent if the leader is of an earlier release. */
-  readonly network?: NetworkVersion;
+  readonly network: NetworkVersion;
   /** Full or shortened IDs. Those of one block are next to each other. */
   readonly ids: readonly string[];
   /** One for each ID. */

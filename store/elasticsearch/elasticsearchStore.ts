@@ -40,6 +40,7 @@ import { ElasticsearchInbox } from './inbox.ts';
 import { readInfo } from './info.ts';
 import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncidents } from './incidents.ts';
 import { addToJournal, readJournal } from './journal.ts';
+import { restOfRebuild } from './migrations/rebuild.ts';
 import { Parts } from './parts.ts';
 import { prepare } from './prepare.ts';
 import { problemOutcomes } from './problemOutcomes.ts';
@@ -85,12 +86,12 @@ export async function openElasticsearchStore(
   const parts = new Parts(connection, options.clock);
   try {
     const { readOnly = false, mustExist = false } = options;
-    await prepare(parts.cluster, { mustExist: mustExist || readOnly, readOnly });
+    const refusal = await prepare(parts.cluster, { mustExist: mustExist || readOnly, readOnly });
+    return storeOver(new ElasticsearchBackend(parts, options, refusal === null));
   } catch (error) {
     await connection.close();
     throw error;
   }
-  return storeOver(new ElasticsearchBackend(parts, options));
 }
 
 class ElasticsearchBackend implements Backend {
@@ -100,9 +101,12 @@ class ElasticsearchBackend implements Backend {
   readonly #backlog: BacklogReader;
   readonly #sums: SumWriter;
   readonly #readOnly: boolean;
+  /** False for as long as the cluster refuses to convert the store. */
+  #isPrepared: boolean;
 
-  constructor(parts: Parts, options: ElasticsearchStoreOptions) {
+  constructor(parts: Parts, options: ElasticsearchStoreOptions, isPrepared: boolean) {
     this.#parts = parts;
+    this.#isPrepared = isPrepared;
     this.#appender = new Appender(parts);
     this.#refresher = new Refresher(parts, options.rollover ?? ROLLOVER_DEFAULTS);
     this.#backlog = new BacklogReader(parts);
@@ -111,7 +115,8 @@ class ElasticsearchBackend implements Backend {
   }
 
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {
-    return this.#writing().#appender.append(records, checkpoints);
+    await this.#beforeWrite();
+    return this.#appender.append(records, checkpoints);
   }
 
   async checkpoints(prefix = ''): Promise<Map<string, string>> {
@@ -119,8 +124,17 @@ class ElasticsearchBackend implements Backend {
   }
 
   async refresh(options: RefreshOptions = {}): Promise<RefreshResult> {
-    const result = await this.#writing().#refresher.refresh(options);
-    return result.remaining === 0 && (await this.#sums.refresh(options)) ? { ...result, dueInMs: 0 } : result;
+    const { cluster } = this.#writable();
+    // Readers call this too, and must not get an error while all summaries are up to date.
+    if (!this.#isPrepared && (await this.#backlog.read({ isOnlyCount: true })).transactions === 0) {
+      return { refreshed: 0, remaining: 0 };
+    }
+    await this.#beforeWrite();
+    const result = await this.#refresher.refresh(options);
+    if (result.remaining > 0) {
+      return { ...result, remaining: result.remaining + (await restOfRebuild(cluster)).count };
+    }
+    return (await this.#sums.refresh(options)) ? { ...result, dueInMs: 0 } : result;
   }
 
   async backlog(options?: BacklogOptions): Promise<Backlog> {
@@ -194,7 +208,8 @@ class ElasticsearchBackend implements Backend {
   }
 
   async addToJournal(entry: NewJournalEntry): Promise<JournalEntry> {
-    return addToJournal(this.#writing().#parts.cluster, entry);
+    await this.#beforeWrite();
+    return addToJournal(this.#parts.cluster, entry);
   }
 
   async journal(after: number, options: { readonly limit?: number } = {}): Promise<readonly JournalEntry[]> {
@@ -214,23 +229,25 @@ class ElasticsearchBackend implements Backend {
   }
 
   async saveIncidents(rows: readonly IncidentRow[]): Promise<void> {
-    await saveIncidents(this.#writing().#parts.cluster, rows);
+    await this.#beforeWrite();
+    await saveIncidents(this.#parts.cluster, rows);
   }
 
   inbox(): Inbox {
-    return new ElasticsearchInbox(this.#writing().#parts.cluster);
+    return new ElasticsearchInbox(this.#writable().cluster);
   }
 
   async dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }> {
     const contents = await this.dropContentsBefore(time);
-    const { records, traces } = await dropBefore(this.#writing().#parts, this.#refresher, time);
+    const { records, traces } = await dropBefore(this.#parts, this.#refresher, time);
     await dropIncidents(this.#parts.cluster, time);
     await this.#sums.step();
     return { records: records + contents, traces };
   }
 
   async dropContentsBefore(time: string): Promise<number> {
-    const dropped = await dropContents(this.#writing().#parts.cluster, time);
+    await this.#beforeWrite();
+    const dropped = await dropContents(this.#parts.cluster, time);
     if (dropped > 0) {
       await this.#sums.step();
     }
@@ -256,11 +273,21 @@ class ElasticsearchBackend implements Backend {
     return this.#parts;
   }
 
-  #writing(): this {
-    this.#open();
+  #writable(): Parts {
+    const parts = this.#open();
     if (this.#readOnly) {
       throw new StoreError('read_only', 'The store was opened read-only.');
     }
-    return this;
+    return parts;
+  }
+
+  /** Tries a refused conversion again, because the indices of an older format lack fields that new documents need. */
+  async #beforeWrite(): Promise<void> {
+    const { cluster } = this.#writable();
+    const refusal = this.#isPrepared ? null : await prepare(cluster, { mustExist: true, readOnly: false });
+    if (refusal !== null) {
+      throw refusal;
+    }
+    this.#isPrepared = true;
   }
 }

@@ -1,6 +1,7 @@
 import { formatTime } from '#base/timestamps.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { BLOCK_POINTS, kindOf, type RecordKind } from '../core/recordKind.ts';
+import type { Clause } from './clause.ts';
 import type { Cluster, Hit } from './cluster.ts';
 import type { SummaryDocument } from './documents.ts';
 import { recordOfColumns } from './feed.ts';
@@ -50,11 +51,11 @@ export async function keptBlocks(
 }
 
 /** A record without a usable time counts as old. */
-export function olderThan(before: number): object {
+export function olderThan(before: number): Clause {
   return { bool: { must_not: [{ range: { '@timestamp': { gte: formatTime(before) } } }] } };
 }
 
-export function aboutBlocks(channel: string, numbers: readonly number[]): object[] {
+export function aboutBlocks(channel: string, numbers: readonly number[]): Clause[] {
   return [
     { term: { 'ftl.channel': channel } },
     { terms: { 'ftl.point': BLOCK_POINTS } },

@@ -4,14 +4,13 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { FACTS_BETWEEN_CLEANUPS, redundantFacts } from '../core/redundantFacts.ts';
 import { type Cluster, PAGE } from './cluster.ts';
 import { searchShard } from './feed.ts';
+import { SEALS_AMONG_FACTS } from './migrations/olderPipelines.ts';
 import { unwrap } from './recordDocument.ts';
 import type { Positions } from './unread.ts';
 
-/** Seals are not facts, but an earlier release and its Logstash pipeline stored them in this index, one per node and minute. */
-const FORMER_SEALS = { term: { 'ftl.point': 'seal' } };
 /** A network may have thousands of certificates, and it is built without them. */
 const CERTIFICATES = { term: { 'ftl.point': 'certificate.seen' } };
-const OTHERS = [FORMER_SEALS, CERTIFICATES];
+const OTHERS = [SEALS_AMONG_FACTS, CERTIFICATES];
 
 /**
  * The network that all facts describe. Facts never change, so their number shows whether there are new ones. It can also decrease, because

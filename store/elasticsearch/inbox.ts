@@ -1,11 +1,10 @@
 import { StoreError } from '../errors.ts';
 import type { Inbox, InboxPage, InboxProgress } from '../inbox.ts';
-import type { Cluster, SearchAnswer } from './cluster.ts';
+import { bulkLines, type Cluster, type SearchAnswer } from './cluster.ts';
 import type { InboxReaderDocument } from './documents.ts';
 import { INBOX_READER_ID } from './indices.ts';
 import { Lease } from './lease.ts';
 import { INBOX_INDEX } from './mappings.ts';
-import { writeMarks } from './marks.ts';
 import { createIndex } from './prepare.ts';
 
 /**
@@ -28,11 +27,6 @@ export class ElasticsearchInbox implements Inbox {
     await createIndex(cluster, inbox, INBOX_INDEX);
     await this.#expectOneShard();
     const path = `/${state}/_doc/${INBOX_READER_ID}`;
-    if ((await cluster.send({ method: 'HEAD', path, accept: [404] })).status !== 404) {
-      return;
-    }
-    // Before there was an inbox, Logstash wrote records itself. The summaries of their traces lack the finding `records_unchecked`.
-    await writeMarks(cluster, [{ what: 'all' }]);
     const body: InboxReaderDocument = { kind: 'inbox-reader', turn: 1, holder: null, unclean: false };
     await cluster.send({ method: 'PUT', path, query: { op_type: 'create' }, body, accept: [409] });
   }
@@ -79,7 +73,7 @@ export class ElasticsearchInbox implements Inbox {
 
   async #remove(ids: readonly string[]): Promise<void> {
     const { inbox } = this.#cluster.names;
-    await this.#cluster.write(ids.map((id) => `${JSON.stringify({ delete: { _id: id } })}\n`).join(''), [inbox]);
+    await this.#cluster.write(bulkLines(ids.map((id) => ({ delete: { _id: id } }))), [inbox]);
     await this.#cluster.refresh(inbox);
   }
 

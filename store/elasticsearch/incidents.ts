@@ -1,5 +1,5 @@
 import type { IncidentRow } from '#diagnosis/incidents/stored/incidentStore.ts';
-import type { Cluster } from './cluster.ts';
+import { bulkLines, type Cluster } from './cluster.ts';
 import type { IncidentDocument } from './documents.ts';
 
 const PREFIX = 'incident-';
@@ -46,7 +46,7 @@ export async function dropIncidents(cluster: Cluster, before: string): Promise<v
 
 async function writeAndShow(cluster: Cluster, lines: readonly object[]): Promise<void> {
   if (lines.length > 0) {
-    await cluster.write(lines.map((line) => `${JSON.stringify(line)}\n`).join(''), [cluster.names.state]);
+    await cluster.write(bulkLines(lines), [cluster.names.state]);
     await cluster.refresh(cluster.names.state);
   }
 }

@@ -1,11 +1,10 @@
 import { hash } from 'node:crypto';
+import type { Clause } from './clause.ts';
 import type { Mark } from './documents.ts';
 
 export const DEFAULT_PREFIX = 'ftl';
-/**
- * Version of the documents and mappings. A store with a newer version is rejected, and one with an older version is upgraded (prepare.ts).
- */
-export const SCHEMA_VERSION = 7;
+/** The format of the documents and mappings. A store with a newer format is rejected, and an older one is converted (migrations/). */
+export const SCHEMA_VERSION = 8;
 
 /**
  * Names of a store's indices. `records` and `traces` are aliases. Writes go to the newest index behind them (`ftl-records-000001`, …), and
@@ -60,7 +59,7 @@ export function nextBehind(alias: string, known: readonly string[]): string {
 }
 
 /** Returns a clause that limits a search by alias to some of the indices behind it. Their names may be too long for a URL. */
-export function within(indices: Iterable<string>): object {
+export function within(indices: Iterable<string>): Clause {
   return { terms: { _index: [...indices] } };
 }
 

@@ -48,7 +48,6 @@ async function highestNumber(cluster: Cluster): Promise<number> {
 async function documentsFrom(cluster: Cluster, first: number, count: number): Promise<readonly JournalDocument[]> {
   const ids = Array.from({ length: count }, (_, n) => String(first + n));
   const documents: JournalDocument[] = [];
-  // A store of an earlier release that was opened for reading has no journal.
   for (const document of await cluster.documents<JournalDocument>(cluster.names.journal, ids)) {
     if (document === undefined) {
       break;

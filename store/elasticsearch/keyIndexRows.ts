@@ -14,7 +14,8 @@ import { all, anyOf, not } from './clause.ts';
 import type { Cluster, SearchAnswer } from './cluster.ts';
 import { clauseOf, RUNTIME_FIELDS } from './conditionClauses.ts';
 import type { SummaryDocument } from './documents.ts';
-import { INDEXED, keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.ts';
+import { keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.ts';
+import { sortByNewerField, WITHOUT_KEY_USES } from './migrations/olderDocuments.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { gathering } from './searchTogether.ts';
@@ -43,10 +44,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
   return {
     async areKeysIndexed() {
       if (!COMPLETE.has(cluster)) {
-        const { hits } = await searchSummaries([not({ term: { keyUses: INDEXED } })], {
-          size: 1,
-          _source: false,
-        });
+        const { hits } = await searchSummaries([WITHOUT_KEY_USES], { size: 1, _source: false });
         if (hits.length === 0) {
           COMPLETE.add(cluster);
         }
@@ -60,7 +58,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
     keyUsers: async (key, role, { after, before, order, limit }) =>
       summaries([...usersOf(key, role), { range: { place: { gt: after, lt: before } } }], {
         size: limit,
-        sort: [{ place: order }],
+        sort: [sortByNewerField('place', order)],
       }),
 
     async countKeyUsers(key, role, limit) {
@@ -162,7 +160,8 @@ async function keyNames(
     ...(channel === undefined ? [] : [{ term: { channel } }]),
     ...(namespace === undefined ? [] : [{ term: { keyUses: namespaceTerm(namespace) } }]),
   ];
-  const last = { top_hits: { size: 1, sort: [{ place: 'desc' }], _source: ['summary.block', 'summary.startedAt'] } };
+  const sort = [sortByNewerField('place', 'desc')];
+  const last = { top_hits: { size: 1, sort, _source: ['summary.block', 'summary.startedAt'] } };
   const gt = Buffer.compare(Buffer.from(from), Buffer.from(start)) < 0 ? start : from;
   const composite = { size: limit, sources: [{ term: { terms: { field: 'keyUses' } } }], after: { term: gt } };
   const firstKeys = async (clause: object, aggs?: object) => {

@@ -32,7 +32,7 @@ export function nameOfTerm(term: string): KeyName {
   return nameIn(parts.slice(-3).join(SEPARATOR), parts.slice(0, -3).join(SEPARATOR));
 }
 
-/** Every summary has it, unless an earlier release wrote it. */
+/** Shows that the keys of a summary are indexed, even if it has none. */
 export const INDEXED = 'i';
 
 /** Only the records about the transaction's own position count, not those about a duplicate. */

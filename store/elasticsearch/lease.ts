@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { StoreError } from '../errors.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, versionOf, type WireHit } from './cluster.ts';
 import type { LeaseDocument } from './documents.ts';
 
 /** Time without progress after which the holder of the lease is considered dead. */
@@ -24,8 +25,7 @@ export class Lease<D extends LeaseDocument> {
   readonly #id: string;
   readonly me = randomUUID();
   #document: D | null = null;
-  #seqNo = -1;
-  #primaryTerm = -1;
+  #version = versionOf({});
   /** Time since which this process has seen the document unchanged. */
   #since = 0;
   /** A renewal and the holder's own change must not overtake each other. */
@@ -79,21 +79,13 @@ export class Lease<D extends LeaseDocument> {
   }
 
   async #read(): Promise<boolean> {
-    const { names } = this.#cluster;
-    const { body } = await this.#cluster.send<{
-      readonly found?: boolean;
-      readonly _source?: D;
-      readonly _seq_no?: number;
-      readonly _primary_term?: number;
-    }>({ method: 'GET', path: `/${names.state}/_doc/${this.#id}`, accept: [404] });
-    const { _source: document = null, _seq_no: seqNo = -1, _primary_term: primaryTerm = -1 } = body;
-    const isSame = seqNo === this.#seqNo && primaryTerm === this.#primaryTerm;
+    const { document, version } = await this.#cluster.stateDocument<D>(this.#id);
+    const isSame = isDeepStrictEqual(version, this.#version);
     if (!isSame) {
       this.#since = performance.now();
     }
     this.#document = document;
-    this.#seqNo = seqNo;
-    this.#primaryTerm = primaryTerm;
+    this.#version = version;
     return isSame;
   }
 
@@ -167,10 +159,10 @@ export class Lease<D extends LeaseDocument> {
     }
     const { names } = this.#cluster;
     const next: D = { ...this.document, ...change, turn: this.document.turn + 1 };
-    const { status, body } = await this.#cluster.send<{ readonly _seq_no?: number; readonly _primary_term?: number }>({
+    const { status, body } = await this.#cluster.send<WireHit>({
       method: 'PUT',
       path: `/${names.state}/_doc/${this.#id}`,
-      query: { if_seq_no: this.#seqNo, if_primary_term: this.#primaryTerm },
+      query: this.#version,
       body: next,
       accept: [409],
     });
@@ -179,10 +171,8 @@ export class Lease<D extends LeaseDocument> {
       // The response to an earlier attempt of this very request may have been lost.
       return this.isMine && this.document.turn === next.turn;
     }
-    const { _seq_no: seqNo = -1, _primary_term: primaryTerm = -1 } = body;
     this.#document = next;
-    this.#seqNo = seqNo;
-    this.#primaryTerm = primaryTerm;
+    this.#version = versionOf(body);
     this.#since = performance.now();
     return true;
   }

@@ -43,7 +43,7 @@ export const edgeOfCall = (call: string): EdgeDocument => ({
   failed: call.startsWith('-'),
 });
 
-/** The transaction's own edges, from a summary of any format. */
+/** Decodes the transaction's own edges from the three fields of its summary. */
 export function edgesOf({ calls = [], callUs = [], edges = [] }: OwnEdges): EdgeDocument[] {
   const own = calls.map(edgeOfCall);
   for (const value of callUs) {

@@ -1,8 +1,9 @@
 import { isChannelPoll } from '#trace/record/channelPoll.ts';
-import { markUnchecked, type StoredRecord, type TraceRecord } from '#trace/record/record.ts';
+import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { normalId } from '../core/normalId.ts';
 import type { Hit } from './cluster.ts';
 import type { RecordDocument, WrappedRecord } from './documents.ts';
+import { markIfRewritten } from './migrations/olderPipelines.ts';
 
 /** Whether searches would miss the record if it were stored unchanged. Elasticsearch replaces unpaired surrogates with question marks. */
 export function needsWrapping({ ftl, 'service.node.name': node = '' }: TraceRecord): boolean {
@@ -47,27 +48,5 @@ export function unwrap(hit: Pick<Hit, 'id' | 'source'>): StoredRecord {
   const document = hit.source as RecordDocument;
   const { ftl_record: text } = document as WrappedRecord;
   const record = text === undefined ? (document as TraceRecord) : (JSON.parse(text) as TraceRecord);
-  return { id: hit.id, record: wasRewritten(record) ? markUnchecked(record, 'rewritten') : record };
-}
-
-/** Only of records that a node wrote is the order of fields known. */
-const NODE_HASH = /^[0-9a-f]{64}$/;
-/** Fields that both the nodes and the schema have in this order. */
-const OUTER_ORDER = ['log.logger', 'ecs.version', 'service.type', 'service.node.name', 'ftl'];
-
-/**
- * Recognises the records that Logstash pipelines of earlier releases wrote without checking their chain. They have no mark, but
- * Logstash keeps the fields of an event in a hash table, and a collector keeps these in the order of the node.
- */
-function wasRewritten(record: TraceRecord): boolean {
-  if (!NODE_HASH.test(record.ftl.chain ?? '') || record.ftl.unchecked !== undefined) {
-    return false;
-  }
-  const names = Object.keys(record.ftl);
-  if (names[0] !== 'version' || names[names.indexOf('chain') - 1] !== 'seq') {
-    return true;
-  }
-  const outer = Object.keys(record);
-  const places = OUTER_ORDER.map((name) => outer.indexOf(name)).filter((place) => place >= 0);
-  return places.some((place, n) => place < (places[n - 1] ?? 0));
+  return { id: hit.id, record: markIfRewritten(record) };
 }

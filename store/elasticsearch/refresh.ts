@@ -7,10 +7,9 @@ import { waitingOf } from './backlog.ts';
 import { Batch } from './batch.ts';
 import type { FollowerDocument } from './documents.ts';
 import { headsOf } from './feed.ts';
-import { FOLLOWER_ID, SCHEMA_VERSION } from './indices.ts';
+import { FOLLOWER_ID } from './indices.ts';
 import { Lease } from './lease.ts';
 import type { Parts } from './parts.ts';
-import { prepare } from './prepare.ts';
 import { type Rollover, rollOver } from './rollover.ts';
 import { readShares, SHARE, shareIds, ShareWorker } from './shares.ts';
 import type { Summarised } from './summaries.ts';
@@ -215,11 +214,6 @@ export class Refresher {
     if (remaining === 0 || call.isFull(!lease.isFree)) {
       return { remaining, ...(dueInMs !== undefined && { dueInMs }) };
     }
-    // The upgrade at the start was refused, and the indices lack fields of today's summaries.
-    if (lease.document.schemaVersion < SCHEMA_VERSION) {
-      await prepare(this.#parts.cluster, { mustExist: true, readOnly: false, mustUpgrade: true });
-      await lease.look();
-    }
     const { refreshed } = call;
     const { turn } = lease.document;
     const help = async () => call.add(await this.#help(call.room));
@@ -255,7 +249,7 @@ export class Refresher {
   /** Works on shares of another leader. It takes them from the start, so this process begins anywhere. */
   async #help(limit: number): Promise<Summarised[]> {
     const { offer, holder } = this.#lease.document;
-    // A leader of an earlier release keeps the field as it has found it.
+    // The offer may be left over from a previous leader.
     if (limit < SHARE || offer?.by !== holder) {
       return [];
     }

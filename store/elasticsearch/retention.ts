@@ -2,8 +2,8 @@ import { REPORT_VALIDITY_US } from '#trace/record/nodeEvents.ts';
 import { effectsOfChange } from '../core/factEffects.ts';
 import { recordsIn } from '../core/occurrences.ts';
 import { needsFull, needsShortened, retentionTime } from '../core/retention.ts';
-import { readFollower } from './changes.ts';
-import type { Cluster, Hit } from './cluster.ts';
+import { anyOf } from './clause.ts';
+import { bulkLines, type Cluster, type Hit } from './cluster.ts';
 import {
   aboutBlocks,
   type Expiring,
@@ -16,9 +16,11 @@ import {
   summariesOf,
   summaryPages,
 } from './expiry.ts';
+import { readFollower } from './follower.ts';
 import { blockId } from './indices.ts';
 import { readWorld } from './evidence.ts';
 import { writeMarks } from './marks.ts';
+import { SEALS_AMONG_FACTS } from './migrations/olderPipelines.ts';
 import type { Parts } from './parts.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 import type { Refresher } from './refresh.ts';
@@ -64,7 +66,7 @@ export async function dropBefore(
     await dropper.dropTraces();
     await dropper.dropRest();
     const world = await readWorld(parts);
-    await dropper.dropTold();
+    await dropper.dropReports();
     if (dropper.records === 0 && dropper.traces === 0) {
       return NOTHING;
     }
@@ -87,7 +89,7 @@ class Dropper {
   readonly #before: number;
   /** Lengths of the existing shortened IDs. */
   readonly lengths: readonly number[];
-  #lines: string[] = [];
+  readonly #toDelete: Pick<Hit, 'index' | 'id'>[] = [];
   records = 0;
   traces = 0;
 
@@ -137,10 +139,10 @@ class Dropper {
     await this.#flush();
   }
 
-  /** Deletes the problems that nodes reported, and the seals that an earlier release stored with the facts. All other facts are kept. */
-  async dropTold(): Promise<void> {
-    const told = { terms: { 'ftl.point': ['node.event', 'container.event', 'consensus.misbehaviour', 'seal'] } };
-    const query = { bool: { filter: [olderThan(this.#before), told] } };
+  /** Deletes the problems that nodes reported. All other facts are kept. */
+  async dropReports(): Promise<void> {
+    const reports = { terms: { 'ftl.point': ['node.event', 'container.event', 'consensus.misbehaviour'] } };
+    const query = { bool: { filter: [olderThan(this.#before), anyOf([reports, SEALS_AMONG_FACTS])] } };
     for (const hit of await this.#cluster.all(this.#cluster.names.network, { _source: false, query })) {
       this.#drop(hit);
     }
@@ -196,36 +198,25 @@ class Dropper {
   }
 
   #drop({ index, id }: Pick<Hit, 'index' | 'id'>): void {
-    this.#lines.push(JSON.stringify({ delete: { _index: index, _id: id } }));
+    this.#toDelete.push({ index, id });
   }
 
   #dropBlock(channel: string, number: number): void {
-    const { blocks } = this.#cluster.names;
-    this.#lines.push(JSON.stringify({ delete: { _index: blocks, _id: blockId(channel, number) } }));
+    this.#drop({ index: this.#cluster.names.blocks, id: blockId(channel, number) });
   }
-  async #flush(): Promise<void> {
-    const { names } = this.#cluster;
-    for (let at = 0; at < this.#lines.length; at += ACTIONS) {
-      const lines = this.#lines.slice(at, at + ACTIONS);
-      this.records += await deleteDocuments(this.#cluster, lines, names.blocks);
-    }
-    this.#lines = [];
-  }
-}
 
-/** Returns the number of deleted records. Documents in `blocks` are not counted. */
-async function deleteDocuments(cluster: Cluster, lines: readonly string[], blocks: string): Promise<number> {
-  const items = await cluster.bulk(`${lines.join('\n')}\n`, blocks);
-  let records = 0;
-  for (const [n, item] of items.entries()) {
-    const { status } = item;
-    // Another process may have deleted the document at the same time.
-    if (status >= 300 && status !== 404) {
-      throw cluster.errorOf(item);
-    }
-    if (status < 300 && lines[n]?.includes(`"_index":"${blocks}"`) === false) {
-      records++;
+  /** Deletes the collected documents, and counts the records among them. Another process may have deleted some at the same time. */
+  async #flush(): Promise<void> {
+    const { blocks } = this.#cluster.names;
+    while (this.#toDelete.length > 0) {
+      const some = this.#toDelete.splice(0, ACTIONS);
+      const lines = some.map(({ index, id }) => ({ delete: { _index: index, _id: id } }));
+      const items = await this.#cluster.bulk(bulkLines(lines), blocks);
+      const failed = items.find(({ status }) => status >= 300 && status !== 404);
+      if (failed !== undefined) {
+        throw this.#cluster.errorOf(failed);
+      }
+      this.records += items.filter(({ status }, n) => status < 300 && some[n]?.index !== blocks).length;
     }
   }
-  return records;
 }

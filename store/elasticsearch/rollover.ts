@@ -1,4 +1,4 @@
-import type { Cluster } from './cluster.ts';
+import { bulkLines, type Cluster } from './cluster.ts';
 import { indexOf, inRange, searchShard } from './feed.ts';
 import { within } from './indices.ts';
 import type { Range } from './unread.ts';
@@ -59,6 +59,6 @@ export async function dropDoubles(
   }
   const query = { bool: { filter: [within(earlier), { ids: { values: hits.map(({ id }) => id) } }] } };
   const doubles = await cluster.all(cluster.names.records, { query, _source: false });
-  const lines = doubles.map(({ id }) => `${JSON.stringify({ delete: { _index: index, _id: id } })}\n`);
-  await cluster.write(lines.join(''), [cluster.names.records]);
+  const lines = doubles.map(({ id }) => ({ delete: { _index: index, _id: id } }));
+  await cluster.write(bulkLines(lines), [cluster.names.records]);
 }

@@ -10,6 +10,7 @@ import { heightSearch, heightsOf, loadEvidence, readMarkOf, readMarkSearch } fro
 import { channelTotals, readWatermarks } from './networkRows.ts';
 import { joinedCalls } from './joinedCalls.ts';
 import { keyIndexRows } from './keyIndexRows.ts';
+import { sortByNewerField } from './migrations/olderDocuments.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { idsBeginningWith, loadRows } from './rowLoader.ts';
@@ -147,7 +148,7 @@ export function blockRows(cluster: Cluster): BlockRows {
     async firstBlockSince(channel, time) {
       const [first] = await search(channel, [{ range: { time: { gte: time } } }], {
         size: 1,
-        sort: ['time', 'number'],
+        sort: [sortByNewerField('time', 'asc'), 'number'],
       });
       return first?.number ?? null;
     },

@@ -1,5 +1,5 @@
 import { type BatchRecords, NO_RECORDS } from './batchRecords.ts';
-import type { Cluster } from './cluster.ts';
+import { bulkLines, type Cluster } from './cluster.ts';
 import type { Offer, Outcome, ShareDocument, ShareTask } from './documents.ts';
 import { Lease } from './lease.ts';
 import type { Parts } from './parts.ts';
@@ -20,11 +20,11 @@ export function shareIds({ by, turn, count }: Offer): string[] {
 }
 
 export async function writeShares(cluster: Cluster, tasks: ReadonlyMap<string, ShareTask>): Promise<void> {
-  const lines = [...tasks].map(([id, task]) => {
-    const document: ShareDocument = { kind: 'share', turn: 1, holder: null, unclean: false, task };
-    return `${JSON.stringify({ create: { _id: id } })}\n${JSON.stringify(document)}\n`;
-  });
-  await cluster.write(lines.join(''), [cluster.names.state]);
+  const lines = [...tasks].flatMap(([id, task]) => [
+    { create: { _id: id } },
+    { kind: 'share', turn: 1, holder: null, unclean: false, task } satisfies ShareDocument,
+  ]);
+  await cluster.write(bulkLines(lines), [cluster.names.state]);
 }
 
 /** Returns those that exist. */
@@ -43,7 +43,7 @@ export async function readShares(cluster: Cluster, ids: readonly string[]): Prom
 
 /** A process that works on one of them loses its lease. */
 export async function deleteShares(cluster: Cluster, ids: readonly string[]): Promise<void> {
-  await cluster.write(ids.map((id) => `${JSON.stringify({ delete: { _id: id } })}\n`).join(''), [cluster.names.state]);
+  await cluster.write(bulkLines(ids.map((id) => ({ delete: { _id: id } }))), [cluster.names.state]);
 }
 
 /** Works on shares, for the leader of their batch and for every other process alike. */

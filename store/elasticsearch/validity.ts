@@ -1,7 +1,7 @@
-import { stateByCode, type TxState } from '#trace/states.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { SummaryDocument } from './documents.ts';
+import { storedState } from './migrations/olderDocuments.ts';
 
 /** Returns a clause that selects the document of each trace that is valid at a given time (microseconds). */
 export function holdsAt(now: number): { readonly bool: object } {
@@ -22,28 +22,6 @@ export function toSummary(
   now: number,
 ): TraceSummary {
   const time = until ?? settles ?? 0;
-  // Version 1 of the documents has no state.
-  const { state = stateByCode(summary.code) } = summary as Partial<TraceSummary> & Pick<TraceSummary, 'code'>;
+  const state = storedState(summary.state, summary.code);
   return { ...summary, state, settlesAt: time > now ? formatTime(time) : null };
 }
-
-/**
- * Returns a clause that selects traces in one of the states. Documents of version 1 have no state, so their code determines it
- * (`stateByCode`).
- */
-export function inStates(states: readonly TxState[]): { readonly bool: object } {
-  const should: object[] = [{ terms: { state: states } }];
-  const byCode = (query: object) => should.push({ bool: { filter: [query], ...UNTOLD } });
-  if (states.includes('valid')) {
-    byCode({ term: { code: 'VALID' } });
-  }
-  if (states.includes('unknown')) {
-    byCode({ term: { code: 'NONE' } });
-  }
-  if (states.includes('invalid')) {
-    byCode({ bool: { must_not: [{ terms: { code: ['VALID', 'NONE'] } }] } });
-  }
-  return { bool: { should } };
-}
-
-const UNTOLD = { must_not: [{ exists: { field: 'state' } }] };

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { normalId } from '../core/normalId.ts';
 import { LATEST_TIME } from '#base/timestamps.ts';
-import type { Cluster } from './cluster.ts';
+import { bulkLines, type Cluster } from './cluster.ts';
 import type { StateDocument } from './documents.ts';
 import { blockId, stateId } from './indices.ts';
 import { kindOf } from '../core/recordKind.ts';
@@ -51,7 +51,7 @@ export class Watermarks {
   /** Returns whether there was anything to write. */
   async write(cluster: Cluster, written?: LRUCache<string, number>): Promise<boolean> {
     const { blocks, state } = cluster.names;
-    const lines: string[] = [];
+    const lines: object[] = [];
     const versions = new Map<string, number>();
     const put = (document: StateDocument, key: readonly string[], version?: number) => {
       const id = stateId(document.kind, ...key);
@@ -61,10 +61,8 @@ export class Watermarks {
       versions.set(id, version ?? 0);
       const action = { _index: state, _id: id };
       lines.push(
-        JSON.stringify(
-          version === undefined ? { create: action } : { index: { ...action, version, version_type: 'external' } },
-        ),
-        JSON.stringify(document),
+        version === undefined ? { create: action } : { index: { ...action, version, version_type: 'external' } },
+        document,
       );
     };
     for (const channel of this.#channels) {
@@ -72,10 +70,7 @@ export class Watermarks {
     }
     for (const [channel, numbers] of this.#blocks) {
       for (const number of numbers) {
-        lines.push(
-          JSON.stringify({ create: { _index: blocks, _id: blockId(channel, number) } }),
-          JSON.stringify({ channel, number, revision: 0 }),
-        );
+        lines.push({ create: { _index: blocks, _id: blockId(channel, number) } }, { channel, number, revision: 0 });
       }
     }
     for (const { channel, node, block } of this.#batch.heights) {
@@ -88,7 +83,7 @@ export class Watermarks {
         put({ kind: 'type', node, type }, [node, type]);
       }
     }
-    await cluster.write(lines.map((line) => `${line}\n`).join(''), [state, blocks]);
+    await cluster.write(bulkLines(lines), [state, blocks]);
     versions.forEach((version, id) => written?.set(id, version));
     return lines.length > 0;
   }

@@ -1,5 +1,6 @@
 import { bisect } from '#base/bisect.ts';
-import type { Cluster } from './cluster.ts';
+import { all, type Clause } from './clause.ts';
+import { bulkLines, type Cluster } from './cluster.ts';
 import { aboutBlocks, type Expiring, olderThan, splitByLife, summaryPages } from './expiry.ts';
 import { within } from './indices.ts';
 import { TX_POINTS } from '../core/recordKind.ts';
@@ -82,10 +83,8 @@ export async function dropWholeIndices(
     const { living } = await splitByLife(cluster, page, before);
     for (const query of evidenceQueries(living, prefixLengths)) {
       const hits = await cluster.all<object>(records, { query: all(within(whole), query) });
-      const lines = hits.map(
-        ({ id, source }) => `${JSON.stringify({ create: { _id: id } })}\n${JSON.stringify(source)}\n`,
-      );
-      const items = await cluster.write(lines.join(''), [cluster.names.records]);
+      const lines = hits.flatMap(({ id, source }) => [{ create: { _id: id } }, source]);
+      const items = await cluster.write(bulkLines(lines), [cluster.names.records]);
       carried += items.filter(({ status }) => status < 300).length;
     }
   }
@@ -126,12 +125,12 @@ async function deleteIndices(cluster: Cluster, indices: readonly string[]): Prom
   }
 }
 
-function evidenceQueries(living: readonly Expiring[], prefixLengths: readonly number[]): object[] {
+function evidenceQueries(living: readonly Expiring[], prefixLengths: readonly number[]): Clause[] {
   if (living.length === 0) {
     return [];
   }
   const ids = [...new Set(living.map(({ txId }) => txId))];
-  const queries: object[] = [all({ terms: { 'ftl.tx_id': ids } }, { terms: { 'ftl.point': TX_POINTS } })];
+  const queries = [all({ terms: { 'ftl.tx_id': ids } }, { terms: { 'ftl.point': TX_POINTS } })];
   if (prefixLengths.length > 0) {
     queries.push(all({ terms: { 'ftl.tx_id_prefix': beginningsOf(living, prefixLengths) } }));
   }
@@ -143,10 +142,6 @@ function evidenceQueries(living: readonly Expiring[], prefixLengths: readonly nu
     queries.push(all(...aboutBlocks(channel, numbers)));
   }
   return queries;
-}
-
-function all(...filter: readonly object[]): object {
-  return { bool: { filter } };
 }
 
 async function indicesBehind(

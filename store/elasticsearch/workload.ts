@@ -1,7 +1,7 @@
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { Appended } from './appended.ts';
 import { BatchRecords } from './batchRecords.ts';
-import { type Hit, PAGE } from './cluster.ts';
+import { bulkLines, type Hit, PAGE } from './cluster.ts';
 import {
   type AppliedDocument,
   type BlockDocument,
@@ -181,24 +181,19 @@ export class Workload {
     const { cluster } = this.#parts;
     const { state } = cluster.names;
     this.#parts.appended.retain(this.unread);
-    const lines: string[] = [];
+    const lines: object[] = [];
     for (const { id, seqNo, primaryTerm } of this.#stored ?? []) {
       // A mark that was written again in the meantime is kept.
       const target = { _index: state, _id: id, if_seq_no: seqNo, if_primary_term: primaryTerm };
       const rest = this.#unfinished.get(id);
-      lines.push(...(rest ? [{ index: target }, rest] : [{ delete: target }]).map((line) => JSON.stringify(line)));
+      lines.push(...(rest ? [{ index: target }, rest] : [{ delete: target }]));
     }
     for (const document of this.#applied) {
       const id = stateId('applied', document.channel, document.node);
       const version = document.block + 1;
-      lines.push(
-        JSON.stringify({ index: { _index: state, _id: id, version, version_type: 'external' } }),
-        JSON.stringify(document),
-      );
+      lines.push({ index: { _index: state, _id: id, version, version_type: 'external' } }, document);
     }
-    if (lines.length > 0) {
-      await cluster.write(`${lines.join('\n')}\n`, [state]);
-    }
+    await cluster.write(bulkLines(lines), [state]);
   }
 
   async #readMarks(): Promise<void> {
@@ -440,13 +435,10 @@ export class Workload {
     const { cluster } = this.#parts;
     const { names } = cluster;
     const full = await cluster.all(names.records, { query: { terms: { 'ftl.point': [...points] } } });
-    const made = full.map(
-      ({ id, source }) =>
-        `${JSON.stringify({ create: { _index: names.network, _id: id } })}\n${JSON.stringify(source)}\n`,
-    );
-    await cluster.write(made.join(''), [names.network]);
-    const gone = full.map(({ index, id }) => `${JSON.stringify({ delete: { _index: index, _id: id } })}\n`);
-    await cluster.write(gone.join(''), [names.records]);
+    const copies = full.flatMap(({ id, source }) => [{ create: { _index: names.network, _id: id } }, source]);
+    await cluster.write(bulkLines(copies), [names.network]);
+    const deletions = full.map(({ index, id }) => ({ delete: { _index: index, _id: id } }));
+    await cluster.write(bulkLines(deletions), [names.records]);
     await cluster.show(names.network);
   }
 
@@ -478,10 +470,9 @@ export function blockLines(
   blocks: readonly BlockDocument[],
   step: { readonly turn: number; readonly revision: () => number },
 ): string {
-  return blocks
-    .map(({ channel, number, time }) => {
-      const action = { _index: index, _id: blockId(channel, number), version: step.turn, version_type: 'external_gte' };
-      return `${JSON.stringify({ index: action })}\n${JSON.stringify({ channel, number, time, revision: step.revision() })}\n`;
-    })
-    .join('');
+  const lines = blocks.flatMap(({ channel, number, time }) => [
+    { index: { _index: index, _id: blockId(channel, number), version: step.turn, version_type: 'external_gte' } },
+    { channel, number, time, revision: step.revision() },
+  ]);
+  return bulkLines(lines);
 }

@@ -1,10 +1,11 @@
 import type { Position } from '../core/conflictQuestion.ts';
 import { placeOf } from '../core/keyUses.ts';
 import type { KeyRows, KeyWrite } from '../core/rows.ts';
-import { anyOf, not } from './clause.ts';
+import { anyOf } from './clause.ts';
 import type { Cluster } from './cluster.ts';
 import type { SummaryDocument } from './documents.ts';
-import { INDEXED, namespaceTerm } from './keyTerms.ts';
+import { namespaceTerm } from './keyTerms.ts';
+import { sortByNewerField, WITHOUT_KEY_USES } from './migrations/olderDocuments.ts';
 import type { SearchTogether } from './searchTogether.ts';
 
 type Writer = Pick<SummaryDocument, 'txId' | 'written' | 'removed' | 'summary'>;
@@ -27,7 +28,7 @@ export function keyRows(cluster: Cluster, together: SearchTogether): KeyRows {
           must_not: [{ exists: { field: 'until' } }],
         },
       },
-      sort: [{ place: 'desc' }],
+      sort: [sortByNewerField('place', 'desc')],
     };
     const [answer] = await together([{ index: cluster.names.traces, body }]);
     return answer!.hits.flatMap(({ source }) => writesOf(source as Writer, namespace));
@@ -39,7 +40,7 @@ export function keyRows(cluster: Cluster, together: SearchTogether): KeyRows {
     },
     async writesSince(channel, namespace, { firstBlock, before, limit }) {
       // A prefix of `written` would read all keys of the namespace.
-      const mayWrite = anyOf([{ term: { keyUses: namespaceTerm(namespace) } }, not({ term: { keyUses: INDEXED } })]);
+      const mayWrite = anyOf([{ term: { keyUses: namespaceTerm(namespace) } }, WITHOUT_KEY_USES]);
       const filter = [mayWrite, { range: { block: { gte: firstBlock } } }];
       return writes(channel, namespace, filter, before, limit);
     },

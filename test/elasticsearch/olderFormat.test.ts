@@ -57,7 +57,7 @@ interface Mapped {
   readonly mappings: { readonly properties: Record<string, object> };
 }
 
-/** Makes of the summaries and of the follower document what a program of an older format would have left. */
+/** Rewrites the summaries and the follower document as a release with an older format would have written them. */
 async function makeOlder(prefix: string, format: number): Promise<void> {
   const index = `${prefix}-traces-000001`;
   const { hits } = await askCluster<Found>('GET', `${index}/_search?size=1000`);
@@ -81,8 +81,11 @@ async function makeOlder(prefix: string, format: number): Promise<void> {
     mappings: { dynamic: false, properties: { ...properties, words: { type: 'keyword' }, settles: { type: 'long' } } },
   });
   await askCluster('POST', `${index}/_bulk?refresh=true`, lines);
-  const { _source: follower } = await askCluster<{ readonly _source: object }>('GET', `${prefix}-state/_doc/follower`);
-  await askCluster('PUT', `${prefix}-state/_doc/follower`, { ...follower, schemaVersion: format });
+  await setFormat(prefix, format);
+}
+
+async function setFormat(prefix: string, schemaVersion: number): Promise<void> {
+  await askCluster('POST', `${prefix}-state/_update/follower`, { doc: { schemaVersion } });
 }
 
 it('reads a format 1 store immediately, and rebuilds its summaries without an import', async () => {
@@ -195,7 +198,7 @@ it('reads blocked indices without read bases, and corrects their outdated summar
   }
 });
 
-it('corrects once only the summaries that got a log line of another month', async () => {
+it('corrects a format 6 summary that includes a log line of another month, and does so only once', async () => {
   const place = newPlace();
   const before = await place.open();
   const ms = 60 * 86_400_000;
@@ -204,7 +207,7 @@ it('corrects once only the summaries that got a log line of another month', asyn
   await refreshAll(before);
   const expected = await before.traces({});
   await before.close();
-  // As an earlier release has left them: the line is part of the transaction, and has no trace.
+  // In format 6, the line is part of the transaction, and has no trace of its own.
   const traces = `${place.prefix}-traces`;
   const { hits } = await askCluster<Found>('GET', `${traces}/_search?version=true`);
   for (const { _id: id, _source: source, _version: version } of hits.hits) {
@@ -215,12 +218,28 @@ it('corrects once only the summaries that got a log line of another month', asyn
       await askCluster('DELETE', path);
     }
   }
-  for (const refreshed of [1, 0]) {
+  await setFormat(place.prefix, 6);
+  for (const refreshed of [2, 0]) {
     const store = await place.open();
     expect(await store.refresh()).toMatchObject({ refreshed, remaining: 0 });
     expect(await store.traces({})).toEqual(expected);
     await store.close();
   }
+});
+
+it.each([
+  ['keeps the summaries of a format 7 store that needs no repair', false],
+  ['rebuilds the summaries of a format 7 store if they lack the field `dependence`', true],
+])('%s', async (_, lacksDependence) => {
+  const place = newPlace();
+  const before = await place.open();
+  await before.append(exampleRecords());
+  const expected = await readEverything(before);
+  await before.close();
+  await (lacksDependence ? makeOlder : setFormat)(place.prefix, 7);
+  const store = await place.open();
+  expect((await store.refresh()).refreshed > 0).toBe(lacksDependence);
+  expect(await readEverything(store)).toEqual(expected);
 });
 
 it('adds a journal to a store that lacks one, without rebuilding its summaries', async () => {

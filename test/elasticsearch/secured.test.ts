@@ -169,6 +169,7 @@ test.for(['reader', 'observer'])(
     await writer.run((client) => client.transport.request({ method: 'PUT', path: `/${traces}-000001`, body }));
     await older.append([...listed(1, -5), endorsed], mark(1, true));
     await refreshAll(older);
+    await writer.run((client) => client.update({ index: state, id: 'follower', doc: { schemaVersion: 7 } }));
     const first = await list();
     expect(first, first.stderr).toMatchObject(found);
     // Without the privilege `monitor`, FTL cannot tell whether anything is due.

@@ -10,7 +10,7 @@ interface Found {
   };
 }
 
-/** Gives the summaries the IDs that 8ee7e662 wrote. */
+/** Gives the store the format and the node IDs that 8ee7e662 wrote. */
 async function mergePeers(prefix: string): Promise<void> {
   const index = `${prefix}-traces-000001`;
   const { hits } = await askCluster<Found>('GET', `${index}/_search?size=1000&version=true`);
@@ -19,9 +19,10 @@ async function mergePeers(prefix: string): Promise<void> {
     { ...JSON.parse(JSON.stringify(source).replaceAll(/\/peer\d\.org\d\.example\.com/g, '/peer')), digest: 'older' },
   ]);
   await askCluster('POST', `${index}/_bulk?refresh=true`, lines);
+  await askCluster('POST', `${prefix}-state/_update/follower`, { doc: { schemaVersion: 7 } });
 }
 
-it('repairs the summaries in which an earlier release took peers with one common name for one, once', async () => {
+it('separates the peers with a shared common name in format 7 summaries, and does so only once', async () => {
   const place = newPlace();
   const before = await place.open();
   await importSharedNames(before, 'blocks');

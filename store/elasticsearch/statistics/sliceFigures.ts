@@ -1,8 +1,9 @@
-import { stateByCode, type TxState } from '#trace/states.ts';
+import type { TxState } from '#trace/states.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
 import { DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
 import { bucketAt } from '../../core/statistics/slices.ts';
 import { originKey, TraceCounts } from '../../core/statistics/traceCounts.ts';
+import { storedState } from '../migrations/olderDocuments.ts';
 import { edgeOfCall, edgesOf, type OwnEdges } from '../ownEdges.ts';
 import type { BlockEdgeReader } from './blockEdgeReader.ts';
 import { has, known, type TraceSet } from './traceSet.ts';
@@ -18,8 +19,7 @@ export function outcomeOf([stored, state]: readonly [...Outcome, ...unknown[]]):
   state: TxState;
 } {
   const code = stored === 'NONE' ? null : stored;
-  // Version 1 of the documents has no state.
-  return { code, state: state ?? stateByCode(code) };
+  return { code, state: storedState(state, code) };
 }
 
 export async function kindsOf(traces: TraceSet, bucketUs: number): Promise<TraceCounts> {

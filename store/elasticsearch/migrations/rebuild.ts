@@ -1,0 +1,27 @@
+import type { Cluster } from '../cluster.ts';
+import type { MarkDocument } from '../documents.ts';
+import { markId } from '../indices.ts';
+import { writeMarks } from '../marks.ts';
+
+/** The data that a step wants computed again. `everything` reads all records again, which also rewrites the documents of blocks. */
+export type Outdated = 'nothing' | 'summaries' | 'everything';
+
+const ALL = { what: 'all' } as const;
+
+/** Makes refresh recompute all summaries, from the highest block down. Each batch takes only some, so new records do not wait. */
+export async function startRebuild(cluster: Cluster): Promise<void> {
+  await writeMarks(cluster, [ALL], { isGradual: true });
+}
+
+/** Estimates how many summaries still wait for the rebuild. `until` is the start of the newest one, in milliseconds. */
+export async function restOfRebuild(cluster: Cluster): Promise<{ readonly count: number; readonly until: number }> {
+  const [mark] = await cluster.documents<MarkDocument>(cluster.names.state, [markId(ALL)]);
+  if (mark?.gradual === undefined) {
+    return { count: 0, until: -Infinity };
+  }
+  const [block = Number.MAX_SAFE_INTEGER] = mark.gradual.after ?? [];
+  const query = { range: { block: { lte: block } } };
+  const body = { size: 1, track_total_hits: true, stored_fields: '_none_', query, sort: [{ started: 'desc' }] };
+  const { total, hits } = await cluster.search(cluster.names.traces, body);
+  return { count: total, until: Number(hits[0]?.sort?.[0] ?? -Infinity) / 1000 };
+}
