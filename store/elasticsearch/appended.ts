@@ -2,7 +2,7 @@ import type { Hit } from './cluster.ts';
 import { indexOf } from './feed.ts';
 import type { Range, Unread } from './unread.ts';
 
-/** Characters of JSON. This is more than a backfill lets wait. */
+/** In characters of JSON. A backfill pauses before this many records wait for their summaries. */
 const MAX_LENGTH = 12 << 20;
 
 export interface AppendedDocument extends Pick<Hit, 'index' | 'id'> {
@@ -21,13 +21,13 @@ export class Appended {
       return;
     }
     this.#appends.push({ documents, length: documents.reduce((sum, { json }) => sum + json.length, 0) });
-    // Refresh begins with the newest.
+    // The oldest appends are dropped, because refresh begins with the newest records.
     for (let length = this.#appends.reduce((sum, one) => sum + one.length, 0); length > MAX_LENGTH; ) {
       length -= this.#appends.shift()!.length;
     }
   }
 
-  /** Without later appends. */
+  /** Returns a copy that later appends do not change. */
   snapshot(): Appended {
     const copy = new Appended();
     copy.#appends = [...this.#appends];
@@ -35,8 +35,8 @@ export class Appended {
   }
 
   /**
-   * Ascending; null unless it has all of the range.
-   * @param shard the only one of its index, because the response to a write does not name the shard
+   * Returns the documents in a range of sequence numbers in ascending order, or null if any of them is not in memory.
+   * @param shard must be the only shard of its index, because the response to a write does not name the shard
    */
   within(shard: string, [after, last]: Range): AppendedDocument[] | null {
     const name = indexOf(shard);

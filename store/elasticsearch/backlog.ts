@@ -12,11 +12,11 @@ import { readPresent, type UnreadByAge, unreadByAge } from './past.ts';
 import { type Positions, Unread } from './unread.ts';
 
 const MAX_SAMPLES = 1000;
-/** A backfill asks for the count many times a second, and it falls only at the end of a batch. */
+/** The count is cached, because a backfill asks for it many times a second, and it falls only at the end of a batch. */
 const COUNT_VALID_MS = 400;
 
 export interface Waiting {
-  /** Number of unread records, or else of marks, or else of expired and outdated summaries. It is 0 only if nothing waits. */
+  /** The number of unread records. If all are read, the number of marks and of expired and outdated summaries. 0 if nothing waits. */
   readonly count: number;
   readonly heads: Positions;
   /** Milliseconds until the next summary changes without new records. Absent if none will, or if something else waits. */
@@ -104,7 +104,7 @@ export class BacklogReader {
     };
   }
 
-  /** By shard. Empty if all records are known to be of the present. */
+  /** Divides the unread records of each shard into recent and old ones. The result is empty if all are known to be recent. */
   async #agesOf(unread: Unread, heads: Positions): Promise<ReadonlyMap<string, UnreadByAge>> {
     const { cluster, appended } = this.#parts;
     const { network, records } = cluster.names;

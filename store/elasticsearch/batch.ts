@@ -28,15 +28,17 @@ const PUBLISH_EVERY_MS = 3000;
 interface OpenShare {
   readonly task: ShareTask;
   isFree: boolean;
-  /** The turn of its lease, and since when the leader has seen it (`performance.now`). */
+  /** The turn of the share's lease, and the time at which the leader first saw that turn (`performance.now`). */
   turn: number;
   since: number;
 }
 
 /**
- * The records and marks that the holder of the follower's lease, the leader, has summarised before it moves the positions. If there are more
- * IDs than it takes at once, it offers them to all processes in shares. A share has the turn of the offer as its version, and its own range
- * of revisions. The next batch begins only when all summaries of this one are visible, so it compares its results with the latest state.
+ * The records and marks that are summarised before the positions advance. The leader is the process with the follower's lease. If a batch
+ * has more IDs than one step takes, the leader offers them to all processes in shares.
+ *
+ * A share has the turn of the offer as its version, and its own range of revisions. The next batch begins only when all summaries of this
+ * batch are visible, so it compares its results with the latest state.
  */
 export class Batch {
   readonly #parts: Parts;
@@ -51,7 +53,7 @@ export class Batch {
   /** The highest revision that a document may have. */
   #used = 0;
   #world: World | null = null;
-  /** As of the start of the step. Later, a failed renewal may have read the document of the next leader. */
+  /** A copy from the start of the step, because a failed renewal replaces the lease's document with that of the next leader. */
   #follower: FollowerDocument;
   #publishedAt = performance.now();
   #isBegun = false;
@@ -86,7 +88,7 @@ export class Batch {
     return this.#pending + this.#work.unread.count;
   }
 
-  /** How many processes like the leader have worked on the shares. */
+  /** Estimates how many processes have worked on the shares, assuming that each is as fast as the leader. */
   get workers(): number {
     return Math.round(this.#shared.all / Math.max(SHARE, this.#shared.own));
   }
@@ -99,7 +101,7 @@ export class Batch {
   /**
    * Summarises at most `limit` IDs, or waits briefly for other processes, and starts a new turn. If the lease is no longer this process's
    * afterwards and the batch is not done, it must be dropped.
-   * @param mayDelay whether the caller comes again, and needs no summaries until then
+   * @param mayDelay whether the caller will refresh again, and does not need to see the summaries before that
    * @param atEnd runs while no process writes summaries
    */
   async step(limit: number, mayDelay: boolean, atEnd: () => Promise<void>): Promise<Summarised[]> {
@@ -114,7 +116,7 @@ export class Batch {
       const isOver = work.isDone && !this.hasShares && this.#returned.length === 0;
       const isLastOfCall = own.done.reduce((room, { count }) => room - count, limit) < SHARE;
       const isDue = isOver || (isLastOfCall && (!mayDelay || performance.now() - this.#publishedAt > PUBLISH_EVERY_MS));
-      // When a revision is published, its changes must be visible. Those of blocks already are.
+      // A revision may be published only when searches see its summaries. Its blocks are already visible.
       if (isDue) {
         await cluster.show(names.traces);
         this.#publishedAt = performance.now();
@@ -161,7 +163,7 @@ export class Batch {
       await this.#takeBack(free.slice(0, 1));
     }
     if (this.#returned.length > 0) {
-      // The process that had them may still be writing.
+      // These writes are forced, because the process that had the share may still be writing.
       return this.#summariseOwn([this.#returned.splice(0, Math.min(limit, SHARE))], true);
     }
     if (!this.hasShares) {
@@ -183,7 +185,7 @@ export class Batch {
     const { cluster } = this.#parts;
     const { names } = cluster;
     const { offer, unclean, given } = this.#follower;
-    // The shares of a leader that did not finish its batch.
+    // The previous leader may have left the shares of an unfinished batch.
     await deleteShares(cluster, offer ? shareIds(offer) : []);
     // After this, searches find everything before the heads.
     await cluster.refresh(names.records, names.network, names.state, names.traces, ...(unclean ? [names.blocks] : []));
@@ -217,7 +219,7 @@ export class Batch {
     return { done, ids: some.flat() };
   }
 
-  /** All summaries of a batch are as of the leader's clock. By another clock, those that the leader finds settled might not be. */
+  /** All processes use the leader's clock. Otherwise a process could consider a trace open that the leader considers settled. */
   #turn(force = false): Omit<ShareTask, 'ids' | 'revisions'> {
     const { turn, unclean } = this.#follower;
     const { lengths, hasRepairs, network } = this.#work;

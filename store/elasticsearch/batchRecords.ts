@@ -19,8 +19,8 @@ export interface ListedTx {
 const MAX_LENGTH = 24 << 20;
 
 /**
- * The new records of a batch in the leader's memory, by the fields that summaries search for. Each lookup takes these, and searches only
- * `others`. That usually finds nothing, which costs the cluster little.
+ * Keeps the new records of a batch in the leader's memory, indexed by transaction and block. A lookup asks the cluster only for the other
+ * records (`others`). That search usually finds nothing, so it is cheap.
  */
 export class BatchRecords {
   readonly #ranges: { readonly shard: string; range: Range }[] = [];
@@ -43,7 +43,7 @@ export class BatchRecords {
     return own.length === 0 ? [] : [not(anyOf(own))];
   }
 
-  /** @param shard the only one of its index, because a query cannot name a shard */
+  /** @param shard must be the only shard of its index, because a query cannot name a shard */
   add(shard: string, range: Range, hits: readonly RecordHit[], length: number): void {
     const newer = this.#ranges.at(-1);
     if (newer?.shard === shard && newer.range[0] === range[1]) {
@@ -63,7 +63,7 @@ export class BatchRecords {
     return this.#byPrefix.get(prefix) ?? [];
   }
 
-  /** Includes the records of its transactions. */
+  /** Returns the records of a block, including the records of its transactions. */
   withBlock(channel: string, number: number): readonly RecordHit[] {
     return this.#byBlock.get(`${number} ${channel}`) ?? [];
   }

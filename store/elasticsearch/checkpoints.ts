@@ -12,8 +12,8 @@ import { stateId } from './indices.ts';
 import type { Parts } from './parts.ts';
 
 /**
- * Timers and pages read these all the time, and each refresh would make a segment. They rarely get new names. So the writer of a new one
- * refreshes the index, and readers get the values by ID, which needs no refresh.
+ * Timers and pages read the checkpoints with these prefixes all the time, and each index refresh would create a segment. New names are
+ * rare, so only the process that creates a checkpoint refreshes the index. Readers get the values by ID, which needs no refresh.
  */
 const POLLED = [
   ALERT_SENDER_PREFIX,
@@ -38,7 +38,7 @@ export async function writeCheckpoints({ cluster }: Parts, checkpoints: Readonly
   }
 }
 
-/** The query only narrows them down, because a name that is longer than a term is not indexed. */
+/** Tests the prefix again after the search, because very long names are not indexed, and the query must return them all. */
 export async function readCheckpoints(
   { cluster, polledCheckpoints }: Parts,
   prefix: string,
@@ -46,8 +46,8 @@ export async function readCheckpoints(
   const { state } = cluster.names;
   const isPoll = polledCheckpoints.has(prefix);
   if (!isPoll) {
-    // Another process may have written them just before it crashed.
-    // Credentials for reading may not refresh. An earlier checkpoint only has some records read again.
+    // Another process may have written checkpoints just before it crashed.
+    // Read-only credentials cannot refresh the index. An outdated checkpoint is harmless, because it only causes records to be read again.
     await cluster.refresh(state).catch(ignoreRefusal);
   }
   if (POLLED.includes(prefix)) {

@@ -118,7 +118,7 @@ export class Cluster {
   readonly names: IndexNames;
   /** Aliases and indices written to since their last refresh. */
   readonly #unseen = new Set<string>();
-  /** The last refresh that was begun for such writes. It never rejects. */
+  /** The latest refresh that was started for each index with unseen writes. The promises never reject. */
   readonly #showing = new Map<string, Promise<unknown>>();
   readonly #threads: SearchThreads;
 
@@ -367,7 +367,7 @@ export class Cluster {
     return items;
   }
 
-  /** Counts a write of another process as one of this process. */
+  /** Makes the next `show` refresh an index that another process has written to. */
   wasWritten(index: string): void {
     this.#unseen.add(index);
   }

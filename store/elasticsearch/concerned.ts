@@ -100,7 +100,7 @@ export async function markTotal(cluster: Cluster, mark: OfSummaries): Promise<nu
   return (await cluster.search(cluster.names.traces, body)).total;
 }
 
-/** An ID, and a name for its block. */
+/** A transaction ID, and a key that is the same for all transactions of its block. */
 export type PlacedId = readonly [txId: string, block: string];
 
 /** Returns the next summaries of a mark, block by block from the highest. `after` is undefined after the last one. */

@@ -52,7 +52,7 @@ const SOURCES: Readonly<Record<TextAttribute, string | ((test: TextTest) => Clau
   keys: 'keys',
 };
 
-/** Belongs in every request with a compiled condition. It costs nothing unless a clause reads such a field. */
+/** Every request with a compiled condition must include these runtime fields. They cost nothing unless a clause reads them. */
 export const RUNTIME_FIELDS = {
   runtime_mappings: Object.fromEntries(
     [OLDER_ENDORSERS, ...Object.values(SOURCES)]
@@ -88,7 +88,7 @@ function testClause(test: Exclude<Test, ContentsTest>): Clause {
   return typeof source === 'string' ? match(test, source) : source(test);
 }
 
-/** @param prefixes one of which precedes each value in the field */
+/** @param prefixes each value in the field begins with one of these prefixes */
 function match({ kind, values }: TextTest, field: string, prefixes: readonly string[] = ['']): Clause {
   const pairs = prefixes.flatMap((prefix) => values.map((value) => [prefix, value] as const));
   if (kind === 'is') {

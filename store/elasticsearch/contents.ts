@@ -17,13 +17,13 @@ export interface StoredContents extends StoredRecord {
   readonly contents: Contents;
 }
 
-/** The document's ID follows from transaction and position, so that other contents replace these. Times are in microseconds. */
+/** The ID is a hash of the transaction and its position, so contents that are imported again replace the old ones. Times are in microseconds. */
 interface ContentsDocument extends ReturnType<typeof searchedTerms> {
   readonly traceId: string;
   readonly channel: string;
   readonly msp: string;
   readonly time: number;
-  /** Of the record. */
+  /** The record's ID. */
   readonly id: string;
   /** The record's JSON. */
   readonly record: string;
@@ -90,7 +90,7 @@ export async function dropContents(cluster: Cluster, time: string): Promise<numb
   const query = { range: { time: { lt: retentionTime(time) } } };
   for (let dropped = 0; ; ) {
     await cluster.refresh(index);
-    // The oldest first, by which sums notice it even after a crash.
+    // The oldest contents go first, because sums detect a deletion by the oldest remaining time, even after a crash.
     const body = { size: PAGE, track_total_hits: false, _source: false, query, sort: ['time'] };
     const { hits } = await cluster.search(index, body);
     if (hits.length === 0) {

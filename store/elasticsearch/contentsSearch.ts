@@ -5,7 +5,7 @@ import { MAX_SEARCHED_LENGTH, searchedContents } from '#trace/search/searchedCon
 import { all, anyOf, type Clause, literal } from './clause.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
 
-/** A term has at most 32,766 bytes, so long texts are stored in pieces. They overlap by more than any search is long. */
+/** A term has at most 32,766 bytes, so long texts are stored in pieces. The overlap is longer than any search term. */
 const PIECE = 4000;
 const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
 const GRAM = 3;
@@ -13,7 +13,7 @@ const GRAM = 3;
 const MAX_WITH_GRAMS = 4000;
 export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 
-/** The terms by which a transaction's contents are found. A field has one for each end of its path: `owner`, `write.owner`. */
+/** Returns the index terms of a transaction's contents. A field gets one term for each suffix of its path: `owner`, `write.owner`. */
 export function searchedTerms(contents: RecordedContents): Record<'grams' | 'texts' | 'fields' | 'numbers', string[]> {
   const searched = searchedContents(contents);
   const [fields, numbers] = [new Set<string>(), new Set<string>()];
@@ -35,7 +35,7 @@ export function searchedTerms(contents: RecordedContents): Record<'grams' | 'tex
   return { grams, texts: scanned.flatMap(piecesOf), fields: [...fields], numbers: [...numbers] };
 }
 
-/** One from each position, so the last are shorter. They have no spaces, and a folded text has no control characters of its own. */
+/** Returns the trigram at each position, so the last two are shorter. White space is escaped with a control character that no folded text contains. */
 function gramsOf(text: string): string[] {
   const characters = Array.from(text, (one) => (/\s/.test(one) ? `\u0080${one.codePointAt(0)};` : one));
   return characters.map((_, n) => characters.slice(n, n + GRAM).join(''));
@@ -64,7 +64,7 @@ const FLOAT = new DataView(new ArrayBuffer(8));
 
 /** 16 hex digits that sort like the numbers. A term then holds both name and number, which spares a nested document for each field. */
 function sortable(number: number): string {
-  // Makes 0 of -0.
+  // Adding 0 turns -0 into 0.
   FLOAT.setFloat64(0, number + 0);
   const bits = FLOAT.getBigUint64(0);
   return BigInt.asUintN(64, number < 0 ? ~bits : bits | (1n << 63n))
@@ -90,7 +90,7 @@ const testClause = ({ match, organizations: msp }: ContentsTest): Clause =>
 
 export const traceIdsOf = (hits: readonly Hit[]): string[] => hits.map(({ fields }) => String(fields['traceId']?.[0]));
 
-/** The trace IDs that pass each test. A test that a page or more of them pass is absent. */
+/** Returns the trace IDs that pass each test. A test is left out if its matches fill a whole page. */
 export async function listPassing(cluster: Cluster, tests: readonly ContentsTest[]): Promise<Map<Test, string[]>> {
   const { contents: index } = cluster.names;
   if (tests.length > 0) {
@@ -105,7 +105,7 @@ export async function listPassing(cluster: Cluster, tests: readonly ContentsTest
   return new Map(answers.flatMap(({ hits }, n) => (hits.length < PAGE ? [[tests[n] as Test, traceIdsOf(hits)]] : [])));
 }
 
-/** Those of the trace IDs that pass each test. */
+/** Returns, for each test, which of the given trace IDs pass it. */
 export async function passingAmong(
   cluster: Cluster,
   tests: readonly ContentsTest[],

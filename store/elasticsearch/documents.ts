@@ -110,7 +110,7 @@ export interface SummaryDocument {
   readonly deletions?: DeletionHint;
   /** How it used each key, for the histories of keys (keyTerms.ts). */
   readonly keyUses: readonly string[];
-  /** The collected block whose first transaction it is. Further ones, which begin with a duplicate, are apart so that this can be counted. */
+  /** The collected block that begins with this transaction. `reopens` lists further blocks that begin with a duplicate of it. */
   readonly opens?: number | undefined;
   readonly reopens?: readonly number[] | undefined;
   /** Position in the channel, which increases with every transaction (keyUses.ts). 0 if unknown. */
@@ -256,7 +256,7 @@ export interface StreamTypeDocument {
 export interface MarkDocument {
   readonly kind: 'mark';
   readonly mark: Mark;
-  /** Each batch takes only a step of such a mark. `after` is the last summary that is done. */
+  /** Each batch recomputes only a part of a gradual mark. `after` is the sort key of the last summary that is done. */
   readonly gradual?: { readonly after?: readonly unknown[] | undefined };
 }
 
@@ -326,7 +326,7 @@ export interface ShareDocument extends LeaseDocument {
   readonly outcome?: Outcome;
 }
 
-/** The facts and peers whose effects a batch has marked. Its summaries use no later ones, so that the next batch can tell what they change. */
+/** The facts and peers whose effects a batch has marked. Its summaries ignore later facts, so that the next batch can find their effects. */
 export interface NetworkVersion {
   readonly facts: Progress['positions'];
   /** As `peerKey` gives them. */
@@ -340,7 +340,7 @@ export interface ShareTask {
   readonly network: NetworkVersion;
   /** Full or shortened IDs. Those of one block are next to each other. */
   readonly ids: readonly string[];
-  /** One for each ID. */
+  /** The revisions that the share may assign, one for each ID. */
   readonly revisions: Range;
   /**
    * External version of the written documents. If two processes write the same summary, the one with the later turn has seen at least as
@@ -360,7 +360,7 @@ export interface Outcome {
   readonly revision: number;
   /** Further IDs whose summaries may change, because they share a shortened ID with one of the given IDs. */
   readonly related: readonly string[];
-  /** IDs for which no revision was left, because others have traces in several channels. */
+  /** IDs for which no revision was left, because other IDs of the share have traces in several channels. */
   readonly left: readonly string[];
 }
 

@@ -31,7 +31,7 @@ export async function splitByLife<T extends Expiring>(
   return { dead: traces.filter((trace) => isDead(trace)), living: traces.filter((trace) => !isDead(trace)) };
 }
 
-/** Returns those of the blocks that have a recent record or contain an active trace. */
+/** Returns the blocks that have a recent record or contain an active trace. */
 export async function keptBlocks(
   cluster: Cluster,
   channel: string,

@@ -8,7 +8,7 @@ import { SEALS_AMONG_FACTS } from './migrations/olderPipelines.ts';
 import { unwrap } from './recordDocument.ts';
 import type { Positions } from './unread.ts';
 
-/** A network may have thousands of certificates, and it is built without them. */
+/** Certificates are read separately, because there may be thousands and `buildNetwork` does not need them. */
 const CERTIFICATES = { term: { 'ftl.point': 'certificate.seen' } };
 const OTHERS = [SEALS_AMONG_FACTS, CERTIFICATES];
 
@@ -26,7 +26,7 @@ export class Facts {
   /** Highest sequence number of the facts. */
   #newest = -1;
   #network: Network | null = null;
-  /** The last result of `networkAt`. Each batch asks for that of the batch before it. */
+  /** The last result of `networkAt`. It is kept because each batch also needs the network of the previous batch. */
   #last: Network | null = null;
 
   constructor(cluster: Cluster) {

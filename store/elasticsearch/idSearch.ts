@@ -2,13 +2,13 @@ import { type Condition, NEVER, replaceTests, type Test, testsOf, type TextTest 
 import type { Cluster, Hit } from './cluster.ts';
 import { WHOLE_ID } from './conditionClauses.ts';
 
-/** No index answers such a test: the cluster reads all IDs for it, whatever the other conditions are. */
+/** Whether a test searches for a part of an ID. The cluster must then scan all IDs, whatever the other conditions are. */
 export const scansIds = (test: Test): test is TextTest =>
   test.attribute === 'txId' && test.kind === 'contains' && !test.values.every((word) => WHOLE_ID.test(word));
 
 const needsOddId = (test: Test): boolean => scansIds(test) && test.values.every((word) => /[^0-9a-f]/.test(word));
 
-/** Most words cannot be in an ID of hex digits. The question for other IDs is always the same, so the cluster keeps its answer. */
+/** Skips the scan for words that cannot occur in a hexadecimal ID, unless the store has other IDs. The cluster caches that check. */
 export async function withoutFutileScans(cluster: Cluster, condition: Condition): Promise<Condition> {
   if (!testsOf(condition).some(needsOddId)) {
     return condition;

@@ -26,12 +26,12 @@ type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
 
 const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
 
-/** One transaction in so many. */
+/** The sample has one of this many transactions. */
 const KEY_SAMPLE = 64;
 
 const KEY_FIELDS = ['channel', 'tx_id', 'block.number', 'tx_index', 'code', 'rw_sets', 'conflict', 'tx_bytes'];
 
-/** An index that has become complete stays so. */
+/** The stores in which all summaries index their keys. That never changes back, so it is checked only until it is true. */
 const COMPLETE = new WeakSet<Cluster>();
 
 export function keyIndexRows(parts: Parts): KeyIndexRows {
@@ -147,7 +147,7 @@ interface KeyBucket {
   };
 }
 
-/** The buckets also have the other keys of the matching transactions. */
+/** The buckets must be filtered afterwards, because they include all other keys of the matching transactions. */
 async function keyNames(
   searchSummaries: SummarySearch,
   { channel, namespace, prefix, isWhole, after, limit, shown }: KeyNameQuery,
@@ -169,7 +169,7 @@ async function keyNames(
     const { buckets = [] } = (aggregations['keys'] ?? {}) as { readonly buckets?: readonly KeyBucket[] };
     return buckets.filter(({ key }) => key.term.startsWith(start));
   };
-  // The aggregation visits every match. A page ends no later than that of a sample, which leaves few of them.
+  // The aggregation visits every match. The last key of a page from a sample is an upper bound, which leaves few matches to visit.
   const lte = (await firstKeys(inSample(KEY_SAMPLE)))[limit - 1]?.key.term;
   const withPrefix = start === WRITE ? all() : { prefix: { keyUses: start } };
   const candidates = lte === undefined ? withPrefix : { range: { keyUses: { gt, lte } } };

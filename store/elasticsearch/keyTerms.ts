@@ -24,7 +24,7 @@ const termOf = (letter: string, channel: string, use: Omit<KeyName, 'channel'>) 
 export const keyTerm = (name: KeyName, role: KeyRole): string =>
   isUnlisted(role) ? `${LETTERS[role]}${name.namespace}`.toWellFormed() : termOf(LETTERS[role], name.channel, name);
 
-/** Of the transactions that write into a namespace. */
+/** Returns the term of all transactions that write to a namespace. */
 export const namespaceTerm = (namespace: string): string => `s${namespace}`.toWellFormed();
 
 export function nameOfTerm(term: string): KeyName {

@@ -53,12 +53,12 @@ export class Lease<D extends LeaseDocument> {
     return this.#document?.holder === this.me;
   }
 
-  /** Whether no other process holds it. */
+  /** Whether no other process holds the lease. */
   get isFree(): boolean {
     return this.isMine || this.#document?.holder === null;
   }
 
-  /** Whether another process holds it and has renewed it in time, as of the last look. */
+  /** Whether another process holds the lease and has renewed it in time, as of the last call of `look`. */
   get isTaken(): boolean {
     return !this.isFree && performance.now() - this.#since <= LEASE_MS;
   }

@@ -112,9 +112,9 @@ function nest(fields: Readonly<Record<string, Mapping>>): Record<string, unknown
 const keyword = { type: 'keyword', ignore_above: LONGEST_TEXT };
 const id = { type: 'keyword', ignore_above: LONGEST_ID };
 const long = { type: 'long' };
-/** Nothing sorts or groups by these. */
+/** For fields that no query sorts or groups by. */
 const onlySearched = { ...keyword, doc_values: false };
-/** Searches still work, by reading the values. */
+/** For fields without an index. A search can still scan their doc values. */
 const onlyRead = { ...long, index: false };
 const unsearched = { type: 'object', enabled: false };
 

@@ -68,18 +68,18 @@ export class News {
   readonly prefixes = new Set<string>();
   /** The points of facts that are in the index of all records. */
   readonly factPoints = new Set<string>();
-  /** Of the records of other writers. */
+  /** The watermarks of the records that other processes wrote. */
   readonly watermarks = new Watermarks();
   readonly heights = new Map<string, AppliedDocument>();
   readonly blocks = new Map<string, NewBlocks>();
   /** First and last block whose transactions the new records may list, by channel. Go's logs list none. */
   readonly listed = new Map<string, readonly [first: number, last: number]>();
 
-  /** Reads whole records while `into` has room. Consecutive ones cost the cluster a fraction of those that it finds by their IDs. */
+  /** Reads whole records while `into` has room. Reading consecutive records is much cheaper than finding them by transaction ID later. */
   async load(cluster: Cluster, shard: string, range: Range, into: BatchRecords, appended: Appended): Promise<void> {
     const [after] = range;
     let [, last] = range;
-    // Retention may have deleted some that this process has appended.
+    // Retention may have deleted some of the records that this process has appended.
     const { total } = await searchShard(cluster, shard, { size: 0, track_total_hits: true, query: inRange(range) });
     for (const isIntact = total === last - after; last > after && !into.isFull; last -= WHOLE_PAGE) {
       const page: Range = [Math.max(after, last - WHOLE_PAGE), last];

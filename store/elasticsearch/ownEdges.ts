@@ -3,8 +3,8 @@ import { compareTerms } from '../core/order.ts';
 import { callKey } from '../core/statistics/traceCounts.ts';
 import type { EdgeDocument, SummaryDocument } from './documents.ts';
 
-// Doc values are sorted, and keywords are distinct. So a call is numbered among its equals, and a duration has the position of its call in
-// its high digits. This spares a nested document for each edge.
+// Edges are stored in two flat fields, which avoids a nested document for each edge. Elasticsearch sorts doc values and drops equal
+// keywords. Equal calls are therefore numbered, and each duration carries the position of its call in its high digits.
 
 /** Statistics do not count further edges, or those with longer names. The trace itself has them all. */
 const MAX_EDGES = 10_000;
@@ -14,7 +14,7 @@ const POSITION = 9e11;
 
 export type OwnEdges = Pick<SummaryDocument, 'calls' | 'callUs' | 'edges'>;
 
-/** Leaves out those without a known caller. */
+/** Leaves out the edges without a known caller. */
 export function encodeEdges(edges: readonly EdgeOutcome[]): OwnEdges {
   const counts = new Map<string, number>();
   const own: (readonly [call: string, us: number | null])[] = [];

@@ -6,12 +6,12 @@ import { inRange, searchShard } from './feed.ts';
 import type { Parts } from './parts.ts';
 import type { Range } from './unread.ts';
 
-/** Records of the present are taken from among those of the past in aligned ranges of this length. */
+/** Recent records that are stored among old ones are read in aligned ranges of this many sequence numbers. */
 const STRIDE = 100;
-/** Each may leave a gap in the progress. */
+/** The number of ranges is limited, because each range may add a gap to the follower document. */
 const MAX_RANGES = 50;
 
-/** The time in microseconds before which records are of the past; null without summaries. */
+/** Returns the time in microseconds before which records count as old, or null if there are no summaries. */
 export async function readPresent(parts: Parts): Promise<number | null> {
   const { hits } = await parts.cluster.search(parts.cluster.names.traces, {
     size: 1,
@@ -25,10 +25,10 @@ export async function readPresent(parts: Parts): Promise<number | null> {
 
 /** The unread records of a shard that searches see. */
 export interface UnreadByAge {
-  /** Time of the newest of the past in milliseconds. */
+  /** The time of the newest old record, in milliseconds. */
   readonly until: number | null;
   readonly present: number;
-  /** The lowest sequence number of the present. */
+  /** The lowest sequence number of a recent record. */
   readonly first: number | null;
 }
 
@@ -52,7 +52,7 @@ export async function unreadByAge(
   return { until: past?.end.value ?? null, present: present?.doc_count ?? 0, first: present?.end.value ?? null };
 }
 
-/** The newest ranges with unread records of the present. There are none unless records of the past wait too. */
+/** Returns the newest ranges that contain unread recent records. Returns none if no old records wait, because the usual order then suffices. */
 export async function rangesOfPresent(
   cluster: Cluster,
   shard: string,

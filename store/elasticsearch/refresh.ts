@@ -76,13 +76,13 @@ export class Refresher {
   readonly #worker: ShareWorker;
   readonly #rollover: Rollover;
   #batch: Batch | null = null;
-  /** What a batch of this process passes on to its next. */
+  /** The state that each batch of this process passes on to the next one. */
   readonly #pace = { workers: 1, failedUpTo: new Map<string, number>() };
   /** A batch was dropped while this process had the lease. */
   #isUnclean = false;
   #queue: Promise<unknown> = Promise.resolve();
   #rolledOverAt = -Infinity;
-  /** After a large batch, or the work of another process, no batch begins for so many times `quietMs` since then (`performance.now`). */
+  /** After a large batch or the work of another process, the next batch waits for `times` × `quietMs` from `since` (`performance.now`). */
   #quiet = { since: 0, times: 0 };
 
   constructor(parts: Parts, rollover: Rollover) {
@@ -217,7 +217,7 @@ export class Refresher {
     const { refreshed } = call;
     const { turn } = lease.document;
     const help = async () => call.add(await this.#help(call.room));
-    // A caller that allows a delay comes again, and need not wait for the lease.
+    // A caller that allows a delay will call again, so it does not need to wait for the lease.
     if (call.quietMs > 0 && lease.isTaken) {
       await help();
     } else if (await lease.take(help)) {
@@ -246,7 +246,7 @@ export class Refresher {
     this.#batch = null;
   }
 
-  /** Works on shares of another leader. It takes them from the start, so this process begins anywhere. */
+  /** Works on the shares of another leader. The leader takes them in order, so this process starts at a random share. */
   async #help(limit: number): Promise<Summarised[]> {
     const { offer, holder } = this.#lease.document;
     // The offer may be left over from a previous leader.

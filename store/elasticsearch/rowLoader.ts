@@ -161,7 +161,7 @@ class RowCollector implements LoadedRows, IdTimes {
     blocks.forEach((records, number) => this.#ofBlocks.set(`${number} ${channel}`, records));
   }
 
-  /** The full IDs that are far from a shortened one by what is loaded so far, with the channel of the shortened one. */
+  /** Returns the full IDs whose loaded records are far in time from a matching shortened ID, each with the channel of that shortened ID. */
   distant(): TraceKey[] {
     const resolution = new Resolution(this.ids, this);
     return this.ids.shortened.flatMap((one) => resolution.distant(one).map((txId) => ({ channel: one.channel, txId })));

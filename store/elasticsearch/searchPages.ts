@@ -17,7 +17,7 @@ export function bodyOf(query: object, more: object = {}): object {
   return { size: PAGE, track_total_hits: false, sort: ['_doc'], query, ...more };
 }
 
-/** The hits of a response. If there is more than one page, reads all of them anew. */
+/** Returns the hits of a response. If they fill a page, it repeats the search to read all pages. */
 export async function complete(
   cluster: Cluster,
   { index, body }: Search,
@@ -29,7 +29,7 @@ export async function complete(
   return answer.hits.length < PAGE ? answer.hits : cluster.all(index, body);
 }
 
-/** The hits of one search after the other. @param requests the searches of each request, of which one has a whole page of hits */
+/** Yields the hits of each search in turn. @param requests groups of searches that are sent together, each with about one page of hits */
 export async function* allHits(
   cluster: Cluster,
   requests: readonly (readonly Search[])[],
@@ -45,13 +45,13 @@ export async function* allHits(
 interface Values<Value> {
   readonly field: string;
   readonly values: readonly Value[];
-  /** Whether the batch has records with it in memory. There are then rarely many others. */
+  /** Whether the batch has records with this value in memory. The cluster then rarely has many more. */
   readonly isNew: (value: Value) => boolean;
 }
 
 /**
- * Divides values of a field so that the records with those of each part fit into one page. A search with more hits would have to begin
- * anew. Every value is in one part, also without any record.
+ * Divides the values of a field into parts whose records fit into one page, because a search with more hits would have to be repeated.
+ * Every value is in one part, even if no record has it.
  */
 export async function partsOfPages<Value extends string | number>(
   cluster: Cluster,

@@ -3,14 +3,14 @@ import { hasLowPriority } from '#base/priority.ts';
 import type { Connection } from './connection.ts';
 
 const LOW_PRIORITY_SHARE = 0.75;
-/** Of a node with two cores, for a cluster that does not tell. */
+/** The search threads of a node with two cores. It applies if the cluster does not report the number. */
 const ASSUMED_THREADS = 4;
 
 interface Pools {
   readonly nodes?: Readonly<Record<string, { readonly thread_pool: { readonly search: { readonly size: number } } }>>;
 }
 
-/** A node runs searches in the order of their arrival, so those with a low priority wait here, and leave some of its threads free. */
+/** A node runs searches in the order of their arrival, so low-priority searches wait here and leave some of its threads free. */
 export class SearchThreads {
   readonly #connection: Connection;
   #limit: Promise<LimitFunction> | undefined;

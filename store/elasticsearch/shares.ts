@@ -27,7 +27,7 @@ export async function writeShares(cluster: Cluster, tasks: ReadonlyMap<string, S
   await cluster.write(bulkLines(lines), [cluster.names.state]);
 }
 
-/** Returns those that exist. */
+/** Returns the shares that exist. */
 export async function readShares(cluster: Cluster, ids: readonly string[]): Promise<ShareState[]> {
   if (ids.length === 0) {
     return [];
@@ -41,7 +41,7 @@ export async function readShares(cluster: Cluster, ids: readonly string[]): Prom
   return body.docs.flatMap(({ _source: source }, n) => (source === undefined ? [] : [{ ...source, id: ids[n]! }]));
 }
 
-/** A process that works on one of them loses its lease. */
+/** A process that is working on a deleted share loses its lease. */
 export async function deleteShares(cluster: Cluster, ids: readonly string[]): Promise<void> {
   await cluster.write(bulkLines(ids.map((id) => ({ delete: { _id: id } }))), [cluster.names.state]);
 }
@@ -98,8 +98,8 @@ export class ShareWorker {
 }
 
 /**
- * Has summaries checked that were written without the lease. Their old version keeps them from replacing newer ones, but not from appearing
- * where a summary was deleted or never needed, or in the next index after a rollover.
+ * Marks the summaries that were written after the lease was lost. Their old version keeps them from replacing newer summaries. They can
+ * still appear where a summary was deleted or never existed, or in the next index after a rollover.
  */
 export async function repair(cluster: Cluster, ids: readonly string[]): Promise<void> {
   await writeMarks(

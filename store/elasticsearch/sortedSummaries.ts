@@ -12,12 +12,12 @@ export interface Walk extends SearchOrder {
 
 const DIGITS = 8;
 const IDS = 16 ** DIGITS;
-/** Shares of all trace IDs. */
+/** The fractions of the range of trace IDs that are tried in turn. */
 const SHARES = [2 ** -14, 2 ** -10, 2 ** -6];
 
 /**
- * The next summaries of a walk. The cluster skips those with a worse value, but compares all that have the same one, and a history from
- * blocks has no durations at all. Trace IDs are spread evenly, so a narrow range of them usually fills the page.
+ * Returns the next page of sorted summaries. Sorting is slow if many summaries have the same value, and transactions that are known only
+ * from blocks all lack a duration. Trace IDs are spread evenly, so a narrow range of IDs usually fills the page.
  */
 export async function sortedSummaries<T>(
   cluster: Cluster,

@@ -177,7 +177,7 @@ class SummaryWriter {
 
   /** Writes whole documents, because an update cannot have an external version. */
   dropBases(hits: readonly Hit<SummaryDocument>[]): void {
-    // Of a summary in two indices, the older copy is being deleted.
+    // If a summary is in two indices, its older copy is being deleted.
     const newest = new Map(hits.toSorted((a, b) => (a.index < b.index ? -1 : 1)).map((hit) => [hit.id, hit]));
     for (const { index, id, source } of newest.values()) {
       this.#add({ index: this.#action(index, id) });
@@ -206,7 +206,7 @@ class SummaryWriter {
   }
 }
 
-/** 96 bits. It is only compared with that of the same trace. */
+/** 96 bits are enough, because a digest is only compared with the previous digest of the same trace. */
 const DIGEST_LENGTH = 16;
 
 interface Text {

@@ -47,7 +47,7 @@ test('limits the number of ranges when records arrive faster than they are taken
   expect(progress.ahead?.[SHARD]?.length).toBeLessThanOrEqual(101);
 });
 
-test('skips what an earlier release summarised when it advanced the position but kept the ranges', () => {
+test('ignores the summarised ranges that the position has already passed', () => {
   const ahead = { [SHARD]: [[20, 30] as const, [60, 70] as const] };
   expect(new Unread({ positions: { [SHARD]: 50 }, ahead }, { [SHARD]: 80 }).gaps.get(SHARD)).toEqual([
     [50, 60],

@@ -9,8 +9,8 @@ export function holdsAt(now: number): { readonly bool: object } {
 }
 
 /**
- * Selects one document of each trace: of two, the one that holds if no more records arrive. It has no time in it, so the cluster keeps the
- * counts of an index until that changes.
+ * Selects one document of each trace. If a trace has two, it selects the one that is valid if no more records arrive. The clause does not
+ * depend on the clock, so the cluster can cache its counts.
  */
 export const SETTLED = { bool: { must_not: [{ exists: { field: 'until' } }] } };
 

@@ -56,7 +56,7 @@ export async function planRetention(
   return { ...plan, before: Math.min(before, until) };
 }
 
-/** A backfill puts years into the index of today, which does not expire with them. Each run deletes about `limit` of the oldest records. */
+/** A backfill can put years of old records into a current index, which cannot be deleted whole. Each run deletes about `limit` of the oldest. */
 async function planOverdue(cluster: Cluster, overdue: number, limit: number): Promise<RetentionPlan | null> {
   const countBefore = async (time: number) =>
     (await cluster.search(cluster.names.records, { size: 0, track_total_hits: limit, query: olderThan(time) })).total;

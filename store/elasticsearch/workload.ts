@@ -41,7 +41,7 @@ const MAX_IDS = 5000;
 const MAX_RECORDS = 30_000;
 /** Maximum number of records of failed transactions that a batch takes out of turn from a shard. */
 const MAX_FAILED = 250;
-/** Fewer records say too little about the number of IDs for each. */
+/** A batch needs this many records to estimate the number of IDs per record. */
 const TYPICAL_RECORDS = 500;
 
 /** Number of summaries that a batch takes from a gradual mark, so that new records do not wait for all of them. */
@@ -70,7 +70,7 @@ export class Workload {
   readonly #heads: Positions;
   readonly #positions: Positions;
   readonly #pace: Pace;
-  /** With a name for the block of each, or '' if it is unknown. */
+  /** Maps each ID to a key of its block, or to '' if the block is unknown. */
   readonly #ids = new Map<string, string>();
   readonly #taken = new Set<string>();
   readonly #marks: OpenMark[] = [];
@@ -81,7 +81,7 @@ export class Workload {
   /** What is left of gradual marks, by document ID. */
   readonly #unfinished = new Map<string, MarkDocument>();
   #idsPerRecord: number | undefined;
-  /** As of before the batch refreshes the indices, so that their watermarks are visible. */
+  /** A snapshot from before the batch refreshes the indices, so that searches see the watermarks of all its records. */
   readonly #appended: Appended;
   readonly records = new BatchRecords();
   readonly unread: Unread;
@@ -135,7 +135,7 @@ export class Workload {
     return this.#ids.size === 0 && this.#marks.length === 0;
   }
 
-  /** With `wholeBlocks`, leaves out the beginning of a block unless that is most of the IDs, because each part reads its blocks. */
+  /** With `wholeBlocks`, it avoids splitting a block unless few IDs would remain, because each share must read the records of its blocks. */
   take(limit: number, { wholeBlocks = false } = {}): string[] {
     const next = [...this.#ids.entries().take(limit + 1)];
     const block = wholeBlocks ? next[limit]?.[1] : undefined;
@@ -256,7 +256,7 @@ export class Workload {
     return fresh.length > 0;
   }
 
-  /** Those with unread documents. */
+  /** Returns the shards with unread documents. */
   #shardsOf(isWanted: (index: string) => boolean): string[] {
     return [...this.unread.gaps.keys()].filter((shard) => isWanted(indexOf(shard)));
   }
@@ -311,7 +311,7 @@ export class Workload {
     const { workers } = this.#pace;
     const news = new News();
     const readRange = async (shard: string, range: Range) => {
-      // The leader's memory is of no use to other processes, and they wait meanwhile.
+      // Whole records are loaded only if the leader works alone. Other processes could not use them, and would have to wait.
       await (workers === 1 && isOnlyShard(shard, this.#heads)
         ? news.load(cluster, shard, range, this.records, this.#appended)
         : news.read(cluster, shard, range));
