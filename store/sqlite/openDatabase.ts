@@ -11,6 +11,8 @@ export interface StoreFileOptions extends Omit<DatabaseOptions, 'asCopy'> {
   readonly clock?: () => number;
 }
 
+const CURRENT_FORMAT = STORE_FORMAT.migrations.length;
+
 /** Processes that open an older store at the same moment are in each other's way. They try again after random pauses, for about a second. */
 const CONVERSION = { attempts: 20, maxPauseMs: 100 };
 
@@ -39,12 +41,11 @@ export function formatOfStore(path: string): number {
 }
 
 /** A copy does not show later writes, so the file itself is opened as soon as another process has converted it. */
-export const isOutdatedCopy = (db: Database): boolean =>
-  db.isCopy && formatOfStore(db.path) === STORE_FORMAT.migrations.length;
+export const isOutdatedCopy = (db: Database): boolean => db.isCopy && formatOfStore(db.path) === CURRENT_FORMAT;
 
 function openForReading(path: string, options: StoreFileOptions): Database {
-  const isOlder = formatOfStore(path) < STORE_FORMAT.migrations.length;
-  return isOlder ? openStoreCopy(path, options.clock) : new Database(path, options);
+  const format = formatOfStore(path);
+  return format < CURRENT_FORMAT ? openStoreCopy(path, format, options.clock) : new Database(path, options);
 }
 
 function openForWriting(path: string, options: StoreFileOptions): Database {

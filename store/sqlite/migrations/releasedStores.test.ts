@@ -21,9 +21,6 @@ import { copyStoreFile } from '../copyFile.ts';
 import { Database } from '../database.ts';
 import { formatOfStore, openDatabase } from '../openDatabase.ts';
 import { openSqliteStore, type SqliteStoreOptions } from '../sqliteStore.ts';
-import { STORE_FORMAT } from './storeFormat.ts';
-
-const CURRENT = STORE_FORMAT.migrations.length;
 
 /** test/vectors/README.md says how each store was written. `digest` is that of the records as 8ee7e662 exports them. */
 const RELEASES = [
@@ -216,7 +213,7 @@ describe('an older store that an older FTL has open', () => {
     const store = await openStoreToRead(options);
     onTestFinished(() => store.close());
     expect(await store.checkpoints('older')).toEqual(new Map([['older', '1']]));
-    expect(await store.info()).toMatchObject({ location: path, schemaVersion: CURRENT });
+    expect(await store.info()).toMatchObject({ location: path, schemaVersion: 8 });
     expect(formatOfStore(path)).toBe(8);
   });
 });
