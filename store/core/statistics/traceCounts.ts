@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { starterOf } from '#trace/organizationOf.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Finding, TraceSummary } from '#trace/trace.ts';
@@ -48,11 +49,7 @@ export class CountTable<Row, Column> {
 
   /** Returns a row, and creates it if it does not exist. */
   row(key: Row): Map<Column, number> {
-    let row = this.rows.get(key);
-    if (row === undefined) {
-      this.rows.set(key, (row = new Map()));
-    }
-    return row;
+    return getOrMake(this.rows, key, () => new Map<Column, number>());
   }
 
   add(row: Row, column: Column, count: number): void {

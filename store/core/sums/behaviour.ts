@@ -1,24 +1,25 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import { DAY_MS } from '#base/timeUnits.ts';
 import { clientOf, hasKnownClient } from '#trace/behaviour/acts.ts';
 import { type Hour, joinedHours } from '#trace/behaviour/hours.ts';
-import type { BehaviourSums } from '#trace/behaviour/sums.ts';
+import { type BehaviourSums, entriesOf } from '#trace/behaviour/sums.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { Shape } from '#trace/search/attributes.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
-import type { Presence, StoredBehaviour } from './behaviourCodec.ts';
+import { decodeBehaviour, encodeBehaviour, type Presence, type StoredBehaviour } from './behaviourCodec.ts';
 
 /** The sums of a period are read and written in one step, so a period with more entries gets no sums. Its parts are read instead. */
-export const MAX_ENTRIES = 20_000;
+const MAX_ENTRIES = 20_000;
 
 /** Returns the key under which transactions are grouped into a `Presence`. */
 export const presenceName = (audience: string, shape: Shape): string =>
   `${audience} ${clientOf(shape) === null ? shape.creator : ''}`;
 
-export function addPresence(
-  to: Presence<unknown>,
-  transactions: number,
-  oldestAt: number,
-  days: readonly number[],
-): void {
+/** Counts one transaction. @param at its start in milliseconds */
+export const countTransaction = (presence: Presence<unknown>, at: number): void =>
+  addPresence(presence, 1, at, [Math.floor(at / DAY_MS)]);
+
+function addPresence(to: Presence<unknown>, transactions: number, oldestAt: number, days: readonly number[]): void {
   to.transactions += transactions;
   to.oldestAt = Math.min(to.oldestAt, oldestAt);
   for (const day of days) {
@@ -28,8 +29,57 @@ export function addPresence(
   }
 }
 
-export const joinedByChannel = (hours: readonly Hour[]): Hour[] =>
-  [...Map.groupBy(hours, ({ first }) => first.channel).values()].flatMap(joinedHours);
+/** Adds up the behaviour of clients in one period. `Key` is how the back end stores a shape. */
+export class BehaviourSum<Key> {
+  readonly #nameOf: (shape: Key) => string;
+  readonly #presences = new Map<string, Presence<Key>>();
+  #hours: Hour[] = [];
+  #entries = 0;
+
+  /** @param nameOf returns the `presenceName` of a shape */
+  constructor(nameOf: (shape: Key) => string) {
+    this.#nameOf = nameOf;
+  }
+
+  presenceOf(shape: Key): Presence<Key> {
+    const empty = () => ({ shape, transactions: 0, oldestAt: Infinity, days: [] });
+    return getOrMake(this.#presences, this.#nameOf(shape), empty);
+  }
+
+  /** Returns the number of added entries. */
+  addHours(hours: readonly Hour[]): number {
+    const entries = entriesOf(hours);
+    hours.forEach((hour) => this.#hours.push(hour));
+    this.#entries += entries;
+    return entries;
+  }
+
+  /** Adds the stored sum of a shorter period, and returns the number of its entries. */
+  addStored(data: Uint8Array): number {
+    const { presences, hours } = decodeBehaviour<Key>(data, true);
+    for (const { shape, transactions, oldestAt, days } of presences) {
+      addPresence(this.presenceOf(shape), transactions, oldestAt, days);
+    }
+    return this.addHours(hours);
+  }
+
+  /** Whether adding more is pointless, because the sum is already too large to be stored. */
+  hasOverflowed(): boolean {
+    return this.#entries > 2 * MAX_ENTRIES && !this.#join();
+  }
+
+  /** Returns null if the sum has too many entries. */
+  encode(): Uint8Array | null {
+    return this.#join() ? encodeBehaviour({ presences: [...this.#presences.values()], hours: this.#hours }) : null;
+  }
+
+  /** Joins the parts of each hour. Returns whether the sum is small enough. */
+  #join(): boolean {
+    this.#hours = [...Map.groupBy(this.#hours, ({ first }) => first.channel).values()].flatMap(joinedHours);
+    this.#entries = entriesOf(this.#hours);
+    return this.#entries + this.#presences.size <= MAX_ENTRIES;
+  }
+}
 
 export function shownBehaviour<Key>(
   { presences, hours }: StoredBehaviour<Key>,

@@ -1,18 +1,10 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { getOrMake } from '#base/getOrMake.ts';
-import { DAY_MS } from '#base/timeUnits.ts';
-import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
-import { entriesOf } from '#trace/behaviour/sums.ts';
+import { type Act, hoursOf } from '#trace/behaviour/hours.ts';
 import { type Shape, shapeOf } from '#trace/search/attributes.ts';
 import { audienceOf } from '#trace/search/view.ts';
 import { callKey, kindOf } from '../../core/statistics/traceCounts.ts';
-import { addPresence, joinedByChannel, MAX_ENTRIES, presenceName } from '../../core/sums/behaviour.ts';
-import {
-  decodeBehaviour,
-  encodeBehaviour,
-  type Presence,
-  type StoredBehaviour,
-} from '../../core/sums/behaviourCodec.ts';
+import { BehaviourSum, countTransaction, presenceName } from '../../core/sums/behaviour.ts';
 import { type Measure, MEASURES, NO_TIME, Sum, type Terms } from '../../core/sums/sum.ts';
 import { activityTerms, callTerm, nodeTerm } from '../../core/sums/terms.ts';
 import { eachBlockEdge } from '../blockEdges.ts';
@@ -38,8 +30,6 @@ type Row = readonly [shape: Shape, sum: string];
 
 export const rowsIn = (data: string): Row[] =>
   JSON.parse(zstdDecompressSync(Buffer.from(data, 'base64')).toString()) as Row[];
-export const behaviourIn = (data: string, withValues: boolean): StoredBehaviour<Shape> =>
-  decodeBehaviour(Buffer.from(data, 'base64'), withValues);
 
 /** Adds up one column of a period, from traces or from the data of its parts. */
 interface ColumnSums {
@@ -59,7 +49,7 @@ const COLUMNS = new Map<Column, () => ColumnSums>([
   ...MEASURES.flatMap((measure) =>
     SCOPES.map((scope) => [`${measure}-${scope}`, () => new MeasureSums(measure, scope)] as const),
   ),
-  ['behaviour', () => new BehaviourOfPeriod()],
+  ['behaviour', behaviourOfPeriod],
 ]);
 
 export function sumsOfTraces(traces: readonly SummedTrace[]): Map<Column, string> {
@@ -146,34 +136,15 @@ function callsOf(edges: BlockEdgesDocument): Terms {
   return { own, shared: null };
 }
 
-class BehaviourOfPeriod implements ColumnSums {
-  readonly #presences = new Map<string, Presence<Shape>>();
-  readonly #hours: (readonly Hour[])[] = [];
-
-  addTraces({ shape, traces }: Alike): void {
-    const presence = this.#presenceOf(shape);
-    for (const { started } of traces) {
-      const at = Math.floor(started / 1000);
-      addPresence(presence, 1, at, [Math.floor(at / DAY_MS)]);
-    }
-    this.#hours.push(hoursOf(traces.flatMap(({ act }): Act[] => (act === null ? [] : [act]))));
-  }
-
-  addStored(data: string): void {
-    const { presences, hours } = behaviourIn(data, true);
-    for (const { shape, transactions, oldestAt, days } of presences) {
-      addPresence(this.#presenceOf(shape), transactions, oldestAt, days);
-    }
-    this.#hours.push(hours);
-  }
-
-  encode(): Uint8Array | null {
-    const [presences, hours] = [[...this.#presences.values()], joinedByChannel(this.#hours.flat())];
-    return entriesOf(hours) + presences.length > MAX_ENTRIES ? null : encodeBehaviour({ presences, hours });
-  }
-
-  #presenceOf(shape: Shape): Presence<Shape> {
-    const name = presenceName(audienceOf(shape), shape);
-    return getOrMake(this.#presences, name, () => ({ shape, transactions: 0, oldestAt: Infinity, days: [] }));
-  }
+function behaviourOfPeriod(): ColumnSums {
+  const sum = new BehaviourSum((shape: Shape) => presenceName(audienceOf(shape), shape));
+  return {
+    addTraces({ shape, traces }) {
+      const presence = sum.presenceOf(shape);
+      traces.forEach(({ started }) => countTransaction(presence, Math.floor(started / 1000)));
+      sum.addHours(hoursOf(traces.flatMap(({ act }): Act[] => (act === null ? [] : [act]))));
+    },
+    addStored: (data) => void sum.addStored(Buffer.from(data, 'base64')),
+    encode: () => sum.encode(),
+  };
 }

@@ -1,9 +1,10 @@
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
+import type { Shape } from '#trace/search/attributes.ts';
 import type { View } from '#trace/search/view.ts';
 import { shownBehaviour } from '../../core/sums/behaviour.ts';
+import { decodeBehaviour } from '../../core/sums/behaviourCodec.ts';
 import type { Parts } from '../parts.ts';
 import { documentId } from './period.ts';
-import { behaviourIn } from './periodSums.ts';
 import { ValidPeriods } from './validPeriods.ts';
 
 export async function behaviourPeriods({ cluster, sumIndex }: Parts): Promise<SummedPeriod[]> {
@@ -22,5 +23,6 @@ export async function behaviourSums(
   view?: View,
 ): Promise<BehaviourSums | null> {
   const [data] = await sumIndex.read([documentId(stamp, 'behaviour')]);
-  return data === undefined ? null : shownBehaviour(behaviourIn(data, withValues), (shape) => shape, view);
+  const stored = data === undefined ? null : decodeBehaviour<Shape>(Buffer.from(data, 'base64'), withValues);
+  return stored && shownBehaviour(stored, (shape) => shape, view);
 }

@@ -1,4 +1,3 @@
-import { DAY_MS } from '#base/timeUnits.ts';
 import {
   callOf,
   clientOf,
@@ -8,8 +7,7 @@ import {
   outcomeOf,
   ownContents,
 } from '#trace/behaviour/acts.ts';
-import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
-import { entriesOf } from '#trace/behaviour/sums.ts';
+import { type Act, hoursOf } from '#trace/behaviour/hours.ts';
 import { loadKeySets } from '../../core/keys/keySets.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import { runSync, type Task } from '../../core/task.ts';
@@ -20,9 +18,8 @@ import { IN_RANGE } from '../sums/pieces.ts';
 import { IN_LEVEL, type PartReader, readParts, storedPeriods, TERM_WORK } from '../sums/storedPeriods.ts';
 import type { Level } from '../sums/sumTables.ts';
 import { ID_TEXT } from '../txId.ts';
-import { decodeBehaviour, encodeBehaviour, type Presence } from '../../core/sums/behaviourCodec.ts';
 import { type DeletionHint, NO_DELETIONS } from '../../core/sums/deletionHint.ts';
-import { addPresence, joinedByChannel, MAX_ENTRIES, presenceName } from '../../core/sums/behaviour.ts';
+import { BehaviourSum, countTransaction, presenceName } from '../../core/sums/behaviour.ts';
 
 const PIECE = 1000;
 /** The work of reading a summary with its ID, and of decoding a transaction's records or contents. */
@@ -36,12 +33,11 @@ type OpenAct = { -readonly [Name in keyof Act]: Act[Name] };
 /** Adds up what clients did in one period. */
 export class PeriodBehaviour implements PartReader {
   readonly #parts: Parts;
-  readonly #presences = new Map<string, Presence>();
-  #hours: Hour[] = [];
-  #entries = 0;
+  readonly #sum: BehaviourSum<number>;
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#sum = new BehaviourSum((key) => presenceName(parts.meanings.audienceOf(key).key, parts.shapes.shape(key)));
   }
 
   /** Returns null if there are too many entries, and for periods before 1970, which hold the transactions without a time. */
@@ -52,24 +48,17 @@ export class PeriodBehaviour implements PartReader {
     const { db } = this.#parts;
     const shorter = storedPeriods(db, finer, `behaviour_sum WHERE ${IN_LEVEL}`);
     for (const work of readParts(db, shorter, period, PIECE, this)) {
-      if (this.#entries > 2 * MAX_ENTRIES && !this.#join()) {
+      if (this.#sum.hasOverflowed()) {
         return null;
       }
       yield work;
     }
-    return this.#join() ? encodeBehaviour({ presences: [...this.#presences.values()], hours: this.#hours }) : null;
+    return this.#sum.encode();
   }
 
   period(width: number, start: number): number | null {
     const data = this.#parts.db.get('SELECT data FROM behaviour_sum WHERE width = ? AND start = ?', width, start)?.[0];
-    if (data === undefined) {
-      return null;
-    }
-    const { presences, hours } = decodeBehaviour(data as Uint8Array, true);
-    for (const { shape, transactions, oldestAt, days } of presences) {
-      addPresence(this.#presenceOf(shape), transactions, oldestAt, days);
-    }
-    return TERM_WORK * this.#add(hours);
+    return data === undefined ? null : TERM_WORK * this.#sum.addStored(data as Uint8Array);
   }
 
   summaries({ from, to }: TimeRange): number {
@@ -84,7 +73,7 @@ export class PeriodBehaviour implements PartReader {
       const { presence, identity, channel, call, outcome } = meanings.get(shapes[n]!)!;
       const at = Math.floor(times[n]! / 1000);
       const isInBlock = blocks[n] !== -1;
-      addPresence(presence, 1, at, [Math.floor(at / DAY_MS)]);
+      countTransaction(presence, at);
       if (identity !== null && countsAsAct(outcome, isInBlock)) {
         const deletions = outcome === 'valid' && hints[n] === NO_DELETIONS ? 0 : null;
         const act = { identity, channel, txId: ids[n]!, at, call, outcome, deletions, numbers: [] };
@@ -98,7 +87,7 @@ export class PeriodBehaviour implements PartReader {
       }
     }
     const decoded = this.#readDeletions(withoutHint) + this.#readNumbers(inBlocks);
-    this.#add([...Map.groupBy(acts, ({ channel }) => channel).values()].flatMap(hoursOf));
+    this.#sum.addHours([...Map.groupBy(acts, ({ channel }) => channel).values()].flatMap(hoursOf));
     return WORK.summary * times.length + WORK.decoding * decoded;
   }
 
@@ -124,34 +113,11 @@ export class PeriodBehaviour implements PartReader {
     const shape = this.#parts.shapes.shape(key);
     const { channel, state } = shape;
     return {
-      presence: this.#presenceOf(key),
+      presence: this.#sum.presenceOf(key),
       identity: clientOf(shape),
       channel,
       call: callOf(shape),
       outcome: outcomeOf(state),
     };
-  }
-
-  #presenceOf(key: number): Presence {
-    const { shapes, meanings } = this.#parts;
-    const name = presenceName(meanings.audienceOf(key).key, shapes.shape(key));
-    const presence = this.#presences.get(name) ?? { shape: key, transactions: 0, oldestAt: Infinity, days: [] };
-    this.#presences.set(name, presence);
-    return presence;
-  }
-
-  /** Adds hours, and returns the number of their entries. */
-  #add(hours: readonly Hour[]): number {
-    const entries = entriesOf(hours);
-    hours.forEach((hour) => this.#hours.push(hour));
-    this.#entries += entries;
-    return entries;
-  }
-
-  /** Joins the parts of each hour. Returns whether the sums are small enough. */
-  #join(): boolean {
-    this.#hours = joinedByChannel(this.#hours);
-    this.#entries = entriesOf(this.#hours);
-    return this.#entries + this.#presences.size <= MAX_ENTRIES;
   }
 }

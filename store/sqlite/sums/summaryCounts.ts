@@ -1,4 +1,5 @@
 import { sampleBound } from '../../core/statistics/durationSample.ts';
+import { sumOf } from '../../core/statistics/traceCounts.ts';
 import { isBackfilling } from '../backfills.ts';
 import { widenBlockPeriods } from '../blockPeriods.ts';
 import { type Database, IN_LIST } from '../database.ts';
@@ -6,7 +7,7 @@ import { noteReread } from '../expired/expiredTables.ts';
 import { noteChangedTimes } from './changedTimes.ts';
 import { BY_START } from './pieces.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
-import { sumOf, TotalsScan } from './totalsScan.ts';
+import { TotalsScan } from './totalsScan.ts';
 
 /** Leaves out the summaries that the backfill will count. */
 const CHANGED = `tx ${IN_LIST} AND +tx > coalesce((SELECT position FROM backfill WHERE name = 'counts'), 0)`;

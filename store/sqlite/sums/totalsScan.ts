@@ -1,3 +1,4 @@
+import { increase, sumOf } from '../../core/statistics/traceCounts.ts';
 import type { Database } from '../database.ts';
 
 /** The number of index entries that one step reads, in about 20 ms. */
@@ -38,7 +39,7 @@ export class TotalsScan {
     const { after, totals } = this.#begun ?? { after: [-1, 0], totals: new Map() as Totals };
     const end = this.#db.get(NEXT, ...after, this.#step) as Place | undefined;
     for (const [channel, traces] of this.#db.all(COUNT, ...after, ...(end ?? [Infinity, 0])) as [number, number][]) {
-      totals.set(channel, (totals.get(channel) ?? 0) + traces);
+      increase(totals, channel, traces);
     }
     if (end === undefined) {
       const validMs = this.#begun === null ? -Infinity : sumOf(totals) * VALID_MS;
@@ -54,5 +55,3 @@ export class TotalsScan {
     return this.#last.totals;
   }
 }
-
-export const sumOf = (totals: Totals): number => totals.values().reduce((sum, traces) => sum + traces, 0);
