@@ -4,7 +4,7 @@ import type { FromBlock } from '#trace/topology/summaries.ts';
 import { joined, SEMICOLON } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
-import { type ChannelEvidence, checkFinding, membersOf } from './channelEvidence.ts';
+import { type ChannelEvidence, configurationFinding, membersOf } from './channelEvidence.ts';
 import type { NetworkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('approvals', {
@@ -84,7 +84,7 @@ function findingOf(
   const fields = FIELDS.filter(({ shown, usual }) => shown(first) !== usual).map(({ name, shown }) =>
     TEXTS.field({ field: name, value: shown(first) }),
   );
-  return checkFinding(differences.length > 0 ? 'approvals_differ' : 'definition_pending', channel, {
+  return configurationFinding(differences.length > 0 ? 'approvals_differ' : 'definition_pending', channel, {
     severity: differences.length > 0 ? 'warning' : 'info',
     sentences: [
       TEXTS.approved({ organizations: enumerate(organizations, 20), sequence, chaincode, channel }),

@@ -14,7 +14,7 @@ const TEXTS = defineTexts('configCheck', {
   ],
 });
 
-/** The data about one channel that the configuration checks use. */
+/** The input of the rules that examine one channel's configuration. */
 export interface ChannelEvidence {
   readonly channel: string;
   readonly history: ChannelHistory;
@@ -38,7 +38,7 @@ export const newestDefinitions = ({ definitions }: ChannelHistory): FromBlock<Ch
 export const membersOf = ({ organizations }: ChannelConfig): ChannelConfig['organizations'] =>
   organizations.filter(({ role }) => role === 'application');
 
-interface Checked {
+interface FindingDetails {
   readonly severity: Severity;
   readonly sentences: readonly (Text | null)[];
   /** Defaults to the channel. */
@@ -51,8 +51,12 @@ interface Checked {
 }
 
 /** Builds a finding that lasts until the configuration changes, and therefore has no `lastSeenAt`. */
-export function checkFinding(code: NetworkFindingCode, channel: string, checked: Checked): NetworkFinding {
-  const { severity, sentences, subject = channel, key = [], organizations = [], identities = [], since } = checked;
+export function configurationFinding(
+  code: NetworkFindingCode,
+  channel: string,
+  details: FindingDetails,
+): NetworkFinding {
+  const { severity, sentences, subject = channel, key = [], organizations = [], identities = [], since } = details;
   return {
     id: networkFindingId(code, channel, subject, ...key.map(String)),
     code,

@@ -10,7 +10,7 @@ import { missingQuorumMargin } from './noQuorumMargin.ts';
 import { unsatisfiablePolicies } from './policyUnsatisfiable.ts';
 import { isRefusedUpdate, refusedUpdates } from './updateRefused.ts';
 
-const CHECKS = [
+const RULES = [
   missingAnchorPeers,
   unsatisfiablePolicies,
   collectionsLackingPeers,
@@ -21,7 +21,7 @@ const CHECKS = [
 ];
 
 /** Finds past and future failures caused by the channel's configuration and chaincode definitions. Has no side effects. */
-export const checkChannel = (evidence: ChannelEvidence): NetworkFinding[] => CHECKS.flatMap((check) => check(evidence));
+export const checkChannel = (evidence: ChannelEvidence): NetworkFinding[] => RULES.flatMap((rule) => rule(evidence));
 
 /**
  * Checks all channels of a store. The gravest findings come first.

@@ -1,6 +1,6 @@
 import { enumerate, listOf } from '#trace/findings/wording.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type ChannelEvidence, checkFinding, newestDefinitions } from './channelEvidence.ts';
+import { type ChannelEvidence, configurationFinding, newestDefinitions } from './channelEvidence.ts';
 import type { NetworkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('collectionLacksPeers', {
@@ -26,7 +26,7 @@ export function collectionsLackingPeers({ channel, history, nodes }: ChannelEvid
         return [];
       }
       const isObserved = members.every((member) => possible.some(({ msp, observed }) => observed && msp === member));
-      return checkFinding('collection_lacks_peers', channel, {
+      return configurationFinding('collection_lacks_peers', channel, {
         severity: isObserved ? 'warning' : 'info',
         sentences: [
           TEXTS.needs({ collection, chaincode, channel, required, members: enumerate(members), needed: required + 1 }),

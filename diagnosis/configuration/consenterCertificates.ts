@@ -3,7 +3,7 @@ import { enumerate } from '#trace/findings/wording.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { basisOf, type ChannelEvidence, checkFinding } from './channelEvidence.ts';
+import { basisOf, type ChannelEvidence, configurationFinding } from './channelEvidence.ts';
 import { dayOf, type NetworkFinding } from './networkFinding.ts';
 import { NOTICE_DAYS } from './kinds.ts';
 
@@ -60,7 +60,7 @@ export function consenterCertificates({ channel, history, now }: ChannelEvidence
           ? TEXTS.lacksNames({ channel, address })
           : TEXTS.lacksHost({ channel, address, names: enumerate(names) });
       findings.push(
-        checkFinding('consenter_wrong_name', channel, {
+        configurationFinding('consenter_wrong_name', channel, {
           ...ownerOf(consenter, consenters),
           severity: consenters.length > 1 ? 'warning' : 'info',
           sentences: [what, TEXTS.reissue(), basisOf(config)],
@@ -73,7 +73,7 @@ export function consenterCertificates({ channel, history, now }: ChannelEvidence
     if (notAfter !== undefined && end - now < NOTICE_DAYS * DAY_MS) {
       const what = TEXTS[end < now ? 'expired' : 'expires']({ channel, address, day: dayOf(notAfter) });
       findings.push(
-        checkFinding('consenter_expires', channel, {
+        configurationFinding('consenter_expires', channel, {
           ...ownerOf(consenter, consenters),
           severity: 'warning',
           sentences: [what, TEXTS.renew(), basisOf(config)],

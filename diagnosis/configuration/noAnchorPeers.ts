@@ -1,6 +1,6 @@
 import { enumerate } from '#trace/findings/wording.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { basisOf, type ChannelEvidence, checkFinding, membersOf } from './channelEvidence.ts';
+import { basisOf, type ChannelEvidence, configurationFinding, membersOf } from './channelEvidence.ts';
 import type { NetworkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('noAnchorPeers', {
@@ -31,7 +31,7 @@ export function missingAnchorPeers({ channel, history }: ChannelEvidence): Netwo
       ? TEXTS.none({ channel })
       : TEXTS.some({ channel, lacking: enumerate(lacking), others: enumerate(others) });
   return [
-    checkFinding('no_anchor_peers', channel, {
+    configurationFinding('no_anchor_peers', channel, {
       severity: others.length === 0 ? 'warning' : 'info',
       sentences: [what, TEXTS.remedy(), basisOf(config)],
       key: lacking,

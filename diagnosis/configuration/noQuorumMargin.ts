@@ -1,5 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { basisOf, type ChannelEvidence, checkFinding } from './channelEvidence.ts';
+import { basisOf, type ChannelEvidence, configurationFinding } from './channelEvidence.ts';
 import type { NetworkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('noQuorumMargin', {
@@ -28,7 +28,7 @@ export function missingQuorumMargin({ channel, history }: ChannelEvidence): Netw
     return [];
   }
   return [
-    checkFinding('no_quorum_margin', channel, {
+    configurationFinding('no_quorum_margin', channel, {
       severity: consenters.length === 2 ? 'warning' : 'info',
       sentences: [what({ channel }), TEXTS.remedy({ count }), basisOf(config)],
       key: [consenters.length],

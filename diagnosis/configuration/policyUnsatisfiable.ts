@@ -3,7 +3,13 @@ import type { ChaincodeDefinition, ChannelConfig, PolicyRule } from '#trace/reco
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { principalsOf, roleOf, thresholdOf } from '#trace/topology/principals.ts';
-import { basisOf, type ChannelEvidence, checkFinding, membersOf, newestDefinitions } from './channelEvidence.ts';
+import {
+  basisOf,
+  type ChannelEvidence,
+  configurationFinding,
+  membersOf,
+  newestDefinitions,
+} from './channelEvidence.ts';
 import type { NetworkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('policyUnsatisfiable', {
@@ -43,7 +49,7 @@ export function unsatisfiablePolicies(evidence: ChannelEvidence): NetworkFinding
       ...lacking.map((msp) => TEXTS.noSubPolicy({ msp })),
       ...principalsOf(rule).flatMap((principal) => obstacle(principal) ?? []),
     ].slice(0, MAX_REASONS);
-    return checkFinding('policy_unsatisfiable', channel, {
+    return configurationFinding('policy_unsatisfiable', channel, {
       severity: 'warning',
       sentences: [
         TEXTS.unsatisfiable({ expression, chaincode: definition.name, channel }),

@@ -5,7 +5,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { roleOf } from '#trace/topology/principals.ts';
 import { detailsIn } from '../signals/readMessage.ts';
-import { type ChannelEvidence, checkFinding } from './channelEvidence.ts';
+import { type ChannelEvidence, configurationFinding } from './channelEvidence.ts';
 import { dayOf, type NetworkFinding } from './networkFinding.ts';
 
 const TEXTS = defineTexts('updateRefused', {
@@ -47,7 +47,7 @@ export function refusedUpdates({ channel, history, nodes }: ChannelEvidence): Ne
     .toSorted((a, b) => (a.to < b.to ? -1 : 1));
   const latest = new Map(refusals.map((event) => [elementOf(event.message) ?? '', event]));
   return [...latest].map(([element, { node, from, to, message }]) => {
-    const finding = checkFinding('update_refused', channel, {
+    const finding = configurationFinding('update_refused', channel, {
       severity: 'warning',
       sentences: [
         TEXTS.refused({ orderer: { node }, element, channel, day: dayOf(to), time: { time: to } }),

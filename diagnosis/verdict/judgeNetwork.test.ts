@@ -158,7 +158,7 @@ test.for<[string, Partial<VerdictEvidence>, string]>([
   [
     'a warning about the configuration',
     misconfigured('warning'),
-    'ok: The network is in order. The configuration checks found warnings',
+    'ok: The network is in order. There are warnings about the configuration',
   ],
 ])('judges %s', ([, evidence, expected]) => {
   const { state, headline, detail, areas } = judgeNetwork({ ...HEALTHY, ...evidence });

@@ -62,7 +62,7 @@ export const HEADLINES = defineTexts('verdict', {
     'It wrote at {time}: “{message}”. Read its log around that time.',
     '该节点于 {time} 写道：“{message}”。请查看该时间前后的日志。',
   ],
-  hasWarnings: ['The configuration checks found warnings.', '配置检查存在警告。'],
+  hasWarnings: ['There are warnings about the configuration.', '配置存在警告。'],
   misconfigured: ['No open incident, but the configuration has errors', '没有未结束的故障，但配置存在错误'],
   tooLittle: ['The records do not show whether the network is in order', '现有记录不足以判断网络是否正常'],
   tooLittleDetail: [

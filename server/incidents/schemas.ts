@@ -216,7 +216,7 @@ export const Status = z.object({
         translations: Translations,
       }),
     )
-    .describe('Failed checks of the configuration, the most severe first'),
+    .describe('Configuration findings, the most severe first'),
   lag: Lag.optional().describe('Present while FTL itself is behind. `state` is then not `ok`'),
   completeness: Completeness.extend({ message: z.string(), translations: Translations })
     .optional()

@@ -52,7 +52,7 @@ export const inboxTexts = definePageTexts('inbox', {
   unknown: ['unknown', '未知'],
   latest: ['Latest transactions', '最近的交易'],
   more: ['{count} more', '另有 {count} 项'],
-  checks: ['Configuration checks', '配置检查'],
+  checks: ['Configuration findings', '配置问题'],
   checksPlain: [
     'FTL checks anchor peers, policies, collections, consenters and chaincode approvals. Most checks need the channel’s configuration blocks: add them with --blocks or --deliver.',
     'FTL 会检查锚节点、策略、私有数据集合、共识节点和链码批准。大多数检查需要通道的配置区块：请用 --blocks 或 --deliver 添加。',

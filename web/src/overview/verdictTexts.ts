@@ -5,11 +5,7 @@ export const verdictTexts = definePageTexts('verdict', {
   endOfLogs: ['The logs end at {time}', '日志止于 {time}'],
   incident: ['Incident', '故障详情'],
   moreOpen: ['{count} more open incidents', '另有 {count} 个未结束的故障', '{count} more open incident'],
-  checks: [
-    'Configuration checks: {count} findings',
-    '配置检查：{count} 个问题',
-    'Configuration checks: {count} finding',
-  ],
+  checks: ['{count} configuration findings', '{count} 个配置问题', '{count} configuration finding'],
   areas: ['Areas', '各方面'],
   ordering: ['Ordering', '排序'],
   peers: ['Peers', '节点'],

@@ -52,7 +52,7 @@ export function conflictsPath(channel: string | null, range?: { readonly from: n
   return params === '' ? '/conflicts' : `/conflicts?${params}`;
 }
 
-/** Failed checks of the configuration. */
+/** The page with the configuration findings. */
 export const checksPath = (): string => '/checks';
 
 /** The register of who and what is expected. */
