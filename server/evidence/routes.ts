@@ -51,12 +51,7 @@ interface EvidenceContext extends RequestContext, ContentsContext {
 const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true })
   .extend({
     txId: z.string().min(1).max(256).describe('Transaction ID, or at least its first 8 characters').optional(),
-    organization: z
-      .string()
-      .min(1)
-      .max(256)
-      .describe('Selects the transactions that this MSP ID started or endorsed')
-      .optional(),
+    organization: z.string().min(1).max(256).describe('MSP ID of a creator or endorser').optional(),
   })
   .extend(KeyQuery.pick({ chaincode: true, collection: true, key: true }).partial().shape)
   .refine(

@@ -13,10 +13,7 @@ export const signInTexts = definePageTexts('signIn', {
   certificate: ['a certificate', '证书'],
   or: ['or', '或'],
   firstTitle: ['Create the first account', '创建第一个账户'],
-  firstHint: [
-    'This account is an administrator, and can add other accounts.',
-    '该账户是管理员，可以为其他人添加账户。',
-  ],
+  firstHint: ['This administrator account can add other accounts.', '该账户是管理员，可以为其他人添加账户。'],
   create: ['Create account', '创建账户'],
   firstMissing: ['FTL has no account yet', 'FTL 还没有账户'],
   firstLink: [

@@ -2,10 +2,7 @@ import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 
 export const sourcesTexts = definePageTexts('sources', {
   title: ['Sources', '数据源'],
-  plain: [
-    'The data that FTL reads from each node, and the data that is missing.',
-    'FTL 从每个节点读取了什么，还缺少什么。',
-  ],
+  plain: ['What FTL reads from each node, and what is missing.', 'FTL 从每个节点读取了什么，还缺少什么。'],
   noNodes: ['No nodes yet', '尚无节点'],
   connect: ['One of these commands connects FTL to your network:', '以下任一命令可将 FTL 连接到您的网络：'],
   node: ['Node', '节点'],
