@@ -102,14 +102,16 @@ test('counts the findings of a live week again before the range moves', async ()
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;
   const asked: string[] = [];
-  page.on('request', (request) => void (request.url().includes('by=finding') && asked.push(request.url())));
+  page.on('request', (request) => void (/by=finding|view=findings/.test(request.url()) && asked.push(request.url())));
   await page.clock.install();
   await page.goto(`${ftl.url}/findings?range=7d`);
   await page.locator('article [data-figure]').first().waitFor();
   asked.length = 0;
   const isRepeated = async () => {
     await page.clock.fastForward(30_000);
-    return new Set(asked).size < asked.length;
+    const repeated = asked.filter((url, index) => asked.indexOf(url) < index);
+    // The chart comes from the statistics, and the rows from the inbox.
+    return ['/statistics?', '/inbox?'].every((path) => repeated.some((url) => url.includes(path)));
   };
   await expect.poll(isRepeated, { interval: 300 }).toBe(true);
 });
