@@ -18,7 +18,7 @@ export function isBft({ consensus, migratedTo }: Pick<Channel, 'consensus' | 'mi
   return (migratedTo ?? consensus) === 'bft';
 }
 
-/** For commands that update the configuration, before they change anything. @throws NetworkError `refused` */
+/** Commands that update the configuration call this before they change anything. @throws NetworkError `refused` */
 export function requireUpdatable(channels: readonly Channel[]): void {
   const rotating = channels.find((one) => isBft(one) && one.bft?.leaderRotation === true);
   if (rotating !== undefined) {

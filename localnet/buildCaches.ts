@@ -4,7 +4,7 @@ import { CHAINCODE_DEFAULTS } from '#node/chaincode/chaincodeOptions.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 
 const CACHES = { npm_config_cache: 'npm', GOCACHE: 'go-build', GOMODCACHE: 'go-mod' };
-/** These folders also hold mirrors and proxies, so the user's own take precedence. */
+/** These folders also hold the settings for mirrors and proxies, so the user's own folders take precedence. */
 const JAVA_HOMES = { MAVEN_USER_HOME: 'maven', GRADLE_USER_HOME: 'gradle' };
 
 /** Environment variables for shared caches of the build tools, so that the peers download and compile the same chaincode only once. */

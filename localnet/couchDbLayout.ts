@@ -40,13 +40,13 @@ export function withOwnDatabases<P extends StateLayout & { readonly host: string
   return { ...peer, couchDB: { ...peer.couchDB, passwordFile: resolve(base, passwordFile), databasePrefix } };
 }
 
-/** A peer that is added to a network uses the server of another one, because they must agree on validation codes. */
+/** A peer that is added to a network uses the same server as an existing peer, because they must agree on validation codes. */
 export function stateLike({ stateDatabase, couchDB }: StateLayout, host: string): StateLayout {
   const shared = couchDB === undefined ? {} : { stateDatabase, couchDB: { ...couchDB, databasePrefix: undefined } };
   return withOwnDatabases({ ...shared, host }, '.');
 }
 
-/** The section `ledger` of `core.yaml`. People wait for a local network, so its peers do not wait long for CouchDB when they start. */
+/** The section `ledger` of `core.yaml`. A local network should start quickly, so its peers wait only briefly for CouchDB. */
 export function ledgerSection({ address, username }: CouchDbInput): object {
   const couchDBConfig = { couchDBAddress: address, username, maxRetriesOnStartup: 3 };
   return { state: { stateDatabase: 'CouchDB', couchDBConfig } };

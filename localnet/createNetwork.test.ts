@@ -233,7 +233,7 @@ chaincodes:
     );
     expect(folder.read()).toEqual(layout);
     expect(readdirSync(join(folder.path, 'channels')).toSorted()).toEqual(['cards.block', 'loans.block']);
-    // A channel without a chaincode has nothing to be loaded with.
+    // A channel without a chaincode gets no Tape configuration, because there is nothing to call.
     expect(readdirSync(join(folder.path, 'connections')).filter((file) => file.startsWith('tape'))).toEqual([
       'tape-loans.rego',
       'tape-loans.yaml',

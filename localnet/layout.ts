@@ -72,7 +72,7 @@ export interface ChannelLayout {
   readonly organizations: readonly string[];
   readonly capabilities: NonNullable<ChannelInput['capabilities']>;
   readonly batch: NonNullable<ChannelInput['batch']>;
-  /** At the channel's creation. */
+  /** The consensus type at the channel's creation. */
   readonly consensus: NonNullable<ChannelInput['consensus']>;
   readonly migratedTo?: 'bft' | undefined;
   /** Empty unless the consensus is `kafka`. */

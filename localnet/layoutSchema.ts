@@ -34,7 +34,7 @@ const couchDB = z.strictObject({
   address: z.string().regex(/^[^\s/@?#]+:\d+$/, 'HOST:PORT, such as 127.0.0.1:5984'),
   username: z.string().min(1),
   passwordFile: z.string().min(1),
-  /** Default: a random one for each peer. */
+  /** Default: a random prefix for each peer. */
   databasePrefix: z.string().regex(DATABASE_PREFIX, 'at most 40 lower-case letters, digits and hyphens').optional(),
 });
 /** Default `leveldb`. */
@@ -102,7 +102,7 @@ const channel = z.strictObject({
   migratedTo: z.literal('bft').optional(),
   /** `host:port` of Kafka's brokers, which the network does not start. */
   brokers: z.array(z.string()).min(1).optional(),
-  /** Whether consensus orders the hashes of transactions, which the orderers exchange beside it. */
+  /** Whether consensus orders only the hashes of transactions, while the orderers exchange the transactions separately. */
   orderById: z.boolean().optional(),
   raft: z
     .strictObject({
@@ -113,7 +113,7 @@ const channel = z.strictObject({
       snapshotIntervalBytes: size,
     })
     .optional(),
-  /** Also for a channel that `ftl network migrate` takes to BFT later. */
+  /** These options also apply to a channel that `ftl network migrate` moves to BFT later. */
   bft: z
     .strictObject({
       requestBatchMaxInterval: z.string().optional(),
@@ -163,7 +163,7 @@ const chaincode = z.strictObject({
   channels: z.array(z.string()).min(1).optional(),
   /** Folder of a Node or Java chaincode, or a Go module. Default: the sample chaincode. */
   path: z.string().optional(),
-  /** Another sample than `assets`, instead of a `path`. */
+  /** Selects a sample other than `assets`. Use it instead of a `path`. */
   sample: z.literal('fabcoin').optional(),
   /** `service`: FTL starts the chaincode as a service. `peer`: each peer starts it from the installed package. */
   run: z.enum(['service', 'peer']).optional(),
@@ -180,7 +180,7 @@ const chaincode = z.strictObject({
 export const layoutSchema = z.strictObject({
   /** Whether peers exchange blocks by gossip. */
   gossip: z.boolean().optional(),
-  /** Of all peers that do not have their own. */
+  /** The default for all peers that do not set their own. */
   stateDatabase,
   couchDB: couchDB.omit({ databasePrefix: true }).optional(),
   /** The number of orderers of the default organisations. */

@@ -20,10 +20,10 @@ export interface ChannelStatus {
   readonly hash: string | null;
   /** `name:version`. */
   readonly chaincodes: readonly string[];
-  /** Of an orderer, as its participation API reports them, such as `consenter` and `active`. */
+  /** For an orderer, the relation and status that its participation API reports, such as `consenter` and `active`. */
   readonly consensusRelation?: string;
   readonly status?: string;
-  /** Whether an orderer is the Raft or BFT leader. False for one that claims so against the other orderers. */
+  /** Whether an orderer is the Raft or BFT leader. False if it claims to lead but the other orderers disagree. */
   readonly leader?: boolean;
   /** Whether an orderer takes transactions, for a consenter of a channel on Kafka. */
   readonly kafka?: boolean;
@@ -137,7 +137,7 @@ function peerStatus(
           const chaincodes = Array.from(definitions, ([key, { version }]) => `${key}:${version}`);
           return { name, height, hash, chaincodes, error: null };
         } catch (error) {
-          // An endorser without its committer tells its height, but refuses to read its state.
+          // An endorser without its committer reports its height, but refuses to read its state.
           return { name, height: tip.height, hash: tip.hash, chaincodes: [], error: textOfError(error) };
         }
       }),

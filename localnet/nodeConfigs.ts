@@ -8,12 +8,12 @@ import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
 import { FABCOIN_PLUGIN } from './samples.ts';
 
-/** Local networks have the same peer IDs, so only this keeps the names of their chaincode containers and images apart. */
+/** Local networks have the same peer IDs, so only the network ID keeps the names of their chaincode containers and images apart. */
 function networkIdOf({ path }: NetworkFolder): string {
   return `ftl-${hash('sha256', resolve(path), 'hex').slice(0, 8)}`;
 }
 
-/** Leaders are elected and members found within seconds, since people wait for a local network. */
+/** Leaders are elected and members are found within seconds, because a local network should start quickly. */
 const GOSSIP = {
   useLeaderElection: true,
   orgLeader: false,

@@ -81,7 +81,7 @@ export function chaincodeProcess(folder: NetworkFolder, chaincode: ChaincodeLayo
       packageId,
     ],
     folder: code,
-    // At the default level, it writes two lines for each call.
+    // At the default level, the shim logs two lines for each call.
     environment: { CORE_CHAINCODE_LOGGING_LEVEL: 'warning' },
     log: paths.log,
     pid: paths.pid,

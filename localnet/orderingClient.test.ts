@@ -57,7 +57,7 @@ it('keeps a transaction through an election', async () => {
   expect(await clientOf(behaviours).send(11_000)).toBe('accepted');
 });
 
-it("tells an orderer's refusal while it retries, and forgets it after a success", async () => {
+it("exposes an orderer's refusal while it retries, and clears it after a success", async () => {
   const behaviours: Behaviour[] = ['SERVICE_UNAVAILABLE', 'dead'];
   const { send, client } = clientOf(behaviours);
   const sent = send(1000);

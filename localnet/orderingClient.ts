@@ -26,7 +26,7 @@ const GIVE_UP_MS = 30_000;
  * one may lie.
  */
 export class OrderingClient {
-  /** The last `SERVICE_UNAVAILABLE` since a transaction was accepted. It tells a caller that gives up early why. */
+  /** The last `SERVICE_UNAVAILABLE` since a transaction was accepted. A caller that gives up early can report it as the reason. */
   lastRefusal: ClientError | null = null;
   readonly #service: () => OrderingService;
   readonly #failedAt = new WeakMap<Orderer, number>();

@@ -26,7 +26,7 @@ function spec(script: string): ProcessSpec {
 const PRELOAD = new URL('./chaincodePreload.ts', import.meta.url).href;
 const FOR_EVER = 'setInterval(() => {}, 1000)';
 
-/** Has a process started that is to end with its starter. @returns the starter */
+/** Runs a starter process, which starts a process that must exit together with it. @returns the starter */
 async function startedByAnother(specification: ProcessSpec): Promise<ChildProcess> {
   const script = join(import.meta.dirname, '../test/kit/processes/starter.ts');
   const starter = spawn(process.execPath, [script, JSON.stringify(specification)], {
@@ -124,7 +124,7 @@ describe('processes of a network', () => {
   });
 
   it('reports a process as orphaned from the exit of its parent until it stops', async () => {
-    // This one does not look whether its starter is there.
+    // This process does not check whether its starter is still running.
     const starter = await startedByAnother(spec(FOR_EVER));
     starter.kill('SIGKILL');
     await once(starter, 'exit');

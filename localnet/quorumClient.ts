@@ -8,7 +8,7 @@ export type Orderer = Pick<Broadcaster, 'address' | 'send' | 'sendAlone'>;
 /** After this time without a response, the orderer may be paused. */
 export const RESPONSE_MS = 5000;
 
-/** What the orderers made of a transaction until the quorum was reached, or could no longer be reached. */
+/** The orderers' responses to a transaction until the quorum was reached, or could no longer be reached. */
 export interface Round {
   readonly accepted: readonly Orderer[];
   readonly errors: readonly unknown[];
@@ -16,7 +16,7 @@ export interface Round {
 
 /** Sends a transaction to several orderers of a BFT channel at once. */
 export class QuorumClient {
-  /** The calls without a response, and the time of the last response or else of the first of them. */
+  /** The number of unanswered calls, and the time of the last response or else of the first unanswered call. */
   readonly #waiting = new WeakMap<Orderer, { calls: number; since: number }>();
 
   /**

@@ -75,7 +75,7 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
   });
 }
 
-/** Only `create` writes them, but users add channels to `network.yaml`. @throws NetworkError `not_found` */
+/** Only `create` writes genesis blocks, but users may add channels to `network.yaml`. @throws NetworkError `not_found` */
 function requireGenesisBlocks(folder: NetworkFolder, { channels }: Layout): void {
   const added = channels.find(({ name }) => !existsSync(folder.genesisBlock(name)));
   if (added !== undefined) {

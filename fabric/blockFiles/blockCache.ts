@@ -2,9 +2,9 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import { decodeRecord } from './blockRecord.ts';
 
 /**
- * An LRU cache of block records, with a limit in bytes. It keeps only two views: of the block that was stored last, and of the one that
- * was read last. A view retains all that its readers decode. That is several times the block's size, and the garbage collector would have
- * to move it to the old generation.
+ * An LRU cache of block records, with a limit in bytes. It keeps decoded views of only two blocks: the last one stored and the last one
+ * read. A view retains all that its readers decode. That is several times the block's size, and the garbage collector would have to move it
+ * to the old generation.
  */
 export class BlockCache {
   readonly #maxBytes: number;

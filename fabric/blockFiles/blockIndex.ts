@@ -9,13 +9,13 @@ export interface IndexedBlock {
   readonly previousHash: Uint8Array;
   readonly place: RecordPlace;
   readonly envelopes: readonly EnvelopePlace[];
-  /** One per envelope, or none if the IDs are not indexed. */
+  /** One ID per envelope, or none if the IDs are not indexed. */
   readonly txIds: readonly string[];
-  /** One per ID. */
+  /** One validation code per ID. */
   readonly codes: readonly number[];
 }
 
-/** For an ID imported from a snapshot, because its block is unknown. */
+/** `before_snapshot` stands for an ID that was imported from a snapshot, because its block is unknown. */
 export type KnownTx = TxLocation | 'before_snapshot';
 
 /** Finds blocks and transactions in block files. */

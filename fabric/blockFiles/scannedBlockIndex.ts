@@ -10,7 +10,7 @@ import type { BootstrapInfo } from './bootstrapInfo.ts';
 import { indexedBlock } from './indexedBlock.ts';
 import { type ChainTip, readBlock } from './storedBlocks.ts';
 
-/** Count of numbers that describe one position. */
+/** How many numbers describe one position. */
 const PLACE = 4;
 
 /**

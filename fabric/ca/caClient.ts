@@ -18,7 +18,7 @@ export interface Registration {
   readonly type: string;
   /** Empty for the registrar's affiliation. */
   readonly affiliation: string;
-  /** Null lets the CA generate one. */
+  /** Null lets the CA generate the secret. */
   readonly secret: string | null;
   /** Null for the CA's limit. */
   readonly maxEnrollments: number | null;

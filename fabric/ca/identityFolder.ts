@@ -96,8 +96,8 @@ export class IdentityFolder {
   }
 
   /**
-   * Asks the CA, and stores the key. It tries to store it first, because a secret may be valid only once: a folder that cannot be written
-   * must not use it up. The key is not there while the CA is asked, so that an interrupted command leaves none without a certificate.
+   * Asks the CA, and stores the key. It first tests that the key can be written, because an unwritable folder must not waste a one-time
+   * secret. The key is not on disk while the CA is asked, so that an interrupted command leaves no key without a certificate.
    * @throws what `ask` throws, with the folder as it was
    */
   async withKey<T>(key: KeyObject, ask: () => Promise<T>): Promise<T> {

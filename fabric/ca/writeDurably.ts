@@ -18,7 +18,7 @@ export function inheritOwner(path: string, folder: string): void {
 }
 
 /**
- * Replaces each file atomically, in this order. All are on disk before the first one is replaced, so that a full disk changes none.
+ * Replaces each file atomically, in this order. All are on disk before the first one is replaced, so that a full disk changes no file.
  * @param staging folder for the unfinished files, on the same file system. Nodes read every file in the subfolders of an MSP
  */
 export function writeDurably(staging: string, files: readonly FileContent[]): void {

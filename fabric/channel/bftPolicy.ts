@@ -12,7 +12,7 @@ export function toleratedFaults(consenters: number): number {
   return Math.max(0, Math.trunc((consenters - 1) / 3));
 }
 
-/** Signatures that a block of `consenters` BFT nodes needs, so that any two quorums share an honest one. */
+/** Signatures that a block of `consenters` BFT nodes needs, so that any two quorums share an honest node. */
 export function bftQuorum(consenters: number): number {
   return Math.ceil((consenters + toleratedFaults(consenters) + 1) / 2);
 }

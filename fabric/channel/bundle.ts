@@ -123,7 +123,7 @@ export class ChannelBundle {
     return this.config.sequence;
   }
 
-  /** They decide how transactions are validated. A channel without peers has none. */
+  /** The capabilities that decide how transactions are validated. A channel without peers has none. */
   get applicationCapabilities(): ApplicationCapabilities {
     return this.application?.capabilities ?? new ApplicationCapabilities([]);
   }

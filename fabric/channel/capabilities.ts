@@ -41,7 +41,7 @@ class Capabilities<Name extends string> {
       if (!(KNOWN[this.section] as readonly string[]).includes(name)) {
         const message = `${this.section} capability ${name} is required but not supported`;
         throw new ChannelError('unsupported_capability', null, message, {
-          // An orderer's message, which contains this part twice.
+          // This is the message of Go's orderer, which contains this part twice.
           words: `config requires unsupported ${this.section.toLowerCase()} capabilities: ${message}: ${message}`,
         });
       }
@@ -106,7 +106,7 @@ export class OrdererCapabilities extends Capabilities<(typeof KNOWN.Orderer)[num
     return this.any('V2_0');
   }
 
-  /** Whether consensus orders the hashes of envelopes, which the orderers exchange beside it. */
+  /** Whether consensus orders only the hashes of envelopes, while the orderers exchange the envelopes separately. */
   get orderById(): boolean {
     return this.any(ORDER_BY_ID);
   }

@@ -119,7 +119,7 @@ export function sameGroup(a: ConfigGroup, b: ConfigGroup): boolean {
   return Buffer.compare(encodeConfigGroup(a), encodeConfigGroup(b)) === 0;
 }
 
-/** Whether two policies are equal; two missing ones are. */
+/** Whether two policies are equal. Two missing policies count as equal. */
 export function samePolicy(a: PolicyBytes | null, b: PolicyBytes | null): boolean {
   if (a === null || b === null) {
     return a === b;

@@ -32,7 +32,10 @@ export interface OrdererOrganization extends Organization {
 }
 
 export interface MspOptions {
-  /** For the tracer, which states nothing about anonymous credentials: Idemix MSPs are not set up, and their signatures do not count. */
+  /**
+   * Set by the tracer, which makes no claims about anonymous credentials. Idemix MSPs are then not set up, and their signatures do not
+   * count.
+   */
   readonly skipsIdemix?: boolean;
 }
 

@@ -63,7 +63,7 @@ export class CommitWatcher {
 
   /**
    * Resolves when a block with the transaction is committed. Call this before sending the transaction.
-   * @throws the signal's reason, whose cause has the peer's last error as its cause if there was one
+   * @throws the signal's reason, with the peer's last error, if there was one, as the cause of its cause
    */
   async commitStatus(txId: string, signal: AbortSignal): Promise<CommitStatus> {
     const { promise, resolve } = Promise.withResolvers<CommitStatus>();

@@ -1,7 +1,8 @@
 const KNOWN = /failed to submit request: request already (exists|processed)$/;
 
 /**
- * Whether a BFT orderer's `SERVICE_UNAVAILABLE` says that it has the transaction from another orderer, in its pool or in a block.
+ * Whether a BFT orderer's `SERVICE_UNAVAILABLE` says that it already has the transaction in its pool or in a block, because another orderer
+ * sent it.
  * @param text ends with the `info` of the response
  */
 export function isKnownRequest(text: string): boolean {

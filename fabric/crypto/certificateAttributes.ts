@@ -10,7 +10,7 @@ export function attributesExtension(attributes: Attributes): CertificateExtensio
   return { oid: OID.attributes, critical: false, value: Buffer.from(JSON.stringify({ attrs: attributes })) };
 }
 
-/** Empty if the certificate has none, or none that can be read. */
+/** Empty if the certificate has no attributes, or they cannot be read. */
 export function attributesOf({ extensions }: Certificate): Attributes {
   try {
     const { attrs } = JSON.parse(Buffer.from(extensions.rawAttributes ?? []).toString()) as { attrs: object };

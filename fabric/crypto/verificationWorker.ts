@@ -17,7 +17,8 @@ interface VerificationWorkerData {
 
 /**
  * Starts a thread of `VerificationThreads`. It runs this very module, so it finds all its code in the starter's compile cache. In a
- * checkout, one file that is not there would make it load the TypeScript compiler, which takes as much memory as the rest of the thread.
+ * checkout, a single file that is missing from that cache would make it load the TypeScript compiler, which takes as much memory as the
+ * rest of the thread.
  */
 export function startVerificationWorker(verification: VerificationWorkerData): Worker {
   const cache = getCompileCacheDir();

@@ -64,7 +64,7 @@ export function verifySignature(
 
 let endOfTurn: Promise<void> | null = null;
 
-/** Requests of one turn of the event loop are answered together, so that what their callers do next can share a write. */
+/** Requests of one turn of the event loop are answered together, so that their callers' next steps can share a write. */
 async function verifyAfterTurn(request: VerifyRequest): Promise<boolean> {
   await (endOfTurn ??= new Promise((resolve) => {
     setImmediate(() => {

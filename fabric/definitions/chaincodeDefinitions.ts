@@ -51,8 +51,8 @@ export class ChaincodeDefinitions {
           this.#known.delete(name);
         }
       };
-      // A failed read is not cached, and its callers get the error. Neither are undefined names, because clients can
-      // send any number of them.
+      // A failed read is not cached, and its callers get the error. Undefined names are not cached either, because clients can send any
+      // number of them.
       found.then((one) => one === null && forget(), forget);
     }
     return found;
@@ -118,7 +118,7 @@ export async function findLegacyDefinition(
   };
 }
 
-/** @param fields serialised `lifecycle.StateData`, as `DEFINITION_FIELDS` lists them; empty where there is none */
+/** @param fields serialised `lifecycle.StateData`, as `DEFINITION_FIELDS` lists them; empty for a missing field */
 function readDefinition(metadata: Uint8Array, fields: readonly Uint8Array[]): ChaincodeDefinition {
   const type = decodeMessage(peer.lifecycle.StateMetadata, metadata, 'lifecycle.StateMetadata').getDatatype();
   if (type !== DEFINITION_TYPE) {

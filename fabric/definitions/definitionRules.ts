@@ -7,7 +7,10 @@ export const CHAINCODE_VERSION = /^[A-Za-z0-9_.+-]+$/;
 /** The system chaincodes of Fabric 1.x. No other chaincode may have their names. */
 export const RESERVED_NAMES: ReadonlySet<string> = new Set(['cscc', 'escc', 'lscc', 'qscc', 'vscc']);
 
-/** The first number other than 1 that a rule requires; null if the rule consists only of ORs, as that of a collection's members must. */
+/**
+ * The first number other than 1 that a rule requires; null if the rule consists only of ORs, which is required of a collection's member
+ * policy.
+ */
 export function firstOtherThanOr(rule: common.SignaturePolicy | undefined): number | null {
   const outOf = rule?.getNOutOf();
   if (outOf === undefined) {

@@ -10,7 +10,7 @@ export interface ConnectOptions {
   readonly serverName?: string;
   /** Public key that the server's certificate must have (DER of its SubjectPublicKeyInfo), in addition to its chain and name. */
   readonly serverPublicKey?: Uint8Array;
-  /** Also accepts a server whose certificates have expired, if they were valid so many milliseconds ago. */
+  /** Also accepts a server whose certificates have expired, if they were valid this many milliseconds ago. */
   readonly timeShiftMs?: number;
   /** Maximum message size in bytes; default 100 MiB, as Fabric's. */
   readonly maxMessageBytes?: number;

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { ChannelCredentials } from '@grpc/grpc-js';
 
-/** Its type allows subclasses of the credentials to use it. */
+/** This method is private, but its type allows subclasses of the credentials to use it. */
 const CREATE = '_createSecureConnector';
 
 /**

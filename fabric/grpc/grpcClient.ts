@@ -211,7 +211,7 @@ function credentialsOf(options: ConnectOptions): grpc.ChannelCredentials {
     : grpc.credentials.createFromSecureContext(context, verificationOf(options));
 }
 
-/** With a time shift, the handshake refuses no server, and `checkShifted` must follow it. */
+/** With a time shift, the handshake accepts every server, so `checkShifted` must be called after it. */
 export function verificationOf(options: ConnectOptions): {
   readonly checkServerIdentity: ReturnType<typeof serverCheck>;
   readonly rejectUnauthorized?: boolean;

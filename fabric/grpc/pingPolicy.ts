@@ -44,7 +44,7 @@ export function enforcePings(server: Http2Server, minIntervalMs: number): void {
   server.on('session', (session) => {
     let strikes = 0;
     let last = Number.NEGATIVE_INFINITY;
-    /** Bytes sent up to some ping, and the number of pings since then. */
+    /** The number of bytes sent as of an earlier ping, and the number of pings since then. */
     let sent = -1;
     let pings = 0;
     session.on('ping', () => {

@@ -231,7 +231,8 @@ export class ServerCall implements CallContext {
     if (!this.#ended) {
       this.abort(new RpcError('CANCELLED', 'the client cancelled the call'));
     }
-    // Node's table of streams keeps this one long enough to be promoted (see `InFlight`), and its listeners would take the request along.
+    // Node's table of streams keeps this stream long enough to reach V8's old generation (see `InFlight`), and its listeners would keep the
+    // request alive too.
     for (const event of OWN_EVENTS) {
       this.#stream.removeAllListeners(event);
     }

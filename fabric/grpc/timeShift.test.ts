@@ -12,7 +12,7 @@ import type { GrpcService } from './service.ts';
 import { connectForStreams } from './streamConnection.ts';
 import type { ServerTls } from './tlsMaterial.ts';
 
-/** A certificate of this date has expired so many days ago. */
+/** Returns an issue date for which the certificate expired this many days ago. */
 const issuedForExpiry = (days: number): Date => new Date(Date.now() - (3650 + days) * DAY_MS);
 const SHIFT_MS = 2 * DAY_MS;
 const HOST = ['127.0.0.1'];

@@ -36,13 +36,13 @@ export function wasValid(
 
 /**
  * Lets a server also accept clients whose certificates were valid `shiftMs` ago. They count as `authorized`. Does nothing without a shift.
- * @param roots those of client certificates, which may change
+ * @param roots the roots of client certificates, which may change
  */
 export function shiftClientCheck(server: Server, shiftMs: number | undefined, roots: () => readonly Pem[]): void {
   if (shiftMs === undefined || shiftMs <= 0) {
     return;
   }
-  // Until now the server has refused such clients itself, so no connection passes without one of the two checks.
+  // Until now the server has refused such clients itself, so every connection passes one of the two checks.
   const settings = server as Server & { rejectUnauthorized: boolean };
   const isRequired = settings.rejectUnauthorized;
   const listeners = server.listeners('secureConnection') as ((socket: TLSSocket) => void)[];

@@ -18,7 +18,7 @@ export interface Renewable {
 export interface ExpiryTolerance {
   /** Whether the server starts although its own certificate has expired. */
   readonly mayBeExpired?: boolean | undefined;
-  /** The server also accepts clients that were valid so many milliseconds ago. */
+  /** The server also accepts clients that were valid this many milliseconds ago. */
   readonly timeShiftMs?: number | undefined;
 }
 

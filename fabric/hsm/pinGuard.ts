@@ -5,11 +5,11 @@ import { promisify } from 'node:util';
 import { HsmError } from './hsmError.ts';
 import type { KeyAddress } from './token.ts';
 
-/** Enough to tell a corrected PIN from the refused one, and too little to identify a PIN. */
+/** Enough bytes to distinguish a corrected PIN from the refused one, but too few to reveal a PIN. */
 const CHECK_BYTES = 2;
 
 const refused = new Map<string, HsmError>();
-/** The last login with each PIN. The next one waits for its result. */
+/** The last login with each PIN. The next login waits for its result. */
 const logins = new Map<string, Promise<unknown>>();
 
 /**

@@ -10,7 +10,7 @@ import type { Message } from './schemaMessage.ts';
 /** BigInt has a maximum size, so a long scalar is reduced in parts. */
 const PART_BYTES = 4096;
 
-/** Accepts any length. Go reduces only what exceeds the order, so the order itself stays, and hashes unlike 0. */
+/** Accepts any length. Go reduces only values above the group order, so the order itself is kept, and hashes differently from 0. */
 export function readScalar(bytes: Uint8Array): bigint {
   let value = 0n;
   let isReduced = false;

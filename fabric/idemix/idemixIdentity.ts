@@ -83,7 +83,7 @@ export class IdemixIdentity implements MspIdentity {
       await this.#check(origin);
       return true;
     })();
-    // Callers start many verifications and wait for one after the other, so they leave at the first that is refused.
+    // Callers start many verifications and await them in turn, so they stop waiting at the first refusal.
     verified.catch(() => {});
     return verified;
   }
@@ -95,7 +95,7 @@ export class IdemixIdentity implements MspIdentity {
     });
   }
 
-  /** A block's check does not join that of a request, which may be refused or wait behind others. */
+  /** A block does not share the check of a client's request, which may be refused or wait behind other requests. */
   async #check(origin: SignatureOrigin): Promise<void> {
     if (this.#invalidReason !== undefined) {
       return;
@@ -157,7 +157,7 @@ export class IdemixIdentity implements MspIdentity {
     }
   }
 
-  /** The identity as Go writes it again, which is what a principal must equal. */
+  /** The identity as Go re-encodes it, which is what a principal must equal. */
   #serialized(): Uint8Array {
     const idBytes = new WireWriter()
       .bytes(1, this.#nym.subarray(0, NUMBER_BYTES))

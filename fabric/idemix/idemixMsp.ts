@@ -75,8 +75,8 @@ export class IdemixMsp implements IdemixIssuer {
 }
 
 /**
- * The only arithmetic on the calling thread, once for each key: a configuration is read synchronously, and only administrators can bring a
- * new one. The library is loaded here, so that networks without Idemix never load it.
+ * The only arithmetic on the calling thread, once for each key: a configuration is read synchronously, and only administrators can
+ * introduce a new key. The library is loaded here, so that networks without Idemix never load it.
  */
 function issuerProblem({ issuerKey, signer }: Message<typeof MSP_CONFIG>): string | null {
   const file = fileURLToPath(new URL('./setupProblem.ts', import.meta.url));

@@ -39,7 +39,7 @@ export const CREDENTIAL_PROOF = {
   sR2: [7, 'bytes'],
   sR3: [8, 'bytes'],
   sSPrime: [9, 'bytes'],
-  // One more than a valid proof has.
+  // The limit is one more entry than a valid proof has.
   sAttrs: [10, 'bytes', 3],
   nonce: [11, 'bytes'],
   nym: [12, G1_POINT],

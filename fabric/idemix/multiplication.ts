@@ -23,7 +23,9 @@ const FAST: Multiplier = {
 
 const AS_GO: Multiplier = { times: bySplitScalar, sum: byJointWindows };
 
-/** Computes a point that will be hashed: quickly, and again by Go's sequence if it is the point at infinity. */
+/**
+ * Computes a point that will be hashed. It uses the fast method, and recomputes by Go's sequence if the result is the point at infinity.
+ */
 export function commitment(compute: (multiplier: Multiplier) => G1Point): G1Point {
   const point = compute(FAST);
   return point.is0() ? compute(AS_GO) : point;

@@ -11,7 +11,7 @@ export const CURVE_B = 3n;
 /** Size of a coordinate and of a scalar. */
 export const NUMBER_BYTES = 32;
 
-/** Reads an unsigned big-endian number. No bytes are 0. */
+/** Reads an unsigned big-endian number. Empty input reads as 0. */
 export function numberOf(bytes: Uint8Array): bigint {
   return BigInt(`0x0${Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('hex')}`);
 }

@@ -24,7 +24,7 @@ function queueOf(maxThreads: number) {
 afterEach(() => void vi.useRealTimers());
 
 describe('ProofQueue', () => {
-  it('refuses requests beyond its bound, but never the proofs of a block, and lets both take turns', async () => {
+  it('refuses requests beyond its limit, but never the proofs of a block, and alternates between both', async () => {
     const { queue, seen } = queueOf(1);
     const requests = ['r1', 'r2', 'r3', 'r4', 'r5'].map((name) => queue.verify(job(name), 'request'));
     const ofBlock = ['b1', 'b2', 'b3', 'b4', 'b5'].map((name) => queue.verify(job(name), 'internal'));

@@ -25,8 +25,8 @@ interface Waiting extends PromiseWithResolvers<string | null> {
 
 /**
  * Gives proofs to threads, which it starts as they are needed. A proof costs as much as hundreds of ECDSA signatures, and anybody can send
- * one. So clients' requests wait in a bounded queue, which takes turns with that of blocks. The latter is never refused, because a node
- * must judge every transaction. The block pipeline bounds it.
+ * one. So clients' requests wait in a bounded queue, which alternates with the queue of blocks. A block's proof is never refused, because a
+ * node must judge every transaction. The block pipeline bounds it.
  */
 export class ProofQueue {
   readonly #options: ProofQueueOptions;

@@ -41,7 +41,7 @@ export class MspManager implements IdentityDeserializer {
     return new MspManager(Array.from(seen.values(), (one) => one.msp));
   }
 
-  /** Those with certificates. */
+  /** The MSPs with X.509 certificates. */
   get msps(): readonly X509Msp[] {
     return [...this.#msps.values()];
   }
@@ -73,7 +73,7 @@ export class MspManager implements IdentityDeserializer {
     return (this.#msps.get(view.mspId) ?? this.#idemix.get(view.mspId) ?? this.#refuse(view)).identityOf(view);
   }
 
-  /** Like `deserializeIdentity`, where only a certificate will do, as for a node. @throws MspError */
+  /** Like `deserializeIdentity`, but accepts only an identity with a certificate, as nodes must have. @throws MspError */
   certifiedIdentity(bytes: Uint8Array): X509Identity {
     const view = serializedIdentity(bytes);
     return (this.#msps.get(view.mspId) ?? this.#refuse(view)).identityOf(view);

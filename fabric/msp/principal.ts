@@ -35,7 +35,7 @@ interface Owner {
 }
 
 /**
- * Asks for each part of a combined principal, or for any other principal itself. What cannot be decoded is not satisfied.
+ * Checks each part of a combined principal, or any other principal directly. A principal that cannot be decoded is not satisfied.
  * @throws ProtoError beyond FTL's own limits
  */
 export function firstDenial(

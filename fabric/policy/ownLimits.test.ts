@@ -6,7 +6,7 @@ import { applicationPolicy, keyLevelPolicy } from './applicationPolicy.ts';
 import { PolicyManager } from './policyManager.ts';
 import { SignaturePolicy } from './signaturePolicy.ts';
 
-/** Of up to 16 KiB. */
+/** Encodes a length-delimited field of up to 16 KiB. */
 function delimited(field: number, content: Uint8Array): Uint8Array {
   const length = [content.length & 0x7f, content.length >> 7];
   return Buffer.concat([Uint8Array.of((field << 3) | 2, length[0]! | 0x80, length[1]!), content]);
@@ -47,6 +47,6 @@ it.each([
   ['the policy of a key', 'too_deep', () => keyLevelPolicy(deep, msps)],
   ['the policy of a chaincode', 'too_deep', () => applicationPolicy(delimited(1, deep), { policies, msps })],
   ['a signature policy of the channel', 'too_deep', () => managerOf(common.Policy.PolicyType.SIGNATURE, deep)],
-])('%s beyond what FTL reads is not called malformed', (_what, code, read) => {
+])("does not report %s beyond FTL's own limits as malformed", (_what, code, read) => {
   expect(read).toThrow(expect.objectContaining({ name: 'ProtoError', code }));
 });

@@ -84,7 +84,7 @@ async function defaultResults(
   const told: { code: string; satisfied: boolean }[] = [];
   for (const { block, channel } of blocksWithChannel(set)) {
     const policy = policiesOf(channel).policyOrReject(POLICY_PATHS.endorsement);
-    // From block 48 on the chaincode has a policy of its own; configurations and _lifecycle follow others.
+    // From block 48 on, the chaincode has its own policy. Configurations and _lifecycle follow other policies.
     for (const [index, envelope] of block.number >= 48 ? [] : block.envelopes.entries()) {
       if (isEndorsed(envelope) && envelope.headerChaincode === 'basic') {
         const { satisfied } = await policy.evaluate(endorsements(envelope));

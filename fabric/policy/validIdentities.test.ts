@@ -18,7 +18,7 @@ const signedData = ({ who, form, holds }: Signature): SignedData => ({
   signature: Uint8Array.of(holds ? 1 : 0),
 });
 
-/** Every other identity has the same ID in another MSP. Each call gives an object of its own. */
+/** Every second identity has the same ID in another MSP. Each call returns a new object. */
 const msps: IdentityDeserializer = {
   deserializeIdentity([who = NOBODY]) {
     if (who === NOBODY) {

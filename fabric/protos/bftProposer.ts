@@ -29,7 +29,7 @@ export function readViewMetadata(bytes: Uint8Array): ViewMetadata {
 /**
  * The consenter that proposed a block, by the rule of SmartBFT's `getLeaderID`.
  * @param decisionsPerLeader null if leaders do not rotate
- * @param blacklist that of the previous block; null if unknown. Rotation depends on it.
+ * @param blacklist the blacklist of the previous block; null if unknown. Rotation depends on it.
  * @returns null if it cannot be determined
  */
 export function bftProposer(

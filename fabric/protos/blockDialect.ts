@@ -13,7 +13,7 @@ import { ProtoError } from './protoError.ts';
  * - `fabric_x`: with SHA-256, but each transaction after its length (fabric-x-common, `ComputeBlockDataHash`).
  *
  * Only programs that read chains use it. Peers and orderers use the hashes of `BlockView`, which are always Fabric's. Anybody can hash
- * a forged block in another dialect, so a reader must hold all blocks of a channel to one.
+ * a forged block in another dialect, so a reader must require one dialect for all blocks of a channel.
  */
 export type Dialect = 'fabric' | 'sm3' | 'fabric_x';
 

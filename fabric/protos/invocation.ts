@@ -7,7 +7,8 @@ export function readInvocation(payload: Uint8Array): ChaincodeSpecMessage | null
   try {
     return readInvocationSpec(readProposalPayload(payload).input);
   } catch {
-    // Records contain the errors of the slower generated classes, which also accept some malformed entries of maps.
+    // Falls back to the slower generated classes, because records contain their error messages. They also accept some malformed map
+    // entries.
     return decodeInvocation(payload);
   }
 }

@@ -110,7 +110,7 @@ export interface ReadWriteSetMessage {
   readonly writes: readonly WriteMessage[];
   /** Serialised `kvrwset.RangeQueryInfo`, one for each range query. */
   readonly rangeQueries: readonly Uint8Array[];
-  /** Serialised `kvrwset.KVMetadataWrite`, one for each. */
+  /** One serialised `kvrwset.KVMetadataWrite` for each metadata write. */
   readonly metadataWrites: readonly Uint8Array[];
 }
 

@@ -101,8 +101,8 @@ export function invalidChaincodeCode({ v20Validation }: ApplicationCapabilities)
 }
 
 /**
- * Without V2_0, a call of a system chaincode needs only its own policy, whatever it writes. Other chaincode may write to none of their
- * namespaces but that of `qscc`.
+ * Without V2_0, a call of a system chaincode needs only its own policy, whatever it writes. Other chaincode may not write to a system
+ * chaincode's namespace, except that of `qscc`.
  */
 function withSystemChaincodes(chaincode: string, written: readonly string[]): WrittenNamespaces {
   if (chaincode === 'escc' || chaincode === 'vscc') {

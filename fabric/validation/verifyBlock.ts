@@ -179,7 +179,7 @@ function signedHeaders(block: BlockView, bundle: ChannelBundle): readonly Signed
 
 /**
  * The signed bytes do not say where the value ends and a signer's header begins. With the same key, orderers sign view data and
- * configuration envelopes, which end in bytes of others. Only a whole value shows that they signed a block.
+ * configuration envelopes, which end in bytes that others chose. Only a value that decodes completely shows that they signed a block.
  * @throws ProtoError
  */
 function checkSignedValue(value: Uint8Array, bundle: ChannelBundle): void {

@@ -39,7 +39,7 @@ afterEach(async () => {
 
 const node = (name: string) => findNode(connectedNodes(layout), name);
 
-/** A process in the place of a node. */
+/** Starts a process that stands in for a node. */
 async function start(name: string, script = 'setInterval(() => {}, 1000)', before = '') {
   const { pid, log, cuts } = folder.node(name);
   const environment = cutsVariable(cuts);
@@ -139,7 +139,7 @@ it('confirms and keeps each of the cuts that are made at one node at the same ti
   expect((await chaosStatus(folder, layout)).cut).toEqual(others.map(({ name }) => [ONE, name]));
 });
 
-it('ends only its own cuts after a temporary cut, not those from before or from meanwhile', async () => {
+it('ends only its own cuts after a temporary cut, and keeps cuts made before or during it', async () => {
   await start(ONE);
   const meanwhile = node('peer0.org2');
   mkdirSync(folder.node(meanwhile.name).folder, { recursive: true });

@@ -5,7 +5,7 @@ import * as z from 'zod';
 const VARIABLE = 'FTL_NETWORK_CUTS';
 const LOOK_MS = 200;
 
-/** A line of a node's file with cuts. Commands only append to it, so those that run at the same time do not undo each other's cuts. */
+/** A line of a node's file of cuts. Commands only append to the file, so concurrent commands do not undo each other's cuts. */
 const cutChange = z.object({ name: z.string(), port: z.int(), isCut: z.boolean() });
 
 type CutChange = z.output<typeof cutChange>;
@@ -17,7 +17,7 @@ export interface ConnectionCuts {
   readonly nodes: readonly CutChange[];
 }
 
-/** Tells a node's process the file with its cuts. */
+/** Returns the environment variable that tells a node's process where its file of cuts is. */
 export function cutsVariable(file: string): Readonly<Record<string, string>> {
   return { [VARIABLE]: file };
 }
@@ -79,7 +79,7 @@ export function followCuts(): void {
       confirm(appliedFile(file), cuts.revision);
     }
   };
-  // `watchFile` takes its first look later, on another thread, and misses a cut that is made before that.
+  // `watchFile` first reads the file later, on another thread, and would miss a cut that is made before that.
   setInterval(apply, LOOK_MS).unref();
   apply();
 }
@@ -88,7 +88,7 @@ function sizeOf(file: string): number {
   try {
     return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   } catch {
-    // The node goes on although its folder cannot be read.
+    // The node keeps running although its folder cannot be read.
     return 0;
   }
 }
@@ -101,7 +101,7 @@ function confirm(file: string, revision: number): void {
   }
 }
 
-/** Every port of a local network belongs to one node, so the port tells whom a connection is for. */
+/** Every port of a local network belongs to one node, so the port identifies the target of a connection. */
 class ConnectionGuard {
   readonly #open = new Map<Socket, number>();
   #refused: ReadonlySet<number> = new Set();

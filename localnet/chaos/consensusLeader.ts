@@ -21,7 +21,7 @@ export interface OrdererClaim extends LeaderClaim {
   readonly channelId: string;
 }
 
-/** A channel that the layout does not have counts as Raft's. */
+/** A channel that is not in the layout is treated as a Raft channel. */
 const typeOf = (channel?: ChannelLayout): MetricsType => (channel !== undefined && isBft(channel) ? 'BFT' : 'etcdraft');
 
 /** Returns an orderer's `consensus_etcdraft_NAME` for a channel; null if it does not respond. */
@@ -67,8 +67,7 @@ export function claimIn(metrics: string, type: MetricsType, channelId: string): 
 
 /**
  * A leader that is cut off does not learn that the others have replaced it. So a claim to lead counts only if no other leader has more
- * orderers behind it.
- *
+ * followers.
  * @param claims of all orderers of one channel
  * @returns null if no claim counts, or several do
  */

@@ -31,7 +31,7 @@ export function stateFileOf(folder: NetworkFolder, host: string): string {
   return join(folder.node(host).folder, 'misbehaviour.json');
 }
 
-/** Null unless the orderer's running process has written the file. No node reads it, so every other start is an honest one. */
+/** Null unless the orderer's running process has written the file. No node reads the file, so any other start runs an honest orderer. */
 export async function misbehaviourOf(folder: NetworkFolder, host: string): Promise<MisbehaviourState | null> {
   let state: MisbehaviourState;
   try {

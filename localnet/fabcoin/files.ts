@@ -19,7 +19,7 @@ export function copyPlugin(folder: string): void {
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
 }
 
-/** The module that `copyPlugin` writes into this folder. An existing copy counts, because another installation may have written it. */
+/** The path of the module that `copyPlugin` writes. An existing copy is preferred, because another installation may have written it. */
 export function pluginIn(folder: string): string {
   const names = ['validation.js', 'validation.ts'].map((name) => join(folder, 'plugin', name));
   return names.find((name) => existsSync(name)) ?? join(folder, 'plugin', basename(PLUGIN));

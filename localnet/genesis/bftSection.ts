@@ -11,7 +11,7 @@ export function bftMetadata(given: GivenBftOptions): orderer.smartbft.Options {
   const set = Object.entries(given).filter(([, value]) => value !== undefined);
   const chosen: BftOptions = { ...BFT_DEFAULTS, ...Object.fromEntries(set) };
   const options = new orderer.smartbft.Options();
-  // Orderers take these two from `BatchSize`. configtxgen writes its defaults all the same.
+  // Orderers take these two options from `BatchSize`, but configtxgen still writes its defaults.
   options.setRequestBatchMaxCount(100);
   options.setRequestBatchMaxBytes(10 * 1024 * 1024);
   options.setRequestBatchMaxInterval(chosen.requestBatchMaxInterval);

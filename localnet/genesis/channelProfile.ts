@@ -41,7 +41,9 @@ export interface PeerOrganizationProfile extends OrganizationProfile {
 export interface OrdererProfile {
   readonly organizations: readonly OrdererOrganizationProfile[];
   readonly consenters: readonly ConsenterProfile[];
-  /** `host:port`. With any, the consensus type is `kafka`, otherwise `etcdraft`. Both list their consenters in Raft's metadata. */
+  /**
+   * `host:port`. If there are brokers, the consensus type is `kafka`, otherwise `etcdraft`. Both list their consenters in Raft's metadata.
+   */
   readonly kafkaBrokers?: readonly string[];
   readonly orderById?: boolean;
   readonly raft?: Partial<RaftOptions>;

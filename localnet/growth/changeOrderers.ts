@@ -16,7 +16,7 @@ import { updateClientFiles, withoutJoining } from './updateClientFiles.ts';
 import { askOrderers, isAwake, lastConfigBlock, updateOrdering } from './updateOrdering.ts';
 
 const TIMEOUT_MS = 60_000;
-/** How long a node gets to notice a change that does not depend on it. It may be cut off. */
+/** How long to wait for a node to notice a change that does not depend on it. The node may be cut off. */
 const NOTICE_MS = 15_000;
 
 /** Returns the layout in which an orderer is in this state. */
@@ -54,7 +54,7 @@ export async function completeOrdererChange(context: StartContext): Promise<Layo
   // The user may have changed the file in the meantime.
   const current = context.folder.read();
   const after = withOrderer(current, host, change === 'joining' ? 'serving' : 'removed');
-  // The files list a new orderer only from now on, and never one that is removed before that.
+  // The client files list a new orderer only from now on, and never list an orderer that is removed before this point.
   const published = [current, withOrderer(current, host, 'removed')].map(withoutJoining);
   for (const file of updateClientFiles(context.folder, published, withoutJoining(after))) {
     context.onProgress(`${file} was edited, so the new content is in ${file}.new`);
@@ -120,7 +120,7 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
       context,
     );
     await awaitPeers(channel, sequence, context);
-    // An orderer hands on its messages in order, so those that it has accepted precede its own removal.
+    // An orderer forwards its messages in order, so the messages that it has accepted are ordered before its own removal.
     const first =
       !isBft(channel) && (await isAwake(host, context))
         ? connections.broadcasterOf(organization, orderer)
@@ -193,7 +193,7 @@ async function awaitLeader(channel: ChannelLayout, context: StartContext): Promi
   );
 }
 
-/** Waits for a condition on a node that runs. @returns false after the time limit */
+/** Waits for a condition on a running node. @returns false after the time limit */
 async function notices(
   host: string,
   holds: () => Promise<boolean>,

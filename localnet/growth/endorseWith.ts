@@ -7,7 +7,8 @@ import type { StartContext } from '../startNodes.ts';
 const TIMEOUT_MS = 60_000;
 
 /**
- * Installs a chaincode on these peers of an organisation. Approves the committed definitions for the organisation unless it has.
+ * Installs a chaincode on these peers of an organisation. Approves the committed definitions for the organisation unless it has already
+ * approved them.
  * @param channelIds the organisation's channels
  * @throws ClientError
  */
@@ -29,7 +30,7 @@ export async function endorseWith(
     if (!approvals.has(organization.mspId)) {
       const commits = connections.watcher(organization, first, channelId);
       const limited = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
-      // Other transactions may follow at once, so that the newest block is another one when the watcher connects.
+      // Other transactions may follow at once, so the newest block may already be a later one when the watcher connects.
       await commits.ready(limited);
       await submit(
         approveRequest(request, packaged.packageId),

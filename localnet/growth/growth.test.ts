@@ -82,7 +82,7 @@ it("a new peer gets a certificate of its organisation's CA, also after an interr
     createNodes(folder, grown, organization, [host]);
     const msp = new X509Msp(readMspFolder(paths.msp, 'Org2MSP'), '1.4.3');
     msp.deserializeIdentity(readSigner(paths.node(host).msp, 'Org2MSP').identity).validate();
-    // What an interrupted command leaves.
+    // Simulates the files that an interrupted command leaves.
     rmSync(paths.node(host).tls.key);
   }
   expect(parse(readFileSync(join(folder.node(host).folder, 'core.yaml'), 'utf8')).peer.id).toBe(host);

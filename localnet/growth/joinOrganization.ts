@@ -17,7 +17,7 @@ export async function joinOrganization(
   context: StartContext,
 ): Promise<Layout> {
   const { folder, layout, onProgress } = context;
-  // Before the channels change, because a port may be in use.
+  // The peers start before the channels change, because a port may be in use.
   await startPeers(organization.peers, packages, context);
   for (const channel of layout.channels) {
     onProgress(`adding ${organization.name} to the configuration of channel ${channel.name}`);

@@ -16,7 +16,7 @@ import { lastConfigBlock, updateOrdering } from './updateOrdering.ts';
 
 const { STATE_MAINTENANCE, STATE_NORMAL } = orderer.ConsensusType.State;
 
-/** From Kafka to Raft. Each changes nothing once the channel is past it. */
+/** The steps from Kafka to Raft. A step changes nothing if the channel has already passed it. */
 export const MIGRATION_STEPS: readonly (readonly [string, ConfigChange])[] = [
   ['entering maintenance mode', step(['kafka', STATE_NORMAL], ['kafka', STATE_MAINTENANCE])],
   ['changing from Kafka to Raft', step(['kafka', STATE_MAINTENANCE], ['etcdraft', STATE_MAINTENANCE])],

@@ -66,7 +66,7 @@ it('refuses Raft options that orderers would refuse', async () => {
   await expect(createNetwork(join(parent.path, 'bad'), text)).rejects.toThrow(/channels \(c\): raft: .*TickInterval/);
 });
 
-it('refuses a number of orderers beside the organisations', () => {
+it('refuses a layout that sets both a number of orderers and organisations', () => {
   expect(() => readLayout(`${ORGANIZATIONS}orderers: 3`)).toThrow(/orderers: if the layout has organizations/);
 });
 
@@ -118,7 +118,7 @@ it('refuses to remove the last orderer, and succeeds for one that is already rem
   folder.save(layout);
 });
 
-it('finds the first orderer by its name, although the names of added ones contain it', () => {
+it('finds the first orderer by its name, although the names of added orderers contain that name', () => {
   const nodes = [{ name: 'orderer1.example.com' }, { name: 'orderer.example.com' }];
   expect(findNode(nodes, 'orderer').name).toBe('orderer.example.com');
 });

@@ -7,7 +7,7 @@ import { replaceFile } from '../replaceFile.ts';
 /**
  * Updates connection profiles, monitoring targets and similar files after a change of the layout. If the user has edited a file, it is kept
  * and the new content is written to `FILE.new`.
- * @param before the layout that the files were generated from, or several of which it was one
+ * @param before the layout that the files were generated from, or several candidates for it
  * @returns the edited files
  */
 export function updateClientFiles(

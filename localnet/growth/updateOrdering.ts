@@ -59,7 +59,7 @@ export async function lastConfigBlock(channelId: string, context: StartContext):
 /**
  * Changes the ordering service of a channel, unless it has the change, and waits for the configuration block. Refusals are retried,
  * because orderers refuse a change during an election and until they have heard from a consenter that was just added.
- * @param first gets the first attempt
+ * @param first the orderer that is tried first
  * @throws NetworkError `not_ready`; the signal's reason
  */
 export async function updateOrdering(

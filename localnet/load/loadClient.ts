@@ -41,7 +41,7 @@ export interface ClientOptions {
 export interface ClientModules {
   /** The identities to submit with, in rotation. */
   readonly users: readonly Signer[];
-  /** Those that may write private data (default: all users). */
+  /** The users that may write private data (default: all users). */
   readonly privateDataUsers?: readonly Signer[];
   /** One peer of each organisation that must endorse. */
   readonly endorsers: readonly GrpcClient[];
@@ -136,20 +136,20 @@ export class LoadClient {
     return Promise.all(calls.map((call) => this.transaction('conflict', call, pass)));
   }
 
-  /** After this delay, all peers should have committed what the observed one has. */
+  /** After this delay, all peers should have committed the blocks that the observed peer has. */
   whenSettled(then: () => void): void {
     setTimeout(then, this.#options.settleMs ?? SETTLE_MS).unref();
   }
 
   async #sent(operation: Operation, call: Call, signer: Signer): Promise<SentProposal> {
     const proposal = this.#proposal(call, signer);
-    // A forged proposal has the signature of another one.
+    // A forged proposal carries the signature of another proposal.
     const signedOver = operation === 'forged' ? this.#proposal({ args: ['Fail', ''] }, signer) : proposal;
     const signed = await signProposal(signedOver, signer);
     return { proposal, signer, signed: operation === 'forged' ? withProposal(signed, proposal) : signed };
   }
 
-  /** Also after a refusal, since others may wait for this one. */
+  /** Runs the callback even after a refusal, because other transactions may wait for this one. */
   async #endorsed(endorsing: Promise<Uint8Array>, afterwards: () => Promise<void>): Promise<Uint8Array> {
     try {
       return await endorsing;

@@ -50,7 +50,7 @@ export const DEFAULT_MIX: Mix = {
 const FABCOIN_MIX: Mix = { mint: 20, spend: 75, conflict: 3, steal: 1, overspend: 1 };
 
 /**
- * The mix for a chaincode. Those that are not a sample are called like `assets`.
+ * The mix for a chaincode. A chaincode that is not a sample gets the same calls as `assets`.
  * @param text as the user wrote it (default: the usual mix)
  * @throws NetworkError `bad_layout`
  */

@@ -15,8 +15,8 @@ import { DirectRoute, GatewayRoute } from './transactionRoute.ts';
 const CONNECT_MS = 1000;
 
 /**
- * Creates a load for a channel of a local network. It submits as `user`, or as the layout's users of all organisations. Without gateway, it gets endorsements
- * from a peer of each, and waits for commits on that of the first one.
+ * Creates a load for a channel of a local network. It submits as `user`, or as the layout's users of all organisations. Without a gateway,
+ * it gets endorsements from one peer of each organisation, and waits for commits on the first organisation's peer.
  * @throws NetworkError `not_found`, `not_ready`, or the signal's reason
  */
 export async function networkLoad(
@@ -115,7 +115,10 @@ function singleEndorserRoutes(
   );
 }
 
-/** The first peer that answers, or the first one of all, whose error tells the rest. @throws NetworkError `bad_layout` */
+/**
+ * Returns the first peer that answers. If none does, it returns the first peer, whose error then explains the failure.
+ * @throws NetworkError `bad_layout`
+ */
 export async function firstRunning(
   organization: OrganizationLayout,
   connections: NetworkConnections,

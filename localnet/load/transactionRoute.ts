@@ -23,7 +23,7 @@ export interface TransactionRoute {
   endorse(sent: SentProposal, signal: AbortSignal): Promise<Uint8Array>;
   /**
    * Resolves when an orderer has accepted the transaction.
-   * @returns what resolves with the commit
+   * @returns `committed`, which resolves with the commit status
    * @throws ClientError
    */
   submit(
@@ -66,7 +66,7 @@ export class DirectRoute implements TransactionRoute {
   }
 }
 
-/** A peer's gateway finds them, as for applications with the fabric-gateway SDK. */
+/** A peer's gateway finds endorsers and orderers, as it does for applications with the fabric-gateway SDK. */
 export class GatewayRoute implements TransactionRoute {
   readonly #gateway: GatewayClient;
 

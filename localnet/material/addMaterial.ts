@@ -12,8 +12,8 @@ import { nodeMaterial, type OrganizationSpec } from './organizationMaterial.ts';
 import { copyRevocations } from './revocations.ts';
 
 /**
- * Adds the material of an organisation to a `crypto-config` folder. What exists is kept, and the organisation's CAs issue the certificates
- * of nodes that have none.
+ * Adds the material of an organisation to a `crypto-config` folder. Existing files are kept, and the organisation's CAs issue the
+ * certificates of nodes that have none.
  */
 export function addMaterial(root: string, spec: OrganizationSpec, now: Date): void {
   const { kind, domain, nodes } = spec;
@@ -24,7 +24,7 @@ export function addMaterial(root: string, spec: OrganizationSpec, now: Date): vo
   const authorities = { ca: readIssued(paths, 'ca', domain), tlsCa: readIssued(paths, 'tlsCa', domain) };
   for (const node of nodes) {
     const { folder } = paths.node(`${node.hostname}.${domain}`);
-    // The key is written last. Without it, an interrupted command has left a part of the material.
+    // The key is written last. If it is missing, an interrupted command has left only a part of the material.
     if (!existsSync(paths.node(`${node.hostname}.${domain}`).tls.key)) {
       rmSync(folder, { recursive: true, force: true });
       writeEntries(nodeMaterial(root, { kind, domain, node }, authorities, now));

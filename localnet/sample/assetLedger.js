@@ -8,15 +8,13 @@ const DETAILS = 'assetDetails';
 const PAGE = 50;
 const LONGEST_WAIT_MS = 60_000;
 
-/**
- * Assets, their owners and their values. Every function gives JSON; what may not be done ends with an error that says why.
- */
+/** Stores assets with their owners and values. Every function returns JSON, and a refused call throws an error with the reason. */
 class AssetLedger extends Contract {
   constructor() {
     super('AssetLedger');
   }
 
-  /** Event `AssetCreated`. */
+  /** Emits the event `AssetCreated`. */
   async CreateAsset(ctx, id, owner, value) {
     if (await found(ctx, id)) {
       throw new Error(`the asset ${id} exists already`);
@@ -37,7 +35,7 @@ class AssetLedger extends Contract {
     return JSON.stringify(asset);
   }
 
-  /** Event `AssetTransferred`. Gives the owner before. */
+  /** Emits the event `AssetTransferred`. Returns the previous owner. */
   async TransferAsset(ctx, id, owner) {
     const asset = await read(ctx, id);
     await write(ctx, { ...asset, owner });
@@ -50,7 +48,7 @@ class AssetLedger extends Contract {
     await ctx.stub.deleteState(id);
   }
 
-  /** A page of assets by ID, from `bookmark` on: `{assets, bookmark}`; an empty bookmark is the end. */
+  /** Returns a page of assets by ID, starting at `bookmark`, as `{assets, bookmark}`. An empty bookmark marks the last page. */
   async ListAssets(ctx, bookmark) {
     const { iterator, metadata } = await ctx.stub.getStateByRangeWithPagination('', '', PAGE, bookmark ?? '');
     const assets = [];
@@ -63,11 +61,11 @@ class AssetLedger extends Contract {
       }
     }
     await iterator.close();
-    // Of an empty page there is none: it is no octets long.
+    // The metadata of an empty page has no bytes, so the shim returns none.
     return JSON.stringify({ assets, bookmark: metadata?.bookmark ?? '' });
   }
 
-  /** Every change of an asset, newest first: `{txId, at, asset}`, `asset` null where it was deleted. */
+  /** Returns every change of an asset, newest first, as `{txId, at, asset}`. `asset` is null for a deletion. */
   async AssetHistory(ctx, id) {
     const iterator = await ctx.stub.getHistoryForKey(id);
     const changes = [];
@@ -85,7 +83,7 @@ class AssetLedger extends Contract {
     return JSON.stringify(changes);
   }
 
-  /** Keeps the transient `details` for the members of the collection alone; the ledger gets their hash. */
+  /** Stores the transient `details` as private data of the collection. The ledger gets only their hash. */
   async SetDetails(ctx, id) {
     await read(ctx, id);
     const details = ctx.stub.getTransient().get('details');
@@ -103,12 +101,12 @@ class AssetLedger extends Contract {
     return Buffer.from(details).toString('utf8');
   }
 
-  /** Fails always, to see what a failure looks like. */
+  /** Always fails, to demonstrate a failed endorsement. */
   async Fail(_ctx, reason) {
     throw new Error(reason === '' ? 'asked to fail' : reason);
   }
 
-  /** Writes after a while, to see what a slow chaincode looks like. @param ms at most a minute */
+  /** Writes after a delay, to demonstrate a slow chaincode. @param ms at most a minute */
   async Wait(ctx, id, ms) {
     await delay(Math.min(LONGEST_WAIT_MS, amount(ms)));
     const asset = { id, owner: 'nobody', value: amount(ms) };
@@ -116,7 +114,7 @@ class AssetLedger extends Contract {
     return JSON.stringify(asset);
   }
 
-  /** Writes something else on each peer, to see what a chaincode that is not deterministic looks like. */
+  /** Writes a different value on each peer, to demonstrate non-deterministic chaincode. */
   async Disagree(ctx, id) {
     const asset = { id, owner: randomUUID(), value: 0 };
     await write(ctx, asset);
@@ -140,7 +138,7 @@ async function read(ctx, id) {
   return asset;
 }
 
-/** Keys in one order on every peer. */
+/** Writes the JSON keys in the same order on every peer. */
 async function write(ctx, { id, owner, value }) {
   await ctx.stub.putState(id, Buffer.from(JSON.stringify({ id, owner, value })));
 }

@@ -66,7 +66,7 @@ function revocationChange(mspId: string, lists: readonly Buffer[]): ConfigChange
   });
 }
 
-/** Reports each peer that has not shown the change. @returns those of them that are not stopped */
+/** Reports each peer that has not shown the change. @returns the reported peers that are not stopped */
 async function awaitPeers(
   channel: ChannelLayout,
   change: ConfigChange,

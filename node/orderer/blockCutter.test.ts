@@ -7,13 +7,13 @@ function cutterOf(maxMessageCount: number, preferredMaxBytes: number): BlockCutt
   return new BlockCutter({ batchSize: () => batchSize, sizeOf: (size) => size });
 }
 
-/** What comes of the last of some messages. */
+/** Adds messages of these sizes, and returns the result of the last one. */
 function lastCut(cutter: BlockCutter<number>, sizes: readonly number[]): ReturnType<BlockCutter<number>['ordered']> {
   return sizes.map((size) => cutter.ordered(size)).at(-1) as ReturnType<BlockCutter<number>['ordered']>;
 }
 
 describe('a message', () => {
-  // As the comment on Fabric's `Ordered` lists them.
+  // The cases follow the comment on Fabric's `Ordered`.
   it.each([
     ['waits where neither count nor bytes are reached', [10], [], true],
     ['completes the batch by its count', [10, 10, 10], [[10, 10, 10]], false],
@@ -25,12 +25,12 @@ describe('a message', () => {
     expect(lastCut(cutterOf(3, 100), sizes)).toEqual({ batches, pending });
   });
 
-  it('of exactly the preferred bytes waits, with a count of one it does not', () => {
+  it('of exactly the preferred size stays pending, unless the maximum count is one', () => {
     expect(lastCut(cutterOf(3, 100), [100])).toEqual({ batches: [], pending: true });
     expect(lastCut(cutterOf(1, 100), [100])).toEqual({ batches: [[100]], pending: false });
   });
 
-  it('of no bytes counts', () => {
+  it('of zero bytes counts towards the message count', () => {
     expect(lastCut(cutterOf(2, 100), [0, 0])).toEqual({ batches: [[0, 0]], pending: false });
   });
 });
@@ -42,7 +42,7 @@ describe('any messages', () => {
     bytes: fc.integer({ min: 1, max: 120 }),
   });
 
-  it('are batched as a plain model says', () => {
+  it('are batched as a simple reference model predicts', () => {
     fc.assert(
       fc.property(runs, ({ sizes, count, bytes }) => {
         const cutter = cutterOf(count, bytes);
@@ -53,7 +53,7 @@ describe('any messages', () => {
     );
   });
 
-  it('each go into one batch, in their order, none empty, two at a time at most', () => {
+  it('each go into exactly one batch, in order, with no empty batch and at most two batches per call', () => {
     fc.assert(
       fc.property(runs, ({ sizes, count, bytes }) => {
         const numbered = sizes.map((size) => ({ size }));
@@ -74,7 +74,7 @@ describe('any messages', () => {
   });
 });
 
-/** A batch is as long as it can be: a stretch of messages within count and bytes, or one that is too large for any. */
+/** Each batch is as long as possible: a run of messages within the count and byte limits, or a single oversized message. */
 function model(sizes: readonly number[], count: number, bytes: number): number[][] {
   const batches: number[][] = [];
   let from = 0;

@@ -16,7 +16,7 @@ export interface BlockCutterOptions<T> {
   readonly onCut?: (seconds: number) => void;
 }
 
-/** What an envelope counts towards the size of a batch. */
+/** The number of bytes that an envelope adds to the size of a batch. */
 export function batchBytesOf({ payloadBytes, signature }: EnvelopeView): number {
   return payloadBytes.length + signature.length;
 }
@@ -40,7 +40,7 @@ export class BlockCutter<T> {
     return this.#batch.length;
   }
 
-  /** Whether a message of this size would not join the pending ones, but follow their batch. */
+  /** Whether a message of this size would start a new batch instead of joining the pending messages. */
   overflows(size: number): boolean {
     return this.#batch.length > 0 && this.#bytes + size > this.#options.batchSize().preferredMaxBytes;
   }

@@ -38,7 +38,7 @@ test('a block is signed with its last configuration and the metadata of the cons
 test.each<[what: string, metadata: Uint8Array, error: string]>([
   ['nothing', NOTHING, 'block 3 does not reference the last configuration block'],
   ['what cannot be read', Buffer.from('ffff', 'hex'), 'cannot decode the metadata of block 3: '],
-])('a block whose metadata hold %s leads to no configuration', (_what, bytes, message) => {
+])('a block whose metadata holds %s does not yield a last configuration', (_what, bytes, message) => {
   const odd = block(3).withMetadata(Array.from({ length: 5 }, (_, index) => (index === LAST_CONFIG ? bytes : NOTHING)));
   expect(() => lastConfigOf(odd)).toThrow(message);
   expect([odd, block(3)].map((one) => consenterMetadataOf(one).length)).toEqual([0, 0]);

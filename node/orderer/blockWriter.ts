@@ -30,14 +30,14 @@ export class BlockWriter {
     this.reset(tip);
   }
 
-  /** Continues after the chain's last block, whatever was created since. @throws as the constructor */
+  /** Continues after the chain's last block, discarding any blocks created since. @throws as the constructor */
   reset(tip: BlockView): void {
     this.#number = tip.number;
     this.#hash = tip.hash;
     this.#lastConfig = lastConfigOf(tip);
   }
 
-  /** Continues after a block that was written, unless later ones are created already. */
+  /** Continues after a block that was written, unless later blocks have already been created. */
   appended(block: BlockView): void {
     if (block.number >= this.#number) {
       this.#number = block.number;

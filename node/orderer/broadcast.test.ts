@@ -89,14 +89,14 @@ describe('a message is refused', () => {
     expect(await answer(envelope.serializeBinary())).toMatchObject({ status: 'BAD_REQUEST' });
   });
 
-  it('for a channel that is not there', async () => {
+  it('for a channel that does not exist', async () => {
     expect(await answer(network.transaction({ channelId: 'elsewhere' }))).toEqual({
       status: 'BAD_REQUEST',
       info: 'channel does not exist',
     });
   });
 
-  it('of a type that only an orderer makes', async () => {
+  it('of a type that only an orderer may create', async () => {
     expect(await answer(envelopeOf({ type: common.HeaderType.CONFIG }))).toEqual({
       status: 'BAD_REQUEST',
       info: 'message is of type that cannot be processed directly',
@@ -107,7 +107,7 @@ describe('a message is refused', () => {
     });
   });
 
-  it('beyond the absolute size, whatever stands in fields that nobody knows', async () => {
+  it('above AbsoluteMaxBytes, whatever its unknown fields contain', async () => {
     const large = network.transaction({ bytes: 100_000 });
     const view = EnvelopeView.fromBytes(large);
     expect(await answer(large)).toEqual({
@@ -123,12 +123,12 @@ describe('a message is refused', () => {
     expect(Buffer.compare(last?.data[0] as Uint8Array, small)).toBe(0);
   });
 
-  it('with a signature that does not hold', async () => {
+  it('with an invalid signature', async () => {
     const other = makeOrganization('Org1MSP', 'peer').client;
     expect(await answer(envelopeOf({ signer: other }))).toEqual({ status: 'FORBIDDEN', info: denied });
   });
 
-  it('of somebody that the channel does not know, or nobody', async () => {
+  it('from a creator that the channel does not know, or without a creator', async () => {
     const stranger = makeOrganization('Org9MSP', 'peer').client;
     expect(await answer(network.transaction({ creator: stranger }))).toEqual({ status: 'FORBIDDEN', info: denied });
     const impostor = makeOrganization('Org1MSP', 'peer').client;
@@ -172,7 +172,7 @@ describe('a message is refused', () => {
     expect(refused).toEqual({ status: 'FORBIDDEN', info: denied });
   });
 
-  it('of a stranger with an expired certificate for the expiry: that is looked at first', async () => {
+  it('as expired if its creator is both unknown and expired, because expiry is checked first', async () => {
     const ca = authority('ca');
     const holder = issue(ca, { notAfter: new Date('2025-01-01T00:00:00Z') });
     const keyPem = holder.privateKey.export({ format: 'pem', type: 'pkcs8' });
@@ -182,12 +182,12 @@ describe('a message is refused', () => {
 });
 
 describe('a stream', () => {
-  it('ends with the first answer that is no success, and nothing after it is ordered', async () => {
+  it('ends with the first answer other than SUCCESS, and nothing after it is ordered', async () => {
     const good = Array.from({ length: 6 }, () => network.transaction());
     const bad = network.transaction({ channelId: 'elsewhere' });
     const answers = await broadcast(orderer, [...good.slice(0, 3), bad, ...good.slice(3)]);
     expect(answers.map(({ status }) => status)).toEqual(['SUCCESS', 'SUCCESS', 'SUCCESS', 'BAD_REQUEST']);
-    // A later one passes all of the queue: whatever was to come before it has come.
+    // A later message passes through the whole queue, so every message before it has been ordered by then.
     const later = network.transaction();
     await broadcast(orderer, [later]);
     const ordered = await orderedUpTo(orderer, idOf(later));
@@ -195,7 +195,7 @@ describe('a stream', () => {
     expect(good.slice(3).filter((one) => ordered.includes(idOf(one)))).toEqual([]);
   });
 
-  it('of bytes that are no envelope ends with INTERNAL, as from a Go server', async () => {
+  it('of bytes that are not an envelope ends with INTERNAL, as with a Go server', async () => {
     await expect(broadcast(orderer, [Uint8Array.of(0x0a, 0xff)])).rejects.toMatchObject({
       name: 'RpcError',
       status: 'INTERNAL',
@@ -203,7 +203,7 @@ describe('a stream', () => {
     expect((await answer(network.transaction())).status).toBe('SUCCESS');
   });
 
-  it('keeps the order of its messages while their signatures are checked side by side', async () => {
+  it('keeps the order of its messages while their signatures are checked in parallel', async () => {
     const sent = Array.from({ length: 60 }, (_, index) =>
       network.transaction({ bytes: index % 3 === 0 ? 20_000 : 10 }),
     );
@@ -213,7 +213,7 @@ describe('a stream', () => {
     expect(ordered.slice(-60)).toEqual(ids);
   });
 
-  it('whose client is gone in the midst of it leaves what was accepted, and the others alone', async () => {
+  it('whose client disconnects keeps its accepted messages, and does not affect other streams', async () => {
     async function* cut(): AsyncGenerator<Uint8Array, void> {
       yield network.transaction();
       throw new Error('connection reset');
@@ -224,7 +224,7 @@ describe('a stream', () => {
 });
 
 describe('records', () => {
-  it('tell who brought what, from where, and what came of it', async () => {
+  it('name the creator, the transaction, the client address and the result', async () => {
     requests.length = 0;
     responses.length = 0;
     const envelope = network.transaction();
@@ -261,7 +261,7 @@ describe('records', () => {
     expect(text).toContain('consensus_etcdraft_committed_block_number{channel="mychannel"}');
     expect(text).toContain('participation_consensus_relation{channel="mychannel"} 1');
     expect(text).toContain('blockcutter_block_fill_duration_count{channel="mychannel"}');
-    // The block that the channel was joined by too.
+    // The count includes the join block.
     const { height } = orderer.registrar.info('mychannel');
     expect(text).toContain(`ledger_blockchain_height{channel="mychannel"} ${height}\n`);
     expect(text).toContain(`ledger_blockstorage_commit_time_count{channel="mychannel"} ${height}\n`);
@@ -269,7 +269,7 @@ describe('records', () => {
 });
 
 describe('throttling', () => {
-  it('holds back clients with a certificate, not those without', async () => {
+  it('limits clients with a TLS certificate, but not clients without one', async () => {
     const own = temporaryFolder();
     const throttled = await openOrderer(own.path, network, {
       broadcast: { pipeline: 1, throttling: { rate: 2, inactivityTimeoutMs: 5000 } },

@@ -29,7 +29,7 @@ export interface BroadcastModules {
   readonly chains: Pick<Registrar, 'chain' | 'openChain'>;
   readonly tracer: Tracer;
   readonly metrics: OrdererMetrics | null;
-  /** Called at most once for a stream, which a refusal ends. */
+  /** Called at most once per stream, because a refusal ends the stream. */
   readonly onRefused?: ((address: string, channelId: string | null, reason: string) => void) | undefined;
 }
 
@@ -109,7 +109,7 @@ export class Broadcast {
     }
   }
 
-  /** @param turn resolves when the previous message was submitted @param passOn called when this one was submitted */
+  /** @param turn resolves when the previous message was submitted @param passOn called when this message was submitted */
   async #process(bytes: Uint8Array, context: CallContext, turn: Promise<void>, passOn: () => void): Promise<Answer> {
     const started = performance.now();
     const envelope = readEnvelope(bytes);
@@ -171,7 +171,7 @@ export class Broadcast {
       case 'unsupported':
         throw new OrdererError('unsupported_type', 'message is of type that is no longer supported');
       case 'config_update': {
-        // Only a consenter that has validated the update may order it. One that is replaced meanwhile refuses.
+        // Only the consenter that validated the update may order it. If it has been replaced meanwhile, it refuses the update.
         const { consenter } = chain;
         const config = await processor.processConfigUpdate(envelope, { origin: 'request' });
         return { chain, submit: () => consenter.configure(config.envelope, config.sequence) };

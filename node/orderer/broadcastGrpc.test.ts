@@ -36,7 +36,7 @@ async function answers(stream: ClientStream): Promise<string[]> {
   return all;
 }
 
-/** IDs of all transactions, once there are so many. */
+/** Waits until this many transactions are ordered, and returns their IDs. */
 async function orderedInAll(count: number): Promise<string[]> {
   for (;;) {
     const { height } = chainOf(orderer);
@@ -49,7 +49,7 @@ async function orderedInAll(count: number): Promise<string[]> {
 }
 
 describe('Broadcast over gRPC', () => {
-  it('serves many clients at a time, each in its own order', async () => {
+  it("serves many clients at once, and keeps the order of each client's messages", async () => {
     const client = connect({ address: server.address, tlsRoots: null });
     const clients = Array.from({ length: 5 }, () => Array.from({ length: 40 }, () => network.transaction()));
     const all = await Promise.all(
@@ -73,7 +73,7 @@ describe('Broadcast over gRPC', () => {
     }
   });
 
-  it('refuses garbage and what is too large, and goes on with the others', async () => {
+  it('refuses garbage and oversized messages, and keeps serving other clients', async () => {
     const client = connect({ address: server.address, tlsRoots: null });
     for (const [bytes, status] of [
       [Uint8Array.of(0x0a, 0xff, 0xff), 'INTERNAL'],

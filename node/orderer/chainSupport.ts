@@ -23,7 +23,7 @@ export interface ChainSupportModules extends PullerModules {
 
 type OnBlock = (block: BlockView) => void | Promise<void>;
 
-/** What a channel provides to one consenter, from its opening to its halt. */
+/** The services that a channel provides to one consenter, from when the consenter opens until it halts. */
 export class ChainSupport implements ConsenterSupport {
   readonly channelId: string;
   readonly evicted: () => void;

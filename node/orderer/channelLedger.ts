@@ -99,7 +99,7 @@ export class ChannelLedger {
 
   /**
    * Appends a signed block. A configuration takes effect with its block. A failed append leaves nothing behind.
-   * @param next `bundleOf` the block, if the caller has it
+   * @param next the result of `bundleOf(block)`, if the caller has it
    * @returns whether the block survives a power failure
    */
   async append(block: BlockView, next = this.bundleOf(block)): Promise<boolean> {

@@ -34,7 +34,7 @@ const update = (options: TestChannelOptions, parts?: Parameters<OrdererNetwork['
 describe('an update of the configuration is refused', () => {
   const context = "error applying config update to existing channel 'mychannel'";
 
-  it('without the signatures that its elements want', async () => {
+  it('without the signatures that the mod_policy of its elements requires', async () => {
     await join();
     const found = await answer(await update({ maxMessageCount: 3 }, { signers: [network.org1.client] }));
     expect(found?.status).toBe('BAD_REQUEST');
@@ -43,7 +43,7 @@ describe('an update of the configuration is refused', () => {
     );
   });
 
-  it('when it was made for a configuration that is no more', async () => {
+  it('when it was computed for an outdated configuration', async () => {
     await join();
     const stale = await update({ maxMessageCount: 4 });
     await answer(await update({ maxMessageCount: 3 }));
@@ -56,7 +56,7 @@ describe('an update of the configuration is refused', () => {
     expect(chainOf(orderer).bundle.orderer?.batchSize.maxMessageCount).toBe(3);
   });
 
-  it('from somebody who may not write at all', async () => {
+  it('from a creator that does not satisfy the Writers policy', async () => {
     await join();
     const creator = makeOrganization('Org9MSP', 'peer').client;
     expect(await answer(await update({ maxMessageCount: 3 }, { creator }))).toEqual({
@@ -67,7 +67,7 @@ describe('an update of the configuration is refused', () => {
     });
   });
 
-  it('when the configuration that it leads to is larger than a message may be', async () => {
+  it('when the resulting configuration exceeds the maximum message size', async () => {
     await join({ absoluteMaxBytes: 6500, preferredMaxBytes: 6000 });
     expect(await answer(await update({ maxMessageCount: 3, absoluteMaxBytes: 6500, preferredMaxBytes: 6000 }))).toEqual(
       {
@@ -79,7 +79,7 @@ describe('an update of the configuration is refused', () => {
     );
   });
 
-  it('when it makes no sense: no timeout, consenters that nobody vouches for, or a second one without cluster TLS', async () => {
+  it('when it is invalid: no timeout, consenters of an unknown CA, or a second consenter without cluster TLS', async () => {
     await join();
     expect(await answer(await update({ batchTimeout: '0s' }))).toEqual({
       status: 'BAD_REQUEST',
@@ -134,7 +134,7 @@ describe('messages that a new configuration overtook', () => {
     await expect(Promise.all(accepted)).resolves.toHaveLength(4);
     await blockOf(orderer, 2);
     const blocks = await allBlocks(orderer);
-    // The second update read the same version as the first: only one of them can be.
+    // The second update read the same version as the first, so only one of them can apply.
     expect(chain.bundle.sequence).toBe(1);
     expect(blocks.slice(1).map(({ envelopes }) => envelopes[0]?.channelHeader.typeName)).toEqual([
       'CONFIG',
@@ -145,7 +145,7 @@ describe('messages that a new configuration overtook', () => {
 });
 
 describe('maintenance', () => {
-  it('takes configuration updates of orderers alone, and ends with one', async () => {
+  it('accepts configuration updates only from orderers, and ends with such an update', async () => {
     await join();
     const into = await update({ maintenance: true });
     expect(await answer(into)).toEqual({ status: 'SUCCESS', info: '' });
@@ -180,7 +180,7 @@ describe('maintenance', () => {
   });
 });
 
-it('each change of a configuration is reported, and each channel that comes or goes', async () => {
+it('reports each configuration change, and each channel that is joined or removed', async () => {
   await orderer.close();
   let reports = 0;
   orderer = await openOrderer(folder.path, network, {}, { onConfig: () => reports++ });
@@ -194,7 +194,7 @@ it('each change of a configuration is reported, and each channel that comes or g
   await next(() => orderer.registrar.remove('mychannel'));
 });
 
-it('the time that a first block took to be written is told in seconds', async () => {
+it('reports the write time of the first block in seconds', async () => {
   await orderer.close();
   const registry = new Registry();
   orderer = await openOrderer(folder.path, network, {}, { registry });
@@ -204,7 +204,7 @@ it('the time that a first block took to be written is told in seconds', async ()
   const [, seconds] = /^ledger_blockstorage_commit_time_sum\{channel="mychannel"\} (\S+)$/m.exec(
     await registry.metrics(),
   )!;
-  // Others may look at the clock in between.
+  // Other code may read the clock in between.
   expect(Number(seconds) % 1).toBe(0);
   expect(Number(seconds)).toBeGreaterThan(0);
   expect(Number(seconds)).toBeLessThan(100);

@@ -41,7 +41,7 @@ function makeRoom(): void {
   vi.restoreAllMocks();
 }
 
-/** Resolves when the chain is in trouble. */
+/** Resolves when the chain reports a failure. */
 async function failing(): Promise<string> {
   for (;;) {
     const { failure } = chainOf(orderer);
@@ -52,8 +52,8 @@ async function failing(): Promise<string> {
   }
 }
 
-describe('a ledger that takes no block', () => {
-  it('makes the orderer refuse what comes, and keep what it has until there is room', async () => {
+describe('a ledger that cannot be written', () => {
+  it('makes the orderer refuse new messages, and keep accepted messages until there is room', async () => {
     orderer = await openOrderer(folder.path, network);
     await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 2 }));
     fill();
@@ -73,7 +73,7 @@ describe('a ledger that takes no block', () => {
     expect(await orderedUpTo(orderer, idOf(last))).toEqual([...sent, last].map(idOf));
   });
 
-  it('does not keep it from stopping; the next start has what was acknowledged', async () => {
+  it('does not keep the orderer from stopping, and the next start has the acknowledged messages', async () => {
     orderer = await openOrderer(folder.path, network);
     await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 1 }));
     fill();
@@ -88,7 +88,7 @@ describe('a ledger that takes no block', () => {
     expect(txIdsOf(await allBlocks(orderer))).toEqual(accepted.map(idOf));
   });
 
-  it('is told with a configuration too, which then takes effect once there is room', async () => {
+  it('is also reported for a configuration block, which takes effect once there is room', async () => {
     orderer = await openOrderer(folder.path, network);
     await orderer.registrar.join('mychannel', network.genesis());
     fill();
@@ -105,7 +105,7 @@ describe('a ledger that takes no block', () => {
 });
 
 describe('a disk that is really full', () => {
-  it('ends the stream with SERVICE_UNAVAILABLE; what was acknowledged is there when there is room', async () => {
+  it('ends the stream with SERVICE_UNAVAILABLE, and acknowledged messages are ordered once there is room', async () => {
     const child = writeChildMaterial(folder.path, { maxMessageCount: 7, batchTimeout: '15ms' });
     const script = join(import.meta.dirname, '../../test/kit/orderer/orderingChild.ts');
     // A limit on the size of files stands for a full disk.

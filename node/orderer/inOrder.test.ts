@@ -22,7 +22,7 @@ async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
 }
 
 describe('work on several items', () => {
-  it('gives results in the order of the items, whichever is done first', async () => {
+  it('yields results in the order of the items, whichever finishes first', async () => {
     const gates = Array.from({ length: 4 }, () => Promise.withResolvers<void>());
     const started: number[] = [];
     const results = collect(
@@ -44,7 +44,7 @@ describe('work on several items', () => {
     expect(started).toEqual([0, 1, 2, 3]);
   });
 
-  it('has no more under way than it may, and takes no more from the source', async () => {
+  it('respects the in-flight limit, and does not read further ahead in the source', async () => {
     let under = 0;
     let most = 0;
     const taken: number[] = [];
@@ -60,7 +60,7 @@ describe('work on several items', () => {
     );
     await results.next();
     await new Promise((resolve) => setTimeout(resolve, 20));
-    // The first is the reader's until it asks for the second.
+    // The first item still counts as in flight until the reader asks for the second.
     expect(taken.length).toBeLessThanOrEqual(5);
     expect(await collect(results)).toHaveLength(49);
     expect(most).toBeLessThanOrEqual(5);
@@ -84,7 +84,7 @@ describe('work on several items', () => {
     await expect(results.next()).rejects.toThrow('cut');
   });
 
-  it('takes no more from the source once the reader has left', async () => {
+  it('stops reading the source once the reader has stopped', async () => {
     const taken: number[] = [];
     for await (const item of inOrder(count(100, taken), (one) => Promise.resolve(one), 2)) {
       if (item === 3) {

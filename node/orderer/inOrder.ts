@@ -45,7 +45,7 @@ class Window<T, R> {
     this.#size = size;
   }
 
-  /** The reader gets its errors, but may have stopped reading. */
+  /** Its errors are passed to the reader, which may have stopped reading. */
   fill(source: AsyncIterable<T>): Promise<void> {
     const filled = this.#fill(source);
     filled.catch(() => {});

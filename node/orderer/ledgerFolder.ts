@@ -13,7 +13,7 @@ import { filesIn, GO_BFT_LOG, GO_RAFT_LOG } from './replacement/goFiles.ts';
 const GO_INDEX = 'index';
 /** Go refuses an index folder that is not empty and has no database. */
 const IN_USE = 'IN_USE_BY_FTL';
-/** What Go leaves there when it is refused. */
+/** The files that Go leaves in the index folder when it refuses to open it. */
 const GO_LEFTOVERS = /^(?:LOCK|LOG|LOG\.old)$/u;
 
 /** @param folder `FileLedger.Location` */
@@ -23,7 +23,7 @@ export function ownIndexFolder(folder: string, channelId: string): string {
 
 /**
  * `FileLedger.Location`, whose block files Go's programs can use too. They build an index of their own in `index`, and truncate a block that
- * is being written, so they are kept out until `release`. Go's orderer must stay out for good, which a fence in each channel's log does.
+ * is being written, so they are kept out until `release`. Go's orderer must stay out for good, which a fence in each channel's log ensures.
  */
 export class LedgerFolder {
   readonly #folder: string;

@@ -120,12 +120,12 @@ it.each<readonly [writeSet: ConfigGroup | null, refused: string]>([
     group([], { Orderer: group(['ConsensusType', 'BatchSize']) }),
     'config update contain more then just the ConsensusType value in the Orderer group',
   ],
-])('maintenance begins with a change of nothing else (%#): %s', async (writeSet, refused) => {
+])('the update that enters maintenance mode may change nothing else (%#): %s', async (writeSet, refused) => {
   expect(await refusal(NORMAL, MAINTENANCE, writeSet)).toBe(refused);
   expect(await refusal(NORMAL, NORMAL, writeSet)).toBeNull();
 });
 
-it('a configuration has a section of orderers', () => {
+it('a configuration must have an Orderer section', () => {
   const none = { orderer: null } as unknown as ChannelBundle;
   for (const [now, next, which] of [
     [none, bundleOf({}), 'current'],

@@ -40,7 +40,7 @@ test.each<[what: string, work: () => Promise<unknown>, code: string, message: st
   await expect(work()).rejects.toMatchObject({ code, message: expect.stringContaining(message) as string });
 });
 
-test('a configuration without a section for orderers is of no use', () => {
+test('a configuration without an Orderer section is refused', () => {
   expect(() => checkUsable(bundle, 'here')).toThrow('here: config does not contain orderer config');
 });
 

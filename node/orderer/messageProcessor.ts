@@ -36,8 +36,8 @@ export interface MessageProcessorModules {
 
 export interface ConfigCheck {
   /**
-   * A BFT leader has proposed it. All consenters must judge it alike, also later, or no view could finish it. So neither the clock counts
-   * nor the envelope that this orderer would sign, whose size depends on its certificate.
+   * A BFT leader has proposed it. All consenters must judge it alike, also later, or no view could finish it. So the check ignores both the
+   * clock and the envelope that this orderer would sign, whose size depends on its certificate.
    */
   readonly isProposed?: boolean;
   readonly origin?: SignatureOrigin;

@@ -9,7 +9,7 @@ import { bundleOf } from '#test/kit/orderer/ordererNetwork.ts';
 import { allBlocks, openOrderer, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
-/** Of each kind; `FTL_TEST_KILLS=200` for the record. */
+/** The number of kills of each kind. Use `FTL_TEST_KILLS=200` for a thorough run. */
 const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 5);
 
 it.each(['written', 'synced'] as const)(
@@ -27,7 +27,7 @@ it.each(['written', 'synced'] as const)(
           })),
         );
       }
-      // What the log still has is put into blocks.
+      // Reopening the orderer puts the messages that are still in the log into blocks.
       await (await openOrderer(folder.path, network, { pending })).close();
       const orderer = await openOrderer(folder.path, network, { pending });
       const blocks = await allBlocks(orderer);
@@ -48,7 +48,7 @@ it.each(['written', 'synced'] as const)(
   KILLS * 60_000,
 );
 
-/** IDs that a child acknowledged before it was killed, some time after it had acknowledged so many. */
+/** Kills a child some time after it has acknowledged a given number of transactions, and returns the acknowledged IDs. */
 async function killedAfter(
   folder: string,
   pending: string,

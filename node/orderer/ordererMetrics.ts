@@ -13,7 +13,7 @@ export const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.
 const STATUS = { inactive: 0, active: 1, onboarding: 2, failed: 3 } as const;
 const RELATION = { other: 0, consenter: 1, follower: 2, 'config-tracker': 3 } as const;
 
-/** The consensus types share it. */
+/** All consensus types share this histogram. */
 export function blockFillHistogram(registry: Registry): HeldHistogram<'channel'> {
   const name = 'blockcutter_block_fill_duration';
   return (

@@ -22,7 +22,7 @@ const done = (): Promise<void> => Promise.resolve();
 let folder: ReturnType<typeof temporaryFolder>;
 let orderer: Orderer;
 let warnings: string[];
-/** Of `mychannel`. The test takes the part of its consenter. */
+/** The support of `mychannel`. The test plays the role of its consenter. */
 let support: ConsenterSupport;
 let consenter: Mutable<Consenter>;
 let events: string[];

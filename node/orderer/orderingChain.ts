@@ -27,8 +27,8 @@ export interface OrderingChainModules extends PullerModules {
   readonly reporter: StatusReporter;
   readonly info: (message: string) => void;
   /**
-   * The channels that this orderer knowingly follows: it joined them as a follower, or a configuration removed it. If it is not a consenter
-   * of any other channel, its certificate has changed.
+   * The channels that this orderer knowingly follows: it joined them as a follower, or a configuration removed it. If another channel does
+   * not list it as a consenter, its certificate must have changed.
    */
   readonly followed: PendingOperations;
   /** Called when the channel starts, stops or changes its configuration. */
@@ -72,7 +72,7 @@ export class OrderingChain implements Chain, Participant {
     ledger.listen({
       before: async (next) => {
         modules.beforeConfig?.(next);
-        // Before the block, so that no crash can make a removal look like a wrong certificate.
+        // This is saved before the block, so that no crash can make a removal look like a wrong certificate.
         if (!(this.#consenter instanceof Follower) && !this.#isMember(next)) {
           await modules.followed.save(this.channelId, new Uint8Array(0));
         }
@@ -95,7 +95,7 @@ export class OrderingChain implements Chain, Participant {
     return chain;
   }
 
-  /** The same for a new channel. @throws the error of a consenter that cannot be opened */
+  /** Like `open`, for a new channel. @throws the error of a consenter that cannot be opened */
   static async create(
     ledger: ChannelLedger,
     options: OrderingChainOptions,
@@ -194,7 +194,7 @@ export class OrderingChain implements Chain, Participant {
     }
   }
 
-  /** Opens what the configuration in force makes of this orderer. */
+  /** Opens a consenter or a follower, depending on this orderer's role in the configuration in force. */
   async #openConsenter(): Promise<Consenter> {
     const { channelId, bundle } = this;
     const { followed, consensusTypes } = this.#modules;

@@ -10,7 +10,7 @@ export interface Participant {
   readonly height: number;
   /** `failed` exactly if there is a `failure`. */
   readonly status: ConsenterStatus;
-  /** What makes the node unhealthy: the cause and the way out. */
+  /** What makes the node unhealthy: the cause and the remedy. */
   readonly failure: string | null;
   /** What delays the channel, although this node is healthy. */
   readonly obstacle?: string | null;

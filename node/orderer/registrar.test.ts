@@ -26,7 +26,7 @@ const codeOf = (work: Promise<unknown>): Promise<string> =>
     () => 'none',
     (error: unknown) => (error as { code: string }).code,
   );
-/** What becomes of whoever wants something of the channel. */
+/** The results of the requests that clients can make for the channel. */
 const answers = () =>
   Promise.all([
     codeOf(orderer.registrar.join('mychannel', network.genesis())),
@@ -60,7 +60,7 @@ it('a channel is pending removal until its files are gone, and failed if they st
 });
 
 // Fabric, orderer/consensus/etcdraft/chain.go, after a halt: an inactive config-tracker.
-it('a channel that stopped is a failure of its consenter, and one that others order is none', async () => {
+it('a stopped channel counts as a failure, but a channel that only other orderers order does not', async () => {
   expect(orderer.registrar.failures()).toEqual([]);
   await chainOf(orderer).consenter.halt();
   expect(orderer.registrar.failures()).toEqual([{ component: 'channel mychannel', reason: 'chain is stopped' }]);
@@ -104,7 +104,7 @@ it.each([
   ).toBe(number);
 });
 
-it('an envelope without a payload is no message', async () => {
+it('refuses an envelope without a payload', async () => {
   const { processor } = chainOf(orderer);
   const empty = EnvelopeView.fromBytes(Uint8Array.of(0x12, 1, 1));
   await expect(processor.processNormal(empty)).rejects.toMatchObject({ code: 'empty_message' });

@@ -322,7 +322,7 @@ export class Registrar implements Chains {
     if (this.#closed || this.#channels.get(channelId) !== onboarding) {
       return;
     }
-    // With a join block that stays, the next start finds nothing to pull and arrives here again.
+    // If the join block cannot be deleted, the next start finds nothing to pull and arrives here again.
     await this.#joins
       .remove(channelId)
       .catch((error: unknown) => this.#modules.warn(`failed to delete the join block of channel ${channelId}`, error));

@@ -3,7 +3,7 @@ import { Throttle } from './throttle.ts';
 
 const signal = new AbortController().signal;
 
-/** How many of some messages may go now. */
+/** Counts how many of the messages pass without waiting. */
 async function passed(throttle: Throttle, client: string, messages: number, until = signal): Promise<number> {
   let count = 0;
   for (let index = 0; index < messages; index++) {
@@ -14,7 +14,7 @@ async function passed(throttle: Throttle, client: string, messages: number, unti
 }
 
 describe('a throttle', () => {
-  it('lets a client send its share, and goes on with the next second', async () => {
+  it('lets a client send its share, and lets it continue in the next second', async () => {
     const throttle = new Throttle({ rate: 10, inactivityTimeoutMs: 5000 }, () => 0);
     let count = 0;
     const send = async (): Promise<void> => {
@@ -34,14 +34,14 @@ describe('a throttle', () => {
     throttle.close();
   });
 
-  it('deals the rate out among those who send', async () => {
+  it('divides the rate among the active clients', async () => {
     const throttle = new Throttle({ rate: 10, inactivityTimeoutMs: 5000 }, () => 0);
     await throttle.limit('one', signal);
     expect(await passed(throttle, 'other', 9)).toBe(5);
     throttle.close();
   });
 
-  it('forgets who has been silent, so that the others have more', async () => {
+  it('forgets inactive clients, so that the others get a larger share', async () => {
     let now = 0;
     const throttle = new Throttle({ rate: 10, inactivityTimeoutMs: 5000 }, () => now);
     await throttle.limit('one', signal);
@@ -51,7 +51,7 @@ describe('a throttle', () => {
     throttle.close();
   });
 
-  it('remembers who has sent since, however long ago the first message was', async () => {
+  it('keeps a client that has sent recently, however old its first message is', async () => {
     let now = 0;
     const throttle = new Throttle({ rate: 10, inactivityTimeoutMs: 5000 }, () => now);
     expect(await passed(throttle, 'one', 10)).toBe(10);
@@ -64,7 +64,7 @@ describe('a throttle', () => {
     throttle.close();
   });
 
-  it('holds nobody who gives up, nor when it is closed', async () => {
+  it('releases a waiting client when its call is cancelled or the throttle is closed', async () => {
     const throttle = new Throttle({ rate: 1, inactivityTimeoutMs: 5000 }, () => 0);
     const leaving = new AbortController();
     await throttle.limit('one', signal);

@@ -34,7 +34,7 @@ async function countedAs(client: Signer | null, isThrottled = true): Promise<rea
     await broadcast({ broadcast: method } as Orderer, [new Uint8Array(0)], { ...CALLER, certificate }),
   ).toHaveLength(1);
   const names = limit.mock.calls.map(([name]) => name);
-  // Each by a throttle of its own.
+  // The client and the organisation each have a separate throttle.
   expect(new Set(limit.mock.contexts).size).toBe(names.length);
   limit.mockRestore();
   return names;

@@ -1,4 +1,4 @@
-/** Lets one task wait until another has something for it; a call that comes before the wait is not lost. */
+/** Lets one task wait until another task wakes it. A wake-up that comes before the wait is not lost. */
 export class Wakeup {
   #due = false;
   #waiting: (() => void) | null = null;

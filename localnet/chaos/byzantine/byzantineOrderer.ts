@@ -6,7 +6,7 @@ import type { MisbehaviourPlan, MisbehaviourState } from '../misbehaviour.ts';
 import { type Lie, LyingLink } from './lyingLink.ts';
 import { withholding } from './withholding.ts';
 
-/** Returns what turns an honest orderer into a misbehaving one, and notes this for `ftl network chaos status`. */
+/** Returns the overrides that make an honest orderer misbehave, and records this for `ftl network chaos status`. */
 export function byzantineOrderer({ misbehaviour, mspIds, stateFile }: MisbehaviourPlan): OrdererWrappers {
   const note = (hasVictim: boolean): void =>
     replaceFile(stateFile, JSON.stringify({ pid: process.pid, misbehaviour, hasVictim } satisfies MisbehaviourState));

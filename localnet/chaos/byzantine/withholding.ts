@@ -3,13 +3,13 @@ import { readSeek } from '#node/deliver/seek.ts';
 import type { Method } from '#fabric/grpc/service.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 
-/** An orderer that has sent nothing since its restart looks like one that still recovers, and FTL does not accuse that. */
+/** An orderer that has sent nothing since its restart seems to be still recovering, and FTL does not accuse it. */
 const HONEST_MS = 3000;
 
 /**
- * Returns a Deliver method that soon stops to send blocks to peers. Headers are still delivered, so the orderer looks healthy.
- * @param mspIds of the peers
- * @param onVictim called when one of them asks for blocks
+ * Returns a Deliver method that soon stops sending blocks to peers. Headers are still delivered, so the orderer looks healthy.
+ * @param mspIds the MSP IDs of the affected peers
+ * @param onVictim called when one of these peers asks for blocks
  */
 export function withholding(deliver: Method, mspIds: readonly string[], onVictim: () => void): Method {
   if (deliver.kind !== 'stream') {
@@ -45,7 +45,7 @@ function asksForBlocks(request: Uint8Array, mspIds: readonly string[]): boolean 
     const { creator, payload } = EnvelopeView.fromBytes(request);
     return mspIds.includes(creator?.mspId ?? '') && !readSeek(payload.data).headersOnly;
   } catch {
-    // The honest method refuses it.
+    // The honest method refuses such a request.
     return false;
   }
 }

@@ -15,8 +15,8 @@ import {
 const PAGE = 1000;
 
 /**
- * Turns a request into reads and writes. It refuses early what the validation plugin would refuse, but leaves the signatures to the plugin,
- * which trusts no endorser.
+ * Turns a request into reads and writes. It rejects requests early that the validation plugin would refuse, but leaves the signatures to
+ * the plugin, which trusts no endorser.
  */
 export class Fabcoin extends Contract {
   constructor() {

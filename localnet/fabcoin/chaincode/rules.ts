@@ -29,7 +29,7 @@ export interface CoinPage {
 export interface Transfer {
   /** The chaincode's function. */
   readonly kind: 'mint' | 'spend';
-  /** Of a mint: the identities of central banks, each a `msp.SerializedIdentity` in base64. Of a spend: the keys of coins. */
+  /** For a mint, the identities of central banks, each a `msp.SerializedIdentity` in base64. For a spend, the keys of coins. */
   readonly inputs: readonly string[];
   readonly outputs: readonly Coin[];
 }
@@ -80,7 +80,7 @@ export const encodeRequest = ({ kind, inputs, outputs, signatures }: Request): [
 ];
 
 /**
- * Reads the arguments of the chaincode, and checks all that needs neither the state nor a signature.
+ * Reads the arguments of the chaincode, and runs all checks that need neither the state nor a signature.
  * @throws Refusal
  */
 export function decodeRequest(kind: string, text: string): Request {

@@ -32,7 +32,7 @@ const REQUEST_FAULTS = {
   negative: (one) => changed(one, () => [{}, { amount: 5 }, { amount: -5 }]),
   // These add up to 2^64.
   overflow: (one) => changed(one, () => [{}, { amount: 2 ** 63 }, { amount: 2 ** 63 }]),
-  // Floating point loses it in a large sum.
+  // A small amount that floating-point addition loses in a large sum.
   crumb: (one) => ({ ...one, outputs: [...one.outputs, { ...(one.outputs[0] ?? LOOT), amount: 1 }] }),
   mixLabels: (one) => changed(one, ({ label }) => [{ label: label === 'USD' ? 'EUR' : 'USD' }]),
   relabel: (one) => ({ ...one, outputs: one.outputs.map((coin) => Object.assign({}, coin, { label: 'GOLD' })) }),

@@ -15,7 +15,7 @@ import {
 /**
  * Fabcoin's validation. One peer endorses a transaction, and it may lie. So every peer derives the writes from the signed request again.
  *
- * Double spends are not its concern: both transactions pass, and the read-write check invalidates the second.
+ * The plugin does not check double spends. Both transactions pass, and the read-write check invalidates the second.
  */
 const fabcoin: ValidationPlugin = {
   async validate(context) {

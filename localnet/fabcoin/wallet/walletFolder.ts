@@ -46,7 +46,7 @@ export class WalletFolder {
     return this.open(name);
   }
 
-  /** A link never replaces a key that another process has created meanwhile, whose coins would be lost. */
+  /** Uses a hard link, which never replaces a key that another process has created meanwhile. That key's coins would be lost. */
   #create(file: string): void {
     const partial = `${file}.${process.pid}`;
     mkdirSync(this.#path, { recursive: true, mode: 0o700 });

@@ -7,7 +7,7 @@ import { keyOf, type Link, unknownMember } from './memberChannel.ts';
 import { signAuthRequest } from './nodeAuthentication.ts';
 import { encodeAuthRequest, encodeNodeConsensus, encodeNodeSubmit } from './nodeStepRequest.ts';
 
-/** Envelopes that may wait for one member. A leader that reads slowly on purpose must not fill this orderer's memory. */
+/** Limits the envelopes queued for one member. A leader that reads slowly on purpose must not fill this orderer's memory. */
 const MAX_FORWARDED = { count: 50_000, bytes: 128 * 1024 * 1024 };
 
 export interface BftChannelModules {
@@ -22,7 +22,7 @@ export interface BftChannelModules {
 export interface KnownMember {
   /** The enrolment certificate. */
   readonly certificate: Certificate;
-  /** `keyOf` it. */
+  /** The result of `keyOf(certificate)`. */
   readonly key: string;
   /** Endpoint, roots, and the ID with which this orderer introduces itself. */
   readonly route: string;
@@ -49,7 +49,7 @@ export class BftChannel implements BftChannelCluster {
     return this.#self;
   }
 
-  /** Another consenter. */
+  /** Looks up another consenter by its ID. */
   member(id: number): KnownMember | undefined {
     return this.#members.get(id);
   }

@@ -6,7 +6,7 @@ export interface BftMember {
   readonly id: number;
   /** `host:port`. */
   readonly endpoint: string;
-  /** PEM of its enrolment certificate. A stream that was opened with a signature of this key is this member's. */
+  /** PEM of its enrolment certificate. A stream that was opened with a signature by this key belongs to this member. */
   readonly identity: Uint8Array;
   /** PEM roots of its server certificate. As in Fabric, the certificate itself is not compared with the configuration. */
   readonly tlsRoots: string;
@@ -27,7 +27,7 @@ export interface BftClusterHandler {
 /** One BFT channel's communication with its other consenters (`orderer.ClusterNodeService`). Any message may be lost. */
 export interface BftChannelCluster {
   /**
-   * Replaces the members. Streams to and from those that are unchanged stay open, and the others still get what is queued for them.
+   * Replaces the members. Streams of unchanged members stay open, and the other members still get their queued messages.
    * @param self this orderer's ID
    * @param members `bftMembers(bundle)`, with or without this orderer
    * @throws CryptoError for a certificate that cannot be read; nothing has changed then
@@ -43,7 +43,7 @@ export interface BftChannelCluster {
    * @throws OrdererError `unavailable` if the envelope has certainly not left
    */
   submit(to: number, envelope: Uint8Array): Promise<void>;
-  /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */
+  /** Sends the queued messages if the connections accept them, and ends the streams. Calling it again is not an error. */
   close(): void;
 }
 

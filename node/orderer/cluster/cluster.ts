@@ -12,11 +12,11 @@ export interface ClusterMember {
   readonly endpoint: string;
   /** PEM. The server at the endpoint must have this public key. */
   readonly serverCertificate: Uint8Array;
-  /** PEM. Messages of a TLS client with this public key are this member's. */
+  /** PEM. Messages from a TLS client with this public key are attributed to this member. */
   readonly clientCertificate: Uint8Array;
 }
 
-/** Consensus messages, submitted envelopes and the payloads of ordering by ID have streams of their own, so that none waits for another. */
+/** Consensus messages, submitted envelopes and payloads (ordering by ID) use separate streams, so that no kind delays another. */
 export type StreamKind = 'consensus' | 'submit' | 'payload';
 
 /**
@@ -37,7 +37,7 @@ export interface ClusterHandler {
     lastValidationSeq: number,
     isLastCopy: boolean,
   ): Promise<void> | undefined;
-  /** Takes a message of `sendPayloads`. */
+  /** Receives a message that another consenter sent with `sendPayloads`. */
   onPayloads(from: number, message: Uint8Array): void;
   /**
    * A stream to a member could not be opened, or has ended. Any message that was sent on it may be lost. The next message opens a new
@@ -49,7 +49,7 @@ export interface ClusterHandler {
 /** One channel's communication with its other consenters. */
 export interface ChannelCluster {
   /**
-   * Replaces the members. Streams to those that are unchanged stay open, and the others still get what is queued for them.
+   * Replaces the members. Streams to unchanged members stay open, and the other members still get their queued messages.
    * @param members without this orderer
    * @param tlsRoots PEM roots of their server certificates: `ordererTlsRoots(bundle)`
    */
@@ -70,9 +70,9 @@ export interface ChannelCluster {
   submit(to: number, envelope: Uint8Array, lastValidationSeq: number, gatherMs?: number): Promise<void>;
   /** Sends a message of ordering by ID, which only FTL's orderers read. It resolves and throws as `submit` does. */
   sendPayloads(to: number, message: MessageParts): Promise<void>;
-  /** Resets the streams of submitted envelopes, so that the members discard those that they have not read. No failure is reported. */
+  /** Resets the streams of submitted envelopes, so that the members discard unread envelopes. No failure is reported. */
   cancelSubmits(): void;
-  /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */
+  /** Sends the queued messages if the connections accept them, and ends the streams. Calling it again is not an error. */
   close(): void;
 }
 
@@ -99,14 +99,14 @@ export interface OrdererDialer {
 export interface Cluster {
   readonly services: readonly GrpcService[];
   /**
-   * The setting that this orderer lacks to work with other consenters, and what to do; null if none. `open` works regardless, for a
-   * channel with one consenter.
+   * Names a missing setting that this orderer needs to work with other consenters, with the remedy; null if none is missing. `open` works
+   * regardless, for a channel with one consenter.
    */
   readonly missingSetting: string | null;
   /** PEM of the certificate that this orderer shows to other consenters as their client; null if it has none. */
   readonly clientCertificate: Uint8Array | null;
   readonly dialer: OrdererDialer;
-  /** Starts a channel, without members. It replaces an earlier one of this name. */
+  /** Starts a channel without members. It replaces an earlier channel of the same name. */
   open(channelId: string, handler: ClusterHandler): ChannelCluster;
   /** Like `open`, for a BFT channel. @param signer has this orderer's enrolment key, which authenticates its streams */
   openBft(channelId: string, signer: Pick<Signer, 'sign'>, handler: BftClusterHandler): BftChannelCluster;

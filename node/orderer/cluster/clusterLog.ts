@@ -1,9 +1,12 @@
 import type { Certificate } from '#fabric/crypto/certificate.ts';
 import type { LogSink } from '#base/logSink.ts';
 
-/** Minimum time between two equal warnings, as Fabric's about expiry. */
+/** Minimum time between two equal warnings. Fabric uses the same interval for its expiry warnings. */
 const REPEAT_MS = 5 * 60_000;
-/** Strangers choose what they are refused for, so the memory is limited. Further warnings wait until earlier ones are forgotten. */
+/**
+ * Unknown clients can provoke any number of different warnings, so this limits how many are remembered. Further warnings are suppressed
+ * until earlier ones expire.
+ */
 const MAX_WARNINGS = 200;
 
 /** Where a warning applies. */
@@ -27,7 +30,7 @@ export class ClusterLog {
     this.#now = now;
   }
 
-  /** Reports a new connection. The next failure at this endpoint is news again. */
+  /** Reports a new connection. The next failure at this endpoint is logged again. */
   connected(endpoint: string): void {
     for (const key of this.#warned.keys()) {
       if (key.startsWith(`${endpoint} `)) {
@@ -52,7 +55,7 @@ export class ClusterLog {
     }
   }
 
-  /** Reports a consenter that this orderer has refused to call. */
+  /** Reports that this orderer has refused to connect to a consenter because its certificate has expired. */
   expired(endpoint: string): void {
     this.warn(
       { channel: '', endpoint },

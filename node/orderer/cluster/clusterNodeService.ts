@@ -13,8 +13,8 @@ import { isBoundTo, isSignedBy } from './nodeAuthentication.ts';
 import { type AuthRequest, decodeNodeStepRequest } from './nodeStepRequest.ts';
 
 /**
- * Streams of one member in one channel. It needs two, and two more while those of a broken connection linger. Each buffers messages, so a
- * further one ends the oldest.
+ * Maximum number of streams of one member in one channel. A member needs two, and two more while the streams of a broken connection linger.
+ * Each stream buffers messages, so opening another one ends the oldest.
  */
 const MAX_STREAMS = 4;
 
@@ -25,7 +25,7 @@ export interface ClusterNodeServiceModules {
   readonly now: () => number;
 }
 
-/** What a stream's first message has proved. */
+/** The sender that a stream's first message has authenticated. */
 interface Sender {
   readonly channel: string;
   readonly id: number;

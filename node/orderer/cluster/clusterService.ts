@@ -62,7 +62,7 @@ async function receive(
   const key = keyOf(certificate);
   const isGo = context.userAgent?.includes('grpc-go/') === true;
   for await (const bytes of requests) {
-    // The sender takes the rest of a broken stream for lost, and may have sent it again.
+    // The sender treats the rest of a broken stream as lost, and may have sent those messages again.
     context.signal.throwIfAborted();
     const request = decodeStepRequest(bytes);
     if (request === null) {

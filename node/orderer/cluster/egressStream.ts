@@ -38,7 +38,7 @@ export interface EgressModules {
 interface Batch {
   readonly messages: MessageParts[];
   bytes: number;
-  /** Null unless somebody waits for it. */
+  /** Null unless a caller waits for the write. */
   written: PromiseWithResolvers<void> | null;
 }
 
@@ -79,7 +79,7 @@ export class EgressStream implements EgressQueue {
     return this.#length;
   }
 
-  /** Their size. */
+  /** The total size of the waiting messages. */
   get bytes(): number {
     return this.#queue.reduce((sum, batch) => sum + batch.bytes, 0);
   }
@@ -184,7 +184,7 @@ export class EgressStream implements EgressQueue {
     }
   }
 
-  /** The life of one stream. */
+  /** Opens one stream and runs it until it ends. */
   async #run(): Promise<void> {
     const own = Symbol('stream');
     this.#current = own;
@@ -263,7 +263,8 @@ export class EgressStream implements EgressQueue {
 
   /** Ends the stream and discards its messages. */
   #discard(error: OrdererError): void {
-    // A part of the running write may have arrived. Only what has certainly not left is rejected, because its sender repeats it at once.
+    // A part of the running write may have arrived. Only messages that were certainly not sent are rejected, because their sender repeats
+    // them at once.
     this.#writing?.written?.resolve();
     for (const batch of this.#queue) {
       batch.written?.reject(error);

@@ -103,8 +103,8 @@ export class GrpcCluster implements Cluster {
   }
 
   /**
-   * Call it when the client certificate has a new key. Other orderers know this one by the key that it showed on a connection, and end its
-   * streams once their configuration has the new one.
+   * Call it when the client certificate has a new key. Other orderers identify this orderer by the key that it showed on a connection, and
+   * end its streams once their configuration has the new one.
    */
   retireConnections(): void {
     this.#connections.forEach(({ connection }) => connection.retire());

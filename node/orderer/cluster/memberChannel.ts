@@ -9,7 +9,7 @@ import { encodeConsensus, encodePayloads, encodeSubmit, type MessageParts } from
 /** A channel's streams to one server. */
 export interface Link {
   readonly connection: MemberConnection;
-  /** That of payloads exists from the first call of `payloadStream` on. */
+  /** The payload stream is created by the first call of `payloadStream`. */
   readonly streams: Readonly<Record<'consensus' | 'submit', EgressStream> & { payload?: EgressStream }>;
   payloadStream(): EgressStream;
   /** Ends the streams after their queued messages, and the connection if no other channel uses it. */
@@ -133,7 +133,7 @@ export class MemberChannel implements ChannelCluster {
     return Promise.reject(unknownMember(id, this.#channelId));
   }
 
-  /** A member has a new endpoint or key. Nobody watches its old streams any more, so what they carry counts as lost. */
+  /** A member has a new endpoint or key. Its old streams are no longer watched, so their messages count as lost. */
   #reportMoved({ id, link }: Member): void {
     for (const { kind, endpoint, hasStream, length } of Object.values(link.streams)) {
       if (hasStream || length > 0) {

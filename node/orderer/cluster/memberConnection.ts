@@ -9,7 +9,7 @@ const RETRY = { firstMs: 50, maxMs: 1000 };
 
 export interface OpenedStream {
   readonly stream: FrameStream;
-  /** The one that the server has shown, which may be a renewal of the configured one. */
+  /** The certificate that the server presented, which may be a renewal of the configured certificate. */
   readonly certificate: Certificate;
 }
 
@@ -52,7 +52,7 @@ export class MemberConnection {
     this.#endPause?.();
   }
 
-  /** Open streams go on, but the next one gets a new connection. */
+  /** Open streams continue, but the next stream gets a new connection. */
   retire(): void {
     this.#isRetired = true;
   }

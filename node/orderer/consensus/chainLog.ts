@@ -1,6 +1,6 @@
-/** Lines that operators' scripts wait for have Go's words. */
+/** Log lines that operators' scripts wait for use Go's wording. */
 export interface ChainLog {
-  /** Ask first where the message would be built for each block or message. */
+  /** Check this first if a log message would otherwise be built for each block or message. */
   readonly isDebug: boolean;
   debug(message: string): void;
   info(message: string): void;

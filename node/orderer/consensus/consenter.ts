@@ -84,7 +84,7 @@ export interface ConsenterSupport {
    * @throws OrdererError `config_rejected` if no block was created
    */
   createConfigBlock(envelope: EnvelopeView): Promise<BlockView>;
-  /** Forgets the blocks that were created but not written, as at a change of leader. The next block follows `lastBlock`. */
+  /** Forgets the blocks that were created but not written, for example at a change of leader. The next block follows `lastBlock`. */
   resetTip(): void;
   /**
    * Signs the next block, which any node may have created, and appends it to the ledger. A configuration (`isConfigBlock`) takes effect with
@@ -116,7 +116,7 @@ export interface ConsenterSupport {
    * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
    * force. Appends nothing.
    * @returns null if no orderer that answered has a later configuration than the one in force
-   * @throws OrdererError `unavailable` if none answered, or only with a later one that cannot be verified; the signal's reason
+   * @throws OrdererError `unavailable` if none answered, or if the only later configuration cannot be verified; the signal's reason
    */
   pullLastConfig(signal: AbortSignal): Promise<BlockView | null>;
   /**

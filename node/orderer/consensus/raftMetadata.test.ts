@@ -15,7 +15,7 @@ describe.each(VERSIONS)('the configuration of a Go network (%s)', (version) => {
   const { blocks } = vendoredBlocks(version);
   const bundle = ChannelBundle.fromBlock(BlockView.fromBytes((blocks[0] as (typeof blocks)[0]).bytes));
 
-  it('has consenters whose certificates hold, each of which finds itself', () => {
+  it('has consenters with valid certificates, each of which finds itself in the list', () => {
     const consenters = checkedRaftMetadata(bundle).getConsentersList();
     expect(consenters.length).toBeGreaterThan(0);
     for (const [index, consenter] of consenters.entries()) {
@@ -39,7 +39,7 @@ describe('a configuration of etcdraft', () => {
     }
   });
 
-  it('is refused with the same consenter twice, or options that make no sense', () => {
+  it('is refused with a duplicate consenter or invalid options', () => {
     const twice = network.genesis({}, [network.server, network.server]);
     expect(() => checkedRaftMetadata(bundleOf(twice))).toThrow('duplicate consenter: orderer1.example.com:7050');
     const none = network.genesis({ maxInflightBlocks: 0 });
@@ -52,7 +52,7 @@ describe('a configuration of etcdraft', () => {
 const { etcdraft } = orderer;
 type Options = readonly [tick: string, election: number, heartbeat: number, inflight: number];
 
-/** The error that such metadata end in; without consenters there is always one. */
+/** The error that this metadata causes. There is always an error if it lists no consenters. */
 function errorOf(options: Options | null, serverTlsCert?: Uint8Array): string {
   const metadata = new etcdraft.ConfigMetadata();
   if (options !== null) {
@@ -105,7 +105,7 @@ it('metadata of etcdraft can be read, and so can the certificates in them', () =
   expect(errorOf(['500ms', 10, 1, 5], Uint8Array.of(1))).toContain('has invalid certificate: parsing tls client cert');
 });
 
-it('a consenter is found behind one whose certificate cannot be read', () => {
+it('finds a consenter that is listed after one with an unreadable certificate', () => {
   const { server } = new OrdererNetwork();
   const consenters = [Uint8Array.of(1), server.pem].map((pem) => {
     const consenter = new etcdraft.Consenter();

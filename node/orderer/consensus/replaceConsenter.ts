@@ -1,5 +1,5 @@
 /**
- * The way out for a consenter of a cluster whose files are lost or damaged. It must not return under its old ID, because it has forgotten
+ * The remedy for a consenter of a cluster whose files are lost or damaged. It must not return under its old ID, because it has forgotten
  * its vote and its entries. Removing the channel deletes the transactions that only it has accepted.
  */
 export const REPLACE_CONSENTER =

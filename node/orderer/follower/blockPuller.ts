@@ -32,7 +32,7 @@ const MIN_PAUSE_MS = 50;
  * Pulls verified blocks from a channel's orderers over Deliver (Fabric, `cluster.BlockPuller`). The caller appends each block before it
  * asks for the next one. An orderer that fails, stalls or sends an invalid block is replaced by another.
  *
- * It does not need to know which orderer is its own: that one never has a later block, and does not stream while it follows.
+ * It does not need to know which orderer is its own: that orderer never has a later block, and does not stream while it follows.
  */
 export class BlockPuller {
   readonly #chain: PulledChain;
@@ -50,7 +50,7 @@ export class BlockPuller {
     this.#joinBundle = joinBundle;
   }
 
-  /** Why no orderer gave a block in the last attempt, with the way out; null if one did. */
+  /** Why no orderer gave a block in the last attempt, with the remedy; null if one did. */
   get problem(): string | null {
     return this.#problem;
   }
@@ -71,7 +71,7 @@ export class BlockPuller {
 
   /**
    * Yields the blocks that one of the orderers has beyond the chain now, without retries.
-   * @param more are asked beside those of the configuration
+   * @param more orderers to ask in addition to those in the configuration
    * @throws the signal's reason
    */
   async *available(signal: AbortSignal, more: readonly OrdererEndpoint[] = []): AsyncGenerator<BlockView, void> {
@@ -92,7 +92,7 @@ export class BlockPuller {
     const proven = await Promise.all(sources.map(({ newest }) => this.#provenNumber(newest)));
     const last = Math.max(claimed, ...proven);
     const { pullTimeoutMs } = this.#modules.dialer.replication;
-    // Those with a proof first.
+    // Orderers that have shown a signed block come first.
     const turns = [...new Set([...sources.filter((_, at) => proven[at] !== 0), ...sources])];
     for (const source of turns) {
       const seek = { from: this.#height, to: Math.min(last, source.newest.number), bestEffort: true };
@@ -214,7 +214,7 @@ export class BlockPuller {
     }
   }
 
-  /** A genesis block is not signed, and a false one would end the onboarding for good. So more orderers must show it than can lie. */
+  /** A genesis block is not signed, and a false one would end the onboarding for good. So more than f orderers must send the same one. */
   async *#agreedGenesis(problems: Problems, signal: AbortSignal): AsyncGenerator<BlockView, boolean> {
     const endpoints = this.#endpoints();
     const needed = toleratedFaults(endpoints.length) + 1;
@@ -321,7 +321,7 @@ export class BlockPuller {
 async function verifyPulledSignatures(block: BlockView, bundle: ChannelBundle): Promise<void> {
   const consenters = bundle.orderer?.consensusType === 'BFT' ? bundle.orderer.consenters : null;
   const unsigned = new Set(consenters?.map(({ id }) => id));
-  // First, so that no orderer can make this one verify more signatures than there are consenters.
+  // This is checked first, so that no orderer can make this one verify more signatures than there are consenters.
   const isPadded =
     consenters !== null && !block.signatures.every(({ consenterId }) => unsigned.delete(consenterId ?? 0));
   if (isPadded || ((await verifyBlockSignatures(block, bundle)).rejected.length > 0 && consenters !== null)) {

@@ -128,7 +128,7 @@ describe('a block puller among BFT orderers', () => {
       hashes: [],
       warnings: [expect.stringContaining('but 2 orderers must agree')],
     });
-    // The four of before, and one more witness.
+    // The same four orderers as before, and one more witness.
     expect((await pulled([], [good], onboard)).hashes).toEqual(hashesOf(good));
   });
 });

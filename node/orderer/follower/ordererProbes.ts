@@ -28,7 +28,7 @@ export class OrdererProbes {
     this.#modules = modules;
   }
 
-  /** Of the orderers without a problem, the first to answer that it has the next block. A frozen one therefore delays nothing. */
+  /** Returns the first orderer without a problem to answer that it has the next block. A frozen orderer therefore delays nothing. */
   async firstAhead(
     endpoints: readonly OrdererEndpoint[],
     height: number,
@@ -48,7 +48,7 @@ export class OrdererProbes {
     return first;
   }
 
-  /** The orderers that answer, the highest first. Once `enough` have, a frozen one is not waited for. */
+  /** The orderers that answer, highest block first. Once `enough` have answered, a frozen orderer is not waited for. */
   async most(
     endpoints: readonly OrdererEndpoint[],
     enough: number,

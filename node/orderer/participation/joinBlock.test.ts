@@ -54,7 +54,7 @@ it.each<readonly [what: string, bytes: Uint8Array, message: string]>([
   ['no metadata', changed({ metadata: [] }), 'invalid join block: invalid block: does not have metadata'],
   ['another hash', changed({ dataHash: NOTHING }), 'Header.DataHash is different from Hash(block.Data)'],
   ['no peers', withoutGroup('Application'), 'invalid join block: invalid config: must contain application config'],
-])('a block to join a channel by: %s', (_what, bytes, message) => {
+])('validates a join block: %s', (_what, bytes, message) => {
   expect(messageOf(() => readJoinBlock(bytes))).toContain(message);
 });
 
@@ -70,7 +70,7 @@ it.each<readonly [what: string, bytes: Uint8Array, message: string]>([
   expect(messageOf(() => readUpdateEnvelope(bytes))).toContain(message);
 });
 
-it('an update tells its channel', async () => {
+it('reads the channel ID from an update', async () => {
   const update = await network.update(bundleOf(genesis), { maxMessageCount: 3 });
   expect(readUpdateEnvelope(update).channelId).toBe('mychannel');
 });

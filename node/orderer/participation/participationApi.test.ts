@@ -198,7 +198,7 @@ async function gone(channelId: string): Promise<void> {
   }
 }
 
-describe('a block to join by is refused', () => {
+describe('a join block is refused', () => {
   it.each([
     ['that is no block', () => Uint8Array.of(1, 2, 3), /^cannot unmarshal file part config-block into a block: /u],
     [
@@ -250,7 +250,7 @@ describe('a block to join by is refused', () => {
     expect(readdirSync(join(folder.path, 'ledger', 'pendingops', 'join'))).toEqual([]);
   });
 
-  it('of a channel that is there, with what may be done instead', async () => {
+  it('for a channel that already exists, and the response names the allowed methods', async () => {
     await open();
     await joinBy(network.genesis().bytes);
     expect(await joinBy(network.genesis().bytes)).toMatchObject({
@@ -264,7 +264,7 @@ describe('a block to join by is refused', () => {
 describe('a request is refused', () => {
   const file = { name: 'config-block', filename: 'a', content: new Uint8Array(1) };
 
-  it('with a form that is not the one that it should be', async () => {
+  it('with an invalid multipart form', async () => {
     await open();
     expect(await upload('POST', [{ ...file, name: 'other' }])).toMatchObject({
       status: 400,
@@ -284,7 +284,7 @@ describe('a request is refused', () => {
     }
   });
 
-  it('beyond the size that is allowed', async () => {
+  it('above the maximum body size', async () => {
     await open();
     const content = new Uint8Array(1024 * 1024);
     expect(await upload('POST', [{ ...file, content }])).toMatchObject({
@@ -293,7 +293,7 @@ describe('a request is refused', () => {
     });
   });
 
-  it('of another type, for another answer, by another method, for another path', async () => {
+  it('with a wrong content type, Accept header, method or path', async () => {
     await open();
     const channels = '/participation/v1/channels';
     expect(await ask('POST', channels, { headers: { 'content-type': 'text/plain' } })).toMatchObject({
@@ -323,7 +323,7 @@ describe('a request is refused', () => {
     expect(await ask('GET', '/participation/v1/')).toMatchObject({ status: 302, headers: { location: channels } });
   });
 
-  it('of a client without a certificate, or with one of another authority', async () => {
+  it('from a client without a certificate, or with a certificate from another CA', async () => {
     await open();
     await expect(ask('GET', '/participation/v1/channels', { client: null })).rejects.toThrow(
       /certificate required|socket hang up|ECONNRESET/u,
@@ -369,7 +369,7 @@ it('is served without TLS too', async () => {
 
 const ledger = (...parts: readonly string[]): string => join(folder.path, 'ledger', ...parts);
 
-describe('what a crash interrupted', () => {
+describe('an operation that a crash interrupted', () => {
   it('is finished at the next start: a channel that was being joined', async () => {
     mkdirSync(ledger('pendingops', 'join'), { recursive: true });
     writeFileSync(ledger('pendingops', 'join', 'mychannel.join'), network.genesis().bytes);
@@ -415,7 +415,7 @@ it('reports a wrong TLS certificate as the failure of its channel, keeps the blo
   expect((await chainOf(orderer).block(0))?.number).toBe(0);
 });
 
-it('ends with its orderer', async () => {
+it('stops when its orderer stops', async () => {
   await open();
   const close = vi.spyOn(orderer.participation!, 'close');
   await orderer.close();

@@ -50,7 +50,7 @@ export interface CheckedChannel {
   readonly channelId: string;
   readonly isFollower: boolean;
   readonly handOver: LogHandOver;
-  /** Null if there is no log to convert. It reads Go's again, because the logs of all channels need not fit into memory. */
+  /** Null if there is no log to convert. It reads Go's log again, because the logs of all channels may not fit into memory together. */
   readonly writeLog: WriteLog | null;
 }
 
@@ -61,7 +61,7 @@ interface Ledger {
 }
 
 /**
- * Reads all that a Go orderer has of a channel, and writes nothing.
+ * Reads all of a Go orderer's files for a channel, and writes nothing.
  * @param joinBlock if the join is pending
  * @throws OrdererError, BlockStoreError or ProtoError if it cannot be taken over; errors of the file system
  */

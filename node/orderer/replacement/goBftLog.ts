@@ -20,7 +20,7 @@ const RECORD = new Schema<WalRecord>('LogRecord', { type: uint64(1), supersedes:
 const PROPOSED = new Schema<{ readonly prePrepare: Uint8Array }>('ProposedRecord', { prePrepare: bytes(1) });
 
 const ENTRY = 0;
-/** Starts each file, with the checksum that the one before ended with. */
+/** This record starts each file, and holds the last checksum of the previous file. */
 const ANCHOR = 2;
 /** Four bytes each of length and checksum, little-endian. Records are padded to a multiple of it. */
 const HEAD_BYTES = 8;
@@ -55,7 +55,7 @@ function promisesOf(saved: Uint8Array): readonly SavedRecord[] {
       return [{ type: 'heartBeat', view: prePrepare.view, seq: prePrepare.seq }, prePrepare];
     }
     case SAVED.commit: {
-      // Go's consenters sign where ours lock.
+      // Go's consenters sign at the point where FTL's consenters lock.
       const commit = decodeMessage(content) as Commit;
       return [{ type: 'lock', view: commit.view, seq: commit.seq, digest: commit.digest }, commit];
     }
@@ -77,7 +77,7 @@ function messageOf(field: number, content: Uint8Array): unknown {
   return decodeMessage(new WireWriter().element(field, content).finish());
 }
 
-/** Leaves out a torn record at the end. Go syncs each record before it acts on it, so a bad one that others follow is damage. */
+/** Skips a torn record at the end. Go syncs each record before it acts on it, so a bad record followed by others is damage. */
 async function* recordsOf(folder: string): AsyncGenerator<WalRecord> {
   const names = await filesIn(folder, GO_BFT_LOG);
   checkConsecutive(folder, names);

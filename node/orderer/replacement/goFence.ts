@@ -8,7 +8,7 @@ import { makeFolder } from '#base/makeFolder.ts';
  * so it stops before it sends anything. Both are always made, because a channel may migrate.
  */
 const BFT_FENCE = 'ffffffffffffffff.wal';
-/** Made last, so it stands for both. */
+/** This fence is created last, so its presence means that both exist. */
 export const RAFT_FENCE = 'ffffffffffffffff-0000000000000000.wal';
 const NOTE =
   "FTL's orderer runs this channel. This folder keeps Go's orderer from starting without FTL's votes, which could fork the channel. Do not remove it. Any *.wal files in it are not needed.\n";

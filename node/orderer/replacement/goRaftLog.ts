@@ -11,7 +11,7 @@ import { checkConsecutive, corruptAt, filesIn, GO_RAFT_LOG, isZero } from './goF
 
 interface WalRecord {
   readonly type: number;
-  /** Of the data of all records up to this one. */
+  /** The checksum of the data of all records up to this one. */
   readonly crc: number;
   readonly data: Uint8Array;
 }
@@ -23,7 +23,7 @@ const MARKER = new Schema<{ readonly index: number }>('walpb.Snapshot', { index:
 const METADATA = 1;
 const ENTRY = 2;
 const HARD_STATE = 3;
-/** Starts each file, with the checksum that the one before ended with. */
+/** This record starts each file, and holds the last checksum of the previous file. */
 const CHECKSUM = 4;
 const SNAPSHOT_MARKER = 5;
 
@@ -78,7 +78,7 @@ export async function readGoRaftLog(walFolder: string, snapshotFolder: string): 
       `the write-ahead log in ${walFolder} ends before the snapshot of entry ${base} in ${snapshotFolder}`,
     );
   }
-  // A snapshot from the leader has replaced these, but etcd's log does not say so.
+  // A snapshot from the leader has replaced these entries, but etcd's log does not say so.
   entries = (entries[0]?.term ?? 0) < (snapshot?.term ?? 0) ? [] : entries;
   if (hardState !== null && hardState.commit > base + entries.length) {
     throw lacks(hardState.commit);
@@ -86,7 +86,7 @@ export async function readGoRaftLog(walFolder: string, snapshotFolder: string): 
   return hardState === null || hardState.term === 0 ? null : { hardState, snapshot, entries };
 }
 
-/** Go keeps several, and the log since the oldest, so that it survives a damaged one. */
+/** Go keeps several snapshots, and the log since the oldest, so that it survives a damaged snapshot. */
 async function newestSnapshot(folder: string): Promise<Snapshot | null> {
   for (const name of (await filesIn(folder, SNAPSHOT_NAME)).toReversed()) {
     const content = await readFile(join(folder, name));
@@ -98,7 +98,7 @@ async function newestSnapshot(folder: string): Promise<Snapshot | null> {
   return null;
 }
 
-/** Leaves out a torn record at the end. Go has not synced it, and so has told nobody of it. */
+/** Skips a torn record at the end. Go has not synced that record, and so has sent no message that depends on it. */
 async function* recordsOf(folder: string, names: readonly string[]): AsyncGenerator<WalRecord> {
   checkConsecutive(folder, names);
   let crc: number | null = null;
@@ -145,7 +145,7 @@ function continues({ type, crc, data }: WalRecord, previous: number | null): boo
   return previous !== null && type >= METADATA && type <= SNAPSHOT_MARKER && crc === crc32c(data, previous);
 }
 
-/** A disk writes whole sectors, and one that it has not written holds the zeros of the allocation. A full file grows instead. */
+/** A disk writes whole sectors, and an unwritten sector still holds the preallocated zeros. A full file grows instead. */
 function isTorn(file: Buffer, start: number, end: number): boolean {
   if (end > file.length) {
     return end - start < MAX_RECORD_BYTES;

@@ -49,7 +49,7 @@ function bytesAsText(this: Record<string, unknown>, key: string, value: unknown)
 
 async function infoAfterStart(go: GoOrdererCopy) {
   const orderer = await go.open();
-  // A Go follower keeps its join block, with which ours finds that it has nothing to pull.
+  // A Go follower keeps its join block, from which our orderer finds that it has nothing to pull.
   await until(() => orderer.registrar.chain('mychannel') !== null || orderer.registrar.info('mychannel').height === 0);
   const info = orderer.registrar.info('mychannel');
   await orderer.close();
@@ -230,7 +230,7 @@ describe("the promises of Go's Raft", () => {
       isDone = await infoAfterStart(go).then(Boolean, (error: Error) => error.message !== 'killed');
       vi.restoreAllMocks();
       syncBuiltinESMExports();
-      // Go could still start, and so nothing of ours may count.
+      // Go could still start, so none of our files may be in force yet.
       const isFenced = go.find('etcdraft/wal/mychannel/ffff*-*.wal').length > 0;
       expect(isFenced || go.find('etcdraft/wal/mychannel/*.raftlog').length === 0).toBe(true);
       expect((await infoAfterStart(go)).status).toBe('active');

@@ -24,7 +24,7 @@ export interface BftChainModules {
 
 const MIN_TICK_MS = 5;
 const MAX_TICK_MS = 100;
-/** Every consenter answers it, whatever its role and view. */
+/** Every consenter answers this request, whatever its role and view. */
 const QUESTION = encodeMessage({ type: 'stateTransferRequest' });
 
 /** Drives the state machine of one channel: gives it time, messages and requests, and saves, sends and runs what it returns. */
@@ -37,7 +37,7 @@ export class BftChain {
   readonly #tasks: Tasks;
   readonly #link: BftChannelCluster;
   readonly #saves: RetriedWrites;
-  /** A proposal is encoded once for the log and for all consenters, and a received one not at all. */
+  /** A proposal is encoded only once for the log and all consenters. A received proposal is never encoded again. */
   readonly #encoded = new WeakMap<Message, Uint8Array>();
   #draining: Promise<void> | null = null;
   #recalling: Promise<void> | undefined;
@@ -86,7 +86,7 @@ export class BftChain {
     return this.#node.status();
   }
 
-  /** What needs an operator. It ends by itself when the cause is gone. */
+  /** A failure that needs an operator. It clears by itself when the cause is gone. */
   get failure(): string | null {
     return this.#saves.failure ?? this.#ledger.failure;
   }

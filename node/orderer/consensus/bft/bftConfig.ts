@@ -42,7 +42,7 @@ export function checkedBftConfig(bundle: ChannelBundle): BftConfig {
   };
 }
 
-/** What an update of a BFT channel must result in. @throws OrdererError `config_rejected` */
+/** Validates the configuration that results from an update of a BFT channel. @throws OrdererError `config_rejected` */
 export function validateBftUpdate(next: ChannelBundle): void {
   checkedBftConfig(next);
   try {
@@ -84,7 +84,7 @@ export function validateMigration(current: ChannelBundle, next: ChannelBundle): 
   validateBftUpdate(next);
 }
 
-/** In a migration alone, Go's orderers also check the two options that `BatchSize` replaces. */
+/** Only during a migration, Go's orderers also check the two options that `BatchSize` replaces. */
 function checkMigratedOptions(section: OrdererSection): void {
   optionsOf(section);
   const given = section.bftOptions() as orderer.smartbft.Options;
@@ -127,7 +127,7 @@ function checkConsenters({ mspManager }: ChannelBundle, consenters: readonly Con
   }
 }
 
-/** As in Fabric, the limits of a batch are those of `BatchSize`, and the options of the same names count for nothing. */
+/** As in Fabric, `BatchSize` sets the limits of a batch, and the BFT options with the same names are ignored. */
 function optionsOf(section: OrdererSection): BftOptions {
   let given: orderer.smartbft.Options;
   try {

@@ -27,7 +27,7 @@ export interface BftConsensusOptions {
 
 export interface BftConsensusModules {
   readonly cluster: Cluster;
-  /** By its key, this orderer finds itself among the consenters. */
+  /** This orderer finds itself among the consenters by this signer's key. */
   readonly signer: Signer;
   readonly tracer: Tracer;
   readonly registry?: Registry | undefined;

@@ -110,7 +110,7 @@ export class BftConsenter implements Consenter {
     return chain;
   }
 
-  /** Go accepts such a message too, and never orders it. There it stays in the pool, and costs a leader that proposes it the view. */
+  /** Go accepts such a message too, and never orders it. In Go it stays in the pool, and a leader that proposes it is replaced. */
   #discard({ channelHeader }: EnvelopeView, reason: string): void {
     const { clock, log, records } = this.#context;
     records.dropped(channelHeader.txId.slice(0, MAX_RECORDED_ID), reason);

@@ -5,7 +5,7 @@ import type { RetryContext } from '../retriedWrites.ts';
 import type { BftMetrics } from './bftMetrics.ts';
 import type { BftRecords } from './records/bftRecords.ts';
 
-/** Whether a request of a client or of another consenter enters the pool. One that does not is answered as if it had. */
+/** Decides whether a request from a client or another consenter enters the pool. A dropped request is still answered as accepted. */
 export type BftIntake = (channelId: string, envelope: EnvelopeView) => boolean;
 
 /** `General.Cluster.ReplicationPolicy`: whether an orderer that pulls blocks compares the others' heights, or takes the first that is ahead. */

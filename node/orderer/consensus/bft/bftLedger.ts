@@ -19,7 +19,7 @@ import { type BftRequest, requestIdOf } from './requests.ts';
 export interface LedgerListener {
   /** A configuration has taken effect. */
   readonly onConfig: () => void;
-  /** A pulled block has these requests. */
+  /** Called with the IDs of the requests in a pulled block. */
   readonly onPulled: (requestIds: readonly string[]) => void;
 }
 
@@ -48,7 +48,7 @@ export class BftLedger {
     this.#config = checkedBftConfig(context.support.bundle);
   }
 
-  /** Without this orderer's ID if the configuration has given that to another key. */
+  /** The configuration omits this orderer's ID if that ID now belongs to another key. */
   get config(): BftConfig {
     return this.#config;
   }

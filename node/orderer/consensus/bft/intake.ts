@@ -30,12 +30,12 @@ interface Forwards {
 
 /** How long a request waits for room in the pool, as in Fabric. */
 const SUBMIT_TIMEOUT_MS = 5000;
-/** Beyond either, a consenter's next forward waits. */
+/** When either limit is exceeded, a consenter's next forward waits. */
 const MAX_FORWARDS = 64;
 const MAX_FORWARD_BYTES = 4 * 1024 * 1024;
 const WARN_INTERVAL_MS = 10_000;
 
-/** The way into the request pool, for clients and for other consenters. Requests keep their order while they wait for room. */
+/** The entry point to the request pool, for clients and other consenters. Requests keep their order while they wait for room. */
 export class Intake {
   readonly #context: BftContext;
   readonly #modules: IntakeModules;
@@ -47,7 +47,7 @@ export class Intake {
     this.#modules = modules;
   }
 
-  /** Resolves when the request is in the pool. @throws OrdererError `unavailable`, in Go's words, on which gateways rely */
+  /** Resolves when the request is in the pool. @throws OrdererError `unavailable`, with Go's message, on which gateways rely */
   submit(request: BftRequest, from?: number): Promise<void> {
     const { admits, support, clock, signal } = this.#context;
     if (signal.aborted) {

@@ -111,7 +111,7 @@ export function blockOfDecision({ proposal, signatures }: Decision): BlockView {
 }
 
 /**
- * A block of the ledger as a decision, to the byte as Go's orderers make it, because a view change compares them.
+ * A block of the ledger as a decision, byte for byte as Go's orderers encode it, because a view change compares them.
  * @param sequence that of the configuration in force after the block
  * @throws ProtoError
  */
@@ -164,7 +164,7 @@ function encodeList(items: readonly Uint8Array[]): Uint8Array {
   return writer.finish();
 }
 
-/** Only the encoding that `encodeList` gives back, or the ledger's block would be another decision than the proposal was. */
+/** Accepts only the encoding that `encodeList` produces. Otherwise the ledger's block would differ from the decided proposal. */
 function decodeList(bytes: Uint8Array, what: string): readonly Uint8Array[] {
   const reader = new StrictReader(bytes, what);
   const items: Uint8Array[] = [];

@@ -15,8 +15,8 @@ export function requestOf(envelope: EnvelopeView, sequence: number): BftRequest 
 }
 
 /**
- * What the copies of one request share. Each orderer wraps a configuration update in an envelope of its own, so there it is the update.
- * A transaction's ID is computed, because anybody can put another transaction's ID into a header.
+ * The ID that all copies of a request share. Each orderer wraps a configuration update in its own envelope, so the update itself identifies
+ * such a request. A transaction's ID is computed, because anybody can put another transaction's ID into a header.
  * @throws ProtoError, ChannelError
  */
 export function requestIdOf(envelope: EnvelopeView): string {

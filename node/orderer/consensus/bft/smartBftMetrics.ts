@@ -3,7 +3,7 @@ import { HeldCounter, HeldHistogram, type HistogramSeries } from '#fabric/operat
 import type { Decision } from './core/messages.ts';
 import type { BftEvent, BftStatus, PoolObserver } from './core/nodeTypes.ts';
 
-/** What the gauges show. It is read when they are. */
+/** The values of the gauges. They are read when the metrics are exported. */
 export interface BftLevels {
   readonly status: BftStatus;
   readonly nodes: readonly number[];
@@ -79,7 +79,7 @@ function declare(registry: Registry) {
 
 type Declared = ReturnType<typeof declare>;
 
-/** Registers the metrics of Go's SmartBFT library, with its names and labels. @returns a function that gives those of a channel */
+/** Registers the metrics of Go's SmartBFT library, with its names and labels. @returns a function that gives the metrics of a channel */
 export function smartBftMetrics(registry: Registry): (channel: string) => SmartBftMetrics {
   const declared = declare(registry);
   // A held series must be created only once, also if the channel is opened again.

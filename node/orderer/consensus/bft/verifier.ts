@@ -98,7 +98,7 @@ export class Verifier {
     return (await this.signedContent(signature)) !== null;
   }
 
-  /** What a commit signature covers; null if it is invalid. */
+  /** The content that a commit signature covers; null if the signature is invalid. */
   async signedContent({ signer, value, msg }: Signature): Promise<SignedContent | null> {
     try {
       const message = decodeSignatureMessage(msg);
@@ -143,7 +143,7 @@ export class Verifier {
     if (refusal !== null) {
       throw new OrdererError('unsupported_type', refusal);
     }
-    // Without expiry and maintenance mode: a request that Broadcast accepted just before either must not turn its leader into a suspect.
+    // Ignores expiry and maintenance mode. A request that Broadcast accepted just before either must not make its leader a suspect.
     if (this.#creators?.bundle !== bundle) {
       const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
       this.#creators = { bundle, check };

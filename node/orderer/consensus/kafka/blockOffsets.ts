@@ -6,9 +6,9 @@ import { WireWriter } from '#fabric/protos/wireWriter.ts';
 export interface BlockOffsets {
   /** The last record that this block accounts for. */
   readonly lastOffsetPersisted: number;
-  /** Messages that repeat an offset up to this one are copies. */
+  /** A reposted message is a duplicate if its original offset is at most this value. */
   readonly lastOriginalOffsetProcessed: number;
-  /** The last stale configuration that was posted again. It may differ between orderers, and decides no block. */
+  /** The offset of the last stale configuration that was reposted. It may differ between orderers, and does not affect any block. */
   readonly lastResubmittedConfigOffset: number;
   readonly topicId: string;
   /** `digestOf` the record at `lastOffsetPersisted`. */

@@ -111,7 +111,7 @@ export class KafkaConsensus implements ConsensusType {
     const activeNodes = membership.members.map(({ id }) => id);
     validateConsenters(next, { membership, activeNodes, cluster: this.#modules.cluster });
     const brokers = brokersOf(current);
-    // An update that repairs a wrong list would have to go through the brokers in it.
+    // An update that repairs a wrong broker list would have to be ordered through those wrong brokers.
     if (!brokersOf(next).some((broker) => brokers.includes(broker))) {
       throw rejected(`KafkaBrokers must keep one of ${brokers.join(', ')}. Replace the brokers in two updates`);
     }

@@ -13,7 +13,7 @@ import type { Producer } from './producer.ts';
 import { ReadProgress } from './readProgress.ts';
 import { Session, type SessionMemory } from './session.ts';
 
-/** Why no session takes messages. `waiting` and `outage` pass by themselves, a `failure` needs an operator. */
+/** Why no session accepts messages. `waiting` and `outage` clear by themselves, while a `failure` needs an operator. */
 interface Obstacle {
   readonly kind: 'waiting' | 'outage' | 'failure';
   readonly reason: string;
@@ -26,7 +26,10 @@ const MIN_PAUSE_MS = 20;
 const HAND_OVER_MS = 3000;
 const nothing = (): void => {};
 
-/** The consenter of one channel as the orderer sees it: what it accepts, how it is, and its start and stop. It runs one `Session` after another. */
+/**
+ * The consenter of one channel as the orderer sees it: what it accepts, its health, and its start and stop. It runs one `Session` after
+ * another.
+ */
 export class KafkaConsenter implements Consenter {
   readonly validateTransition: (next: ChannelBundle) => void;
   readonly #context: KafkaContext;
@@ -39,7 +42,7 @@ export class KafkaConsenter implements Consenter {
   };
   #events: ConsenterEvents | null = null;
   #session: Session | null = null;
-  /** Of the session, while it is ready. */
+  /** The session's producer, while the session is ready. */
   #producer: Producer | null = null;
   #isBusy = false;
   #obstacle: Obstacle | null = null;
@@ -47,7 +50,7 @@ export class KafkaConsenter implements Consenter {
   #grace: Timer | null = null;
   #isGraceOver = false;
   #reported: Obstacle | null = null;
-  /** Why it accepts nothing any more. */
+  /** Why the consenter no longer accepts messages. */
   #leaving: string | null = null;
   #change = Promise.withResolvers<void>();
   /** Resolves when the last message was given to the producer, or refused. */
@@ -108,7 +111,10 @@ export class KafkaConsenter implements Consenter {
     }
   }
 
-  /** Kafka has what was accepted, so only the answers to waiting clients remain. A batch is never cut, because others would not cut it. */
+  /**
+   * Kafka already has all accepted messages, so this only answers waiting clients. It never cuts a batch, because the other orderers would
+   * not cut it.
+   */
   async handOver(): Promise<void> {
     this.#leaving ??= STOPPED;
     this.#changed();
@@ -289,7 +295,7 @@ export class KafkaConsenter implements Consenter {
   }
 }
 
-/** If a topic is gone or an offset out of range in the middle of a session, the next one finds out why. */
+/** If a topic is gone or an offset is out of range in the middle of a session, the next session finds out why. */
 function isTransient(error: unknown): boolean {
   return error instanceof PartitionError
     ? error.code !== 'refused' && error.code !== 'unsafe_topic'

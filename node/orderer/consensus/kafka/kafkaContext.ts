@@ -16,7 +16,7 @@ export interface KafkaContext {
   readonly genesisHash: Uint8Array;
   /** This orderer's tag in its messages. */
   readonly origin: number;
-  /** This orderer's position among the consenters; -1 if it is none, or the configuration is of another consensus type. */
+  /** This orderer's position among the consenters; -1 if it is not a consenter, or the configuration is of another consensus type. */
   readonly seatIn: (bundle: ChannelBundle) => number;
   readonly openPartition: OpenPartition;
   /** IDs of topics on which the operator lets a channel continue, although its ledger names another one. */

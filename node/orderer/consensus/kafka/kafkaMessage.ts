@@ -6,7 +6,7 @@ export interface RegularMessage {
   readonly kind: 'normal' | 'reference' | 'config';
   /** Tag of the orderer that accepted it from the client. It decides only who counts a drop. */
   readonly origin: number;
-  /** Of the configuration that it was checked under. */
+  /** The sequence of the configuration that the message was checked under. */
   readonly sequence: number;
   /** The offset of the stale message that this one repeats; 0 for a new one. Offset 0 never holds a regular message. */
   readonly originalOffset: number;
@@ -17,11 +17,11 @@ export interface TimeToCutMessage {
   readonly kind: 'timeToCut';
   readonly blockNumber: number;
   readonly previousHash: Uint8Array;
-  /** Makes the record unique, so that a log that was cut back and has grown again cannot have an equal one at the same offset. */
+  /** Makes the record unique, so that a log that was truncated and has grown again cannot have an equal record at the same offset. */
   readonly nonce: Uint8Array;
 }
 
-/** A consenter's word that it continues the chain after this block from this topic, and from no other. */
+/** A consenter's promise that it continues the chain after this block from this topic, and from no other. */
 export interface ConnectMessage {
   readonly kind: 'connect';
   /** Its position among the consenters. */

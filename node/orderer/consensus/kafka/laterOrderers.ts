@@ -8,13 +8,13 @@ import type { Partition, PartitionState } from './partition.ts';
 
 /**
  * Finds the orderers that a configuration further on in the topic adds. When the consenters in the ledger have lost a payload or are gone,
- * only these have its block. The configuration is not verified, so it gives nothing but addresses to pull verified blocks from.
+ * only the added orderers have its block. The configuration is not verified, so it only supplies addresses to pull verified blocks from.
  */
 export class LaterOrderers {
   #searched = { topicId: '', end: 0 };
   #found: { readonly sequence: number; readonly addresses: readonly string[] } | null = null;
 
-  /** Those that the configuration in force does not name. */
+  /** The addresses of the orderers that the configuration in force does not name. */
   addressesBeyond(bundle: ChannelBundle): readonly string[] {
     if (this.#found === null || this.#found.sequence < bundle.sequence) {
       return [];
@@ -45,7 +45,7 @@ export class LaterOrderers {
         this.#found = { sequence: message.sequence, addresses: addressesOf(bundle) };
       }
     } catch {
-      // A record that cannot be read is reported when it is its turn.
+      // A record that cannot be read is reported when the cutter reaches it.
     }
   }
 }

@@ -142,7 +142,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await cluster.reconfigure(cluster.nodes, { maxMessageCount: 5 }, a);
     const before = cluster.kafka.topic?.values.length ?? 0;
     const sending = cluster.send(b, 1);
-    // Not any record, because the third orderer's time-to-cut can come late.
+    // Waiting for just any record is not enough, because the third orderer's time-to-cut can come late.
     const posted = () => (cluster.kafka.topic?.values ?? []).slice(before).map(decodeMessage);
     await until(() => posted().some((one) => one !== 'unknown' && one?.kind !== 'timeToCut'));
     stall.resolve();
@@ -150,7 +150,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await expect.poll(() => consensusTraffic(a), { timeout: 30_000 }).toMatchObject({ inFull: 1 });
   });
 
-  it('go on by ID after a migration to Raft', async () => {
+  it('continue to order by ID after a migration to Raft', async () => {
     await using cluster = await three();
     const [a, , c] = cluster.trio;
     const ids = await cluster.send(c, 2);

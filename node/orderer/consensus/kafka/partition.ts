@@ -7,7 +7,7 @@ import { CodedError } from '#base/codedError.ts';
  */
 export type PartitionErrorCode = 'unreachable' | 'refused' | 'unsafe_topic' | 'no_topic' | 'too_large' | 'out_of_range';
 
-/** Its message names the brokers or the topic, the cause and the way out. Clients and operators see it. */
+/** Its message names the brokers or the topic, the cause and the remedy. Clients and operators see it. */
 export class PartitionError extends CodedError<PartitionErrorCode> {
   override readonly name = 'PartitionError';
 }
@@ -26,7 +26,7 @@ export interface PartitionState {
 export interface PartitionRecord {
   readonly offset: number;
   readonly value: Uint8Array;
-  /** Tells this write from another one of the same value, which a log that has lost records may have at the same offset. */
+  /** Distinguishes this write from another write of the same value, which a log that has lost records may have at the same offset. */
   readonly writeTag: number;
 }
 

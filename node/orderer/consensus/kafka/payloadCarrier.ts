@@ -78,7 +78,7 @@ export class PayloadCarrier {
     count(1);
     const post = this.#payloads
       .replicate(kind === 'normal' ? envelope : null)
-      // Nobody checks the envelope of a reference again. One that was checked under an earlier configuration goes the way of stale messages.
+      // The envelope of a reference is never checked again. If it was checked under an earlier configuration, it is treated as stale.
       .then((reference) => (reference?.sequence === sequence ? this.#postById(reference, produce) : produce(null)))
       .finally(() => {
         count(-1);
@@ -123,13 +123,13 @@ export class PayloadCarrier {
         this.#forget(own).resolve(true);
       }
     }
-    // No later block can hold these, and this orderer may never read them.
+    // No later block can hold these references, and this orderer may never read them.
     for (const own of this.#allPosted().filter(({ reference }) => !covers(reference, height, bundle.sequence))) {
       this.#forget(own).resolve(false);
     }
   }
 
-  /** Resolves when each message that was accepted so far has its answer. None waits for its payload to be stored any more. */
+  /** Resolves when each message that was accepted so far has its answer. Messages no longer wait for their payloads to be stored. */
   async drained(): Promise<void> {
     this.#payloads.giveUp();
     await Promise.allSettled(this.#posts);

@@ -37,7 +37,7 @@ export class Producer {
     this.#onFailure = onFailure;
   }
 
-  /** Why the topic takes no message of this size; null if it does. */
+  /** Why the topic refuses a message of this size; null if it accepts the size. */
   sizeError(bytes: number): OrdererError | null {
     const needed = bytes + RECORD_OVERHEAD_BYTES + BATCH_OVERHEAD_BYTES;
     return needed <= this.maxMessageBytes
@@ -48,7 +48,7 @@ export class Producer {
         );
   }
 
-  /** Resolves when all replicas in sync have the message. Check `sizeError` first. @throws OrdererError `unavailable` */
+  /** Resolves when all in-sync replicas have the message. Check `sizeError` first. @throws OrdererError `unavailable` */
   post(value: Uint8Array): Promise<void> {
     if (this.#refusal !== null) {
       return Promise.reject(this.#refusal);

@@ -2,13 +2,13 @@ import type { Fetched, Partition, PartitionRecord, PartitionState } from './part
 
 /** Further records are fetched again after a failure. */
 const MAX_BYTES = 64 * 1024 * 1024;
-/** What a record takes in memory beside its value. */
+/** The memory that a record takes in addition to its value. */
 const RECORD_BYTES = 256;
 const sizeOf = ({ value }: PartitionRecord): number => value.length + RECORD_BYTES;
 
 /**
- * What sessions have done since the ledger's last block. If each did it all again, none would reach the next block while Kafka keeps
- * failing. It decides no block: a new cutter reads the same records from here as it would from the topic.
+ * What sessions have done since the ledger's last block. If each session started over, none would reach the next block while Kafka keeps
+ * failing. This does not affect the blocks, because a new cutter reads the same records from here as it would from the topic.
  */
 export class ReadProgress {
   /** Stale messages up to this offset are posted again, or dropped. */
@@ -16,7 +16,7 @@ export class ReadProgress {
   /** When the first message of this block was read. */
   #batch: { readonly blockNumber: number; readonly startedAt: number } | null = null;
   #topicId = '';
-  /** Without gaps. */
+  /** Consecutive records, without gaps. */
   readonly #records: PartitionRecord[] = [];
   #bytes = 0;
 

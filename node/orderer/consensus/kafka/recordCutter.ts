@@ -52,7 +52,7 @@ export class RecordCutter {
   #previous: Position | null = null;
   #lastOriginalOffset: number;
   #lastResubmittedConfig: number;
-  /** How the messages came that are in no block yet. */
+  /** The size and form (by ID or in full) of each message that is not in a block yet. */
   readonly #carried: { readonly bytes: number; readonly isById: boolean }[] = [];
   #stale: StaleMessage[] = [];
   #timer: Timer | null = null;
@@ -142,7 +142,7 @@ export class RecordCutter {
     return message.kind === 'reference' ? this.#reference(message, record) : this.#regular(message, record);
   }
 
-  /** Each orderer posts one. Only the first for a block counts. */
+  /** Each orderer posts a time-to-cut. Only the first one for a block counts. */
   #timeToCut({ blockNumber, previousHash }: TimeToCutMessage, record: PartitionRecord): Promise<void> | null {
     const { height, lastBlock } = this.#context.support;
     if (blockNumber < height) {
@@ -160,7 +160,7 @@ export class RecordCutter {
       if (message.originalOffset <= this.#lastOriginalOffset) {
         return null;
       }
-      // Also if it is stale again. Otherwise each orderer's copy would be posted once more, and be ordered.
+      // This also applies if the copy is stale again. Otherwise each orderer's copy would be posted once more, and be ordered.
       this.#lastOriginalOffset = message.originalOffset;
     }
     if (message.sequence > sequence) {
@@ -180,7 +180,7 @@ export class RecordCutter {
 
   async #reference({ body }: RegularMessage, record: PartitionRecord): Promise<void> {
     const { carrier, support } = this.#context;
-    // Not the height alone: an orderer that starts from the block before this message's must come to the same result.
+    // The height alone is not enough, because an orderer that restarts from the previous block must come to the same result.
     const blockFor = (size: number): number => support.height + (this.#cutter.overflows(size) ? 1 : 0);
     const envelope = await carrier.resolve(body, blockFor, this.#modules.signal);
     if (envelope !== null) {
@@ -225,7 +225,7 @@ export class RecordCutter {
 
   async #write(block: BlockView, { record, lastOriginalOffset }: Position, started: number): Promise<void> {
     const { support, tracer, metrics, carrier } = this.#context;
-    // Nobody who starts from this block reads the stale messages before it.
+    // An orderer that starts from this block never reads the stale messages before it.
     await this.#postStale();
     const metadata = encodeOffsets({
       lastOffsetPersisted: record.offset,
@@ -271,7 +271,7 @@ export class RecordCutter {
     const block = { blockNumber: support.height, previousHash: support.lastBlock.hash };
     const age = this.#modules.progress.batchAge(block.blockNumber, clock.now());
     this.#timer = clock.after(Math.max(0, this.#options.batchTimeoutMs - age), () => {
-      // A failure ends the session, and the next one posts it again.
+      // A failure ends the session, and the next session posts the message again.
       this.#modules.producer
         .post(encodeMessage({ kind: 'timeToCut', ...block, nonce: randomBytes(8) }))
         .catch(() => {});

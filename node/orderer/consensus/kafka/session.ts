@@ -13,9 +13,9 @@ import { RecordCutter } from './recordCutter.ts';
 import { offsetsExpired, recordsLost, topicMissing, topicReplaced } from './topicFailures.ts';
 import { ownConnect } from './topicOpening.ts';
 
-/** What a process remembers of its earlier sessions. It decides no block. */
+/** What a process remembers of its earlier sessions. It does not affect the blocks. */
 export interface SessionMemory {
-  /** The topic that they used. It counts for as long as no block names one. */
+  /** The topic that earlier sessions used. It applies until a block names a topic. */
   topicId: string | null;
   /** Reading may work while writing does not, as with too few replicas in sync. */
   hasWriteFailed: boolean;
@@ -25,9 +25,9 @@ export interface SessionMemory {
 
 export interface SessionModules {
   readonly memory: SessionMemory;
-  /** The session has read what the topic had, and goes on reading. @param isBusy whether new messages should wait */
+  /** The session has caught up with the topic, and keeps reading. @param isBusy whether new messages should wait */
   readonly onReady: (producer: Producer, isBusy: boolean) => void;
-  /** It waits for other consenters. */
+  /** The session waits for other consenters. */
   readonly onWaiting: (reason: string) => void;
   readonly onCatchingUp: () => void;
 }
@@ -160,7 +160,7 @@ export class Session {
     let hasConnected = false;
     for (let isFirst = true; ; isFirst = false) {
       const { opening, nextOffset } = cutter;
-      // What it has not read yet may have removed this orderer.
+      // The records that are still unread may have removed this orderer.
       if (nextOffset < topic.endOffset) {
         if (!isFirst) {
           onCatchingUp();

@@ -60,7 +60,7 @@ async function checkedAgain(
     if (message.origin === origin) {
       metrics.proposalFailures.inc();
     }
-    // On every orderer, because the one that accepted it may be down and never read this record.
+    // Every orderer records the drop, because the orderer that accepted the message may be down and never read this record.
     const { txId } = envelope.channelHeader;
     log.warn(
       `Dropped ${txId === '' ? 'a configuration' : `transaction ${txId}`} at offset ${offset}: ${error.message}`,

@@ -11,7 +11,7 @@ export function ownConnect({ support, genesisHash, seatIn }: KafkaContext): Conn
 
 /**
  * The start of a topic that the ledger does not name yet. The topic continues the chain once every consenter has said so in it, about the
- * same block. One that has cut a later block from another topic never does, so two topics cannot give two chains.
+ * same block. A consenter that has cut a later block from another topic never does, so two topics cannot give two chains.
  */
 export class TopicOpening {
   readonly #context: KafkaContext;

@@ -48,7 +48,7 @@ export function encodeRecords(records: readonly LogRecord[]): Uint8Array[] {
     const checksum = crc32(header.subarray(4));
     parts.push(header);
     if (data.length === 0) {
-      // zlib restarts the checksum for an array without memory.
+      // zlib restarts the checksum if it is given an empty array that has no backing memory.
       header.writeUInt32BE(checksum, 0);
     } else {
       header.writeUInt32BE(crc32(data, checksum), 0);
@@ -127,7 +127,7 @@ function isTorn(bytes: Buffer, start: number): boolean {
   }
   for (let from = start; from < next; ) {
     const to = from - (from % SECTOR_BYTES) + SECTOR_BYTES;
-    // Intact records are dropped only for zeros that end with their sector. Those in a transaction's data end anywhere.
+    // Intact records are dropped only if the zeros end at a sector boundary. Zeros in a transaction's data can end anywhere.
     if (bytes.subarray(from, to).every((byte) => byte === 0) && (next === bytes.length || bytes[to] !== 0)) {
       return true;
     }

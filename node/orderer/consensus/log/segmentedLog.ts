@@ -168,7 +168,7 @@ export class SegmentedLog {
     this.#retain(segment, records);
   }
 
-  /** Deletes the oldest files as far as they retain nothing above `position`. The file with the last append stays. */
+  /** Deletes the oldest files that retain nothing above `position`. The file with the last append stays. */
   async deleteUpTo(position: number): Promise<void> {
     const kept = this.#current.bytes === 0 ? 2 : 1;
     while (this.#segments.length > kept && (this.#segments[0] as Segment).last <= position) {
@@ -281,7 +281,7 @@ function writeAll({ fd }: FileHandle, parts: readonly Uint8Array[], position: nu
   const size = parts.reduce((sum, { length }) => sum + length, 0);
   let done = writevSync(fd, parts, position);
   if (done < size) {
-    // A disk that fills up takes a part. The next write then reports the error.
+    // A disk that fills up accepts only part of a write. The next write then reports the error.
     const bytes = Buffer.concat(parts);
     while (done < size) {
       done += writeSync(fd, bytes, done, size - done, position + done);

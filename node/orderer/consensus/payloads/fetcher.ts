@@ -15,17 +15,17 @@ interface Question {
 
 /** A message that Kafka has just delivered is in the next block, or starts the one after it. */
 const CANDIDATE_BLOCKS = 2;
-/** An orderer that was away gets further blocks up to this size, so that not each one costs it a round trip. */
+/** An orderer that was offline also gets later blocks up to this size, so that it needs no round trip for each block. */
 const READ_AHEAD_BYTES = 4 * 1024 * 1024;
 
 /** Finds the payloads of ordered IDs: in this orderer's store, or else at the other consenters. One `resolve` at a time. */
 export class Fetcher {
   readonly #context: PayloadContext;
-  /** What came in answer to the last questions. It can hold whole blocks, which are needed next. */
+  /** The payloads from the last fetches. They can include whole blocks, which are needed next. */
   readonly #fetched = new Map<string, Uint8Array>();
   #question: Question | null = null;
   #request = firstRequest();
-  /** Is asked first, so that a silent consenter costs one timeout. */
+  /** This consenter is asked first, so that a silent consenter costs only one timeout. */
   #lastHelper: number | null = null;
 
   constructor(context: PayloadContext) {
@@ -139,7 +139,7 @@ export async function answerFetch(context: PayloadContext, to: number, fetch: Re
   await send('end', items);
 }
 
-/** A payload leaves the store only when the ledger has every block that could hold it, so one of the two has it. */
+/** A payload leaves the store only when the ledger has every block that could hold it, so the store or the ledger has it. */
 async function* find(
   { store, support }: PayloadContext,
   wanted: Set<string>,
@@ -163,7 +163,7 @@ async function* find(
     }
     return;
   }
-  // The asker was away, and lacks whole blocks.
+  // The requesting orderer was offline, and lacks whole blocks.
   for (
     let number = height, bytes = 0;
     number < end || (number < support.height && bytes < READ_AHEAD_BYTES);

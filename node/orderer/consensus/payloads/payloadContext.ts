@@ -9,7 +9,7 @@ import type { PayloadStore } from './payloadStore.ts';
 /** The consenters of a configuration that lists this orderer. */
 export interface Holders {
   readonly sequence: number;
-  /** This orderer's ID in the cluster, and those of the others. */
+  /** This orderer's ID in the cluster, and the IDs of the other consenters. */
   readonly self: number;
   readonly others: readonly number[];
   readonly options: ChannelOptions;
@@ -25,7 +25,7 @@ export interface PayloadContext {
   readonly metrics: PayloadMetrics;
 }
 
-/** What ordering by ID asks the consensus. */
+/** The information that ordering by ID needs from the consensus. */
 export interface Ordering {
   /** The messages that this orderer has accepted and that are not ordered yet. */
   readonly waiting: { readonly size: number; readonly bytes: number };

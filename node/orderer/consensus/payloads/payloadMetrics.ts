@@ -2,7 +2,7 @@ import { Counter, Gauge, type Registry } from 'prom-client';
 
 /** The series of one channel. */
 export interface PayloadMetrics {
-  /** Consensus has ordered this many bytes, for so many transactions by their ID and in full. */
+  /** Consensus has ordered `bytes` bytes, for `byId` transactions by their ID and `inFull` transactions in full. */
   ordered(bytes: number, byId: number, inFull: number): void;
   stored(bytes: number): void;
   fetched(count: number): void;

@@ -63,7 +63,7 @@ describe('the payload store', () => {
     expect(kept(1, 4, 5)).toEqual([4, 5]);
   });
 
-  it('takes a damaged payload for missing, and names its file at the next start', async () => {
+  it('treats a damaged payload as missing, and names its file at the next start', async () => {
     await store.put([payload(1), payload(2)], 10);
     const path = join(folder, readdirSync(folder)[0] as string);
     writeFileSync(path, readFileSync(path).fill(7, 100, 101));

@@ -6,7 +6,7 @@ import { type RecordPlace, SegmentedLog } from '../log/segmentedLog.ts';
 import { type Payload, payloadOf } from './reference.ts';
 
 export interface PayloadLimits {
-  /** Of one channel's files. */
+  /** The maximum total size of one channel's files. */
   readonly maxBytes: number;
   /** Size after which a new file starts. Default 16 MiB. */
   readonly segmentBytes?: number;
@@ -32,7 +32,7 @@ export function payloadFolder(walFolder: string, channelId: string): string {
 export class PayloadStore {
   readonly #folder: string;
   readonly #limits: PayloadLimits;
-  /** The last copy of each payload, in the order of the log. Files are deleted from the oldest on, so it outlives the others. */
+  /** The last copy of each payload, in log order. The oldest files are deleted first, so the last copy outlives the others. */
   readonly #places = new Map<string, RecordPlace>();
   readonly #unwritten = new Map<string, Uint8Array>();
   #log: SegmentedLog | null = null;
@@ -89,7 +89,7 @@ export class PayloadStore {
     return this.#unwritten.get(hash) ?? (place === undefined ? null : (this.#log?.read(place)?.data ?? null));
   }
 
-  /** Deletes what the ledger's height has ended the lease of. Those blocks must survive a power failure. Never rejects. */
+  /** Deletes the payloads whose lease has ended at this height. The blocks below it must survive a power failure. Never rejects. */
   async release(height: number): Promise<void> {
     this.#released = Math.max(this.#released, height);
     if (this.#log !== null && !this.#isClosed) {

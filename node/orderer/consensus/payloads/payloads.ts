@@ -66,7 +66,7 @@ export class Payloads {
     this.#replicator.giveUp();
   }
 
-  /** From this orderer's store. */
+  /** Reads an envelope from this orderer's store. */
   stored({ hash }: PayloadId): EnvelopeView | null {
     const bytes = this.#context.store.get(hash);
     return bytes === null ? null : EnvelopeView.fromBytes(bytes);

@@ -14,7 +14,7 @@ export interface Payload {
 /** What consensus orders instead of an envelope. */
 export interface PayloadId {
   readonly hash: string;
-  /** What the envelope counts towards the size of a batch. */
+  /** The number of bytes that the envelope adds to the size of a batch. */
   readonly size: number;
 }
 

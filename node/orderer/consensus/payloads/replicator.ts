@@ -34,9 +34,9 @@ interface Round {
 }
 
 const MIN_LEASE_BLOCKS = 32;
-/** After a batch without a majority, envelopes go in full for this time, so that not each of them waits for the same timeout. */
+/** After a batch without a majority, envelopes go in full for this time, so that they do not each wait for the same timeout. */
 const PAUSE_MS = 2000;
-/** A consenter that reads more slowly than the majority is left out while this much waits for it. It fetches what it needs. */
+/** A consenter that is slower than the majority is skipped while this many bytes are queued for it. It fetches them later. */
 const MAX_UNSENT_BYTES = 128 * 1024 * 1024;
 
 /** Sends the payloads that this orderer has accepted to all consenters, and waits until a majority has them on disk. */
@@ -108,7 +108,7 @@ export class Replicator {
     }
     const batch: Batch = { payloads: [], bytes: 0, done: Promise.withResolvers(), round: null };
     this.#batches.push(batch);
-    // Lets the caller's other messages join.
+    // Lets the caller's other messages join this batch.
     queueMicrotask(() => this.#advance());
     return batch;
   }
@@ -210,7 +210,7 @@ export class Replicator {
   }
 }
 
-/** Leaves room for what is ordered first, if each consenter is twice as busy as this one. */
+/** Leaves room for the messages that are ordered first, assuming that each consenter is twice as busy as this one. */
 function leaseBlocks({ others, options }: Holders, { size, bytes }: Ordering['waiting']): number {
   const { maxMessageCount, preferredMaxBytes } = options.batchSize;
   const ownBlocks = Math.min(size, Math.ceil(size / maxMessageCount + (2 * bytes) / preferredMaxBytes));

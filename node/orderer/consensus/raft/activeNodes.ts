@@ -27,7 +27,7 @@ export class ActiveNodes {
     this.#electionTick = electionTick;
   }
 
-  /** With the leader. Empty without one. */
+  /** The IDs include the leader. The list is empty if there is no leader. */
   get ids(): readonly number[] {
     return this.#ids;
   }
@@ -57,7 +57,7 @@ export class ActiveNodes {
     this.#failed = [...this.#failed.filter((other) => other !== id), id];
   }
 
-  /** Compares consenters so that the one comes first that has been reachable for longer. */
+  /** Sorts consenters so that the one that has been reachable for longest comes first. */
   readonly steadiestFirst = (a: number, b: number): number => this.#failed.indexOf(a) - this.#failed.indexOf(b);
 
   update(leader: number, voters: readonly number[]): void {

@@ -133,7 +133,7 @@ export class BlockApplier {
       if (block.number === this.height) {
         await this.#write(block, snapshot.index);
       } else if (isBehind && snapshot.voters.every((id) => id === this.#context.id)) {
-        // The only voter took this snapshot from its own ledger, and may wait in vain for somebody who has the blocks.
+        // The only voter took this snapshot from its own ledger, so no other orderer may have the blocks.
         throw this.#mismatch(block);
       } else {
         await this.#pull(block);
@@ -201,7 +201,7 @@ export class BlockApplier {
     const block =
       this.#proposed.get(data) ?? (entry === null ? BlockView.fromBytes(data) : await this.#assemble(entry));
     this.#proposed.delete(data);
-    // With the payloads, because a restart reads the blocks of all entries since the snapshot.
+    // The payloads count too, because a restart reads the blocks of all entries since the snapshot.
     this.#bytesSinceSnapshot += ids.reduce((sum, { size }) => sum + size, data.length);
     if (block === null || block.number < this.height) {
       await this.#checkWritten(block ?? (entry as BlockEntry));
@@ -217,7 +217,7 @@ export class BlockApplier {
     if (isDurable && this.#bytesSinceSnapshot >= this.options.snapshotIntervalBytes) {
       log.info(`Taking a snapshot at block [${block.number}] (index: ${index})`);
       this.#bytesSinceSnapshot = 0;
-      // With its metadata, because a Go orderer that lacks only this block copies the consenter IDs from it.
+      // The block keeps its metadata, because a Go orderer that lacks only this block copies the consenter IDs from it.
       this.#modules.takeSnapshot({ index, term, voters: this.voters, data: support.lastBlock.bytes });
       metrics.snapshotBlock.set(block.number);
     }

@@ -6,7 +6,7 @@ import { BY_ID, type PayloadId, readReference, writeId } from '../payloads/refer
 /** A block in the Raft log of a channel that orders by ID. */
 export interface BlockEntry {
   readonly number: number;
-  /** Of the header. Each consenter builds the block itself, and must arrive at this hash. */
+  /** The hash of the block's header. Each consenter builds the block itself, and must arrive at this hash. */
   readonly hash: Uint8Array;
   /** For each transaction its ID, or the serialised envelope. */
   readonly parts: readonly (PayloadId | Uint8Array)[];
@@ -28,7 +28,7 @@ export function encodeBlockEntry(block: BlockView, ids: readonly (PayloadId | nu
       writer.message(3, (fields) => writeId(fields, id));
     }
   }
-  // A copy, because the log keeps it for long.
+  // Returns a copy, because the log keeps the entry for a long time.
   return new Uint8Array(writer.finish());
 }
 

@@ -39,11 +39,14 @@ export interface BlockProposerModules {
   readonly onRejected: (proposal: Proposal, error: OrdererError) => void;
 }
 
-/** Forwarded messages beyond these limits wait at their senders. The leader's own are limited where they are accepted. */
+/** Forwarded messages beyond these limits wait at their senders. The leader's own messages are limited when they are accepted. */
 const MAX_FORWARDED = 5000;
 const MAX_FORWARDED_BYTES = 32 * 1024 * 1024;
 
-/** Cuts and proposes blocks during one term as the leader. What it holds at the end is discarded, and sent again by those who accepted it. */
+/**
+ * Cuts and proposes blocks during one term as the leader. Messages that it still holds at the end are discarded, and the orderers that
+ * accepted them send them again.
+ */
 export class BlockProposer {
   readonly #context: ChainContext;
   readonly #modules: BlockProposerModules;

@@ -27,6 +27,6 @@ export interface ChainContext {
   readonly changed: () => void;
   /** Resolves when a condition holds, which is checked at each `changed`, or after a time. @returns whether it holds */
   readonly until: (condition: () => boolean, limitMs: number) => Promise<boolean>;
-  /** Stops the channel. The error's message names the cause and the way out. */
+  /** Stops the channel. The error's message names the cause and the remedy. */
   readonly fail: (error: unknown) => void;
 }

@@ -25,7 +25,7 @@ export function validateConsenters(next: ChannelBundle, { membership, activeNode
   if (added !== undefined) {
     checkValidity(added);
   }
-  // The only consenter is active if it can answer at all.
+  // A sole consenter is always active, because it is handling this request.
   const active = membership.members.length === 1 ? membership.members.map(({ id }) => id) : activeNodes;
   if (losesQuorum(change, active)) {
     if (active.length === 0) {
@@ -58,7 +58,7 @@ export function checkSettings(
   }
 }
 
-/** A consenter that is listed already may have expired, or nobody could repair the channel. A new one must be valid. */
+/** An existing consenter's certificate may have expired, or the channel could not be repaired. A new certificate must be valid. */
 function checkValidity({ endpoint, clientCertificate, serverCertificate }: ListedConsenter): void {
   const now = new Date();
   for (const [kind, pem] of [

@@ -26,7 +26,7 @@ export class EntryAssembler {
     this.#modules = modules;
   }
 
-  /** What the next block lacks, once no consenter has given it. */
+  /** Describes the payloads that the next block lacks, once no consenter has supplied them. */
   get missing(): string | null {
     return this.#missing;
   }

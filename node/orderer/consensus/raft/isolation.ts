@@ -9,7 +9,7 @@ export interface IsolationModules {
   readonly evict: () => void;
 }
 
-/** An election begins within two timeouts. A third leaves time for a split vote. */
+/** An election begins within two timeouts. A third timeout leaves time for a split vote. */
 const REFUSAL_TIMEOUTS = 3;
 
 /**
@@ -31,7 +31,7 @@ export class Isolation {
   constructor(context: ChainContext, modules: IsolationModules, evictionSuspicionMs: number) {
     this.#context = context;
     this.#modules = modules;
-    // An election is the cheaper way to find a leader, so it has the first try.
+    // An election is the cheaper way to find a leader, so it is tried first.
     this.#suspicionTicks = Math.max(this.#refusalTicks, Math.ceil(evictionSuspicionMs / context.timing.tickMs));
   }
 
@@ -66,7 +66,7 @@ export class Isolation {
     const { applier, isListed, evict } = this.#modules;
     const hasFailed = ++this.#now - this.#sendFailedAt <= this.#context.timing.electionTick;
     this.#ticks = hasLeader && !hasFailed ? 0 : this.#ticks + 1;
-    // A removed consenter may miss the second step. It leaves early unless the one that remains needs its vote for that step.
+    // A removed consenter may miss the second step. It leaves early unless the only remaining consenter needs its vote for that step.
     if (this.#ticks >= this.#refusalTicks && applier.membership.members.length > 1 && !isListed()) {
       evict();
     } else if (this.#ticks > 0 && this.#ticks % this.#suspicionTicks === 0) {
@@ -125,7 +125,7 @@ export class Isolation {
     } catch (error) {
       if (!signal.aborted) {
         log.warn(`Failed to pull the last configuration block: ${textOfError(error)}`);
-        // After a migration to BFT, only the blocks in between can vouch for it.
+        // After a migration to BFT, the configuration can only be verified through the blocks in between.
         applier.pullAvailable();
       }
     }

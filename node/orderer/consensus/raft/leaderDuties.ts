@@ -37,7 +37,7 @@ export class LeaderDuties {
     this.#modules = modules;
   }
 
-  /** Null while another consenter leads, or none. */
+  /** Null unless this consenter is the leader. */
   get proposer(): BlockProposer | null {
     return this.#proposer;
   }
@@ -67,8 +67,8 @@ export class LeaderDuties {
   }
 
   /**
-   * Hands the leadership to an active follower whose log is up to date. One that has just restarted comes last: its ledger can be far
-   * behind its log, above all by ID, and it would cut no block until it has caught up.
+   * Hands the leadership to an active follower whose log is up to date. A follower that has just restarted comes last, because its ledger
+   * can be far behind its log, especially with ordering by ID, and it would cut no block until it has caught up.
    * @returns whether another consenter leads now
    */
   async transfer(): Promise<boolean> {
@@ -142,7 +142,7 @@ export class LeaderDuties {
     if (!isAlone || node.role === 'candidate' || node.leader !== NO_NODE || applier.index < node.status.commit) {
       return;
     }
-    // The other of two consenters left between the two steps of its removal. Nothing was committed without this one, so none is missed.
+    // The other of two consenters left between the two steps of its removal. Every commit needed this node, so it has missed no entry.
     if (node.voters.length === 2 && node.voters.includes(id)) {
       node.applyConfChange({ type: 'remove', nodeId: node.voters.find((voter) => voter !== id) as number });
     }

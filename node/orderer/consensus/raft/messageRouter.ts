@@ -39,7 +39,7 @@ export class MessageRouter {
     await orTimeout(Promise.allSettled([this.#lastForward]), limitMs, () => {}, this.#context.clock);
   }
 
-  /** For a stop: from now on, no message waits for its payload to be stored. Resolves when those that did are handed over. */
+  /** Call it for a stop. Messages then no longer wait for their payloads to be stored. Resolves when the waiting ones are handed over. */
   async finish(): Promise<void> {
     this.#isFinishing = true;
     this.#modules.payloads.giveUp();
@@ -77,7 +77,7 @@ export class MessageRouter {
 
   /**
    * A consenter that does not lead drops the message. Passing it on would duplicate it, because its sender hands it to the next leader.
-   * A Go orderer does not, so its message is kept like one of a client.
+   * A Go orderer does not resend, so its message is kept like a client's message.
    * @returns a promise if the sender must wait before its next message
    */
   submitted(from: number, bytes: Uint8Array, configSequence: number, isLastCopy: boolean): Promise<void> | undefined {

@@ -17,7 +17,7 @@ export class OwnCertificates {
     this.#cluster = cluster;
   }
 
-  /** Without TLS, an orderer takes any consenter for itself. It can then order only channels that have one. */
+  /** Without TLS, an orderer assumes that any consenter is itself. It can then order only channels with a single consenter. */
   isServerOf({ serverCertificate }: ListedConsenter): boolean {
     return isListed(typeof this.#server === 'function' ? this.#server() : this.#server, serverCertificate);
   }

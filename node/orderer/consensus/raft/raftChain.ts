@@ -27,7 +27,7 @@ export interface RaftChainModules {
   readonly payloadStore: PayloadStore;
   readonly cluster: Cluster;
   readonly certificates: OwnCertificates;
-  /** Of the ledger's last block. */
+  /** The membership as of the ledger's last block. */
   readonly membership: Membership;
   /** Where the log starts: with the founders of a new channel, with a snapshot, or with whatever the node has. */
   readonly origin: 'bootstrap' | Snapshot | null;
@@ -141,9 +141,9 @@ export class RaftChain {
     return this.#applier.missingPayloads;
   }
 
-  /** What needs an operator. It ends by itself when the cause is gone. */
+  /** A failure that needs an operator. It clears by itself when the cause is gone. */
   get failure(): string | null {
-    // The others decide whether a certificate is wrong, because this ledger may lack the update that renewed it.
+    // The other consenters decide whether a certificate is wrong, because this ledger may lack the update that renewed it.
     const isIgnored = !this.#hasReadyLeader || this.#isolation.isCutOff;
     return this.#applier.failure ?? this.#replica.failure ?? (isIgnored ? this.#certificateProblem : null);
   }
@@ -206,7 +206,7 @@ export class RaftChain {
     if (active.ids !== this.#activeNodes) {
       this.#activeNodesSet(active.ids);
     }
-    // Only now can no block of an earlier leader commit any more, so a message that is in none may be handed over again.
+    // From now on no block of an earlier leader can commit, so a message that is not in a block may be handed over again.
     if (!this.#hasReadyLeader && !this.#isEvicted && this.hasLeader && this.#applier.term === this.#term) {
       this.#hasReadyLeader = true;
       this.#isolation.leaderFound();
@@ -236,7 +236,7 @@ export class RaftChain {
         (proposer.isFinishing && proposer.isIdle) || this.activeNodes.length <= this.#modules.node.voters.length / 2
       );
     };
-    // Nobody else would order the messages of the only consenter, so it goes on for as long as it makes progress.
+    // No other orderer would order the messages of a sole consenter, so it continues for as long as it makes progress.
     let applied: number;
     do {
       applied = this.#applier.index;
@@ -308,7 +308,7 @@ export class RaftChain {
       this.#context.log.warn(`Broadcast refuses messages: ${this.refusal}. ${accepted.size} accepted messages wait`);
     }
     this.#duties.tick();
-    // Under load some entries are always new, so the measure is the log as it was when this node last kept up.
+    // Under load some entries are always new, so this compares with the end of the log when this node last kept up.
     const isBehind = this.#applier.index < Math.min(this.#dueIndex, node.lastIndex);
     if (!isBehind) {
       this.#dueIndex = node.lastIndex;

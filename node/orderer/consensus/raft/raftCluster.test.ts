@@ -100,7 +100,7 @@ describe('a Raft cluster of three', () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const ids: string[] = [];
-    // Each orderer gets one of each, and the leader orders both of its own.
+    // Each orderer gets one envelope of each kind, and the leader orders both that it gets.
     for (const isLastCopy of [false, true]) {
       for (const [, handler] of open.mock.calls) {
         const envelope = cluster.network.transaction();
@@ -179,7 +179,7 @@ describe('a Raft cluster of three', () => {
 });
 
 describe('a Raft consenter with a problem of its own', () => {
-  it('stops with the cause and the way out if it returns without entries that it has confirmed', async () => {
+  it('stops with the cause and the remedy if it returns without entries that it has confirmed', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;

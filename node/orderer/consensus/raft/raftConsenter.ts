@@ -13,7 +13,7 @@ export type RaftConsenterContext = Omit<ChainContext, 'events' | 'signal' | 'cha
 
 const STOPPED = 'chain is stopped';
 
-/** The consenter of one channel as the orderer sees it: what it accepts, how it is, and its start and stop. `RaftChain` does the work. */
+/** The consenter of one channel as the orderer sees it: what it accepts, its health, and its start and stop. `RaftChain` does the work. */
 export class RaftConsenter implements Consenter {
   readonly #base: RaftConsenterContext;
   readonly #modules: RaftChainModules;
@@ -58,7 +58,7 @@ export class RaftConsenter implements Consenter {
     return this.#fatal ?? (this.#chain === null ? 'chain is not started' : this.#chain.failure);
   }
 
-  /** As in Fabric, one or two consenters go on delivering, or the second could never fetch the blocks that it needs to vote. */
+  /** As in Fabric, a cluster of one or two keeps delivering, or the second consenter could never fetch the blocks it needs to vote. */
   get unavailable(): string | null {
     const chain = this.#chain;
     if (chain === null) {
@@ -151,7 +151,7 @@ export class RaftConsenter implements Consenter {
 
   async #halt(): Promise<void> {
     const { accepted, storage, payloadStore } = this.#modules;
-    // A cluster goes on without this orderer. The only consenter orders what it has accepted.
+    // A cluster continues without this orderer. A sole consenter first orders the messages that it has accepted.
     const isAlone = this.#chain?.membership.members.every(({ id }) => id === this.#base.id) ?? false;
     if (isAlone) {
       await this.handOver();

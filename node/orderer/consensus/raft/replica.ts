@@ -18,7 +18,7 @@ export interface ReplicaModules {
   readonly link: ChannelCluster;
   /** Receives what is committed, in order. */
   readonly applier: {
-    /** Whether so much waits for the ledger that no more entries should be taken. */
+    /** Whether so many entries wait for the ledger that no more should be accepted. */
     readonly isFull: boolean;
     restore(snapshot: Snapshot): void;
 

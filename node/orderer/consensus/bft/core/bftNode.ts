@@ -20,7 +20,7 @@ const MAX_TICK_MS = 2000;
 type Cause = 'rotation' | 'viewChange' | 'sync' | 'reconfiguration';
 
 /**
- * One consenter of one channel, without clock, I/O or keys. Inputs only note facts, and `ready` draws the conclusions.
+ * One consenter of one channel, without clock, I/O or keys. Inputs only update the state, and `ready` computes the resulting actions.
  */
 export class BftNode<R extends Request = Request> implements BftMachine<R> {
   readonly #state: NodeState<R>;
@@ -32,9 +32,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
   readonly #viewChange: ViewChange<R>;
   readonly #assistance: Assistance<R>;
   #round: Round<R>;
-  /** For this round and the one before. */
+  /** The equivocation watches of the current round and the previous round. */
   #watches: readonly [EquivocationWatch<R>, EquivocationWatch<R>?];
-  /** Of a proposal that this node has voted for outside this round. Its commits may still arrive. */
+  /** The commit phase of a proposal that this node has voted for outside this round. Its commits may still arrive. */
   #leftOver: CommitPhase<R> | null = null;
   #thawedAt = Number.NEGATIVE_INFINITY;
 
@@ -216,7 +216,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     if (vote.type !== 'prePrepare') {
       this.#assistance.receive(from, vote);
     }
-    // Commits for a proposal that this node lacks will decide it elsewhere.
+    // Commits for a proposal that this node lacks mean that the other consenters will decide it without this node.
     const lacking = vote.type === 'commit' && this.#lacks(vote.view, vote.seq, vote.digest);
     this.#sync.claimed(from, lacking ? vote.seq : vote.seq - 1);
   }

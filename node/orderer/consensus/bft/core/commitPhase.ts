@@ -27,12 +27,12 @@ export class CommitPhase<R extends Request> {
     return inFlight?.digest === this.digest ? inFlight.commit : null;
   }
 
-  /** This node and those that have prepared the proposal in this view. A later vote stands in for an earlier one. */
+  /** This node and the consenters that have prepared the proposal in this view. A vote of a later phase also counts as a prepare. */
   supporters(view: number): number[] {
     return this.#state.nodes.filter((node) => this.#hasLocked(node, view) || this.#hasSent(node, 'prepare', view));
   }
 
-  /** Sends this node's furthest vote, if the proposal is in flight. A prepare or a lock counts only in its view. */
+  /** Sends this node's most advanced vote, if the proposal is in flight. A prepare or a lock counts only in its view. */
   vote(): void {
     const { inFlight } = this.#state;
     if (inFlight?.digest !== this.digest) {
@@ -59,7 +59,7 @@ export class CommitPhase<R extends Request> {
     return voters;
   }
 
-  /** Verifies as few commits as a quorum needs, and returns the decision once it has one. */
+  /** Verifies only as many commits as a quorum needs, and returns the decision once there is a quorum. */
   collect(): Decision | null {
     this.#sign();
     const { others, quorum, out } = this.#state;
@@ -132,7 +132,7 @@ export class CommitPhase<R extends Request> {
     return view < target && state.leaderOf(target) === id && others.filter(ofGo).length >= quorum;
   }
 
-  /** Go's consenters sign where FTL's lock. A commit names the view of its proposal. */
+  /** Go's consenters sign at the point where FTL's consenters lock. A commit names the view of its proposal. */
   #hasLocked(node: number, view: number): boolean {
     return (
       node === this.#state.id ||

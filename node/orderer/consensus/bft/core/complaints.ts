@@ -100,7 +100,7 @@ export class Complaints<R extends Request> {
     this.#outvotedSince = null;
   }
 
-  /** The highest view that an honest consenter other than this one asks for. */
+  /** The highest view that at least one other honest consenter asks for. */
   #supported(): number {
     return this.#asked.size === 0 ? 0 : reachedBy(this.#state.witnesses, this.#requests());
   }

@@ -32,7 +32,7 @@ export interface SignatureMessage {
   readonly ordererBlockMetadata: Uint8Array;
 }
 
-/** What prepares and commits name, in hexadecimal. */
+/** The digest by which prepares and commits refer to a proposal, in hexadecimal. */
 export function proposalDigest({ payload, header, metadata, verificationSequence }: Proposal): string {
   const fields = [...octetStrings(payload, header, metadata), derInteger(BigInt(verificationSequence))];
   return hashOf(sequence(fields)).digest('hex');
@@ -86,7 +86,7 @@ export function decodeSignatureMessage(encoded: Uint8Array): SignatureMessage {
   }));
 }
 
-/** What `Signature.value` signs, which is what peers verify in a block. */
+/** The bytes that `Signature.value` signs, which peers also verify in a block. */
 export function signedBytes({ identifierHeader, blockHeader, ordererBlockMetadata }: SignatureMessage): Uint8Array {
   return joined([ordererBlockMetadata, identifierHeader, blockHeader]);
 }

@@ -13,7 +13,7 @@ export class EquivocationWatch<R extends Request> {
   readonly #round: Round<R>;
   readonly #reported = new Set<string>();
   #compared = false;
-  /** Of the block that was written for the round's sequence. */
+  /** The signatures of the block that was written for the round's sequence. */
   #signatures: readonly Signature[] = [];
   #decidedDigest = '';
 
@@ -58,7 +58,7 @@ export class EquivocationWatch<R extends Request> {
     this.#compareAll();
   }
 
-  /** A block's signature and a commit for another block expose a consenter that sent each to other nodes. */
+  /** A consenter has equivocated if it signed the decided block and also sent this node a commit for another block. */
   decided(): void {
     const { last, metadata } = this.#state;
     const { view, seq, commitPhase } = this.#round;

@@ -5,18 +5,18 @@ import { reachedBy } from './quorum.ts';
 export type Testimony = {
   readonly proposal: Proposal;
   readonly digest: string;
-  /** One of FTL's consenters has locked it, or one of Go's has signed it. */
+  /** Whether the consenter has locked the proposal (FTL) or signed it (Go). */
   readonly prepared: boolean;
   readonly history: VoteHistory | null;
 } | null;
 
 export type Choice =
-  /** No block can have been decided. The new leader is free. */
+  /** No block can have been decided. The new leader may propose any block. */
   | { readonly kind: 'free' }
   /** This proposal may have been decided, and an honest consenter has verified it. */
   | { readonly kind: 'vouched'; readonly proposals: readonly [Proposal] }
   /**
-   * No other proposal than these can have been decided. The first valid one is taken. Go's consenters do not know this
+   * Only one of these proposals can have been decided. The first valid proposal is chosen. Go's consenters do not know this
    * case.
    */
   | { readonly kind: 'unvouched'; readonly proposals: readonly Proposal[] }

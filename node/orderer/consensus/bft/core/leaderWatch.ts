@@ -3,7 +3,7 @@ import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
 import type { Synchronizer } from './synchronizer.ts';
 
-/** Sends the heartbeats of a leader, and misses them on a follower. */
+/** Sends heartbeats while this node leads, and detects missing heartbeats while it follows. */
 export class LeaderWatch<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #sync: Synchronizer<R>;
@@ -12,7 +12,7 @@ export class LeaderWatch<R extends Request> {
   #sentAt = Number.NEGATIVE_INFINITY;
   /** When the leader's last pause ended. */
   #resumedAt = Number.NEGATIVE_INFINITY;
-  /** Whether its last message shows that it lacks a decision. */
+  /** Whether the leader's last message shows that it lacks a decision. */
   #lagging = false;
   #doubtedSeq = 0;
 
@@ -22,7 +22,7 @@ export class LeaderWatch<R extends Request> {
     this.#termSince = state.now;
   }
 
-  /** Since the leader's last message, or since it took office. */
+  /** The time since the leader's last message, or since it became the leader. */
   get silentMs(): number {
     return this.#state.now - Math.max(this.#heardAt, this.#termSince);
   }
@@ -33,7 +33,7 @@ export class LeaderWatch<R extends Request> {
 
   /**
    * Whether the leader has been at work ever since this time. A request is forwarded twice, half a complain timeout
-   * apart, so a leader without a pause of that length was there for one of them.
+   * apart, so a leader that made no pause of that length was running for at least one of the forwards.
    */
   activeSince(time: number): boolean {
     return !this.#lagging && this.#resumedAt <= time && !this.#paused(this.#heardAt);
@@ -70,8 +70,7 @@ export class LeaderWatch<R extends Request> {
     if (view !== state.view || from !== state.leader || seq !== state.seq) {
       return;
     }
-    // This node lacks one block, unless the leader is Go's and has decided nothing since it started.
-    // One attempt settles that.
+    // This node lacks one block, unless the leader is a Go orderer that has decided nothing since it started. One request tells which.
     this.#sync.ask();
     if (state.decisionsInView === 0 || this.#doubtedSeq === seq) {
       return;
@@ -80,7 +79,7 @@ export class LeaderWatch<R extends Request> {
     this.#sync.claimed(from, seq);
   }
 
-  /** A leader that cannot propose is silent, so that it is replaced and not taken for a censor. */
+  /** A leader that cannot propose sends no heartbeats, so that it is replaced and not mistaken for a censor. */
   tick(mayPropose: boolean): void {
     const state = this.#state;
     const { leaderHeartbeatTimeout, leaderHeartbeatCount } = state.options;
@@ -91,7 +90,7 @@ export class LeaderWatch<R extends Request> {
       return;
     }
     this.#sentAt = state.now;
-    // Go's followers compare it with their last decision, and would sync again and again if it named the next one.
+    // Go's followers compare the sequence with their last decision, and would sync repeatedly if it named the next decision.
     state.broadcast({ type: 'heartBeat', view: state.view, seq: state.seq - 1 });
   }
 

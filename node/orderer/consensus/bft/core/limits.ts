@@ -1,18 +1,18 @@
 import type { Proposal, Signature } from './messages.ts';
 import type { BftOptions } from './nodeTypes.ts';
 
-/** The pre-prepares, prepares, locks and commits that are held for each sender. */
+/** The maximum number of pre-prepares, prepares, locks and commits that are held for each sender. */
 export const MAX_VOTES_PER_SENDER = 64;
 export const MAX_DIGEST_LENGTH = 64;
 export const MAX_SIGNATURE_BYTES = 8 * 1024;
 /** A commit signature repeats the metadata. */
 export const MAX_METADATA_BYTES = MAX_SIGNATURE_BYTES / 2;
 export const MAX_REASON_LENGTH = 200;
-/** The IDs of ordered requests that are refused as duplicates. At most twice as many are in memory. */
+/** How many IDs of ordered requests are remembered to refuse duplicates. At most twice as many are in memory. */
 export const REMEMBERED_REQUESTS = 50_000;
 
 const MIN_POOL_BYTES = 256 * 1024 * 1024;
-/** For a block's header and metadata, and the signatures that accompany it. */
+/** Room for a block's header and metadata, and the signatures that accompany it. */
 const PROPOSAL_OVERHEAD_BYTES = 256 * 1024;
 const FRAMING_BYTES_PER_REQUEST = 8;
 /** Counted for each signature in a list, so that empty ones are not free. */
@@ -28,7 +28,7 @@ export function maxViewDataBytes(options: BftOptions): number {
   return 2 * maxProposalBytes(options) + PROPOSAL_OVERHEAD_BYTES;
 }
 
-/** For the requests of clients. The other consenters share as much again for the requests that they forward. */
+/** The pool's size limit for client requests. Requests forwarded by other consenters share a second allowance of the same size. */
 export function maxPoolBytes(options: BftOptions): number {
   return Math.max(MIN_POOL_BYTES, 2 * maxProposalBytes(options));
 }
@@ -41,7 +41,7 @@ export function listedSignatureBytes(signature: Signature): number {
   return signatureBytes(signature) + SIGNATURE_OVERHEAD_BYTES;
 }
 
-/** The signatures of a block that fit into view data and pre-prepares. A liar can pad and add some in a block that it hands on. */
+/** The signatures of a block that fit into view data and pre-prepares. A liar can pad or add signatures in a block that it serves. */
 export function repeatable(signatures: readonly Signature[]): Signature[] {
   let room = PROPOSAL_OVERHEAD_BYTES / 2;
   return signatures

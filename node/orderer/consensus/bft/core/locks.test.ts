@@ -93,7 +93,7 @@ describe('the locks of BFT consenters over many views', () => {
   it.each([4, 7])('always let a view start, and keep what a quorum has locked, with %i consenters', (size) => {
     const seeds = simulationSeeds(RUNS);
     const totals = totalsOfRuns(seeds, (seed) => run(seed, size));
-    // A few runs may lack these states.
+    // A small number of runs may not reach these states.
     expect(seeds.length < RUNS ? [] : ['final', 'rivalLocks'].filter((name) => !totals.get(name))).toEqual([]);
   });
 });

@@ -40,11 +40,11 @@ export interface ViewMetadata {
 
 /** The views of a consenter's last votes for one sequence. */
 export interface VoteHistory {
-  /** For its proposal in flight. */
+  /** The view in which it last voted for its proposal in flight. */
   readonly votedIn: number;
-  /** Counts only if that proposal is prepared. */
+  /** The view in which it locked that proposal. It counts only if the proposal is prepared. */
   readonly lockedIn: number;
-  /** For any other proposal. 0 also if there was none. */
+  /** The view in which it last voted for any other proposal; also 0 if there was no such vote. */
   readonly dissentedIn: number;
 }
 
@@ -57,7 +57,7 @@ export interface ViewData {
   readonly inFlightPrepared: boolean;
   /** Go's consenters neither write nor read it. */
   readonly history: VoteHistory | null;
-  /** Empty from Go's consenters. One key signs for all channels, so a liar could pass on the view data of another one. */
+  /** Empty from Go's consenters. One key signs for all channels, so a liar could pass on the view data of another channel. */
   readonly channel: string;
 }
 

@@ -15,7 +15,7 @@ export class NodeState<R extends Request> {
   now: number;
   /** The open task that appends blocks. Nothing is proposed, checked or decided meanwhile. */
   writing: 'deliver' | 'sync' | null = null;
-  /** Counts those tasks. An answer about the next block is void if one has started since the question. */
+  /** Counts the writing tasks. A result about the next block is discarded if such a task has started since it was requested. */
   writes = 0;
 
   #config!: BftConfig;
@@ -24,7 +24,7 @@ export class NodeState<R extends Request> {
   #last!: Decision;
   #metadata = NO_METADATA;
   #view: number;
-  /** A sequence at which it was in that view. */
+  /** A sequence at which this node was in that view. */
   #viewSeq: number;
   #target: number;
   #inFlight: InFlight | null;
@@ -66,7 +66,7 @@ export class NodeState<R extends Request> {
     return quorumOf(this.#nodes.length);
   }
 
-  /** So many consenters include an honest one. */
+  /** The smallest number of consenters that must include an honest one. */
   get witnesses(): number {
     return faultsOf(this.#nodes.length) + 1;
   }
@@ -75,7 +75,7 @@ export class NodeState<R extends Request> {
     return this.#last;
   }
 
-  /** Of the last decision. */
+  /** The metadata of the last decision. */
   get metadata(): ViewMetadata {
     return this.#metadata;
   }
@@ -114,7 +114,7 @@ export class NodeState<R extends Request> {
   }
 
   /**
-   * Whether the ledger lacks blocks that this node once had. It has forgotten its votes for those, so it must not vote
+   * Whether the ledger lacks blocks that this node once had. It has forgotten its votes for those blocks, so it must not vote
    * again.
    */
   get lostBlocks(): boolean {
@@ -151,7 +151,7 @@ export class NodeState<R extends Request> {
     this.#config = config;
     this.#nodes = config.nodes.toSorted((a, b) => a - b);
     this.#others = this.#nodes.filter((node) => node !== this.id);
-    // A view has ended if a proposal of an earlier one is decided after its start. Nobody may join it on this node's word.
+    // A view has ended if a proposal of an earlier view is decided after its start. This node must then no longer vouch for it.
     const { viewId, latestSequence } = this.#metadata;
     const view = latestSequence >= this.#viewSeq ? viewId : Math.max(this.#view, viewId);
     // View data for the target follows. That promise must be saved, also if only a block had shown the view.

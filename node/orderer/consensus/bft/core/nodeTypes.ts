@@ -43,7 +43,7 @@ export interface BftStart {
   readonly poolObserver?: PoolObserver;
 }
 
-/** For metrics. These happen for each request, so they are not events, which would cost an object each. */
+/** Callbacks for metrics. They run for each request, so they are not events, which would allocate an object each. */
 export interface PoolObserver {
   added(): void;
   removed(waitedMs: number): void;
@@ -193,7 +193,7 @@ export type BftEvent<R extends Request = Request> =
       readonly decision: Decision;
     })
   | { readonly type: 'requestForwarded'; readonly view: number; readonly leader: number; readonly request: R }
-  /** It left the pool without a block. */
+  /** A request left the pool without being ordered. */
   | { readonly type: 'requestDropped'; readonly reason: 'timeout' | 'revoked'; readonly request: R }
   | (Slot & {
       readonly type: 'complained';
@@ -210,9 +210,9 @@ export type BftEvent<R extends Request = Request> =
        * that.
        */
       readonly overtaken: boolean;
-      /** Since the request arrived here. */
+      /** The time since the request arrived here. */
       readonly waitedMs: number;
-      /** Since the leader's last message. */
+      /** The time since the leader's last message. */
       readonly silentMs: number;
     })
   /** Once for each sender and view. `reason` is the sender's text, cut to 200 characters. */
@@ -255,7 +255,7 @@ export type BftEvent<R extends Request = Request> =
       readonly from: number;
       readonly expected: string;
       readonly received: string;
-      /** Of a commit, not verified. Null for a prepare. */
+      /** The unverified signature of a commit. Null for a prepare. */
       readonly signature: Signature | null;
     })
   /** Both signatures are valid, and cover different headers for this view and sequence. */
@@ -276,7 +276,7 @@ export interface BftStatus {
   readonly currentView: number;
   /** The view that it asks for, or else `currentView`. */
   readonly nextView: number;
-  /** Of `currentView`. */
+  /** The leader of `currentView`. */
   readonly leader: number;
   /** The sequence of the next decision. */
   readonly seq: number;
@@ -306,7 +306,7 @@ export interface BftMachine<R extends Request = Request> {
   pending(): R[];
   /** Reports the requests of a block that `sync` has appended. */
   removeRequests(ids: readonly string[]): void;
-  /** Reports the requests of a block from before the start, newest block first. @returns whether it needs the block before too */
+  /** Reports the requests of a block from before the start, newest block first. @returns whether the previous block is needed too */
   recallRequests(ids: readonly string[]): boolean;
   /** Null if there is nothing to do. */
   ready(): Ready<R> | null;

@@ -100,7 +100,7 @@ export function checkInFlight<R extends Request>(
   }
 }
 
-/** The signatures of the last block that a leader's proposal repeats. A pulled block may have invalid ones besides. */
+/** The signatures of the last block that a leader's proposal repeats. A pulled block may also have invalid signatures. */
 export function attachedSignatures<R extends Request>(
   state: NodeState<R>,
   done: (attached: readonly Signature[]) => void,

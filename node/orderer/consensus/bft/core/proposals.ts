@@ -1,7 +1,7 @@
 import type { Proposal, Signature, ViewMetadata } from './messages.ts';
 import { decodeViewMetadata } from './wire.ts';
 
-/** Of a block that no BFT consenter proposed. */
+/** The metadata of a block that no BFT consenter proposed. */
 export const NO_METADATA: ViewMetadata = {
   viewId: 0,
   latestSequence: 0,

@@ -10,7 +10,7 @@ export interface InFlight {
   /** The last vote for another proposal with this sequence. */
   readonly dissent: Prepare | null;
   lock: Lock | null;
-  /** Once it is set, the node votes for no other proposal with this sequence. */
+  /** Once the commit is set, the node votes for no other proposal with this sequence. */
   commit: Commit | null;
 }
 
@@ -18,7 +18,7 @@ export function voteOf({ votedIn: view, prePrepare: { seq }, digest }: InFlight)
   return { type: 'prepare', view, seq, digest, assist: false };
 }
 
-/** What view data says about it. */
+/** The vote history that view data reports for a proposal in flight. */
 export function historyOf({ votedIn, lock, dissent }: InFlight): VoteHistory {
   return { votedIn, lockedIn: lock?.view ?? votedIn, dissentedIn: dissent?.view ?? 0 };
 }

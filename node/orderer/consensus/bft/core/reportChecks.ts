@@ -26,7 +26,7 @@ export class ReportChecks<R extends Request> {
 
   /**
    * Starts the checks that are due, and returns the verified reports of consenters that are not ahead of this node. No
-   * report waits for the check of another, which a liar could keep going.
+   * report waits for the check of another, because a liar could prolong that check.
    */
   usable(reports: readonly ViewReport[]): ViewReport[] {
     const state = this.#state;

@@ -117,7 +117,7 @@ export class RequestPool<R extends Request> {
     }
   }
 
-  /** @returns whether it needs the block before too */
+  /** @returns whether the previous block is needed too */
   recall(ids: readonly string[]): boolean {
     return ids.toReversed().every((id) => {
       const entry = this.#entries.get(id);
@@ -161,14 +161,14 @@ export class RequestPool<R extends Request> {
     return batch;
   }
 
-  /** A new leader gets the full time for each request. */
+  /** Restarts the timers, so that a new leader gets the full timeout for each request. */
   restartTimers(): void {
     for (const entry of this.#entries.values()) {
       this.#move(entry, this.#waiting);
     }
   }
 
-  /** For a follower whose leader is in office. */
+  /** Runs the request timers. Call it only on a follower with an established leader. */
   runTimers(): void {
     const { now, options, out, leader, view, seq } = this.#state;
     for (const entry of this.#expired(this.#waiting, options.requestForwardTimeout)) {
@@ -178,7 +178,7 @@ export class RequestPool<R extends Request> {
       out.forward(leader, entry.request);
       out.report({ type: 'requestForwarded', view, leader, request: entry.request });
     }
-    // One lost message must not cost an honest leader its office.
+    // One lost message must not get an honest leader replaced.
     for (const entry of this.#expired(this.#forwarded, options.requestComplainTimeout / 2)) {
       this.#move(entry, this.#forwardedTwice);
       out.forward(leader, entry.request);
@@ -196,7 +196,7 @@ export class RequestPool<R extends Request> {
     this.#stale = true;
   }
 
-  /** Has the requests verified again that were verified under an earlier configuration. */
+  /** Starts revalidation of the requests that were verified under an earlier configuration. */
   revalidate(): void {
     if (!this.#stale || this.#revalidating) {
       return;
@@ -226,7 +226,7 @@ export class RequestPool<R extends Request> {
     this.#state.out.start({ kind: 'revalidate', requests: entries.map((entry) => entry.request), done });
   }
 
-  /** Each source has its own, so that a consenter cannot keep out the requests of clients or of other consenters. */
+  /** Each source has its own allowance, so that a consenter cannot crowd out the requests of clients or of other consenters. */
   #allowance(source: number): number {
     const { options, others } = this.#state;
     return source === NO_NODE

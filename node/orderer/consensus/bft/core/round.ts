@@ -101,7 +101,7 @@ export class Round<R extends Request> {
     if (this.leader === state.id && (this.stuck || state.options.decisionsPerLeader > 0)) {
       state.out.send(silent, phase.prePrepare);
     }
-    // Go's consenters do not take a commit for a prepare.
+    // Go's consenters do not count a commit as a prepare.
     if (phase.commit !== null && state.inFlight?.votedIn === this.view) {
       state.broadcast(voteOf(state.inFlight));
     }

@@ -14,7 +14,7 @@ import type { Decision, Message } from './messages.ts';
 import type { Task } from './nodeTypes.ts';
 import { encodeViewData, encodeViewMetadata } from './wire.ts';
 
-/** What the runs must reach, or they show nothing about it. */
+/** The states that the runs must reach. Otherwise the test proves nothing about them. */
 const REACHED = [
   ...FAULTS.map((fault) => `liar: ${fault}`),
   ...['idle', 'proposed', 'prepared', 'decided', 'viewChange', 'syncing'].map((phase) => `crash: ${phase}`),
@@ -43,7 +43,7 @@ describe('the BFT core in a simulation with liars and faults', () => {
     if (IS_LONG) {
       process.stdout.write(`${seeds.length} runs with ${size} nodes: ${JSON.stringify(Object.fromEntries(totals))}\n`);
     }
-    // A few runs may lack some kinds of fault.
+    // A small number of runs may not include every kind of fault.
     expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
   });
 
@@ -91,7 +91,7 @@ describe('a BFT node that a member floods', () => {
     flood(MESSAGES / 2);
     const before = liveBytes();
     flood(MESSAGES);
-    // Less than the pre-prepares to one victim.
+    // The bound is less than the size of the pre-prepares that one victim receives.
     expect(liveBytes() - before).toBeLessThan((MESSAGES / 10) * 2 * FLOOD_BYTES);
     for (const { node, tasks } of victims) {
       expect(tasks.length).toBeLessThan(20);

@@ -11,10 +11,7 @@ export interface SynchronizerHooks {
   enter(view: number): void;
 }
 
-/**
- * Notices that this node has missed decisions or a view change. It pulls the former, and asks the others about the
- * latter.
- */
+/** Notices that this node has missed decisions or a view change. It pulls missed blocks, and asks the other consenters about the view. */
 export class Synchronizer<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #hooks: SynchronizerHooks;
@@ -43,7 +40,7 @@ export class Synchronizer<R extends Request> {
     }
   }
 
-  /** Asks all for their view and sequence. Anybody can cause this, so it is cheap and limited. */
+  /** Asks all consenters for their view and sequence. Any consenter can trigger this, so it is cheap and rate-limited. */
   ask(): void {
     const state = this.#state;
     if (state.now - this.#askedAt < state.options.collectTimeout) {
@@ -109,7 +106,7 @@ export class Synchronizer<R extends Request> {
     state.out.start({ kind: 'sync', done });
   }
 
-  /** The word of a leader in office is enough, since it can delay this node in other ways too. */
+  /** The current leader's claim is enough, because the leader can delay this node in other ways too. */
   #decidedElsewhere(): number {
     const { others, witnesses, leader, changingView } = this.#state;
     const claims = others.map((node) => this.#claims.get(node) ?? 0);

@@ -20,7 +20,7 @@ function signedDigests(cluster: ScriptedCluster, signer: number): Set<string> {
 /** A request that makes the proposal as large as allowed. */
 const spare = (proposal: Proposal) => 'x'.repeat(maxProposalBytes(OPTIONS) - proposalBytes(proposal));
 
-/** The test speaks for all other consenters. */
+/** The test sends the messages of all other consenters. */
 function alone(id: number): ScriptedCluster {
   const cluster = new ScriptedCluster();
   [1, 2, 3, 4].filter((other) => other !== id).forEach((other) => cluster.silent.add(other));
@@ -55,7 +55,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(4, 'viewChangeEnded')).toMatchObject([{ view: 1, inFlight: true }]);
   });
 
-  it('finishes the locked one of two proposals of a leader that then stays silent', () => {
+  it('finishes the locked proposal when a leader sends two proposals and then stays silent', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.inject(1, [2], prePrepareOf(firstProposal('b')));
@@ -112,7 +112,7 @@ describe('a BFT view change', () => {
     expect(cluster.node(4).status()).toMatchObject({ view: 0, currentView: 2, seq: 2 });
   });
 
-  it('keeps over a restart that it has left a view, if it knew the next one only from a block', () => {
+  it('remembers after a restart that it has left a view, if it knew the next view only from a block', () => {
     const cluster = alone(1);
     const one = firstProposal('a', { viewId: 1 });
     const metadata = encodeViewMetadata({ ...NO_METADATA, latestSequence: 2 });
@@ -246,38 +246,41 @@ describe('a BFT view change', () => {
 });
 
 describe('BFT consenters that have locked different proposals for one block', () => {
-  it.each([false, true])('finish the later one while the fourth stays away (all restart: %s)', (restarts) => {
-    const cluster = new ScriptedCluster();
-    // Only 4 locks the proposal of view 0, and view 1 starts without its view data. Only 3 locks the proposal of view 1.
-    cluster.loses = ({ from, to, message }) => {
-      if (message.type === 'prepare') {
-        return message.view === 0 ? to !== 4 : to !== 3;
+  it.each([false, true])(
+    'finish the later proposal while the fourth consenter is down (all restart: %s)',
+    (restarts) => {
+      const cluster = new ScriptedCluster();
+      // Only 4 locks the proposal of view 0, and view 1 starts without its view data. Only 3 locks the proposal of view 1.
+      cluster.loses = ({ from, to, message }) => {
+        if (message.type === 'prepare') {
+          return message.view === 0 ? to !== 4 : to !== 3;
+        }
+        return (
+          message.type === 'lock' ||
+          (to === 4 && message.type === 'prePrepare' && message.view > 0) ||
+          (from === 4 && message.type === 'viewData')
+        );
+      };
+      cluster.submit('a');
+      cluster.run(4000);
+      expect([2, 3, 4].map((id) => cluster.events(id, 'prepared').map(({ view }) => view))).toEqual([[], [1], [0]]);
+      cluster.silent.add(1);
+      if (restarts) {
+        [2, 3, 4].forEach((id) => cluster.restart(id));
       }
-      return (
-        message.type === 'lock' ||
-        (to === 4 && message.type === 'prePrepare' && message.view > 0) ||
-        (from === 4 && message.type === 'viewData')
-      );
-    };
-    cluster.submit('a');
-    cluster.run(4000);
-    expect([2, 3, 4].map((id) => cluster.events(id, 'prepared').map(({ view }) => view))).toEqual([[], [1], [0]]);
-    cluster.silent.add(1);
-    if (restarts) {
-      [2, 3, 4].forEach((id) => cluster.restart(id));
-    }
-    cluster.loses = ({ message }) =>
-      message.type !== 'heartBeat' && 'view' in message && message.view === 1 && message.type !== 'commit';
-    cluster.run(10_000);
-    expect(cluster.events(4, 'decided')).toMatchObject([{ view: 1, signers: [2, 3, 4] }]);
-    expect(cluster.events(4, 'viewChangeEnded').at(-1)).toMatchObject({ view: 2, inFlight: true });
-  });
+      cluster.loses = ({ message }) =>
+        message.type !== 'heartBeat' && 'view' in message && message.view === 1 && message.type !== 'commit';
+      cluster.run(10_000);
+      expect(cluster.events(4, 'decided')).toMatchObject([{ view: 1, signers: [2, 3, 4] }]);
+      expect(cluster.events(4, 'viewChangeEnded').at(-1)).toMatchObject({ view: 2, inFlight: true });
+    },
+  );
 });
 
 describe("a BFT node among Go's consenters", () => {
   const proposal = firstProposal('a');
 
-  it('repeats its prepare after it has signed, because they take no commit for one', () => {
+  it("repeats its prepare after it has signed, because Go's consenters do not count a commit as a prepare", () => {
     const cluster = alone(2);
     cluster.inject(1, [2], prePrepareOf(proposal));
     cluster.inject(1, [2], { type: 'lock', view: 0, seq: 1, digest: proposalDigest(proposal) });

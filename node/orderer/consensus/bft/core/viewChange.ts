@@ -51,7 +51,7 @@ export class ViewChange<R extends Request> {
     this.#checks = new ReportChecks(state, hooks);
   }
 
-  /** Of the proposal that the next view must finish first. */
+  /** The commit phase of the proposal that the next view must finish first. */
   get commitPhase(): CommitPhase<R> | null {
     return this.#opening?.commitPhase ?? null;
   }
@@ -158,7 +158,7 @@ export class ViewChange<R extends Request> {
     return view > this.#state.view && view >= this.#state.target && view !== this.#opening?.view;
   }
 
-  /** View data is signed again after each decision, because a Go leader ignores that of a consenter that is behind. */
+  /** View data is signed again after each decision, because a Go leader ignores view data from a consenter that is behind. */
   #signOwn(): void {
     const state = this.#state;
     const { target: view, seq, last, inFlight } = state;
@@ -169,7 +169,7 @@ export class ViewChange<R extends Request> {
     this.#own = own;
     this.#quorumSince = null;
     this.#reports.delete(state.id);
-    // It may be padded, or older than the limit. Its header and metadata identify it, and who lacks it pulls it.
+    // The last block may be padded, or predate the size limit. Its header and metadata identify it, so a node that lacks it pulls it.
     const fits = proposalBytes(last.proposal) <= maxProposalBytes(state.options);
     const rawViewData = encodeOwnViewData({
       nextView: view,
@@ -238,7 +238,7 @@ export class ViewChange<R extends Request> {
     this.#accept(reports, choice);
   }
 
-  /** Returns whether the message is dealt with. One that is not yet convincing may become so after a sync. */
+  /** Returns whether the message has been handled. A message that cannot be accepted yet may become acceptable after a sync. */
   #judge(from: number, view: number, received: readonly ViewReport[]): boolean {
     const state = this.#state;
     const reports = this.#checks.usable(received);

@@ -12,12 +12,12 @@ import type { VoteBuffer } from './voteBuffer.ts';
 /**
  * The time between an accepted new view message and its view, in which the proposal in flight is decided.
  *
- * A lying leader can show each consenter other view data. So this node locks only what a quorum has chosen too, and
+ * A lying leader can show each consenter different view data. So this node locks only what a quorum has chosen too, and
  * says what it has chosen with a prepare of the new view. Go's consenters ignore that prepare, and sign at once.
  */
 export class ViewOpening<R extends Request> {
   readonly view: number;
-  /** Of the proposal in flight, once it is chosen. */
+  /** The commit phase of the proposal in flight, once that proposal is chosen. */
   commitPhase: CommitPhase<R> | null = null;
 
   readonly #state: NodeState<R>;
@@ -41,7 +41,7 @@ export class ViewOpening<R extends Request> {
     this.#resend = new ResendTimer(state.now);
   }
 
-  /** A new configuration ends it. Its consenters may have voted in the old view, so the view needs their view data. */
+  /** A new configuration ends this opening. Its consenters may have voted in the old view, so the new view needs their view data. */
   get current(): boolean {
     const { changingView, target, config } = this.#state;
     return changingView && target === this.view && config.verificationSequence === this.#verificationSequence;

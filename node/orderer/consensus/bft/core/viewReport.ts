@@ -13,7 +13,7 @@ export interface ViewReport {
   readonly nextView: number;
   readonly last: Decision;
   readonly lastSeq: number;
-  /** About the sequence after `lastSeq`. */
+  /** What the consenter reports about the sequence after `lastSeq`. */
   readonly inFlight: Testimony;
   status: 'unchecked' | 'checking' | 'valid' | 'invalid';
 }

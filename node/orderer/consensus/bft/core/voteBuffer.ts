@@ -43,7 +43,7 @@ export class VoteBuffer<R extends Request> {
     );
   }
 
-  /** Returns the sender's earlier message in this place, if there is one. */
+  /** Returns the sender's earlier message with the same type, view and sequence, if there is one. */
   add(from: number, vote: Vote): Vote | undefined {
     const earlier = this.find(from, vote.type, vote.view, vote.seq);
     if (earlier !== undefined || !this.#needed(vote)) {
@@ -79,8 +79,8 @@ export class VoteBuffer<R extends Request> {
   }
 
   /**
-   * Commits outlive their view, because a view change may finish their proposal, and their decision, to expose a second
-   * one.
+   * Commits are kept after their view ends, because a view change may finish their proposal. They are also kept after their decision, to
+   * expose a conflicting commit.
    */
   #needed(vote: Vote): boolean {
     const { view, seq } = this.#state;

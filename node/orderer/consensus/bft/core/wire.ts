@@ -163,7 +163,7 @@ export function encodeViewData(viewData: ViewData): Uint8Array {
 
 /**
  * What a consenter signs for a block ends in the block's data hash. View data is signed with the same key and repeats bytes of others, so
- * it ends in 32 bytes that no data has as its hash.
+ * it ends in 32 bytes that are not the hash of any data.
  */
 export function encodeOwnViewData(viewData: ViewData): Uint8Array {
   const noDataHash = new WireWriter().bytes(EXTENSION + 1, new Uint8Array(32)).finish();

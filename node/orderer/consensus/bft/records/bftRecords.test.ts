@@ -269,7 +269,7 @@ test('limits what a liar can make it write, and still records the proof against 
   ]);
 });
 
-test('misses no consenter while it is stopped by its own fault', async () => {
+test('reports no consenter as unreachable while it is stopped by its own fault', async () => {
   start(2);
   answering(1, 3);
   records.stopped('ENOSPC');

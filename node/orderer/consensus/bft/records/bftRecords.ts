@@ -11,7 +11,7 @@ import { RecordBudget } from './recordBudget.ts';
 import { type EventOf, type RecordContext, toMicros } from './recordContext.ts';
 import { SilentConsenters } from './silentConsenters.ts';
 
-/** For each stage of `order.forward`. A leader that does nothing makes every request in the pool overdue. */
+/** The limit applies to each stage of `order.forward`. A leader that does nothing makes every request in the pool overdue. */
 const LATE_REQUESTS_PER_MINUTE = 3000;
 const MAX_ERROR = 1000;
 
@@ -60,7 +60,7 @@ export class BftRecords {
     this.#misbehaviour = new MisbehaviourRecords(this.#context);
   }
 
-  /** Before the first event, and after each configuration block. @param consenters all of them, with this one */
+  /** Before the first event, and after each configuration block. @param consenters all consenters, including this one */
   configure(
     consenters: readonly ConsenterAddress[],
     options: Pick<BftOptions, 'decisionsPerLeader' | 'requestForwardTimeout'>,
@@ -70,7 +70,7 @@ export class BftRecords {
     this.#forwardTimeoutMs = options.requestForwardTimeout;
   }
 
-  /** Each event of the state machine, in order. */
+  /** Receives each event of the state machine, in order. */
   event(event: BftEvent): void {
     switch (event.type) {
       case 'proposed':
@@ -108,7 +108,7 @@ export class BftRecords {
         return event.reason === 'behind' ? this.#consenter.behind(null) : undefined;
       case 'syncEnded':
         return this.#consenter.caughtUp();
-      // The block names its signers, the new view those that complained, and `configure` the consenters.
+      // These events need no record: the block names its signers, the new view the complainers, and `configure` the consenters.
       case 'committed':
       case 'complaintReceived':
       case 'reconfigured':
@@ -169,7 +169,7 @@ export class BftRecords {
       return;
     }
     this.#late(request, event, { stage: 'complained' });
-    // A leader that is silent does not censor, nor one that works through older requests.
+    // A leader is not a censor if it is silent, or if it is still working through older requests.
     if (leaderActive && (overtaken || decisionsSince === 0)) {
       this.#misbehaviour.requestNotOrdered(event, request.id);
     }

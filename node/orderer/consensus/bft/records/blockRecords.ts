@@ -68,7 +68,7 @@ export class BlockRecords {
 
   written(block: BlockView, durationUs: number): void {
     const { node, write } = this.#context;
-    // Of a block that was pulled from others, this orderer has seen neither the proposer nor the phases.
+    // For a block that was pulled from other orderers, this orderer has seen neither the proposer nor the phases.
     const decided = this.#decided?.number === block.number ? this.#decided : null;
     const leader = decided?.leader ?? NO_NODE;
     const signers = ascending(block.signatures.flatMap(({ consenterId }) => consenterId ?? []));
@@ -77,7 +77,7 @@ export class BlockRecords {
       point: 'order.block',
       stage: 'written',
       block: blockRef(block),
-      // One orderer's list is enough. If it is missing, the peers have the same.
+      // One orderer's list of transactions is enough. If it is missing, the peers record the same list.
       ...(leader === node && { txs: txRefs(block) }),
       tx_count: block.envelopes.length,
       duration_us: durationUs,

@@ -14,7 +14,7 @@ const REASONS: Readonly<Record<ComplaintReason, RecordedReason>> = {
   joined: 'joined',
 };
 
-/** For each reason. A leader can provoke a single orderer again and again, without being replaced. */
+/** The limit applies to each reason. A leader can provoke a single orderer again and again, without being replaced. */
 const COMPLAINTS_PER_MINUTE = 20;
 
 interface Leadership {
@@ -34,7 +34,7 @@ export class LeaderRecords {
   readonly #problems: NodeProblems;
   readonly #problem: NodeProblem;
   readonly #budget = new RecordBudget(COMPLAINTS_PER_MINUTE);
-  /** Blocks for each leader; 0 without rotation. */
+  /** The number of blocks in each leader's turn; 0 without rotation. */
   #rotation = 0;
   #blacklist: readonly number[] = [];
   #recorded: (Leadership & { readonly rotation: number }) | null = null;
@@ -109,7 +109,7 @@ export class LeaderRecords {
     this.#hasLeader();
   }
 
-  /** Cheap enough for each message. The others have not joined a complaint about a leader that speaks again. */
+  /** Cheap enough to call for each message. If the leader is heard again, the other consenters have not joined the complaint. */
   heard(id: number): void {
     if (this.#lack?.silent === id) {
       this.#hasLeader();

@@ -6,14 +6,14 @@ import type { Tracer } from '#node/tracing/tracer.ts';
 const QUIET_MS = 2000;
 
 /**
- * Reports the consenters that this one does not hear. Followers send nothing while they wait for a proposal, so a quiet one is asked.
- * Both ends of a broken connection then report it, which tells it from a frozen process.
+ * Reports the consenters that this one does not hear. Followers send nothing while they wait for a proposal, so a quiet consenter is
+ * probed. Both ends of a broken connection then report it, which distinguishes it from a frozen process.
  */
 export class SilentConsenters {
   readonly #problems: NodeProblems;
-  /** The suspicion is the time since which a message is due. */
+  /** The value stored for a suspected consenter is the time since which a message from it is due. */
   readonly #others: OtherConsenters<number>;
-  /** Those whose last message was only a question or an answer. Their silence is normal until they are asked. */
+  /** Consenters whose last message was only a state request or response. Their silence is normal until they are probed. */
   readonly #idle = new Set<number>();
   #isStopped = false;
 
@@ -28,7 +28,7 @@ export class SilentConsenters {
     this.#problems.watch(() => Promise.resolve(this.#check(ask)));
   }
 
-  /** @param consenters all of them, with this one */
+  /** @param consenters all consenters, including this one */
   configure(consenters: readonly ConsenterAddress[]): void {
     this.#others.configure(consenters);
   }

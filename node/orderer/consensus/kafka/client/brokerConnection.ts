@@ -6,11 +6,11 @@ import { PartitionError } from '../partition.ts';
 import { brokerFailure } from './brokerFailure.ts';
 
 const CLIENT_ID = 'ftl-orderer';
-/** Brokers that have these have all other requests that the orderer sends. */
+/** A broker with these API versions supports all other requests that the orderer sends. */
 const NEWEST_REQUESTS = [produceV11.api, fetchV15.api];
-/** A throttle is waited for up to this many timeouts of a request. By default that is a minute, and brokers measure over 11 seconds. */
+/** Throttling is tolerated for this many request timeouts. By default that is a minute, and brokers measure over 11 seconds. */
 const THROTTLE_TIMEOUTS = 6;
-/** The longest that Node's timers take. */
+/** The longest delay that Node's timers accept. */
 const NO_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** One connection to one broker. It never reconnects. All methods throw only `PartitionError`. */
@@ -29,10 +29,10 @@ export class BrokerConnection {
   #socketError: Error | null = null;
   /** After a response with `throttle_time_ms`, the broker reads nothing from this connection until then (KIP-219). */
   #throttledUntil = -Infinity;
-  /** One for all calls, so that they keep their order. */
+  /** All calls wait for the same promise, so that they keep their order. */
   #throttle: Promise<void> | null = null;
 
-  /** @param topic for messages */
+  /** @param topic used in error messages */
   constructor(
     address: string,
     topic: string,
@@ -49,7 +49,7 @@ export class BrokerConnection {
     this.#onThrottle = onThrottle;
     this.#connection = new Connection(CLIENT_ID, {
       connectTimeout: dialTimeoutMs,
-      // The library's would count the time of a throttle.
+      // The library's own timeout would include the time spent throttled.
       requestTimeout: NO_TIMEOUT_MS,
       ...(tls !== null && {
         tls: {
@@ -65,7 +65,7 @@ export class BrokerConnection {
   }
 
   get isOpen(): boolean {
-    // It has none before the first attempt to connect.
+    // The connection has no socket before the first attempt to connect.
     const socket: Socket | undefined = this.#connection.socket;
     return !(socket?.destroyed ?? true);
   }
@@ -108,7 +108,7 @@ export class BrokerConnection {
   close(reason = new PartitionError('unreachable', `the connection to Kafka broker ${this.address} is closed`)): void {
     this.#closing.abort(reason);
     if (this.isOpen) {
-      // Only an error also ends an attempt to connect, and the library's timers.
+      // Only destroying the socket with an error also ends a pending connection attempt and the library's timers.
       this.#connection.socket.destroy(reason);
     } else {
       this.#connection.close(() => {});

@@ -1,10 +1,10 @@
 import { connectionErrorText } from '#base/errorText.ts';
 import { PartitionError, type PartitionErrorCode } from '../partition.ts';
 
-/** What errors of Node and of the client library may have. */
+/** The properties that errors of Node and of the client library may have. */
 interface Detail extends Error {
   readonly code?: unknown;
-  /** Of OpenSSL. */
+  /** Set by OpenSSL. */
   readonly reason?: string;
   /** The name of an error of Kafka's protocol. */
   readonly apiId?: string;
@@ -25,7 +25,7 @@ const DENIED = [
   'an ACL denies the request. The orderer needs Read, Write, DescribeConfigs and, for a new channel, Create on the topic',
 ] as const;
 
-/** Errors of the protocol that need more than a retry, or better words. */
+/** Protocol errors that need more than a retry, or a clearer message. */
 const KNOWN: Readonly<Record<string, readonly [PartitionErrorCode, string]>> = {
   UNKNOWN_TOPIC_OR_PARTITION: NO_TOPIC,
   UNKNOWN_TOPIC_ID: NO_TOPIC,

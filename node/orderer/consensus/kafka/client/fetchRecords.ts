@@ -38,7 +38,7 @@ export async function fetchRecords(leader: Leader, topic: string, offset: number
   const topics = [{ topicId: leader.uuid, partitions: [partition] }];
   const { connection } = leader;
   const deadline = performance.now() + connection.maxThrottleMs;
-  // A throttled response has no partitions. For a batch that is too large for the quota, the broker never gives another.
+  // A throttled response has no partitions. If a batch is too large for the quota, the broker only ever sends such responses.
   do {
     const { responses, bytes, throttleTimeMs } = await connection.call((one) =>
       FETCH.async(one, waitMs, 1, MAX_BYTES, READ_UNCOMMITTED, ...NO_SESSION, topics, [], ''),

@@ -5,13 +5,13 @@ import { protocolError } from './brokerFailure.ts';
 
 const ALL_REPLICAS = -1;
 const NEW_ID_PAUSE_MS = 50;
-/** Well below the ends of their ranges. */
+/** These limits are well below the maximum values of the protocol. */
 const MAX_EPOCH = 30_000;
 const MAX_SEQUENCE = 2 ** 30;
 /** The broker's record of this producer differs from ours, and it has written nothing. */
 const STATE_LOST = new Set(['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID', 'INVALID_PRODUCER_EPOCH']);
 
-/** Numbers batches, so that a broker recognises one that is sent again after an error. It outlives connections. */
+/** Numbers batches, so that a broker recognises a batch that is resent after an error. The producer outlives connections. */
 export class IdempotentProducer {
   readonly #topic: string;
   readonly #timeoutMs: number;
@@ -27,7 +27,7 @@ export class IdempotentProducer {
   }
 
   /**
-   * Resolves when all replicas in sync have the batch. One call at a time.
+   * Resolves when all in-sync replicas have the batch. One call at a time.
    * @param confirm sends a request right behind the batch, which the broker serves after it. If it throws, the batch stays in doubt
    * @throws PartitionError
    */
@@ -62,7 +62,7 @@ export class IdempotentProducer {
         ) as Promise<produceV11.ProduceResponse>,
     );
     const confirmed = confirm();
-    // The error of the batch says more.
+    // The batch's own error is more informative.
     confirmed.catch(() => {});
     try {
       await written;
@@ -77,7 +77,7 @@ export class IdempotentProducer {
     this.#sequence += values.length;
   }
 
-  /** A broker has no IDs to give until the controller has answered its first request for some. */
+  /** A broker cannot assign producer IDs until the controller has answered its first request for a block of IDs. */
   async #newId(broker: BrokerConnection): Promise<initProducerIdV4.InitProducerIdResponse> {
     const deadline = performance.now() + this.#timeoutMs;
     for (;;) {

@@ -16,7 +16,7 @@ import { unsafeSettings } from './topicSettings.ts';
 
 const FETCH_WAIT_MS = 2000;
 const NEW_TOPIC_LOOK_MS = 50;
-/** What brokers respond until they have heard of a new topic. */
+/** The errors that brokers return until they learn of a new topic. */
 const NOT_READY = new Set([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'LEADER_NOT_AVAILABLE',
@@ -25,12 +25,12 @@ const NOT_READY = new Set([
 ]);
 const CONSUMER = -1;
 
-/** A broker serves one request of a connection at a time, so a waiting fetch needs its own. */
+/** A broker serves one request per connection at a time, so a waiting fetch needs its own connection. */
 type Purpose = 'produce' | 'fetch';
 
 /**
- * A channel's partition on real brokers. It uses the library's connections and requests, but not its consumer and producer: those retry
- * and follow a topic's name silently, and the consenter must see each break and each new topic.
+ * A channel's partition on real brokers. It uses the library's connections and requests, but not its consumer and producer: they retry and
+ * follow a topic's name silently, and the consenter must see each break and each new topic.
  */
 export class KafkaPartition implements Partition {
   readonly #topic: string;
@@ -70,7 +70,7 @@ export class KafkaPartition implements Partition {
       this.#disconnect('produce');
     }
     await this.#withLeader('produce', ({ connection, uuid }, producer) =>
-      // The request names the topic. If the name still has the same ID afterwards, the records are in the right one.
+      // The request names the topic. If the name still has the same ID afterwards, the records are in the right topic.
       producer.send(connection, values, async () => this.#requireTopic(uuid, await this.#locator.metadata(connection))),
     );
   }

@@ -1,7 +1,7 @@
 import type { KafkaSettings } from '#node/settings/kafkaSettings.ts';
 import type { OpenPartition } from '../partition.ts';
 
-/** Opens partitions on real brokers. The client library is loaded with the first one, so that other orderers do not pay for it. */
+/** Opens partitions on real brokers. The client library is loaded on first use, so that orderers without Kafka never load it. */
 export function kafkaPartitions(settings: KafkaSettings): OpenPartition {
   return async (address) => {
     const { KafkaPartition } = await import('./kafkaPartition.ts');

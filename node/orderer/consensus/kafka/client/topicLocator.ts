@@ -69,7 +69,7 @@ export class TopicLocator {
     };
   }
 
-  /** It is no error if another orderer was first. */
+  /** It is not an error if another orderer has created the topic first. */
   async createTopic(): Promise<void> {
     const { topic: name, absoluteMaxBytes } = this.#address;
     const { createsTopics, replicationFactor, requestTimeoutMs } = this.#settings;
@@ -101,7 +101,7 @@ export class TopicLocator {
     connection.close();
   }
 
-  /** Releases a connection after an error. The next question goes to another broker, because this one's answer may be outdated. */
+  /** Releases a connection after an error. The next request goes to another broker, because this broker's metadata may be outdated. */
   discard(connection: BrokerConnection): void {
     this.#first++;
     this.release(connection);
@@ -129,7 +129,7 @@ export class TopicLocator {
         failures.push(error as PartitionError);
       }
     }
-    // In the same order each time, so that a lasting failure has one text.
+    // The reasons always have the same order, so that a lasting failure always has the same message.
     const reasons = failures.map(({ message }) => message).toSorted();
     const code = failures.some((failure) => failure.code === 'refused') ? 'refused' : 'unreachable';
     throw this.#closed ?? new PartitionError(code, reasons.join('; ') || 'the channel names no Kafka brokers');

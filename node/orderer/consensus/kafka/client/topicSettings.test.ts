@@ -12,7 +12,7 @@ it('refuses a replicated topic that acknowledges records which only its leader h
   ]);
 });
 
-it('takes no setting for safe that the broker does not report', () => {
+it('does not assume that a setting is safe if the broker does not report it', () => {
   expect(unsafeSettings({ partitions: 1, replicas: 3, configs: {} })).toHaveLength(5);
 });
 

@@ -11,7 +11,7 @@ export interface TopicSettings {
   readonly configs: Readonly<Record<string, string>>;
 }
 
-/** Each of these has one safe value. */
+/** Each of these settings has only one safe value. */
 const REQUIRED = [
   ['cleanup.policy', 'delete', 'compaction removes records'],
   ['retention.ms', '-1', 'records could expire before they are in a block'],

@@ -147,7 +147,7 @@ describe('the accepted messages', () => {
     expect(accepted.size).toBe(1);
   });
 
-  it('recognise a configuration that the leader has signed anew', async () => {
+  it('recognise a configuration that the leader has signed again', async () => {
     await accepted.accept(config('update', 'follower'), 'config', 0);
     sequence = 1;
     forbidden.add('update by follower');
@@ -186,7 +186,7 @@ describe('the accepted messages', () => {
     expect(takeHanded()).toEqual(['a', 'b', 'c']);
   });
 
-  it('are not taken for lost while this node cannot apply blocks, and a duplicate is reported', async () => {
+  it('are not treated as lost while this node cannot apply blocks, and a duplicate is reported', async () => {
     await accept('a');
     await tick(1);
     await tick(60_000, true);

@@ -30,17 +30,17 @@ export class AcceptedMessages {
   readonly #tracker = new HandOverTracker<HeldMessage>();
   readonly #revalidation: Revalidation;
   #submissions: Submission[] = [];
-  /** Of the submissions and the tracker together. */
+  /** The number of messages in the submissions and the tracker together. */
   #size = 0;
   #bytes = 0;
   #lastSequence: number;
   #settledUpTo: number;
   /** Sequences that were settled since the last record of progress. */
   #settled: number[] = [];
-  /** The next block to look through. */
+  /** The number of the next block to search for accepted messages. */
   #height: number;
   #leader: { readonly id: number; readonly term: number } | null = null;
-  /** After a hand-over that did not leave this node, one message a tick tries whether the leader can be reached again. */
+  /** After a hand-over that did not leave this node, one message per tick probes whether the leader is reachable again. */
   #flow: 'open' | 'blocked' | 'trying' = 'open';
   #writing: Promise<void> | null = null;
   #room: PromiseWithResolvers<void> | null = null;
@@ -94,7 +94,7 @@ export class AcceptedMessages {
     return this.#size;
   }
 
-  /** Their size. */
+  /** The total size of those messages. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -262,7 +262,7 @@ export class AcceptedMessages {
 
   /** Records the progress, with the submissions if there are any. */
   async #write(): Promise<void> {
-    // Lets the caller's other messages join.
+    // Lets the caller's other messages join this write.
     await Promise.resolve();
     do {
       const batch = this.#submissions;
@@ -273,7 +273,7 @@ export class AcceptedMessages {
         this.#settled.splice(0, recorded);
         this.#acknowledge(batch);
       }
-      // Also after a failure, because it frees space. The next write deletes what cannot be deleted now.
+      // This also runs after a failure, because it frees space. The next write deletes any files that cannot be deleted now.
       if (recorded > 0) {
         await this.#log?.forget(progress.settledUpTo).catch(() => {});
       }

@@ -1,4 +1,4 @@
-/** What identifies a message in a block. Go's leader encodes each envelope anew, so its bytes do not. */
+/** The parts that identify a message in a block. Its bytes cannot, because Go's leader re-encodes each envelope. */
 export interface Content {
   readonly payloadBytes: Uint8Array;
   readonly signature: Uint8Array;
@@ -13,7 +13,7 @@ export function keyOf({ signature, payloadBytes }: Content): number {
   return key & 0x3f_ff_ff_ff;
 }
 
-/** Finds items by their content. Several items may have the same. */
+/** Finds items by their content. Several items may have the same content. */
 export class ContentIndex<T extends { readonly content: Content }> {
   readonly #items = new Map<number, T[]>();
 

@@ -23,7 +23,7 @@ export class DuplicateWatch {
   watch(content: Content, copies: number): void {
     const key = keyOf(content);
     const earlier = this.#find(content)?.copies ?? 0;
-    // The signature is copied, so that the envelope can be collected.
+    // The signature is copied, so that the envelope can be garbage-collected.
     const signature = new Uint8Array(content.signature);
     this.#watched.set(key, { signature, until: this.#now + WATCH_MS, copies: earlier + copies });
   }

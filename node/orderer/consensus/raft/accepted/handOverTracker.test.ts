@@ -38,7 +38,7 @@ function after(tracker: HandOverTracker<Message>, ms: number): number[] {
 }
 
 describe('the hand-over tracker', () => {
-  it('hands over what is in no block again only in a later term, before newer messages', () => {
+  it('hands over unordered messages again only in a later term, before newer messages', () => {
     const tracker = handed(1, 2, 3);
     tracker.leaderLost();
     expect(after(tracker, 10 * SILENT_LOSS_MS)).toEqual([]);

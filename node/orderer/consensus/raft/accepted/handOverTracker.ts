@@ -23,7 +23,7 @@ export interface HandOver<M> {
 
 /** How long the oldest message in flight may stay out of the blocks, beyond the batch timeout, if something indicates its loss. */
 export const SUSPECTED_LOSS_MS = 2000;
-/** The same if nothing does. Longer than an election at Fabric's defaults, which settles the question without a duplicate. */
+/** The same limit if nothing indicates a loss. It exceeds an election at Fabric's defaults, which resolves it without a duplicate. */
 export const SILENT_LOSS_MS = 10_000;
 
 interface Item<M> {
@@ -31,9 +31,9 @@ interface Item<M> {
   readonly content: Content;
   /** Hand-overs that may have left this node. */
   copies: number;
-  /** For the next hand-over. */
+  /** The reason to report with the next hand-over. */
   reason: LateReason | null;
-  /** Of the last hand-over. */
+  /** The term of the last hand-over. */
   term: number;
   ordinal: number;
 }
@@ -72,7 +72,7 @@ export class HandOverTracker<M extends Trackable> {
     return this.#items.size;
   }
 
-  /** Whether nothing in a block can be of interest. */
+  /** Whether the tracker has no messages to look for in blocks. */
   get isIdle(): boolean {
     return this.#items.size === 0 && this.#duplicates.size === 0;
   }
@@ -107,7 +107,7 @@ export class HandOverTracker<M extends Trackable> {
     this.#oldest.waitedMs = 0;
   }
 
-  /** What is in flight may or may not have reached the leader. */
+  /** The messages in flight may or may not have reached the leader. */
   streamBroke(): void {
     this.#suspectedOrdinal = this.#lastOrdinal;
   }
@@ -183,7 +183,7 @@ export class HandOverTracker<M extends Trackable> {
     const { ordinal } = oldest;
     const isOvertaken = ordinal < this.#orderedOrdinal;
     if (ordinal !== this.#oldest.ordinal || isOvertaken !== this.#oldest.isOvertaken) {
-      // The wait starts anew with each message, so a long queue at a leader that makes progress is no loss.
+      // The wait restarts with each message, so a long queue at a leader that makes progress does not count as a loss.
       this.#oldest = { ordinal, isOvertaken, waitedMs: 0 };
       return;
     }

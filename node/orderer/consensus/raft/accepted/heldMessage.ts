@@ -26,7 +26,7 @@ export function handedMessage({ message, attempt, reason }: HandOver<HeldMessage
   return { sequence, envelope, kind, configSequence, acceptedAt, attempt, late };
 }
 
-/** A leader may create and sign a configuration anew, but the client's update in it stays the same. */
+/** A leader may recreate and sign a configuration, but the client's update in it stays the same. */
 export function contentOf(envelope: EnvelopeView, isConfig: boolean): Content {
   try {
     const { payloadBytes, signature } = (isConfig ? envelope.configUpdate : null) ?? envelope;

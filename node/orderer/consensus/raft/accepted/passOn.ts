@@ -14,7 +14,7 @@ export interface PassOnModules {
   readonly support: Pick<ConsenterSupport, 'bundle'>;
   readonly dialer: OrdererDialer;
   readonly clock: Clock;
-  /** Pulls new blocks into the ledger, and so past `accepted`, until the signal aborts. */
+  /** Pulls new blocks into the ledger, which also shows them to `accepted`, until the signal aborts. */
   readonly follow: (signal: AbortSignal) => void;
 }
 
@@ -24,9 +24,9 @@ const POLL_MS = 100;
 const RETRY_MS = 1000;
 
 /**
- * Keeps the promise of an orderer that is no longer a consenter, whose forwards the leader refuses. It follows the chain while the leader
- * may still order what it had received, and then gives the rest to another orderer, as a client would. What no orderer takes stays in
- * `accepted`.
+ * Gets the accepted messages ordered after this orderer is removed from the consenters, when the leader refuses its forwards. It follows
+ * the chain while the leader may still order what it had received, and then gives the rest to another orderer, as a client would. What no
+ * orderer takes stays in `accepted`.
  */
 export async function passOn(modules: PassOnModules, signal: AbortSignal): Promise<void> {
   const { accepted } = modules;
@@ -45,7 +45,7 @@ export async function passOn(modules: PassOnModules, signal: AbortSignal): Promi
   }
 }
 
-/** Resolves when no message has reached a block for so long that the leader holds none. */
+/** Resolves when no accepted message has reached a block for so long that the leader cannot be holding any. */
 async function untilQuiet({ accepted, support, clock }: PassOnModules, signal: AbortSignal): Promise<void> {
   // Twice the batch timeout, because the puller's pauses double while no block comes.
   const quietMs = Math.min(2 * (support.bundle.orderer?.batchTimeoutMs ?? 0) + SUSPECTED_LOSS_MS, MAX_STEP_MS);

@@ -62,7 +62,7 @@ describe('a log of pending messages', () => {
     expect(await found(30)).toEqual([entry(31)]);
   });
 
-  it('drops a record at its end that was only partly written, wherever it stops, over and over', async () => {
+  it('drops a partly written record at its end, wherever the write stopped, also after repeated crashes', async () => {
     const { log } = await PendingLog.open({ folder, durability: 'written' }, 0);
     await log.append(entries(1, 2));
     await log.close();
@@ -76,7 +76,7 @@ describe('a log of pending messages', () => {
       writeFileSync(path, whole.subarray(0, size));
       expect(await found(0)).toEqual(entries(1, 1));
       expect(statSync(path).size).toBe(second);
-      // A crash leaves the file that was begun meanwhile; what was torn before is no reason to stop then.
+      // A crash leaves the file that was started meanwhile. A torn record in the earlier file must not stop the log then.
       const next = await PendingLog.open({ folder, durability: 'written' }, 0);
       await next.log.append([entry(2)]);
       await next.log.close();
@@ -84,7 +84,7 @@ describe('a log of pending messages', () => {
     }
   });
 
-  it('refuses to go on where a record is spoilt that others follow', async () => {
+  it('refuses to open if a damaged record is followed by other records', async () => {
     const { log } = await PendingLog.open({ folder, durability: 'written', segmentBytes: 50 }, 0);
     for (const one of entries(1, 6)) {
       await log.append([one]);
@@ -97,7 +97,7 @@ describe('a log of pending messages', () => {
     await expect(found(0)).rejects.toMatchObject({ code: 'corrupt' });
   });
 
-  it('numbers what comes after a restart on, even where nothing is left of it', async () => {
+  it('continues the sequence numbers after a restart, even if no message is left', async () => {
     const { log } = await PendingLog.open({ folder, durability: 'written' }, 41);
     expect(files()).toEqual(['0000000000000042.log']);
     await log.append([entry(42)]);

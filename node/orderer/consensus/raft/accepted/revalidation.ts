@@ -9,8 +9,8 @@ export interface RevalidationModules extends Pick<AcceptedModules, 'support'> {
 }
 
 /**
- * Checks accepted messages again under a later configuration. A leader drops without a word what a new configuration forbids, so this node
- * must come to the same result itself. What passes is handed over under the new sequence from then on, which no leader checks again.
+ * Checks accepted messages again under a later configuration. A leader silently drops messages that a new configuration forbids, so this
+ * node must come to the same result itself. What passes is handed over under the new sequence from then on, which no leader checks again.
  */
 export class Revalidation {
   readonly #modules: RevalidationModules;

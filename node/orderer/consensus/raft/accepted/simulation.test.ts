@@ -46,7 +46,7 @@ describe('accepted messages in a simulated Raft cluster with faults', () => {
         totals[name] += run[name];
       }
     }
-    // Otherwise the faults lost nothing, and the run shows nothing.
+    // Otherwise the faults lost no messages, and the run proves nothing.
     expect(Math.min(totals.owed, totals.handedAgain, totals.recovered)).toBeGreaterThan(0);
     expect(totals.duplicates).toBeLessThan(totals.handedAgain / 10);
   });

@@ -21,7 +21,7 @@ export class Leadership {
   #voters: readonly number[];
   /** How much of the log is known to be on this node's disk. */
   #saved = 0;
-  /** No change of membership follows this index. A new leader assumes one in any entry that it inherits. */
+  /** No change of membership follows this index. A new leader assumes that any inherited entry may be such a change. */
   #lastConfChange: number;
   #ticks = 0;
   #transfer: { readonly to: number; readonly deadline: number } | null = null;
@@ -167,7 +167,8 @@ export class Leadership {
     }
     progress.recentActive = true;
     progress.retryProbe();
-    // This also goes out if the in-flight limit is reached, but without entries. If all those appends were lost, nothing else would.
+    // This append is also sent if the in-flight limit is reached, but without entries. Otherwise nothing would be sent if all appends in
+    // flight were lost.
     if (progress.state === 'probe' || (progress.state === 'replicate' && progress.match < this.#log.lastIndex)) {
       this.#sendAppend(from, progress);
     }
@@ -246,7 +247,7 @@ export class Leadership {
     if (snapshot === null || !progress.recentActive) {
       return;
     }
-    // A node refuses a snapshot that does not list it, as one from before it was added would.
+    // A node refuses a snapshot that does not list it, and a snapshot from before it was added does not.
     const voters = snapshot.voters.includes(to) ? snapshot.voters : this.#voters;
     this.#send({ type: 'snapshot', to, snapshot: { ...snapshot, voters } });
     progress.sentSnapshot(snapshot.index);

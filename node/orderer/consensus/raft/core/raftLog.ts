@@ -177,7 +177,7 @@ export class RaftLog {
     return this.#isSnapshotNew || this.#takenToSave < this.lastIndex || this.#takenToApply < this.#commit;
   }
 
-  /** What is to be saved and applied since the last call. */
+  /** The snapshot and entries to save and apply since the last call. */
   takeNews(): { snapshot: Snapshot | null; entries: readonly Entry[]; committed: readonly Entry[] } {
     const news = {
       snapshot: this.#isSnapshotNew ? this.#snapshot : null,

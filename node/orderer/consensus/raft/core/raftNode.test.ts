@@ -115,7 +115,7 @@ describe('the start of a RaftNode', () => {
     expect(drain(node)).toMatchObject([{ type: 'preVote', to: 2, index: 12 }]);
   });
 
-  it('takes a change of membership for committed if a later one follows, although the commit index was lost', () => {
+  it('treats a change of membership as committed if a later one follows, although the commit index was lost', () => {
     const node = follower({
       entries: [change(11, { type: 'add', nodeId: 4 }), change(12, { type: 'add', nodeId: 5 })],
     });

@@ -230,7 +230,7 @@ export class RaftNode {
     }
     const { snapshot, entries, committed } = this.#log.takeNews();
     if (snapshot !== null) {
-      // Not when it arrives: the caller may still have been applying older changes then.
+      // The voters change now and not when the snapshot arrives, because the caller may still have been applying older changes then.
       this.#voters = ascending(snapshot.voters);
     }
     this.#lastHardState = { term: this.#term, vote: this.#vote, commit };
@@ -263,7 +263,7 @@ export class RaftNode {
     }
   }
 
-  /** Adopts a later term, and answers a node of an earlier one. @returns whether to handle the message */
+  /** Adopts a later term, and answers a node that is in an earlier term. @returns whether to handle the message */
   #agreeOnTerm({ type, from, term, reject, context }: Message): boolean {
     if (term < this.#term) {
       if (type === 'append' || type === 'heartbeat') {
@@ -364,7 +364,7 @@ export class RaftNode {
     return this.#role !== 'leader' && this.#isVoter && !this.#log.changesVotersAfter(this.#applied);
   }
 
-  /** Such a node ignores requests for votes, so that a node that was cut off or removed cannot depose the leader. */
+  /** A node with a live leader ignores vote requests, so that a node that was cut off or removed cannot depose the leader. */
   get #hasLiveLeader(): boolean {
     const { checkQuorum = true, electionTick } = this.#options;
     return checkQuorum && this.#leader !== NO_NODE && this.#silence < electionTick;

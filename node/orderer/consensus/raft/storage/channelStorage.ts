@@ -50,14 +50,17 @@ export async function openChannelStorage(
   }
 }
 
-/** Blocks that came without a log were pulled. Their signature says nothing then, because orderers may share an identity. */
+/** Blocks that came without a log were pulled. Their signature proves nothing then, because orderers may share an identity. */
 function hasWrittenLastBlock({ lastBlock, identity, hasGrown }: LastWritten): boolean {
   return (
     !hasGrown && lastBlock.signatures.some(({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0)
   );
 }
 
-/** An entry is synced before its block is written. An orderer that has forgotten it could elect a leader without it, which forks the chain. */
+/**
+ * An entry is synced before its block is written. An orderer that has forgotten it could elect a leader that lacks the entry, which forks
+ * the chain.
+ */
 export function checkReachesLedger({ entries, snapshot }: Restored, folder: string, ledger: LastWritten): void {
   const last = entries.at(-1)?.index ?? snapshot?.index;
   if (last !== undefined && last < ledger.raftIndex && hasWrittenLastBlock(ledger)) {

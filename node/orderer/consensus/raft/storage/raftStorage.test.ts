@@ -173,7 +173,7 @@ describe('the Raft storage', () => {
     expect((await restore())?.entries.map(({ index }) => index)).toEqual([6, 7]);
   });
 
-  it('starts anew if a crash cut the very first save', async () => {
+  it('starts from scratch if a crash interrupted the very first save', async () => {
     await save({ entries: entries(1, 3), hardState: hard(1, 3) });
     const [path] = logFiles() as [string];
     writeFileSync(path, readFileSync(path).subarray(0, 70));
@@ -206,7 +206,7 @@ describe('the Raft storage', () => {
     expect(readFileSync(path)).toEqual(damaged);
   });
 
-  it('does not take the zeros in the data of a damaged entry for an interrupted write', async () => {
+  it('does not mistake zeros in the data of a damaged entry for an interrupted write', async () => {
     const zeros = entries(1, 3).map(({ index, term, type }) => ({ index, term, type, data: new Uint8Array(2000) }));
     await save({ entries: zeros, hardState: hard(1, 3) });
     change(logFiles()[0] as string, (bytes) => bytes.writeUInt8(1, 300));

@@ -31,7 +31,7 @@ const OWN_SNAPSHOT = 3;
 /** Index and term of a snapshot from the leader. No entry remains. */
 const RECEIVED_SNAPSHOT = 4;
 
-/** As in Fabric. The log is kept from the oldest on, so that each can stand in for a later one. */
+/** As in Fabric. The log is kept from the oldest snapshot on, so that each snapshot can replace a damaged later one. */
 const KEPT_SNAPSHOTS = 4;
 
 const REMEDY = `If the channel has other consenters, ${REPLACE_CONSENTER}. If this is the only one, move the channel's *.raftlog files away and restart: the log is then rebuilt from the ledger`;
@@ -116,7 +116,7 @@ export class RaftStorage {
         await this.#saveWithSnapshot(snapshot, RECEIVED_SNAPSHOT, records, ready.hardState ?? this.#hardState);
         return;
       }
-      // Last, so that a torn write never leaves a commit index without its entries.
+      // The hard state comes last, so that a torn write never leaves a commit index without its entries.
       if (ready.hardState !== null) {
         records.push(hardStateRecord(ready.hardState));
       }
@@ -168,7 +168,7 @@ export class RaftStorage {
   }
 
   async #prune(index: number, kind: number): Promise<void> {
-    // No entries lead from an earlier snapshot to one from the leader.
+    // An earlier snapshot is useless after a snapshot from the leader, because the entries between them are missing.
     const oldest = await this.#snapshots.keepLast(kind === OWN_SNAPSHOT ? KEPT_SNAPSHOTS : 1, index);
     // The record that names an earlier snapshot follows its entry, so that entry's file stays.
     await this.#log.deleteUpTo(oldest < index ? oldest - 1 : index);
@@ -227,7 +227,7 @@ class Replay {
       );
     }
     if (this.#hardState === null && snapshot === null) {
-      // At most a part of the very first save, on which nothing depends.
+      // The log holds at most a part of the very first save, on which nothing depends.
       return null;
     }
     // A torn write can leave a snapshot or entries without the hard state that followed them. No vote of that term was sent then.
