@@ -11,7 +11,7 @@ export interface Clock {
   after(ms: number, run: () => void): Timer;
 }
 
-/** Node runs a longer timeout at once. */
+/** Node fires a timer with a longer delay immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 function systemClock(keepsRunning: boolean): Clock {

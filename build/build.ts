@@ -6,13 +6,13 @@ import { compileSources } from './compileSources.ts';
 import { writeDeclarations } from './declarations.ts';
 
 /**
- * Makes in `dist/` what the package runs, which Node would not take the types out of below `node_modules`: JavaScript, the page, the
- * recording that `ftl start --recording` plays, and the types that others program against. npm runs it by `prepare` when it packs.
+ * Builds the package into `dist/`, because Node does not strip types below `node_modules`: the JavaScript, the page, the recording that
+ * `ftl start --recording` plays, and the public type declarations. npm runs it through `prepare` when it packs.
  */
 const root = fileURLToPath(new URL('..', import.meta.url));
 const dist = join(root, 'dist');
 
-// Made last, so that what is left of a build that failed runs nowhere.
+// This file is written last, so that the output of a failed build cannot run.
 rmSync(join(dist, 'package.json'), { force: true });
 const web = spawnSync(process.execPath, [join(root, 'build/web.ts'), '--if-stale'], { stdio: 'inherit' });
 if (web.status !== 0) {
@@ -44,14 +44,14 @@ const fabcoinManifest = 'localnet/fabcoin/chaincode/package.json';
 writeFileSync(join(dist, fabcoinManifest), readFileSync(join(root, fabcoinManifest), 'utf8').replace('.ts"', '.js"'));
 
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-/** The folder's place in the checkout, and its commit; neither where git is not there. */
+/** The folder's path in the checkout, and its commit. Both are missing if git is not available. */
 const [place, head] =
   spawnSync('git', ['rev-parse', '--show-prefix', 'HEAD'], { cwd: root, encoding: 'utf8' }).stdout?.split('\n') ?? [];
-/** What modules in `dist` ask for: their version, and what `#` stands for. */
+/** The package.json fields that modules in `dist` need: their version, and the targets of `#` imports. */
 const scope = {
   name: manifest.name,
   version: manifest.version,
-  // Not that of a checkout which only holds this one's files.
+  // Omit the commit if the checkout belongs to another project that only contains this project's files.
   ...(place === '' && head && { gitHead: head }),
   private: true,
   type: manifest.type,

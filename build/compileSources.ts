@@ -5,7 +5,7 @@ import { BACKEND_FOLDERS } from './lint/architecture.ts';
 
 /** Tests, and the suites that every implementation of an interface passes. */
 const TESTS = /\.(test|compliance)\.ts$|\/conformance(\/|\.ts$)/;
-/** Names of our own modules, where one module names another. */
+/** Matches the specifiers with which our modules refer to each other. */
 const OWN_MODULE = /((?:from|import|new URL)\s*\(?\s*['"](?:\.{1,2}\/|#)[^'"]+)\.ts(['"])/g;
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { namingJavaScript } from './compileSources.ts';
 
 /**
- * Writes the types of what others program against (`exports` in package.json), and of all that it names. Checking them is left to
+ * Writes the type declarations of the public API (`exports` in package.json), and of all types that it refers to. Checking them is left to
  * `npm run typecheck`, because it would take most of the build's time.
  */
 export function writeDeclarations(root: string, into: string): void {

@@ -4,7 +4,7 @@ import { evidencePage } from '#test/truth/evidencePage.ts';
 import { GENERATED_PAGES } from './generatedPages.ts';
 import { GRAFANA_FILES } from './grafana.ts';
 
-/** Writes every generated page and dashboard; `npm run docs`. Tests prove the committed ones current. */
+/** Writes every generated page and dashboard; `npm run docs`. Tests check that the committed files are current. */
 const pages: Readonly<Record<string, () => string | Promise<string>>> = {
   ...GENERATED_PAGES,
   'docs/reference/evidence-levels.md': evidencePage,

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { templateFiles } from '#store/elasticsearch/templateFiles.ts';
 
-/** Writes the templates of Elasticsearch under elk/elasticsearch; part of `npm run docs`. A test proves the committed ones current. */
+/** Writes the templates of Elasticsearch under elk/elasticsearch; part of `npm run docs`. A test checks that they are current. */
 for (const [path, text] of templateFiles()) {
   const file = fileURLToPath(new URL(`../${path}`, import.meta.url));
   mkdirSync(dirname(file), { recursive: true });

@@ -22,7 +22,7 @@ const MICROSECONDS = {
     useShortSuffix: true,
   },
 };
-/** A number to know something by, not to reckon with. */
+/** The format of a number that is an identifier rather than a quantity. */
 const PLAIN_NUMBER = { id: 'number', params: { pattern: '0' } };
 
 export const RECORD_VIEW: DataView = {
@@ -38,7 +38,7 @@ export const TRACE_VIEW: DataView = {
   formats: { duration: MICROSECONDS, block: PLAIN_NUMBER },
 };
 
-/** Kibana brings objects of these versions up to its own. */
+/** Kibana migrates saved objects from these versions to its own version. */
 const VERSIONS = { coreMigrationVersion: '8.8.0', typeMigrationVersion: '8.0.0' };
 
 export interface SavedSearch {
@@ -122,7 +122,7 @@ export const SEARCHES: readonly SavedSearch[] = [
   },
 ];
 
-/** Data views and saved searches, an object a line, as Kibana exports and imports them. */
+/** Data views and saved searches, one object per line, as Kibana exports and imports them. */
 export function kibanaObjects(): string {
   const objects = [...[RECORD_VIEW, TRACE_VIEW].map(dataView), ...SEARCHES.map(search)];
   return `${objects.map((object) => JSON.stringify(object)).join('\n')}\n`;

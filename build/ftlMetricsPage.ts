@@ -15,7 +15,7 @@ import { createPushGauge } from '#server/monitoring/push/alertPush.ts';
 import { Scraper } from '#server/monitoring/scraping/scraper.ts';
 import { createTraceGauges } from '#server/traceMetrics/metrics.ts';
 
-/** By what tells them. */
+/** The metrics, grouped by the component that exports them. */
 const PARTS: readonly (readonly [title: string, about: string, declare: (registry: Registry) => void])[] = [
   [
     'Incidents',

@@ -19,7 +19,7 @@ import { logFormsPage } from './logFormsPage.ts';
 import { searchPage } from './searchPage.ts';
 import { securityPage } from './securityPage.ts';
 
-/** Pages that the code writes, or has a part in, by path. `evidence-levels.md` is measured apart: it takes longer. */
+/** Fully or partly generated pages, by path. `evidence-levels.md` is generated separately, because its measurements take longer. */
 export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'CONTRIBUTING.md': architecturePage,
   ...experimentFiles(),

@@ -1,6 +1,6 @@
 import { WRAPPERS } from '#collector/decoders/wrappers/table.ts';
 
-/** Control characters as their pictures; bars and backticks as a table in Markdown needs them. */
+/** Replaces control characters with their Unicode pictures, and escapes bars and backticks for a Markdown table. */
 function code(example: string): string {
   const text = Array.from(example, (sign) => (sign < ' ' ? String.fromCharCode(0x2400 + sign.charCodeAt(0)) : sign))
     .join('')

@@ -39,7 +39,7 @@ describe('metrics', () => {
     );
   });
 
-  it('that are absent have a reason, those that are there have none', () => {
+  it('have a documented reason exactly if they are absent', () => {
     const names = new Set(ours.map(({ name }) => name));
     const absent = fabric.filter(({ name }) => !names.has(name));
     expect(absent.filter(({ name }) => missingReason(name) === null)).toEqual([]);
@@ -48,7 +48,7 @@ describe('metrics', () => {
     }
   });
 
-  it('have the page that is in docs', () => {
+  it('match the page in docs', () => {
     expect(readFileSync('docs/reference/metrics.md', 'utf8')).toBe(metricsPage(fabric));
   });
 });

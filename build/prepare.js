@@ -1,4 +1,4 @@
-// Plain JavaScript: npm runs it under whatever Node there is, and where `npm ci --omit=dev` left out what builds.
+// This is plain JavaScript, because npm runs it under any version of Node, and also after `npm ci --omit=dev` left out the build tools.
 import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 

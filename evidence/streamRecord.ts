@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { TraceRecord } from '#trace/record/record.ts';
 
 /**
- * Nodes sign their stream every 1,000 records. More can be written before the signature is, so this many records after a needed one are
- * searched for it.
+ * Nodes sign their stream every 1,000 records. More records can be written before the seal, so the exporter searches this many records
+ * after a needed record for a seal.
  */
 export const MAX_SEAL_DISTANCE = 4000;
 

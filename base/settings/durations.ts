@@ -29,7 +29,7 @@ export function durationMs(text: string): number {
   return Number(count) * unit[1];
 }
 
-/** The number of `6m`, which means minutes but is often meant as months. Null for any other spelling. */
+/** Returns the number in a text such as `6m`, which means minutes but is often meant as months. Null for any other spelling. */
 export const doubtfulMinutes = (text: string): number | null =>
   /^0*[1-9]\d*m$/.test(text) ? Number(text.slice(0, -1)) : null;
 

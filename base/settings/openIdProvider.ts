@@ -32,7 +32,7 @@ export interface OpenIdProvider {
 
 export const LIMIT_KEYS = ['organizations', 'channels', 'networks'] as const;
 
-/** Values, or the claim that contains them. Null: everything. */
+/** The allowed values, or the claim that contains them. Null allows everything. */
 export type Limit<T extends string | null = string> = readonly T[] | { readonly claim: string } | null;
 
 /** The rights of users whose claim has this value. The first rule that matches applies. */

@@ -41,7 +41,7 @@ export interface PanelSpec {
   readonly kind?: 'lines' | 'number';
   /** Threshold from which the value is red. */
   readonly redFrom?: number;
-  /** Out of 24; default: 8 of lines, 4 of a number. */
+  /** Width in columns out of 24. Default: 8 for `lines`, 4 for `number`. */
   readonly width?: number;
   /** Link from a value to an FTL page: title and path. */
   readonly leadsTo?: readonly [title: string, path: string];

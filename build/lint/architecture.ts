@@ -1,6 +1,6 @@
 export interface Part {
   readonly contains: string;
-  /** The other parts that it may import. It may also import all that those may. */
+  /** The other parts that it may import. It may also import everything that those parts may import. */
   readonly imports: readonly string[];
   /** Of these, it may import only types. */
   readonly types?: readonly string[];
@@ -71,7 +71,7 @@ export const INNER_RULES: readonly { readonly folder: string; readonly never: Re
   { folder: 'web/src/shared/', never: /^web\/src\/(?!shared\/)[^/]+\//, why: '`web/src/shared/` imports no page.' },
 ];
 
-/** The features of the server. Each imports only earlier ones, so there are no circles. */
+/** The features of the server. Each imports only earlier ones, so there are no cycles. */
 export const SERVER_FEATURES: readonly string[] = [
   'http',
   'names',

@@ -32,7 +32,7 @@ test.for([
   expect(importProblem(file, specifier, isType)).toBeNull();
 });
 
-test('each top folder may import only folders before it, so that none form a circle', () => {
+test('each top folder may import only folders before it, so that there are no cycles', () => {
   const names = Object.keys(PARTS);
   const upwards = Object.values(PARTS).flatMap(({ imports, types = [] }, n) =>
     [...imports, ...types].filter((path) => !names.slice(0, n).includes(path)),

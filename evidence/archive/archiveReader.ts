@@ -5,7 +5,7 @@ import { fileProblem } from '../fileProblem.ts';
 import { LIMITS } from '../format.ts';
 
 const ZIP = Buffer.from('PK\x03\x04');
-/** Of an entry in the directory: name, extra fields and comment. Each of them may have 64 KiB. */
+/** Size limit of a directory entry: name, extra fields and comment. Each of them may have 64 KiB. */
 const MAX_ENTRY_BYTES = 640;
 const SPECIFY = 'Specify the ZIP file that FTL exported.';
 

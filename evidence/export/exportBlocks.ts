@@ -19,7 +19,7 @@ import { notInStore } from './searchBlocks.ts';
 import { withoutOthers } from './withoutOthers.ts';
 
 export interface WantedBlock {
-  /** Those that the export is about. Logs do not always show the position. */
+  /** The transactions that the export is about. Logs do not always show the position. */
   readonly transactions: readonly { readonly txId: string; readonly index: number | null }[];
   /** As FTL recorded it, hex; null if unknown. */
   readonly hash: string | null;
@@ -103,7 +103,7 @@ export async function exportChannel(
   await addHeaders(written, request, provider, writer);
 }
 
-/** What the transaction itself says counts, because a store may know less than the block. */
+/** The transaction's own content decides, because a store may know less than the block. */
 function isShown(block: BlockView, index: number, creators: readonly string[] | null): boolean {
   try {
     const envelope = block.envelopes[index];

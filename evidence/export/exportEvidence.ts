@@ -42,7 +42,7 @@ export async function exportEvidence(
   output: () => NodeJS.WritableStream,
 ): Promise<Manifest> {
   const lacking = unreadPast(options.subject, await completenessOf(modules.store));
-  // An empty file would look like evidence, so look before the output is created.
+  // An empty file would look like evidence, so make the plan before the output is created.
   const plan = await ExportPlan.of(options, modules);
   const writer = new EvidenceWriter(output(), modules.now?.() ?? new Date());
   try {

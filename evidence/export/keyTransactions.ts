@@ -24,7 +24,7 @@ export async function keyTransactions(
     for (const { txId, block, index } of page.items) {
       transactions.push({ channel, txId, block: { number: block, index, hash: null } });
     }
-    // The file of a limited user says once what is hidden.
+    // A file for a user with limited visibility states only once what is hidden.
     for (const gap of page.gaps.filter(({ kind }) => kind !== 'hidden')) {
       gaps.add(english(gapText(gap)));
     }

@@ -6,9 +6,9 @@ import type { Selection } from '../selection.ts';
 import type { BlockProvider } from './blockProvider.ts';
 import type { PlacedTransaction } from './findTransactions.ts';
 
-/** What the blocks add to the store's answer. */
+/** The transactions and block ranges that a search of the blocks adds to the store's answer. */
 export interface BlockSearch {
-  /** They belong to the subject by their blocks, but the store selects by the times of the nodes. */
+  /** These transactions belong to the subject according to their blocks, but the store missed them because it selects by node times. */
   readonly transactions: PlacedTransaction[];
   /** By channel: the blocks of a period, from the one before it to the one after it. */
   readonly ranges: Map<string, { first: number; last: number }>;
@@ -81,7 +81,7 @@ class Search {
     if (first === undefined || last === undefined) {
       return;
     }
-    // The blocks between those of an organisation belong to others.
+    // The blocks between an organisation's blocks belong to other organisations.
     const isRange = this.#selection.subject.kind === 'period' && last - first < this.#maxBlocks;
     for (const number of isRange ? numbersFrom(first, last) : numbers) {
       const block = await this.#modules.blocks.block(channel, number);
@@ -133,7 +133,7 @@ class Search {
     return reached;
   }
 
-  /** Adds those of the subject. False if the store does not know the block of one of them. */
+  /** Adds the transactions that belong to the subject. Returns false if the store does not know the block of one of them. */
   async #list(channel: string, transactions: readonly BlockTransaction[]): Promise<boolean> {
     let hasAll = true;
     for (const { txId } of transactions.filter((one) => this.#selection.includes(one))) {

@@ -176,7 +176,7 @@ export class StreamSegments {
   }
 }
 
-/** The lines up to the first one that the node did not write like this. */
+/** The lines before the first line that differs from what the node wrote. */
 function intactLines(lines: readonly Line[], start: string): readonly Line[] {
   let before = start;
   for (const [index, { line, chain }] of lines.entries()) {

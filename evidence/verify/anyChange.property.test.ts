@@ -16,7 +16,7 @@ afterAll(folder.remove);
 
 /** Signing writes these fields again. */
 const SIGNED_AGAIN = /^manifest\.(exporter\.key|parts\.\*\.(bytes|sha256))$/;
-/** The verifier calls these the exporter's word. A field that is not named here must not change unnoticed. */
+/** The verifier marks these fields as only stated. A field that is not named here must not change unnoticed. */
 const STATED =
   /^(manifest\.(createdAt|ftl|searchedBlocks)|trace\.(traceId|settlesAt|startedAt|endedAt|durationUs|stages|participants|edges|commits|missing|unobserved|policy|findings|events|duplicates|clockOffsets|recordCount|conflictingWrites|leaderChanges))\b/;
 

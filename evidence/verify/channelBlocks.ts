@@ -31,7 +31,7 @@ export interface CheckedBlock {
 export interface BlockSignatures {
   readonly configuration: number;
   readonly signers: readonly Signer[];
-  /** No CA has certified one of the signers as a client, an administrator or a peer. */
+  /** True if no CA has certified any of the signers as a client, an administrator or a peer. */
   readonly areOrderers: boolean;
 }
 
@@ -106,7 +106,7 @@ export class ChannelBlocks {
     return { checked, under };
   }
 
-  /** A trusted block or else the first one decides for all, so that no forged block avoids the check of its signatures by another hash. */
+  /** A trusted block, or else the first block, sets the dialect for all, so that a forged block cannot evade its signature check. */
   #chooseDialect(block: BlockView): void {
     if (this.#hasDialect) {
       return;
@@ -161,7 +161,7 @@ export class ChannelBlocks {
     return named === this.#lastConfig ? this.#latest : null;
   }
 
-  /** An older configuration does not do, because it may name orderers and administrators who have lost their rights. */
+  /** An older configuration is not enough, because it may name orderers and administrators who have lost their rights. */
   #predecessorOf({ number }: BlockView, next: ChannelBundle | null): Configuration | null {
     const before = this.#latest;
     return number > 0 && before !== null && (next === null || before.bundle.sequence + 1 === next.sequence)
@@ -187,7 +187,7 @@ export class ChannelBlocks {
       const { satisfiedBy } = await verifyBlockSignatures(block, configuration.bundle);
       const identities = [...new Set(satisfiedBy.map(({ identity }) => identity))];
       const signers = identities.flatMap((one) => signerOf(one, configuration.bundle, this.#trust) ?? []);
-      // A policy can be satisfied by nobody, and "all signers are trusted" would then be true.
+      // A policy may be satisfied without any signature, and "all signers are trusted" would then be vacuously true.
       if (signers.length === 0 || signers.length < identities.length) {
         throw new CommitError('block_signature', block.number, 'no member of an organisation signed it');
       }

@@ -64,7 +64,7 @@ export class Completeness {
       return;
     }
     if (!proof.isUnbroken(first, last)) {
-      // The blocks between those of an organisation belong to others, so exporters leave them out.
+      // The blocks between an organisation's blocks belong to other organisations, so exporters leave them out.
       report.add(
         isPeriod ? 'missing' : 'stated',
         'not_complete',

@@ -115,8 +115,8 @@ export async function verifyChannel(
 }
 
 /**
- * A client can name no channel or one that does not exist, and a new channel has only block 0. That excuses a channel only beside one with blocks,
- * where the exporter could as well have left it out.
+ * A client can name no channel or one that does not exist, and a new channel has only block 0. That excuses a channel only if another
+ * channel in the file has blocks, because the exporter could then have omitted it anyway.
  */
 function mayHaveNoBlocks(channel: string, listed: readonly ExportedTransaction[], { parts }: Manifest): boolean {
   return (

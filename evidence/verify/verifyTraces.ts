@@ -16,7 +16,7 @@ const Text = z.string().nullable();
 const List = z.custom<unknown[]>(Array.isArray);
 const Ids = z.custom<string[]>((value) => Array.isArray(value) && value.every((one) => typeof one === 'string'));
 
-/** The fields of a trace that are compared with something. All others are FTL's word. */
+/** The fields of a trace that are compared with something. All other fields are only stated by FTL. */
 const TraceLine = z.object({
   channel: z.string(),
   txId: z.string(),

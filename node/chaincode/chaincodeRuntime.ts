@@ -69,7 +69,7 @@ interface Launch {
  * to a service again.
  */
 export class ChaincodeRuntime implements ChaincodeSupport {
-  /** Builds when a package is installed. */
+  /** Builds a package when it is installed. */
   readonly builder: PackageBuilder;
   readonly #options: ResolvedOptions;
   readonly #modules: ChaincodeRuntimeModules;
@@ -83,11 +83,11 @@ export class ChaincodeRuntime implements ChaincodeSupport {
   readonly #delays = new Map<string, RestartDelay>();
   /** Why the last launch of a package failed. */
   readonly #failures = new Map<string, string>();
-  /** Started chaincode, until it has ended. */
+  /** The launches that have started and not ended yet. */
   readonly #begun = new Set<ChaincodeLaunch>();
   /** Streams of the programs and containers that the peer has started. */
   readonly #launched = new WeakSet<ShimStream>();
-  /** Of the last launch of a package. Resolves after its stream has ended, with its exit if it has ended by itself. */
+  /** The exit of each package's last launch. Resolves after its stream has ended, with the exit status if the chaincode ended by itself. */
   readonly #exits = new Map<string, Promise<ChaincodeExit | null>>();
   readonly #stopped = new AbortController();
   #isStopping = false;
@@ -179,7 +179,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
   async availability(packageId: string): Promise<{ readonly error: string | null } | null> {
     const isReady = (): boolean => this.#streams.get(packageId)?.isReady === true;
     const { signal } = this.#stopped;
-    // Not a launch, which transactions would join and which would delay the next one.
+    // This check does not count as a launch, because transactions would wait for it and it would delay the next launch.
     const service = isReady() || this.#options.devMode ? null : await this.#starter.reachService(packageId, signal);
     if (service?.error === null) {
       await this.#streamOf(packageId, signal).catch(() => {});
@@ -270,7 +270,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     }
     let begun: ChaincodeLaunch | null = null;
     try {
-      // A new launch would kill the last container before it has told its own status.
+      // A new launch would kill the previous container before it has reported its own exit status.
       await this.#exits.get(packageId);
       this.#exits.delete(packageId);
       const { delayMs } = this.#delayOf(packageId);
@@ -288,7 +288,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
       if (timeout.aborted) {
         this.#metrics.launchTimedOut(packageId);
         const text = `timeout expired while starting chaincode ${packageId} for transaction`;
-        // It has not registered, so its output shows nothing of any client.
+        // The chaincode has not registered, so its output cannot contain any client's data.
         const output = (await begun?.lastExit(0))?.output ?? '';
         throw new ChaincodeError('timeout', output === '' ? text : `${text}. Last output:\n${output}`, {
           cause: error,

@@ -18,7 +18,7 @@ function watched() {
   return { told, calls: new OverdueCalls(say) };
 }
 
-it('tells nothing of chaincode that answers in time', () => {
+it('reports nothing for chaincode that responds in time', () => {
   const { told, calls } = watched();
   const end = calls.begin(call('a'));
   vi.advanceTimersByTime(4999);
@@ -27,7 +27,7 @@ it('tells nothing of chaincode that answers in time', () => {
   expect(told).toEqual([]);
 });
 
-it('tells once of chaincode that keeps several waiting, and when the last of them is through', () => {
+it('reports once when several calls are overdue, and again when the last of them has ended', () => {
   const { told, calls } = watched();
   const ends = ['a', 'b'].map((txId) => calls.begin(call(txId)));
   const other = calls.begin(call('c', 'tokens'));
@@ -40,7 +40,7 @@ it('tells once of chaincode that keeps several waiting, and when the last of the
   expect(told.slice(2)).toEqual(['assets ended b 6000', 'tokens ended c 6000']);
 });
 
-it('tells again while others wait', () => {
+it('reports again while other calls are still waiting', () => {
   const { told, calls } = watched();
   calls.begin(call('a'));
   vi.advanceTimersByTime(30_000);

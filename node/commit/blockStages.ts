@@ -14,7 +14,7 @@ export type CommitStep =
   | 'policies'
   /** Versions and ranges that the transactions read. */
   | 'mvcc'
-  /** On an endorser, in place of the three before: the writes of the transactions that its committer found valid. */
+  /** On an endorser, replaces the three previous steps: extracts the writes of the transactions that its committer found valid. */
   | 'writes'
   | 'blockStore'
   | 'privateData'

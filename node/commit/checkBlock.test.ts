@@ -8,7 +8,7 @@ import { Code, invalid, VALID } from '#fabric/validation/validationResult.ts';
 const { CONFIG, ENDORSER_TRANSACTION } = common.HeaderType;
 const REFUSED = invalid(Code.BAD_PAYLOAD, 'refused before');
 
-/** Transactions that have met every rule but that of their IDs. */
+/** Creates a transaction that has passed every check except the one for duplicate IDs. */
 const checked = (type: number, txId: string, result = VALID): CheckedTransaction =>
   ({ type, txId, result, written: null, endorsers: null }) as unknown as CheckedTransaction;
 

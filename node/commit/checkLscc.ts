@@ -15,7 +15,7 @@ import type { ValidationPluginModules } from './runValidationPlugins.ts';
 const { GOLANG, NODE, JAVA, CAR } = peer.ChaincodeSpec.Type;
 const LANGUAGES: ReadonlySet<number> = new Set([GOLANG, NODE, JAVA, CAR]);
 
-/** A call of `lscc` with the definition that it writes, and with the one that the state has. */
+/** A call of `lscc`, with the definition that it writes and the definition that is currently in the state. */
 interface Change {
   readonly call: LsccCall;
   readonly next: ChaincodeData;

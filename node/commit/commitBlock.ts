@@ -35,7 +35,7 @@ export async function commitBlock(
     ledger.validateReads(validated.view, validated.codes, { mvcc }),
   );
   const own = nextCommitHash(validated.view.number, result, ledger.commitHash);
-  // With CouchDB, an endorser cannot compute the hash that its committer got from another cache.
+  // With CouchDB, the commit hash can depend on the state cache, so an endorser cannot reproduce its committer's hash.
   const isCommitters =
     !mvcc && own !== null && result.hashesStoredValues === true && ledger.state.writeRefusal !== undefined;
   const hash = isCommitters ? (validated.view.commitHash ?? own) : own;

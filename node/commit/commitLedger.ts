@@ -10,7 +10,7 @@ export interface CommitLedger {
   readonly channelId: string;
   /** What the next block must follow. */
   readonly tip: ChainTip;
-  /** Of the last block; null before block 1, and if the chain was started without commit hashes. */
+  /** Commit hash of the last block; null before block 1, and if the chain was started without commit hashes. */
   readonly commitHash: Uint8Array | null;
   readonly blocks: Pick<BlockReader, 'hasTxIds'>;
   readonly state: StateReader;

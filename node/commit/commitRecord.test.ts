@@ -24,7 +24,7 @@ const block: CommittedBlock = {
 const self = { id: 'Org1MSP/peer0', kind: 'peer' } as const;
 const hex = (value: number): string => `0${value}`.repeat(32);
 
-it('tells of a block all that the pipeline found out', () => {
+it('records everything that the pipeline determined about a block', () => {
   const sender = { id: 'OrdererMSP/orderer0', kind: 'orderer' } as const;
   expect(commitRecord(block, { at: '2026-11-21T01:24:48.000001Z', self, sender })).toEqual({
     '@timestamp': '2026-11-21T01:24:48.000001Z',
@@ -53,7 +53,7 @@ it('counts checks that run at the same time once', () => {
   expect(commitRecord({ ...block, durations }, { at: '', self }).ftl.duration_us).toBe(42);
 });
 
-it('leaves out what there is not', () => {
+it('omits fields that have no value', () => {
   const { ftl } = commitRecord({ ...block, dataHash: bytes(0, 0), commitHash: null }, { at: '', self });
   expect(ftl.block).toEqual({ number: 7, hash: hex(1), previous_hash: hex(2) });
   expect(Object.keys(ftl)).not.toContain('commit_hash');

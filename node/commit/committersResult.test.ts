@@ -8,7 +8,7 @@ const { blocks, channel: channelId } = recordedChain('v3.1.5');
 const views = blocks.map((bytes) => BlockView.fromBytes(bytes));
 const conflicting = views.find(({ transactionsFilter }) => transactionsFilter.includes(Code.MVCC_READ_CONFLICT))!;
 
-/** An endorser that has the blocks of a Go peer before this number. */
+/** Creates an endorser that has a Go peer's blocks below this number. */
 async function endorserBefore(number: number) {
   const test = await testLedger({ channelId });
   for (const view of views.slice(0, number)) {

@@ -22,7 +22,7 @@ const definition: ChaincodeDefinition = {
   collections: CollectionConfigPackage.EMPTY,
 };
 
-/** A channel of these organisations, in that order, which has policies at these paths alone. */
+/** A channel with these organisations, in this order, and with policies only at these paths. */
 function bundleOf(mspIds: readonly string[], paths: readonly string[]): ChannelBundle {
   return {
     application: { organizations: mspIds.map((mspId) => ({ mspId, name: `name of ${mspId}` })) },
@@ -49,24 +49,24 @@ describe('whose endorsement a chaincode wants', () => {
     ['nothing is defined', null, 'not defined'],
     ['no plugin is named', { ...definition, validationPlugin: '' }, 'does not specify a validation plugin'],
     ['there is no policy', { ...definition, validationParameter: new Uint8Array(0) }, 'has no endorsement policy'],
-  ])('cannot be told where %s', async (_what, found, reason) => {
+  ])('cannot be determined where %s', async (_what, found, reason) => {
     expect(await endorsementRules('cc', definitionsOf(found), bundleOf([], []))).toContain(reason);
   });
 
   // Fabric, core/chaincode/lifecycle/deployedcc_infoprovider.go and txvalidator/v20/plugindispatcher.
-  it('is said by a bare signature policy in a legacy definition, whose collections follow it', async () => {
+  it('comes from a bare signature policy in a legacy definition, which also applies to its collections', async () => {
     const rules = await rulesOf({ legacy: true, validationParameter: bare });
     expect(printed(rules.policy)).toBe("OR('Org1MSP.peer')");
     expect(rules.collectionPolicy('any')).toBeNull();
     const broken = Uint8Array.of(255);
     expect((await rulesOf({ legacy: true, validationParameter: broken })).policy).toBe(broken);
-    // Others may read what is too deep here.
+    // Other peers may be able to decode a policy that is nested too deeply for this peer.
     await expect(rulesOf({ legacy: true, validationParameter: nested(1_100) })).rejects.toMatchObject({
       code: 'too_deep',
     });
   });
 
-  it('is for its plugin to say, which gets the parameter as it is', async () => {
+  it('is decided by its plugin, which receives the parameter unchanged', async () => {
     const mine: ValidationPlugin = { validate: () => null };
     const rules = await rulesOf({ legacy: true, validationPlugin: 'mine', validationParameter: bare }, undefined, {
       mine,
@@ -83,7 +83,7 @@ describe('whose endorsement a chaincode wants', () => {
 const delimited = (content: Uint8Array): Uint8Array =>
   Buffer.concat([Uint8Array.of(0x12, (content.length & 0x7f) | 0x80, content.length >> 7), content]);
 
-/** A `common.SignaturePolicyEnvelope` whose rule holds so many rules in each other. */
+/** A `common.SignaturePolicyEnvelope` whose rules are nested this many levels deep. */
 function nested(levels: number): Uint8Array {
   let rule: Uint8Array = Uint8Array.of(8, 0);
   for (let level = 0; level < levels; level++) {
@@ -103,7 +103,7 @@ describe('of the channel itself', () => {
   const lifecycle = '/Channel/Application/LifecycleEndorsement';
   const ofOrg1 = '/Channel/Application/name of Org1MSP/Endorsement';
 
-  it('definitions want its policy, or else a member of most organisations', async () => {
+  it('definitions require the lifecycle policy, or else members of a majority of organisations', async () => {
     const reference = peer.ApplicationPolicy.deserializeBinary(await lifecyclePolicy(three, [lifecycle]));
     expect(reference.getChannelConfigPolicyReference()).toBe(lifecycle);
     expect(printed(await lifecyclePolicy(three, []))).toBe(
@@ -112,7 +112,7 @@ describe('of the channel itself', () => {
     expect(printed(await lifecyclePolicy(three.slice(0, 2), []))).toBe("AND('Org1MSP.member','Org2MSP.member')");
   });
 
-  it("an organisation's own collection wants its policy, or else a member of it", async () => {
+  it("an implicit collection requires its organisation's policy, or else a member of that organisation", async () => {
     const owned = async (paths: readonly string[], mspId: string) =>
       (await rulesOf({}, bundleOf(three, paths))).collectionPolicy(`_implicit_org_${mspId}`);
     expect(await owned([ofOrg1], 'Org1MSP')).toEqual(policyReference(ofOrg1));
@@ -125,7 +125,7 @@ describe('of the channel itself', () => {
   });
 });
 
-it('an error names its block where there is one', () => {
+it('an error names its block if the block is known', () => {
   const errors = [7, null].map((block) => new CommitError('fork', block, 'a reason'));
   expect(errors.map(({ block, message }) => [block, message])).toEqual([
     [7, 'block 7: a reason'],

@@ -174,12 +174,12 @@ function lifecyclePolicy(bundle: ChannelBundle): Uint8Array {
   if (bundle.policies.policy(LIFECYCLE_POLICY) !== null) {
     return policyReference(LIFECYCLE_POLICY);
   }
-  // A channel from before 2.0 requires a majority of the organisations, each by any member.
+  // A channel from before 2.0 requires a majority of the organisations, each represented by any member.
   const mspIds = (bundle.application?.organizations ?? []).map(({ mspId }) => mspId);
   return membersPolicy(mspIds, Math.floor(mspIds.length / 2) + 1);
 }
 
-/** `n` of these organisations, each by any member. */
+/** A policy that requires signatures from members of `n` of these organisations. */
 function membersPolicy(mspIds: readonly string[], n: number): Uint8Array {
   const envelope = new common.SignaturePolicyEnvelope();
   const outOf = new common.SignaturePolicy.NOutOf();

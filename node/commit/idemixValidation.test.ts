@@ -60,7 +60,7 @@ const envelopeOf = async (signer: Signer) =>
   EnvelopeView.fromBytes((await endorsedWrite('assets', signer, [])).envelope);
 
 describe('a flood of forged Idemix requests', () => {
-  it('gets further anonymous requests refused for a retry, but no certificate and no transaction of a block', async () => {
+  it('refuses further anonymous requests as retryable, but never certificates or the transactions of a block', async () => {
     const [anonymous, certified] = [await envelopeOf(borrowedSigner()), await envelopeOf(channel.org1User)];
     const forger = bundle.mspManager.deserializeIdentity(borrowedSigner().identity);
     const creators = new CreatorCheck(bundle, { checkExpiration: false });

@@ -37,7 +37,7 @@ const everything = viewOf({
 
 // Fabric, core/common/validation/statebased/v20.go.
 describe('keys whose policies are asked', () => {
-  it('are all that get a value or metadata: public ones, then private values, then private metadata', () => {
+  it('include all keys that get a value or metadata, in the order public keys, private values, private metadata', () => {
     expect([...writtenKeys(everything)].map(nameOf)).toEqual([
       ': ns/a',
       ': ns/b',
@@ -52,7 +52,7 @@ describe('keys whose policies are asked', () => {
     ]);
   });
 
-  it('are the first of each kind where no key has a policy of its own', () => {
+  it('are only the first key of each kind if no key has its own policy', () => {
     expect([...someWrittenKeys(everything)].map(nameOf)).toEqual([
       ': ns/a',
       'one: ns$$hone/a',
@@ -64,7 +64,7 @@ describe('keys whose policies are asked', () => {
     expect([...someWrittenKeys(viewOf({}))]).toEqual([]);
   });
 
-  it('get a new policy with their metadata alone', () => {
+  it('get a new policy only if their metadata is written', () => {
     expect([...keysWithNewMetadata(everything)].map(nameOf)).toEqual([
       ': ns/c',
       ': ns/d',
@@ -96,7 +96,7 @@ function stateOf(metadata: Readonly<Record<string, Uint8Array | null>>, asked: S
 describe('policies of keys', () => {
   const written = viewOf({ writes: PLAIN.map((key) => ({ key, value: '1' })) });
 
-  it('are those that the state holds; metadata of other names and empty ones are none', async () => {
+  it('are read from the state, ignoring empty values and metadata with other names', async () => {
     const policies = await KeyLevelPolicies.load(
       stateOf({ a: entry(policy), b: null, c: entry(policy, 'OTHER'), d: entry(new Uint8Array(0)) }),
       [written],
@@ -109,7 +109,7 @@ describe('policies of keys', () => {
     expect(policies.policyOf(publicKey('a', 'other'))).toBeNull();
   });
 
-  it('that cannot be read stop whoever asks for them, and nobody else', async () => {
+  it('that cannot be read fail only the lookups of their own keys', async () => {
     const policies = await KeyLevelPolicies.load(stateOf({ a: entry(Uint8Array.of(255)), b: Uint8Array.of(255) }), [
       written,
     ]);
@@ -119,7 +119,7 @@ describe('policies of keys', () => {
     expect(policies.policyOf(publicKey('c'))).toBeNull();
   });
 
-  it('are looked up once a key, and not where no key ever had one', async () => {
+  it('are looked up once per key, and not where no key ever had a policy', async () => {
     const asked: StateKey[] = [];
     const elsewhere = ReadWriteSetView.fromBytes(
       readWriteSet([{ namespace: 'other', writes: [{ key: 'a', value: '1' }] }]),
@@ -130,7 +130,7 @@ describe('policies of keys', () => {
     expect(asked.map(({ key }) => key)).toEqual(PLAIN);
   });
 
-  it('are closed once a transaction of the block has set them', async () => {
+  it('block further writes to a key once a transaction of the block has set them', async () => {
     const policies = await KeyLevelPolicies.load(stateOf({}), []);
     policies.noteUpdates(viewOf({ writes: [{ key: 'a', value: '1' }] }));
     expect([policies.isEmpty, policies.wasUpdated(publicKey('a'))]).toEqual([true, false]);

@@ -77,7 +77,7 @@ function configProblem(config: CollectionConfig): string | null {
   return firstOtherThanOr(memberOrgsPolicy.getRule()) === null ? null : 'has a member policy that is not an OR';
 }
 
-/** An upgrade keeps each collection, and how long its data lives. */
+/** An upgrade must keep every collection and its `blockToLive`. */
 function changeProblem(proposed: CollectionConfigPackage, current: CollectionConfigPackage): string | null {
   for (const old of current.list) {
     if (old === null) {

@@ -9,7 +9,7 @@ export type Upgrades = ReadonlyMap<number, string>;
 
 /**
  * The upgrades that satisfied their policies. One that turns out to be a duplicate or to have a read conflict still counts. As in all
- * releases of Fabric, only upgrades of Go chaincode do.
+ * releases of Fabric, only upgrades of Go chaincode count.
  */
 export function upgradesIn(
   transactions: readonly CheckedTransaction[],

@@ -27,7 +27,7 @@ export interface ValidationContext {
   readonly evaluatePolicy: (policy: Uint8Array) => string | null;
   /**
    * Verifies a signature on the peer's threads, by Fabric's rules: ECDSA in DER over SHA-256 with a low S, or Ed25519. Never rejects. The
-   * threads keep a key by its object, so reuse the object.
+   * threads cache keys by identity, so reuse the key object.
    */
   readonly verifySignature: (key: KeyObject, message: Uint8Array, signature: Uint8Array) => Promise<boolean>;
 }

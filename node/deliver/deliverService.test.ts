@@ -22,7 +22,7 @@ const orderers = makeOrganization('OrdererMSP', 'orderer');
 const stranger = makeOrganization('StrangerMSP', 'peer');
 const CHANNEL = 'mychannel';
 
-/** Blocks with data that no reader looks into. */
+/** Creates blocks with dummy data that no reader decodes. */
 function madeBlocks(count: number): { readonly blocks: Uint8Array[]; readonly maker: BlockMaker } {
   const maker = new BlockMaker(orderers.node);
   const blocks = [maker.next([genesisEnvelope(CHANNEL, channelConfig([org1], orderers))])];
@@ -92,7 +92,7 @@ describe('a seek', () => {
     expect(chain.waiting).toBe(0);
   });
 
-  it('of a chain that was begun from a snapshot', async () => {
+  it('of a chain that was created from a snapshot', async () => {
     const { blocks } = madeBlocks(8);
     const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(blocks[0] as Uint8Array));
     const chain = new MemoryChain(CHANNEL, blocks.slice(5), { firstBlock: 5, bundle });
@@ -103,7 +103,7 @@ describe('a seek', () => {
     expect(await ask({ from: 5, to: 'newest' })).toEqual([5, 6, 7, SUCCESS]);
   });
 
-  it('gets header and signatures alone where it wants them, which is not recorded as a delivery, and a configuration whole', async () => {
+  it('gets only headers and signatures on request, which is not recorded as a delivery, but complete configuration blocks', async () => {
     const { service, sent } = rig(2);
     const blocks: BlockView[] = [];
     const request = await seek({ from: 0, to: 1, headersOnly: true }, org1.node);
@@ -119,10 +119,10 @@ describe('a seek', () => {
     expect(blocks[1]?.signers[0]?.mspId).toBe('OrdererMSP');
   });
 
-  it('is counted and traced with who asked', async () => {
+  it('is counted, and traced with the identity of the client', async () => {
     const { service, sent, registry } = rig(3);
     await answered(service, anybody, [await seek({ from: 0, to: 2 })], callContext({ address: '10.0.0.7:1234' }));
-    // An application that listens is no station on a transaction's way.
+    // Deliveries to listening applications are not steps of a transaction's trace.
     expect(sent).toEqual([]);
     const peer = await seek({ from: 0, to: 2 }, org1.node);
     await answered(service, anybody, [peer], callContext({ address: '10.0.0.7:1234' }));
@@ -138,7 +138,7 @@ describe('a seek', () => {
 });
 
 describe('a bad request', () => {
-  it('that is no envelope ends the call, as gRPC does in Go', async () => {
+  it('that is not an envelope ends the call, as gRPC does in Go', async () => {
     const { service } = rig();
     const answers = answered(service, anybody, [Uint8Array.of(0x0a, 0x7f)]);
     await expect(answers).rejects.toMatchObject({ status: 'INTERNAL' });
@@ -176,7 +176,7 @@ describe('a bad request', () => {
     expect(await ask(61_000)).toEqual(['status 400']);
   });
 
-  it('that was made for another TLS connection', async () => {
+  it('that is bound to another TLS connection', async () => {
     const { service } = rig(1, { mutualTls: true });
     const certificate = { der: Buffer.from('certificate'), hash: Buffer.alloc(32, 7) };
     const ask = async (tlsCertHash: Uint8Array | undefined, context = callContext({ certificate })) =>
@@ -208,14 +208,14 @@ describe('access', () => {
     expect(refused[0]).toContain('ANY Readers is not satisfied');
   });
 
-  it('is not given to a forged signature', async () => {
+  it('is denied for a forged signature', async () => {
     const { service } = rig(1);
     const whole = common.Envelope.deserializeBinary(await seek({ from: 0, to: 0 }));
     whole.setSignature(org1.client.signSync(Buffer.from('something else')));
     expect(await orderer(service, whole.serializeBinary())).toEqual(['status 403']);
   });
 
-  it('is asked for once, and again when the configuration changes', async () => {
+  it('is checked once, and again when the configuration changes', async () => {
     const { service, chain, more } = rig(3);
     let asked = 0;
     let answer: string | null = null;
@@ -236,7 +236,7 @@ describe('access', () => {
     expect(await all).toEqual([0, 1, 2, 3, 'status 403']);
   });
 
-  it("ends with the client's certificate", async () => {
+  it("ends when the client's certificate expires", async () => {
     const { service, chain, more, clock } = rig(1);
     const notAfter = new Date(Math.ceil(clock.now / 1000) * 1000 + 3_600_000);
     const holder = issue(authority('somebody'), { name: 'short-lived', notAfter });
@@ -261,7 +261,7 @@ describe('access', () => {
 });
 
 describe('a chain that has failed', () => {
-  it('is of no service, unless the best will do', async () => {
+  it('is unavailable unless the client requests best effort', async () => {
     const { service, chain } = rig(2);
     chain.failure = 'no leader';
     expect(await answered(service, anybody, [await seek({ from: 0, to: 1 })])).toEqual(['status 503']);
@@ -272,7 +272,7 @@ describe('a chain that has failed', () => {
     ]);
   });
 
-  it('lets go of those who wait', async () => {
+  it('ends the calls of waiting clients', async () => {
     const { service, chain } = rig(1, { failurePollMs: 5 });
     const all = answered(service, anybody, [await seek({ from: 0 })]);
     await until(() => chain.waiting === 1);
@@ -283,7 +283,7 @@ describe('a chain that has failed', () => {
 });
 
 describe('readers', () => {
-  it('who are slow have one block read for them, and hold up nobody', async () => {
+  it('who are slow get only one block read ahead, and do not delay other readers', async () => {
     const { service, chain } = rig(5);
     const slow = service.handle(anybody, requestsOf(await seek({ from: 0, to: 4 })), callContext());
     await slow.next();
@@ -293,7 +293,7 @@ describe('readers', () => {
     expect(await outcome(slow)).toEqual([1, 2, 3, 4, SUCCESS]);
   });
 
-  it('share what is encoded', async () => {
+  it('share encoded blocks', async () => {
     const { service } = rig(1);
     const bytes = async () => {
       const answers = service.handle(anybody, requestsOf(await seek({ from: 0, to: 0 })), callContext());
@@ -315,14 +315,14 @@ describe('readers', () => {
       await until(() => chain.waiting === 1);
     }
     call.abort(CANCELLED);
-    // What was on its way is still taken.
+    // Blocks that were already in flight are still received.
     const ends = [await next.then(() => null, thrown), await answers.next().then(() => null, thrown)];
     expect(ends.filter((end) => end !== null)).toMatchObject([{ status: 'UNKNOWN', cause: CANCELLED }]);
     expect(chain.waiting).toBe(0);
   });
 });
 
-it('a filtered block passes over what is no envelope, and is not made of what is a broken one', () => {
+it('a filtered block skips data that is not an envelope, and fails for a malformed envelope', () => {
   const parts = { number: 7, previousHash: Buffer.alloc(32), dataHash: Buffer.alloc(32), metadata: [] };
   const garbage = BlockView.fromParts({ ...parts, data: [Uint8Array.of(0x0a, 0x7f)] });
   const answer = readResponse(filteredResponse(garbage));
@@ -336,7 +336,7 @@ it('a filtered block passes over what is no envelope, and is not made of what is
   expect(() => filteredResponse(broken)).toThrow(/common.Payload/);
 });
 
-it('names of statuses are those of the protocol', () => {
+it('status names match the protocol', () => {
   expect([200, 404, 999].map(statusName)).toEqual(['SUCCESS', 'NOT_FOUND', '999']);
 });
 

@@ -39,7 +39,7 @@ export class SessionAccess {
     if (bundle === this.#asked) {
       return null;
     }
-    // Load can refuse a new session, but does not end one.
+    // High load can cause a new session to be refused, but does not end an existing session.
     const reason = await this.#authorize(this.#chain, {
       ...this.#signed,
       origin: this.#asked === null ? 'request' : 'internal',

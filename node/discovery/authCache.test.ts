@@ -7,7 +7,7 @@ const signed = (text: string) => ({
   signature: Buffer.from('signature'),
 });
 
-/** A cache, and the requests that it had to check. Those with an x are denied. */
+/** Creates a cache, and records the requests that it had to check. Requests that contain an x are denied. */
 function rig(options: Partial<AuthCacheOptions> = {}) {
   const cache = new AuthCache({ enabled: true, maxSize: 4, purgeRetentionRatio: 0.75, ...options });
   const checked: string[] = [];

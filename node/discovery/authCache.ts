@@ -5,7 +5,7 @@ export interface AuthCacheOptions {
   readonly enabled: boolean;
   /** Entries for each channel. */
   readonly maxSize: number;
-  /** The part that remains when the cache is full, from 0 to 1. */
+  /** The fraction of entries that is kept when a full cache is purged, from 0 to 1. */
   readonly purgeRetentionRatio: number;
 }
 
@@ -75,7 +75,7 @@ export class AuthCache {
 function digestOf({ data, identity, signature }: SignedData): string {
   const hash = createHash('sha256');
   for (const part of [data, identity, signature]) {
-    // The lengths keep parts apart.
+    // Length prefixes keep the boundaries between the parts unambiguous.
     hash.update(`${part.length}:`).update(part);
   }
   return hash.digest('base64');

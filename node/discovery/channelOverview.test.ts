@@ -10,7 +10,7 @@ import { channelOverview } from './channelOverview.ts';
 const hex = (configs: Iterable<Uint8Array>) =>
   Array.from(configs, (one) => Buffer.from(one).toString('hex')).toSorted();
 
-it.each(VERSIONS)('tells the MSPs and orderers of the recorded network %s', (version) => {
+it.each(VERSIONS)('returns the MSPs and orderers of the recorded network %s', (version) => {
   const [genesis] = vendoredBlocks(version).blocks;
   const overview = channelOverview(ChannelBundle.fromBlock(BlockView.fromBytes(genesis?.bytes as Uint8Array)));
   const configured = mspConfigs(vendoredChannel(version).root).map((config) => config.getConfig_asU8());
@@ -25,7 +25,7 @@ it.each(VERSIONS)('tells the MSPs and orderers of the recorded network %s', (ver
 const endpoints = (edit: ConstructorParameters<typeof OwnChannel>[0]) =>
   Object.fromEntries(channelOverview(new OwnChannel(edit).bundle)?.orderers ?? []);
 
-it('gives organisations without endpoints those of the channel, and skips what is no endpoint', () => {
+it('uses the channel endpoints for organisations that have none, and skips invalid endpoints', () => {
   const own = endpoints(({ channel_group: root }) => {
     root.groups.Orderer.groups.OrdererOrg.values.Endpoints.value.addresses = ['[::1]:7050', 'orderer', 'b:7051'];
   });

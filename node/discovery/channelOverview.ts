@@ -43,7 +43,7 @@ export function channelOverview({
   };
 }
 
-/** Null for what is not `host:port` or `[IPv6]:port`. */
+/** Returns null unless the text is `host:port` or `[IPv6]:port`. */
 function endpointOf(text: string): OrdererEndpoint | null {
   const [, bracketed, host, port] = /^(?:\[([^\]]*)\]|([^:[\]]*)):(\d{1,5})$/.exec(text) ?? [];
   return port === undefined ? null : { host: bracketed ?? host ?? '', port: Number(port) };

@@ -20,7 +20,7 @@ export interface ChannelOverview {
   readonly orderers: ReadonlyMap<string, readonly OrdererEndpoint[]>;
 }
 
-/** What clients get of a peer. */
+/** The information about a peer that clients receive. */
 export interface AnsweredPeer extends Pick<ChannelPeer, 'identity' | 'aliveMessage'> {
   /** Null outside any channel. */
   readonly stateInfo: Uint8Array | null;

@@ -158,7 +158,7 @@ describe('the discovery service', () => {
     expect(errors(discovery.Response.deserializeBinary(answer).getResultsList())).toEqual(['access denied']);
   });
 
-  it('answers every query by itself', async () => {
+  it('answers each query independently', async () => {
     const results = await ask(rig(), org1.client, query(CHANNEL), configQuery(CHANNEL), configQuery('other'));
     expect(errors(results)).toEqual(['unknown or missing request type', null, 'access denied']);
     expect(results[1]?.getConfigResult()?.getMspsMap().getLength()).toBe(3);
@@ -171,7 +171,7 @@ describe('the discovery service', () => {
     ]);
   });
 
-  it('tells the endorsers of an invocation', async () => {
+  it('returns the endorsers of an invocation', async () => {
     const [result] = await ask(rig(), org1.client, endorsersQuery(['_lifecycle']));
     const [descriptor] = result?.getCcQueryRes()?.getContentList() ?? [];
     expect(descriptor?.getChaincode()).toBe('_lifecycle');
@@ -190,7 +190,7 @@ describe('the discovery service', () => {
     ).toEqual([org2.node.identity]);
   });
 
-  it('says in Go’s words which invocation has no endorsers', async () => {
+  it('reports with Go’s message which invocation has no endorsers', async () => {
     const given = rig();
     const queries = [endorsersQuery(), endorsersQuery([]), endorsersQuery(['']), endorsersQuery(['none', 'other'])];
     expect(errors(await ask(given, org1.client, ...queries))).toEqual([
@@ -212,7 +212,7 @@ const refusal = async (bytes: Uint8Array, options = {}, certificate: CallContext
     );
 
 describe('a request', () => {
-  it('is refused where it is damaged or names nobody', async () => {
+  it('is refused if it is malformed or has no client identity', async () => {
     expect(await refusal(Buffer.from([1, 2, 3]))).toMatch(/^failed parsing request: /);
     const empty = new discovery.SignedRequest();
     expect(await refusal(empty.serializeBinary())).toBe('access denied, no authentication info in request');
@@ -222,7 +222,7 @@ describe('a request', () => {
     expect(await refusal(empty.serializeBinary())).toBe("access denied, client identity wasn't supplied");
   });
 
-  it('belongs to the TLS certificate of its connection where clients need one', async () => {
+  it('must name the TLS certificate of its connection if client certificates are required', async () => {
     const certificate = { der: org1.client.certificate.raw, hash: Buffer.from('hash') };
     const bytes = await request(org1.client, [configQuery(CHANNEL)], certificate.hash);
     const mutualTls = true;

@@ -41,7 +41,7 @@ export async function endorsementLayouts(
   const ofCalls = await satisfying(
     distinct(policies.map((policy) => applicationPolicyRule(policy, bundle.policies, numberOf))),
   );
-  // As in Fabric, those of keys are merged first, because the order decides which combinations are left out.
+  // As in Fabric, key-level policies are merged first, because the order decides which combinations are left out.
   const ofKeys = await satisfying(distinct(keyPolicies.map((policy) => signaturePolicyRule(policy, numberOf))));
   const sets = ofKeys === null ? ofCalls : merge(ofCalls, ofKeys);
   const layouts = (sets ?? [])
@@ -74,7 +74,7 @@ function countsOf(set: PrincipalSet): ReadonlyMap<number, number> {
   return counts;
 }
 
-/** In Go's form. */
+/** The name of a principal's group, in Go's format. */
 function groupOf(principal: number): string {
   return `G${principal}`;
 }

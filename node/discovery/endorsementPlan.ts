@@ -1,7 +1,7 @@
 import type { peer } from '@hyperledger/fabric-protos';
 import type { ChannelPeer } from '#node/gossip/gossipPeer.ts';
 
-/** Peers that can stand for each other, such as those of one organisation. */
+/** Interchangeable peers, such as the peers of one organisation. */
 export type EndorserGroup = string;
 
 /** Which combinations of peers satisfy the policies of an invocation, the cheapest first. */

@@ -19,7 +19,7 @@ function merged(one: readonly PrincipalSet[], other: readonly PrincipalSet[]): r
 }
 
 describe('merging the combinations of two policies', () => {
-  it('uses a signature of a peer for that of a member, but only once', () => {
+  it('counts the signature of a peer as that of a member, but only once', () => {
     const sets = merged(
       [
         [member1, member2, member2],

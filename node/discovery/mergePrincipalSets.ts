@@ -1,14 +1,14 @@
 import { MAX_SETS, type PrincipalSet } from './principalSets.ts';
 
-/** Limit for the pairs of which one contains the other. More would block the node for too long. */
+/** Maximum number of pairs of sets in which one set contains the other. More would block the node for too long. */
 const MAX_PAIRS = 10_000;
 
-/** The other principals that every identity satisfies that satisfies this one, such as any member for a peer. */
+/** Returns the principals that a principal implies. For example, an identity that satisfies `peer` also satisfies `member`. */
 export type Implied = (principal: number) => readonly number[];
 
 /**
  * Combinations that satisfy two policies at once (Fabric, common/policies/inquire/merge.go). Where a combination of one policy already
- * contains one of the other, both leave out the combinations with third ones, which would need more signatures.
+ * contains a combination of the other, neither is paired with a third combination, because that would need more signatures.
  */
 export function mergePrincipalSets(
   one: readonly PrincipalSet[],
@@ -65,7 +65,7 @@ export function smallest(sets: readonly PrincipalSet[]): readonly PrincipalSet[]
   return kept;
 }
 
-/** The outer set, and those principals of the inner one for which it has no signature left. */
+/** Returns the outer set plus the principals of the inner set that its signatures do not cover. */
 function covering(inner: PrincipalSet, outer: PrincipalSet, implied: Implied): PrincipalSet {
   const missing: number[] = [];
   const unused: number[] = [];
@@ -89,7 +89,7 @@ function covering(inner: PrincipalSet, outer: PrincipalSet, implied: Implied): P
   return missing.length === 0 ? outer : [...outer, ...missing].toSorted((one, another) => one - another);
 }
 
-/** Of two sets in ascending order. */
+/** Both sets must be in ascending order. */
 function isSubset(inner: PrincipalSet, outer: PrincipalSet): boolean {
   let at = 0;
   for (const principal of inner) {

@@ -7,7 +7,7 @@ import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { DiscoveryError } from './discoveryError.ts';
 
-/** Limits for one policy. Clients can send some, and their combinations take time. */
+/** Limits for one policy, because clients can send policies and computing their combinations takes time. */
 const MAX_RULES = 1000;
 const MAX_DEPTH = 100;
 

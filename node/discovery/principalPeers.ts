@@ -55,7 +55,7 @@ export class PrincipalPeers {
     return this.#principals[principal]?.peers ?? [];
   }
 
-  /** The other principals that every identity satisfies that satisfies this one: those for any member of its MSP. */
+  /** The principals that this principal implies: the `member` principals of its MSP. */
   implied(principal: number): readonly number[] {
     const mspId = this.#principals[principal]?.mspId ?? '';
     return (this.#members.get(mspId) ?? []).filter((one) => one !== principal);

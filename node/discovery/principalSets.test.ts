@@ -28,7 +28,7 @@ it('lists all majorities of 12 organisations', () => {
   expect(principalSets(majority(12), one)).toHaveLength(792);
 });
 
-it('lists some of the majorities of many organisations, other ones with each call', () => {
+it('lists a sample of the majorities of many organisations, and a different sample on each call', () => {
   const calls = [principalSets(majority(300), one), principalSets(majority(300), one)] as const;
   for (const sets of calls) {
     expect(sets.length).toBeGreaterThan(100);

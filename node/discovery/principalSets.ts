@@ -52,7 +52,7 @@ function narrowed(rule: PolicyRule, ranks: Map<number, number>): PolicyRule {
   return { n, rules: kept.map((one) => narrowed(one, ranks)) };
 }
 
-/** Of how many members one can choose `n` in at most {@link MAX_SETS} ways. */
+/** The largest number of members from which `n` can be chosen in at most {@link MAX_SETS} ways. */
 function largestSize(n: number, available: number): number {
   let size = n;
   // C(size + 1, n) = C(size, n) · (size + 1) / (size + 1 - n)
@@ -96,7 +96,7 @@ function extend(combination: number[], rule: PolicyRule, visit: () => boolean): 
   return goesOn;
 }
 
-/** With `n` of the rules from an index on. */
+/** Extends a combination in every way that satisfies `n` of the rules from an index on. */
 function extendByAny(
   combination: number[],
   { n, rules }: Exclude<PolicyRule, number>,

@@ -35,7 +35,7 @@ export type EndorsementPluginFactory = (context: EndorsementContext) => Endorsem
 /** Fabric's `escc`: the peer signs the payload and its own identity. */
 export const defaultEndorsement: EndorsementPluginFactory = ({ signer }) => ({
   async endorse(payload) {
-    // Signs on this thread, because a signature takes 25 µs, and another thread would add half as much again.
+    // Signs on this thread, because a signature takes 25 µs, and handing it to another thread would add 50%.
     const signed = Buffer.concat([payload, signer.identity]);
     const signature = await signer.signInline(signed);
     rememberSignature(signer, signed, signature);

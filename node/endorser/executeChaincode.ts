@@ -15,7 +15,7 @@ import { EndorserError } from './endorserError.ts';
 import { namedFunction } from './namedFunction.ts';
 import { SYSTEM_VERSION, type SystemChaincodes } from './systemChaincodes.ts';
 
-/** Key in a chaincode's namespace that holds the initialised version. The keys of chaincode never start like this. */
+/** Key in a chaincode's namespace that holds the initialised version. A chaincode's own keys never have this prefix. */
 export const INITIALIZED_KEY = '\u0000\u{10ffff}initialized';
 
 /** A requested run of a chaincode, by a proposal or by another chaincode. */

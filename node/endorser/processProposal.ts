@@ -175,7 +175,7 @@ export class Endorser {
     if (channel === null) {
       return this.#endorse(await checkProposal(unpacked, localMsp), null, trace);
     }
-    // First, because the blocks that it waits for may change the configuration. Only a creator with access learns the reason.
+    // Wait for readiness first, because the awaited blocks may change the configuration. Only a creator with access learns the reason.
     const unready =
       readiness === undefined || channel.failure !== null ? null : await readiness(channel, unpacked.chaincode);
     // Use one configuration for all checks, even if a block changes it in the meantime.

@@ -15,7 +15,7 @@ export interface Answer {
   readonly endorsed: boolean;
   /** Whether the endorsed transaction writes nothing. */
   readonly readOnly?: boolean;
-  /** Of a chaincode that exited. For the record, not for the client. */
+  /** The last output of a chaincode that exited. It goes into the trace record, not to the client. */
   readonly lastOutput?: string;
 }
 

@@ -8,7 +8,7 @@ const SERVER_ERROR = 500;
 const ERROR_THRESHOLD = 400;
 const SUCCESS = 200;
 
-/** What a peer made of a proposal. */
+/** A peer's response to a proposal, or its failure. */
 export type EndorserAnswer =
   | { readonly isSuccess: true; readonly response: peer.ProposalResponse }
   | {

@@ -42,7 +42,7 @@ export class GatewayEndorsers {
     this.#modules = modules;
   }
 
-  /** Those that run a chaincode, by organisation, the best first. */
+  /** The peers that run a chaincode, grouped by organisation, the best first. */
   ofChaincode(channel: PeerChannel, chaincode: string): ReadonlyMap<string, readonly GatewayEndorser[]> {
     const { peers, isSystem } = this.#modules;
     const members = peers
@@ -51,7 +51,7 @@ export class GatewayEndorsers {
     return Map.groupBy(this.ranked(channel, members), ({ mspId }) => mspId);
   }
 
-  /** Those that can be called, the best first. */
+  /** The peers that can be called, the best first. */
   ranked(channel: PeerChannel, members: readonly ChannelPeer[]): readonly GatewayEndorser[] {
     const own = this.#modules.peers.peers()[0]?.pkiId;
     return members
@@ -65,7 +65,7 @@ export class GatewayEndorsers {
     return {
       ...describe(self),
       isLocal: true,
-      // More recent than what gossip tells.
+      // The local ledger's height is more recent than the height in gossip.
       ledgerHeight: height,
       async process(signedProposal, context, signal) {
         const { address, traceparent } = context;

@@ -7,7 +7,7 @@ import type { GatewayEndorsers } from './endorsers.ts';
 import type { GatewayOrderers } from './orderers.ts';
 
 export interface GatewayOptions {
-  /** Of this peer. */
+  /** This peer's MSP ID. */
   readonly mspId: string;
   /** Time limit for each endorser. */
   readonly endorsementTimeoutMs: number;

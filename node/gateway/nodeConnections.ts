@@ -1,7 +1,7 @@
 import type { GrpcClient } from '#fabric/grpc/client.ts';
 import type { NodeEndpoint } from '#node/peer/connectToNode.ts';
 
-/** How long a connection stays open for the calls that it has: twice the gateway's default time limits. */
+/** How long a retired connection stays open for its pending calls: twice the gateway's default time limits. */
 const DRAIN_MS = 60_000;
 
 /**

@@ -18,7 +18,7 @@ import { GatewayOrderers } from './orderers.ts';
 export interface OpenGatewayModules {
   readonly channels: JoinedChannels;
   readonly access: AccessControl;
-  /** This peer's own. */
+  /** This peer's own endorser. */
   readonly endorser: Endorser;
   readonly systemChaincodes: SystemChaincodes;
   readonly peers: KnownPeers;

@@ -13,7 +13,7 @@ const SILENT_MS = 1000;
 /** How often one transaction tries such an orderer first, to find out whether it is back. */
 const RETRY_MS = 30_000;
 
-/** What an orderer made of a transaction. */
+/** An orderer's response to a transaction, or its failure. */
 export type BroadcastAnswer =
   | {
       readonly isAccepted: true;

@@ -3,7 +3,7 @@ import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';
 import { Background } from './background.ts';
 
 describe('work in the background', () => {
-  test('is repeated after each end, whether it fails or not', async () => {
+  test('is repeated after each run, whether or not the run fails', async () => {
     const clock = new VirtualClock();
     const errors: unknown[] = [];
     const background = new Background(clock, (error) => errors.push(error));
@@ -20,7 +20,7 @@ describe('work in the background', () => {
     background.stop();
     await clock.run(1000);
     expect(runs).toHaveLength(3);
-    // What fails because of the end is not reported.
+    // A failure that is caused by stopping is not reported.
     expect(errors).toHaveLength(2);
     expect(clock.pending).toBe(0);
   });

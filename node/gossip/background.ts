@@ -1,6 +1,6 @@
 import { type Clock, sleep } from '#base/clock.ts';
 
-/** Work that nobody waits for. A failure is reported, and does not end what is repeated. */
+/** Runs background tasks. A failure is reported, and does not end a repeating task. */
 export class Background {
   readonly #clock: Clock;
   readonly #onError: (error: unknown) => void;
@@ -41,7 +41,7 @@ export class Background {
     try {
       await work();
     } catch (error) {
-      // Work that fails because it was stopped has no fault.
+      // A failure that is caused by stopping is not reported.
       if (!this.signal.aborted) {
         this.#onError(error);
       }

@@ -14,7 +14,7 @@ interface Held {
   left: number;
 }
 
-/** Sends a message at once after a pause, and holds those that follow for a moment, so that they leave together. */
+/** Sends the first message after a pause at once, and briefly holds the following messages to send them as a batch. */
 export class Emitter {
   readonly #options: EmitterOptions;
   readonly #clock: Clock;

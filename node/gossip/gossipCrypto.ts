@@ -2,7 +2,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import type { PkiId } from './message/gossipMessage.ts';
 
-/** An identity that an organisation known to this peer vouches for. */
+/** An identity that the MSP of an organisation known to this peer accepts. */
 export interface KnownIdentity {
   readonly pkiId: PkiId;
   readonly mspId: string;
@@ -11,7 +11,7 @@ export interface KnownIdentity {
   readonly expiresAt: Date;
 }
 
-/** What gossip asks of identities, signatures and channel configurations (Fabric, the peer's message crypto service). */
+/** The checks of identities, signatures and blocks that gossip needs (Fabric, the peer's message crypto service). */
 export interface GossipCrypto {
   /** This peer. */
   readonly self: KnownIdentity;

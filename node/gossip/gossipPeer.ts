@@ -17,7 +17,7 @@ export interface GossipPeer {
 /** A peer that takes part in a channel. */
 export interface ChannelPeer extends GossipPeer {
   readonly ledgerHeight: number;
-  /** Those that it has installed and that the channel defines. */
+  /** The chaincodes that the peer has installed and that the channel defines. */
   readonly chaincodes: readonly InstalledChaincode[];
   /** Its last message about the channel, a serialised `gossip.Envelope` that it signed. */
   readonly stateInfo: Uint8Array;

@@ -15,7 +15,7 @@ import { unsigned } from './connections/connections.ts';
 
 const NOTHING = new Uint8Array(0);
 
-/** Peers of one organisation, and a member of it that can say anything. */
+/** Creates peers of one organisation, and a member of it that can send arbitrary messages. */
 async function withMember(peers = 3, mspId = 'Org1', properties = {}) {
   const network = await Simulation.start({ peers: [peers, 1] });
   const [victim] = network.peers as [SimulatedPeer];
@@ -155,7 +155,7 @@ describe('leadership messages', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('that are repeated do not keep a silent leader in office', async () => {
+  test('that are replayed do not keep a silent peer as leader', async () => {
     const { network, member } = await withMember();
     const peers = network.of('Org1');
     await Promise.all([...peers.slice(1).map(({ address }) => member.join(address, CHANNEL)), network.clock.run(100)]);
@@ -191,7 +191,7 @@ describe('blocks', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('that the orderers have signed but that do not belong to the chain leave room for the right ones', async () => {
+  test('that the orderers have signed but that do not belong to the chain do not displace the correct blocks', async () => {
     // Without state transfer, so that pushes and pulls have to do it.
     const state = { ...GO_SETTINGS.state, enabled: false };
     const network = await Simulation.start({ peers: [3], settings: { state } });
@@ -227,7 +227,7 @@ describe('blocks', () => {
 });
 
 describe('bytes that cannot be read', () => {
-  test('of another peer do not separate those that pass them on', async () => {
+  test('of another peer do not disconnect the peers that forward them', async () => {
     const { network, victim, member } = await withMember();
     // Go accepts and forwards both: a secret that is not a message, and a height above 2^53.
     const { payload, signature } = decodeEnvelope(member.alive());
@@ -283,7 +283,7 @@ describe('floods', () => {
       victim.problems.length = 0;
     };
     await flood(0, 200);
-    // The process remembers the last 2000 identities that it has read, whoever asked for them.
+    // The process caches the last 2000 identities that it has parsed, for any caller.
     for (let number = 0; number < 2000; number++) {
       IdentityView.fromBytes(testIdentity('Org1', `known ${number}`).bytes);
     }

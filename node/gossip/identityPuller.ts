@@ -34,7 +34,7 @@ export class IdentityPuller {
       {
         ...modules,
         candidates: () => members.alive().map((member) => members.recipient(member)),
-        // Also those that came in another way, since only what was pulled can be given to others.
+        // Also pull identities that arrived in another way, because only pulled identities can be offered to other peers.
         isWanted: () => true,
         isAllowed: (item, peer) => identities.isInUse(pkiIdOf(item)) && this.#mayLearn(pkiIdOf(item), peer),
         onItems: (data) => this.#received(data),
@@ -55,7 +55,7 @@ export class IdentityPuller {
     this.puller.remove(itemOf(pkiId));
   }
 
-  /** Peers of other organisations learn of those of ours and of theirs that they can reach. */
+  /** A peer of another organisation learns only of the reachable peers of our organisation and of its own. */
   #mayLearn(pkiId: PkiId, peer: ConnectedPeer): boolean {
     const { crypto, identities, members } = this.#modules;
     if (peer.mspId === crypto.self.mspId) {

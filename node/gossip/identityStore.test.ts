@@ -33,7 +33,7 @@ describe('identities', () => {
 
   const put = ({ pkiId, bytes }: KnownIdentity): string | null => store.put(pkiId, bytes);
 
-  test('are accepted if an organisation vouches for them, and if they belong to the ID', () => {
+  test('are accepted if an organisation vouches for them and they match the PKI-ID', () => {
     expect(put(OTHER)).toBe(null);
     expect(store.organizationOf(OTHER.pkiId)).toBe('Org2');
     expect(store.isOwnOrganization(OTHER.pkiId)).toBe(false);
@@ -61,7 +61,7 @@ describe('identities', () => {
     await clock.run(0.6 * HOUR);
     store.review();
     expect(removed).toEqual([]);
-    // Others do not get it any more, so that it does not come back from them.
+    // The identity is no longer offered to other peers, so that they do not send it back.
     expect(store.isInUse(OTHER.pkiId)).toBe(false);
     store.get(OTHER.pkiId);
     await store.verify(OTHER.pkiId, { data: Buffer.from('data'), signature: Buffer.from('wrong') });
@@ -102,7 +102,7 @@ describe('identities', () => {
     expect([store.get(OTHER.pkiId), put(OTHER)]).toEqual([null, expect.stringContaining('expired')]);
   });
 
-  test('include the own one for ever, whoever sends it', async () => {
+  test('always include the identity of this peer, no matter which peer sends it', async () => {
     expect(put(SELF)).toBe(null);
     await clock.run(3 * HOUR);
     store.review();
@@ -111,7 +111,7 @@ describe('identities', () => {
     expect(store.isInUse(SELF.pkiId)).toBe(true);
   });
 
-  test('of one organisation leave room for those of others', () => {
+  test('of one organisation do not displace the identities of other organisations', () => {
     const results = Array.from({ length: 2001 }, (_, number) => put(testIdentity('Org2', `peer${number}`)));
     expect(results.filter((result) => result !== null)).toHaveLength(1);
     expect(put(testIdentity('Org1', 'peer1'))).toBe(null);

@@ -6,7 +6,7 @@ import type { PkiId } from './message/gossipMessage.ts';
 
 /** Identities that were not used for so long are forgotten, as in Fabric. */
 const USED_WITHIN_MS = 3_600_000;
-/** Identities of one organisation: certificates are cheap for whoever has its CA. */
+/** Maximum number of identities per organisation, because the owner of a CA can issue any number of certificates. */
 const MAX_IDENTITIES = 2000;
 /** How often identities are checked again (Fabric: a tenth of an hour). */
 const REVIEW_MS = 360_000;
@@ -20,7 +20,7 @@ interface Entry {
 export interface IdentityStoreModules {
   readonly crypto: GossipCrypto;
   readonly clock: Clock;
-  /** The identity has expired, was revoked, or was not used for long: no more messages with this peer. */
+  /** The identity has expired, was revoked, or has long been unused. No more messages are exchanged with this peer. */
   readonly onRemoved: (pkiId: PkiId) => void;
   /** Called before `onRemoved` if the certificate has expired. */
   readonly onExpired?: (identity: KnownIdentity) => void;

@@ -1,6 +1,6 @@
 import { type ContentKind, type GossipContent, type GossipMessage, PULL, TAG } from './message/gossipMessage.ts';
 
-/** The tag that each kind of message has to have, so that it goes to no others. Kinds that are missing are not spread, and need none. */
+/** The tag that each kind of message must have, which limits its recipients. Unlisted kinds are not forwarded, and need no tag. */
 const TAGS: Readonly<Partial<Record<ContentKind, number>>> = {
   alive: TAG.EMPTY,
   membershipRequest: TAG.EMPTY,
@@ -14,7 +14,7 @@ const TAGS: Readonly<Partial<Record<ContentKind, number>>> = {
   stateResponse: TAG.CHAN_OR_ORG,
 };
 
-/** Whether a message may be what it claims to be. */
+/** Whether a message has the tag that its kind requires. */
 export function hasLegalTag({ tag, content }: GossipMessage): boolean {
   const pull = pullOf(content);
   if (pull !== null) {

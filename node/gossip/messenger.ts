@@ -41,7 +41,7 @@ export interface SendResult {
   readonly error: string | null;
 }
 
-/** Messages to single peers, for what gossip does not spread by itself. */
+/** Sends messages to individual peers, for data that gossip does not disseminate by itself. */
 export interface GossipMessenger {
   /** Never waits and never throws. The message is dropped if the peer cannot be reached, or if it does not keep up. */
   send(message: GossipMessage, recipients: readonly Recipient[]): void;

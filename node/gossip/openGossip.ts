@@ -33,7 +33,7 @@ export interface PeerGossip {
 /** Go's peers announce it like a chaincode that every peer has. */
 const LIFECYCLE = { name: LIFECYCLE_NAMESPACE, version: '1' };
 
-/** Opens this peer's part in gossip. It talks to nobody before `gossip.start`. */
+/** Creates this peer's gossip service. It contacts no peer before `gossip.start`. */
 export function openGossip(settings: PeerSettings, context: NodeContext, modules: OpenGossipModules): PeerGossip {
   const { signer, localMsp, tracer, operations, shutdown } = context;
   const { tls, clientTls, gossip: options, peerKeepalive: keepalive, maxReceiveBytes } = settings;
@@ -74,7 +74,7 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
       // A committer runs only system chaincodes.
       ...(settings.role.name === 'committer' ? [] : await definitions.definitions(channelId)).flatMap(
         ({ name, definition, approved, installed }) =>
-          // Peers compare the sequence, not the version that people gave.
+          // Peers compare the definition's sequence number, not its user-chosen version.
           approved && installed !== null ? { name, version: String(definition.sequence) } : [],
       ),
       LIFECYCLE,

@@ -111,7 +111,7 @@ describe('pulling', () => {
     expect(pullers.sentTo('one', 'update')).toHaveLength(1);
   });
 
-  test('ignores answers to questions that were not asked, or that come from somebody else or too late', async () => {
+  test('ignores responses that are unsolicited, come from another peer or come too late', async () => {
     pullers.add('one').start();
     add(pullers.add('two'), 'item');
     await pullers.clock.run(4000);
@@ -157,7 +157,7 @@ describe('pulling', () => {
     expect(pullers.sentTo('three', 'update')).toHaveLength(0);
   });
 
-  test('sends at most 32 MiB and some at a time, and the rest later', async () => {
+  test('sends little more than 32 MiB at a time, and the rest later', async () => {
     const large = new Uint8Array(20 * 1024 * 1024);
     let items = 0;
     const one = pullers.add('one', {
@@ -178,7 +178,7 @@ describe('pulling', () => {
     expect(items).toBe(5);
   });
 
-  test('takes one list of digests for a question, however many come', async () => {
+  test('accepts only one list of digests per hello, however many arrive', async () => {
     let asked = 0;
     const isWanted = (): boolean => ++asked > 0;
     pullers.add('one', { isWanted }).start();

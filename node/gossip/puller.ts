@@ -34,29 +34,29 @@ export interface PullModules {
 
 interface Round {
   readonly peer: Recipient;
-  /** What the peer has to send next; null while this peer waits for the others' digests. */
+  /** The message that the remote peer must send next; null while this peer waits for the other peers' digests. */
   expects: 'digest' | 'update' | null;
 }
 
 /** More than any honest peer has. */
 const MAX_DIGESTS = 10_000;
 const MAX_DIGEST_BYTES = 64;
-/** Answers end here, so that they fit into a message. The other side asks again for the rest. */
+/** Size limit of a response, so that it fits into a message. The other side asks again for the rest. */
 const MAX_ANSWER_BYTES = 32 * 1024 * 1024;
 
 /**
- * Finds out regularly what a few peers have that this one lacks (Fabric, gossip/algo): hello, digest, request, update. Each answer has to
- * belong to a question of this peer's, and come in time.
+ * Regularly pulls missing items from a few peers (Fabric, gossip/algo) in four steps: hello, digest, request, update. Each response must
+ * match a request of this peer, and must arrive in time.
  */
 export class Puller {
   readonly #options: PullOptions;
   readonly #modules: PullModules;
   readonly #items = new Map<string, Uint8Array>();
-  /** Questions of this peer's by nonce. */
+  /** This peer's open pull rounds, by nonce. */
   readonly #rounds = new Map<bigint, Round>();
-  /** Who has what this peer lacks. */
+  /** For each missing item, the rounds whose peers have it. */
   readonly #owners = new Map<string, bigint[]>();
-  /** The last question of each other peer, until it is too late for its request. */
+  /** The last hello of each other peer, kept until the time for its request has passed. */
   readonly #hellos = new Map<PkiId, { readonly nonce: bigint; readonly until: number }>();
   readonly #background: Background;
 
@@ -111,7 +111,7 @@ export class Puller {
     const { random, candidates, clock } = this.#modules;
     this.#forgetHellos();
     if (this.#rounds.size > 0) {
-      // The answers to the last questions are still on their way.
+      // The responses of the previous round are still pending.
       return;
     }
     for (const peer of choose(candidates(), this.#options.peers, random)) {
@@ -138,7 +138,7 @@ export class Puller {
     }
   }
 
-  /** Asks for each item one of the peers that have it. */
+  /** Requests each item from one of the peers that have it. */
   #request(): void {
     const { random, clock } = this.#modules;
     const wanted = new Map<bigint, Uint8Array[]>();

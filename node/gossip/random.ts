@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 
-/** Chance as gossip uses it. Simulations pass a seeded one. */
+/** Gossip's source of randomness. Simulations pass a seeded source. */
 export interface Random {
   /** 0 to 1, without 1. */
   number(): number;

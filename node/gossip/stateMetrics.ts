@@ -1,7 +1,7 @@
 import { Gauge, Histogram, type Registry } from 'prom-client';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 
-/** What a peer's gossip tells of the blocks that it hands to the ledger, under Fabric's names (gossip/metrics). */
+/** Metrics of the blocks that gossip passes to the ledger, with Fabric's names (gossip/metrics). */
 export class StateMetrics {
   readonly #height: Gauge<'channel'>;
   readonly #leader: Gauge<'channel'>;

@@ -24,7 +24,7 @@ export async function completeReplay({ checkpoints, blocks, privateData, state }
     }
   }
   await removeKeysWithoutHash(state);
-  // At once, so that a peer that crashes again soon does not replay the same blocks.
+  // Write a checkpoint at once, so that a peer that crashes again soon does not replay the same blocks.
   checkpoints.changed(0);
 }
 

@@ -4,7 +4,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** Of macOS and the BSDs: `open` takes an exclusive flock. Node passes it on, but has no name for it. */
+/** On macOS and the BSDs, this flag makes `open` take an exclusive flock. Node passes it on, but has no name for it. */
 const O_EXLOCK = 0x20;
 
 /**
@@ -25,7 +25,7 @@ export async function lockGoDatabase(folder: string): Promise<AsyncDisposable | 
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') {
-      // A copy without the file. Go creates it when it starts.
+      // A copied database may lack the lock file. Go creates it when it starts.
       return new AsyncDisposableStack();
     }
     if (code === 'EAGAIN' || code === 'EBUSY') {

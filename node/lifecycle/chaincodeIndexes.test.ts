@@ -87,7 +87,7 @@ describe('the indexes of a chaincode', () => {
     CouchError.answered(500, 'timeout', 'The request could not be processed in a reasonable amount of time.'),
     CouchError.answered(500, 'internal_server_error', 'No DB shards could be opened.'),
     CouchError.answered(429, 'too_many_requests', 'Try again later'),
-  ])('are created later if CouchDB is away or overloaded (status $status, $error)', async (outage) => {
+  ])('are created later if CouchDB is unreachable or overloaded (status $status, $error)', async (outage) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const { indexes, create, created, update } = peerWith([file('a')]);
     create.mockRejectedValueOnce(outage);

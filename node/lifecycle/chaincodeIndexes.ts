@@ -8,7 +8,7 @@ import type { QueryIndexes } from '#node/ledger/state/richQueries.ts';
 import type { LocalDefinition } from './chaincodeDefinitionCache.ts';
 
 const RETRY_MS = 10_000;
-/** While CouchDB is away, an update can take any time. */
+/** While CouchDB is unreachable, an update can take any time. */
 const MAX_WAIT_MS = 10_000;
 
 /** One opening of a channel's ledger. */
@@ -31,7 +31,7 @@ export interface ChaincodeIndexesModules {
  */
 export class ChaincodeIndexes {
   readonly #modules: ChaincodeIndexesModules;
-  /** Sequence and package by the name of the chaincode. */
+  /** The sequence and package whose indexes were created, by chaincode name. */
   readonly #done = new WeakMap<IndexedChannel, Map<string, string>>();
   readonly #updates = new Map<string, Promise<void>>();
   readonly #retries = new Map<string, NodeJS.Timeout>();
@@ -60,7 +60,7 @@ export class ChaincodeIndexes {
     return update && orTimeout(update, MAX_WAIT_MS, () => {}, BACKGROUND_CLOCK);
   }
 
-  /** Does not wait, because CouchDB may be away. The next start creates what is missing. */
+  /** Does not wait, because CouchDB may be unreachable. The next start creates what is missing. */
   stop(): void {
     this.#stopped = true;
     this.#retries.forEach((timer) => clearTimeout(timer));
@@ -83,7 +83,7 @@ export class ChaincodeIndexes {
     }
   }
 
-  /** @throws CouchError while CouchDB is away or overloaded */
+  /** @throws CouchError while CouchDB is unreachable or overloaded */
   async #create(channel: string, indexes: QueryIndexes, local: LocalDefinition, packageId: string): Promise<void> {
     const { log, indexFiles } = this.#modules;
     const { name: chaincode, definition } = local;

@@ -11,7 +11,7 @@ afterAll(() => network[Symbol.asyncDispose]());
 
 const functions = fc.constantFrom(...(Object.keys(ARGUMENTS) as LifecycleFunction[]));
 
-/** What a Go client could have sent, with a few bytes altered, cut off or put in. */
+/** Generates a Go client's arguments with a few bytes altered, removed or inserted. */
 const altered = fc
   .tuple(
     fc.constantFrom(

@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-/** Builds when it is told to, with what it is told. */
+/** A builder whose builds end when the test says so, with the result that the test chooses. */
 class HeldBuilder implements PackageBuilder {
   readonly asked: { readonly packageId: string; succeed(): void; fail(reason: string): void }[] = [];
   #next: (() => void) | null = null;
@@ -29,7 +29,7 @@ class HeldBuilder implements PackageBuilder {
     return promise;
   }
 
-  /** The build that is asked for as the n-th, from 0. */
+  /** The n-th requested build, counted from 0. */
   async asking(n: number): Promise<(typeof this.asked)[number]> {
     while (this.asked.length <= n) {
       await new Promise<void>((resolve) => {
@@ -55,7 +55,7 @@ describe('a package', () => {
     expect(later.find(packageId)).toEqual({ packageId, label });
   });
 
-  it('that is none is refused', async () => {
+  it('that is not a valid package is refused', async () => {
     const packages = await InstalledPackages.open({ store, builder: null });
     await expect(packages.install(Buffer.from('no package'))).rejects.toThrow(
       /^could not parse as a chaincode install package: /,
@@ -63,7 +63,7 @@ describe('a package', () => {
     expect(packages.list()).toEqual([]);
   });
 
-  it('is built once for all who install it at the same time', async () => {
+  it('is built once for all concurrent installations', async () => {
     const builder = new HeldBuilder();
     const packages = await InstalledPackages.open({ store, builder });
     const [first, second] = [packages.install(bytes), packages.install(bytes)];
@@ -89,7 +89,7 @@ describe('a package', () => {
     expect(await working).toMatchObject({ label: 'basic' });
   });
 
-  it('that could not be built is there for whoever waited meanwhile to try again', async () => {
+  it('that could not be built is built again by an installation that was waiting for it', async () => {
     const builder = new HeldBuilder();
     const packages = await InstalledPackages.open({ store, builder });
     const failing = packages.install(bytes);

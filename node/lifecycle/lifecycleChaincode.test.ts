@@ -61,7 +61,7 @@ describe('a definition on its way', () => {
       mismatches: { Org1MSP: ['ChaincodeParameters'], Org2MSP: ['ChaincodeParameters'] },
     });
     expect(await network.submit(org1, 'ApproveChaincodeDefinitionForMyOrg', approval({ packageId }))).toBe('VALID');
-    // Every peer sees in the hashes what was approved, whoever has the data.
+    // Every peer sees the approval in the hashes, even without the private data.
     for (const one of network.peers) {
       expect(await ready(one)).toMatchObject({
         approvals: { Org1MSP: true, Org2MSP: false },
@@ -87,17 +87,17 @@ describe('a definition on its way', () => {
       packageId,
       endorsementPlugin: 'escc',
     });
-    // Approved without a package: nothing to run, though the same package lies there.
+    // The definition was approved without a package, so nothing runs, although the package is installed.
     expect(await infoOf(org2)).toMatchObject({ packageId: null });
   });
 
-  it('names a package in a later approval of the same', async () => {
+  it('gets a package from a later approval of the same definition', async () => {
     const { org2 } = network;
     expect(await network.submit(org2, 'ApproveChaincodeDefinitionForMyOrg', approval({ packageId }))).toBe('VALID');
     expect(await infoOf(org2)).toMatchObject({ packageId });
   });
 
-  it('is told of by the queries', async () => {
+  it('is returned by the queries', async () => {
     const { org1 } = network;
     const definitionArgs = new lifecycle.QueryChaincodeDefinitionArgs();
     definitionArgs.setName('basic');
@@ -141,7 +141,7 @@ describe('a definition on its way', () => {
     ]);
   });
 
-  it('shows at the packages that it refers to', async () => {
+  it('is listed with the packages that it refers to', async () => {
     const { org1 } = network;
     await install(org1, await packageOf('unused'));
     const all = await org1.run(
@@ -180,7 +180,7 @@ describe('a definition on its way', () => {
     stop();
     expect(changes).toEqual(['own', 'own', 'own']);
     expect(await infoOf(org1)).toMatchObject({ version: '2.0', enforceInit: true, packageId });
-    // Who began before the change is told so.
+    // A transaction that began before the change gets an error.
     await expect(org1.definitions.endorsementInfo('own', 'basic', running)).rejects.toThrow(
       "chaincode cache at sequence 2 but current sequence is 1, chaincode definition for 'basic' changed during invoke",
     );

@@ -13,7 +13,7 @@ import { callSystemChaincode } from '#test/kit/peer/callSystemChaincode.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { TestPeerChannel } from '#test/kit/peer/testPeerChannel.ts';
 
-/** Nobody's proposals are in a block: who may call is proved elsewhere. */
+/** Blocks contain no signed proposals, so access control is tested elsewhere. */
 const EVERYBODY = { check: () => Promise.resolve() };
 const NO_STORE = {
   save: () => Promise.reject(new Error('none')),
@@ -24,7 +24,7 @@ const NO_STORE = {
 
 const APPROVE = 'ApproveChaincodeDefinitionForMyOrg';
 const FIRST = [`1 ${APPROVE} Org1MSP`, `2 ${APPROVE} Org2MSP`, '3 CommitChaincodeDefinition Org1MSP'];
-/** Block, function and organisation of the first endorser. The first network changes its definition and takes in a third one. */
+/** Block, function and organisation of the first endorser. The first network changes its definition and adds a third organisation. */
 const RECORDED = {
   'v3.1.5': [
     ...FIRST,
@@ -37,7 +37,7 @@ const RECORDED = {
 };
 
 describe.each(VERSIONS)('the lifecycle transactions of a network of Go peers, %s', (version) => {
-  it('come out of ours with the same read-write sets, byte for byte', async () => {
+  it('produce the same read-write sets in our implementation, byte for byte', async () => {
     const chain = recordedChain(version);
     using folder = temporaryFolder();
     await using channel = await TestPeerChannel.open(folder.path, chain.channel);
@@ -71,7 +71,7 @@ describe.each(VERSIONS)('the lifecycle transactions of a network of Go peers, %s
         }
         seen.push(`${block.number} ${action.functionName} ${mspId}`);
       }
-      // Private data must have the hashes that the block holds: what peers of the same organisation would hand round is the same too.
+      // Private data must match the hashes in the block, so the data that an organisation's peers would exchange is identical too.
       await channel.commit(bytes, privateData);
     }
     expect(seen).toEqual(RECORDED[version]);

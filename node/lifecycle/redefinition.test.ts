@@ -135,7 +135,7 @@ describe('what the ledger holds', () => {
     expect(await endorsementInfo()).toMatchObject({ endorsementPlugin: 'escc' });
   });
 
-  it('that no lifecycle chaincode wrote is told of', async () => {
+  it('that no lifecycle chaincode wrote is reported', async () => {
     await using network = await LifecycleNetwork.start();
     const { org1 } = network;
     await write(org1, '_lifecycle', 'namespaces/fields/basic/Sequence', Buffer.from([0x12, 0x00]));
@@ -153,7 +153,7 @@ describe('what the ledger holds', () => {
   });
 });
 
-/** Behind the back of the ledger. */
+/** Writes directly to the state, bypassing the ledger. */
 async function write({ channel }: LifecyclePeer, namespace: string, key: string, value: Uint8Array): Promise<void> {
   const updates = new StateUpdates();
   updates.putPublic(namespace, key, { value, metadata: null, version: { block: 0, tx: 0 } });

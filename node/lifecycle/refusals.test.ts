@@ -178,7 +178,7 @@ describe('a definition that is none', () => {
     }
   });
 
-  it('queries for what is not there', async () => {
+  it('queries for items that do not exist', async () => {
     const { org1 } = network;
     const { lifecycle } = peer;
     const definition = new lifecycle.QueryChaincodeDefinitionArgs();
@@ -210,7 +210,7 @@ describe('a definition that is none', () => {
     });
   });
 
-  it('functions of a channel, outside any', async () => {
+  it('channel functions that are called outside any channel', async () => {
     const outside = 'outside any channel';
     expect(await network.org1.run('ApproveChaincodeDefinitionForMyOrg', approval(), outside)).toMatchObject({
       status: 500,
@@ -219,7 +219,7 @@ describe('a definition that is none', () => {
     });
   });
 
-  it('callers that may not', async () => {
+  it('callers without access', async () => {
     const { org1 } = network;
     const localMsp = setup([authority('somebody else')], { mspId: 'Org1MSP' });
     const channels = { channel: () => org1.channel };

@@ -29,12 +29,12 @@ const valueOf = (text: string, series: string): number =>
       ?.slice(series.length + 1),
   );
 
-it("are prom-client's by name, kind and words", async () => {
+it("match prom-client's in name, type and help text", async () => {
   const theirs = declared((register) => collectDefaultMetrics({ register }));
   expect(described(declared(declareDefaultMetrics))).toEqual(described(theirs));
 });
 
-it('tell what is open', async () => {
+it('report open files and handles', async () => {
   const registry = declared(declareDefaultMetrics);
   const before = await exposition(registry);
   const servers = Array.from({ length: 5 }, () => createServer().listen(0, '127.0.0.1'));

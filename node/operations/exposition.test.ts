@@ -39,7 +39,7 @@ it("is prom-client's own, however often and whatever has changed", async () => {
   expect(await exposition(registry)).toBe(await registry.metrics());
 });
 
-it('writes what is no number as Prometheus reads it', async () => {
+it('writes non-finite values in the form that Prometheus reads', async () => {
   const registry = new Registry();
   new Gauge({ name: 'unknown', help: 'h', registers: [registry] }).set(Number.NaN);
   expect(await exposition(registry)).toBe('# HELP unknown h\n# TYPE unknown gauge\nunknown NaN\n');

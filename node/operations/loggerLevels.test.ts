@@ -12,7 +12,7 @@ const refusal = (spec: string): string => {
 };
 
 describe('a logging specification', () => {
-  it('is written back as Fabric does: sorted, the level of all others last', () => {
+  it('is written back as Fabric does: sorted, with the default level last', () => {
     expect(written('')).toBe('info');
     expect(written('WARNING')).toBe('warn');
     expect(written('debug:gossip,endorser=warn:ledger.=ERROR')).toBe('endorser=warn:gossip=warn:ledger.=error:debug');

@@ -237,7 +237,7 @@ describe('requests', () => {
   });
 });
 
-/** What a client sees depends on how far it had come. */
+/** The error that a client sees depends on how far its request had got. */
 const CUT_OFF = /ECONNRESET|EPIPE|socket hang up|alert|disconnected/;
 
 describe('with TLS', () => {
@@ -339,7 +339,7 @@ describe('StatsD', () => {
     use(operations);
     await until(() => EXPECTED.every((line) => lines.includes(line)));
     expect(await text(ask(operations, '/metrics'))).toBe('404 404 page not found\n');
-    // A gauge is told again, a counter that stands still is not.
+    // A gauge is sent again, but an unchanged counter is not.
     const gauge = 'org1.ledger.blockchain_height.c:7.000000|g';
     await until(() => lines.filter((line) => line === gauge).length >= 3);
     expect(lines.filter((line) => line.startsWith('org1.deliver.blocks_sent'))).toHaveLength(1);
@@ -370,7 +370,7 @@ describe('StatsD', () => {
     });
     const lines = received.trimEnd().split('\n');
     expect(lines).toEqual(expect.arrayContaining(EXPECTED));
-    // A sign alone would mean a change; what is no number cannot be told.
+    // A signed value alone would mean a change of the gauge, and StatsD cannot express values that are not numbers.
     expect(lines.filter((line) => line.includes('ftl.left'))).toEqual([
       'org1.ftl.left.expired:0.000000|g',
       'org1.ftl.left.expired:-3.000000|g',

@@ -35,7 +35,7 @@ describe('resources of the node', () => {
   it('are open to the administrators, or the members, of its own organisation', async () => {
     await access.check('snapshot/submitrequest', null, signed(signerOf('admin')));
     await access.check('cscc/GetChannels', null, signed(signerOf('client')));
-    // Whatever channel is named.
+    // The channel in the request makes no difference.
     await access.check('cscc/JoinChain', guarded, signed(signerOf('admin')));
 
     const error = await refused(access.check('cscc/JoinChain', null, signed(signerOf('client'))));
@@ -45,7 +45,7 @@ describe('resources of the node', () => {
     );
   });
 
-  it('are refused in other words to signed requests than to proposals', async () => {
+  it('are refused with different messages for signed requests and for proposals', async () => {
     const during = 'during channelless check policy with policy [Admins]';
     const member = await refused(access.check('snapshot/listpending', null, signed(signerOf('client'))));
     expect(member.message).toContain(
@@ -57,7 +57,7 @@ describe('resources of the node', () => {
     );
   });
 
-  it('are closed to other organisations, to strangers and to signatures that do not hold', async () => {
+  it('are closed to other organisations, unknown identities and invalid signatures', async () => {
     const foreign = await refused(access.check('cscc/GetChannels', null, signed(channel.org2Admin)));
     expect(foreign.message).toContain('Failed deserializing proposal creator during channelless check policy');
     const stranger = signerOf('admin', authority('another root'));
@@ -83,7 +83,7 @@ describe('resources of a channel', () => {
     expect(String(error.cause)).toMatch(/Org1MSP/);
   });
 
-  it('are guarded by what the configuration says instead', async () => {
+  it('are guarded by the ACLs of the configuration instead, if it has any', async () => {
     const bundle = await channel.change((config) => {
       config.groups.Application.values.ACLs = {
         mod_policy: 'Admins',

@@ -21,7 +21,7 @@ import type { JoinedChannel } from './joinedChannel.ts';
 
 const GENESIS = genesisEnvelope(CHANNEL, channelConfig([org1, org2], orderers));
 
-/** Eight blocks after the same genesis block, other ones each time. */
+/** Eight blocks after the same genesis block, different on each call. */
 function newChain(): readonly Uint8Array[] {
   const maker = new BlockMaker(orderers.node);
   const envelopes = [GENESIS, defineCollections([]), ...Array.from('abcdef', (key) => transaction([put(key)]))];

@@ -77,7 +77,7 @@ function cut(stream: ClientStream, after: number): ClientStream {
 }
 
 describe('a peer that follows an orderer', () => {
-  it('has its chain, and serves it on', async () => {
+  it('gets its chain, and serves it to other clients', async () => {
     await using orderer = await deliveringOrderer(new MemoryChain(channelId, blocks));
     const { peer: opening } = follower([orderer.address]);
     await using peer = await opening;
@@ -108,7 +108,7 @@ describe('a peer that follows an orderer', () => {
   it('has the same chain, however often the stream is cut', async () => {
     await using orderer = await deliveringOrderer(new MemoryChain(channelId, blocks));
     let streams = 0;
-    // After none, one, two … blocks, so that each place is met.
+    // Cut the stream after 0, 1, 2 … blocks, so that every position is tested.
     const { peer: opening, events } = follower(
       [orderer.address],
       cutting(() => streams++),
@@ -123,7 +123,7 @@ describe('a peer that follows an orderer', () => {
     expect(one.ledger.commitHash).toEqual(other.ledger.commitHash);
   });
 
-  it('turns to another one when it serves a block that is not signed', async () => {
+  it('switches to another orderer when it serves an unsigned block', async () => {
     const third = BlockView.fromBytes(blocks[3] as Uint8Array);
     const unsigned = third.withMetadata(third.metadata.map((one, index) => (index === 0 ? new Uint8Array(0) : one)));
     await using bad = await deliveringOrderer(new MemoryChain(channelId, [...blocks.slice(0, 3), unsigned.bytes]));

@@ -81,7 +81,7 @@ describe('private data of a block that other peers have', () => {
     expect(incomplete).toEqual([{ block: 10, missing: [wanted('b', { tx: 1 })], found }]);
   });
 
-  it('is asked for every second until it is there or the time is over', async () => {
+  it('is requested every second until it arrives or the timeout expires', async () => {
     const soon = gathering(['not yet', 'not yet', { rwset: rwsetOf('a') }]);
     expect(await gather(soon.gatherer, wanted('a'))).toEqual({ seconds: 2, found: ['few'] });
     const never = gathering(['not yet']);
@@ -109,7 +109,7 @@ describe('private data of a block that other peers have', () => {
     expect(skipped.pulls).toEqual([['a']]);
   });
 
-  it('holds up one block alone while no other member is known', async () => {
+  it('delays only one block while no other member is known', async () => {
     const alone = gathering([...Array<PulledData>(62).fill('no peers'), 'not yet', 'no peers']);
     expect(await gather(alone.gatherer, wanted('a'))).toEqual({ seconds: 60, found: [] });
     expect(await gather(alone.gatherer, wanted('b'))).toEqual({ seconds: 0, found: [] });

@@ -44,7 +44,7 @@ export interface GatherOptions {
 /** A block that will be committed without private data that this peer is eligible for. */
 export interface IncompleteBlock {
   readonly block: number;
-  /** Of valid transactions. */
+  /** The missing private data of valid transactions. */
   readonly missing: readonly ExpectedPrivateData[];
   /** Numbers of the write sets that the peer has, by their source. */
   readonly found: Readonly<Record<Origin, number>>;
@@ -66,7 +66,7 @@ export class PrivateDataGatherer {
   readonly #source: PrivateDataSource | null;
   readonly #onIncomplete: GatherModules['onIncomplete'];
   readonly #closing = new AbortController();
-  /** Collections that have kept a block waiting without any other member being known. They do not do so again until there is one. */
+  /** Collections that have delayed a block while no other member was known. They delay no further block until a member appears. */
   readonly #withoutPeers = new Set<string>();
 
   constructor(options: GatherOptions, modules: GatherModules) {

@@ -188,7 +188,7 @@ export class JoinedChannels implements PeerChannels, Chains {
     }
   }
 
-  /** Until then the failed channel still serves reads. Never rejects. */
+  /** Reopens a failed channel. Until then, it still serves reads. Never rejects. */
   async #recover(channelId: string, cause: unknown): Promise<void> {
     const { folders, retryMs = 1000 } = this.#options;
     const failed = this.#channels.get(channelId);

@@ -9,7 +9,7 @@ afterAll(() => {
   rmSync(base, { recursive: true, force: true });
 });
 
-it("a peer's folder lets others pass to what is theirs below it, its ledgers do not", () => {
+it("other users can traverse a peer's folder to reach their own files, but cannot enter its ledgers", () => {
   const folders = new LedgerFolders(join(base, 'production'));
   folders.make();
   folders.make();

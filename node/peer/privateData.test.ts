@@ -81,7 +81,7 @@ describe('private data of a block', () => {
     expect(again === null ? -1 : await kept(again.transientStore, txId)).toBe(0);
   });
 
-  it('that are not at hand are noted as missing, and so once the organisation becomes a member', async () => {
+  it('that are not available are recorded as missing, also once the organisation becomes a member', async () => {
     const theirs = { name: 'some', members: "OR('Org2MSP.member')" };
     await using own = await ownPeer([theirs]);
     await own.block(transaction([{ namespace: 'basic', collections: [hashed('some', 'a'), hashed(OURS, 'b')] }]));
@@ -156,7 +156,7 @@ describe('private data of a block', () => {
     },
   );
 
-  it('that were never committed are dropped after their time', async () => {
+  it('that were never committed are dropped after the retention period', async () => {
     await using own = await ownPeer([], { transientRetention: 3 });
     await own.channel.transientStore.persist('never', 1, endorsedData({ [OURS]: 'a' }));
     for (let number = 2; number <= 6; number++) {

@@ -4,7 +4,7 @@ import type { IncompleteBlock } from './gatherPrivateData.ts';
 
 // The lines of this file are worded like those of Go's peer, because audits and alerts search for them.
 
-/** Write sets that one line names. */
+/** Maximum number of write sets that one log line names. */
 const MAX_LISTED = 20;
 
 export function logIncompleteBlock(log: LogSink, channel: string, { block, missing, found }: IncompleteBlock): void {

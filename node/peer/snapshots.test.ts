@@ -87,7 +87,7 @@ async function rig(count: number) {
 }
 
 describe('snapshots', () => {
-  it('are made when their block comes, outlive a restart, and a channel can be begun from them', async () => {
+  it('are created when their block is committed, survive a restart, and can be used to join a channel', async () => {
     await using test = await rig(10);
     const joined = await test.peer.channels.join(genesis);
     await reached(joined, 9);
@@ -128,7 +128,7 @@ describe('snapshots', () => {
     expect(other.channels.joiningFromSnapshot).toBeNull();
   });
 
-  it('are made of the last block at once, and once', async () => {
+  it('of the last block are created immediately, and only once', async () => {
     await using test = await rig(5);
     await reached(await test.peer.channels.join(genesis), 4);
     const made = test.next();
@@ -186,7 +186,7 @@ describe('snapshots', () => {
     await expect(test.call('Generate', Uint8Array.of(0x0a, 9))).rejects.toMatchObject({ status: 'INTERNAL' });
   });
 
-  it('cannot be taken in where they are none', async () => {
+  it('cannot be joined from a folder that is not a snapshot', async () => {
     await using peer = await joinedPeer([]);
     await expect(peer.channels.joinBySnapshot(join(peer.folder, 'nowhere'))).rejects.toMatchObject({
       code: 'bad_snapshot',

@@ -42,7 +42,7 @@ export interface HeightResponse {
   readonly signature: Uint8Array;
 }
 
-/** What the committer signs for a block. The path keeps it apart from all else that a peer signs. @throws ProtoError */
+/** What the committer signs for a block. The path separates it from all other data that a peer signs. @throws ProtoError */
 export function signedResultBytes(channelId: string, block: BlockView): Uint8Array {
   return new WireWriter()
     .string(1, BLOCKS_PATH)

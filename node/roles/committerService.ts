@@ -70,7 +70,7 @@ async function signedBlock(
   { identity, ...proof }: SignedData,
   signer: Signer,
 ): Promise<Uint8Array> {
-  // On this thread, because the pool may be busy with the disk.
+  // Sign on this thread, because the pool may be busy with the disk.
   const signature = await signer.signInline(signedResultBytes(channel.channelId, block));
   const privateData = await privateDataForPeer(block.number, { identity, proof }, channel);
   return encodeSignedBlock({ block, signature, privateData });
@@ -99,7 +99,7 @@ async function* heights(
       }
       signature = await signer.signInline(greetingBytes(request));
     }
-    // With a block that is still being committed, because `qscc` already shows it to clients.
+    // The height includes a block that is still being committed, because `qscc` already shows it to clients.
     yield encodeHeightResponse({ height: runningChannel(channelId, modules).ledger.height, signature });
   }
 }

@@ -27,7 +27,7 @@ const isAnswer = (error: unknown): boolean =>
   error instanceof RoleError || (error instanceof RpcError && ANSWERS.has(error.status));
 
 export interface CommitterWatchOptions {
-  /** Of the committer, for messages. */
+  /** The committer's address, for messages. */
   readonly address: string;
   readonly maxLag: number;
   readonly timeoutMs: number;
@@ -57,7 +57,7 @@ export class CommitterWatch {
   /** Questions are numbered from 1. */
   #asked = 0;
   #answered = 0;
-  /** Of the committer, in its last answer. */
+  /** The committer's height in its last answer. */
   #height = 0;
   /** When the first question after the last answer was asked. */
   #silentSince: number | null = null;

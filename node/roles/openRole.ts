@@ -20,7 +20,7 @@ export interface OpenRoleModules {
   readonly channels: PeerChannels;
   readonly deliver: DeliverService;
   readonly systemChaincodes: Pick<SystemChaincodes, 'isSystem'>;
-  /** Those of a full peer: orderers and gossip. */
+  /** The block sources of a full peer: orderers and gossip. */
   readonly sources: BlockSources;
 }
 

@@ -20,7 +20,7 @@ export interface ArchiveSettings {
 
 /** A peer that catches up holds a file in memory. */
 const MAX_FILE_BYTES = 256 * 1024 * 1024;
-/** Node runs a longer timeout at once. */
+/** Node fires a timer with a longer delay immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /**

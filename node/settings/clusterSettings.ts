@@ -15,7 +15,7 @@ export interface ClusterSettings {
   readonly clientCertificate: KeyPairSettings | null;
   /** PEM. */
   readonly rootCas: readonly Uint8Array[];
-  /** Of calls to other orderers. As in Fabric, it is that of the listener on which they call this one. */
+  /** The time shift for calls to other orderers. As in Fabric, it is the time shift of the listener on which they call this orderer. */
   readonly timeShiftMs: number;
   readonly dialTimeoutMs: number;
   readonly rpcTimeoutMs: number;

@@ -91,7 +91,7 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
   };
 }
 
-/** No sample file sets these, and a process would run without them. */
+/** No sample file sets these limits, and chaincode that runs as a process would run without them. */
 function confinesChaincode(config: FabricConfig): boolean {
   return (
     config.get('vm.docker.hostConfig.ReadonlyRootfs', 'switch') === true ||
@@ -124,7 +124,7 @@ function image(config: FabricConfig, key: string): string {
   return config.value(key, 'text').replaceAll(/\$\(\w+\)/g, (one) => IMAGE_VARIABLES[one] ?? one);
 }
 
-/** Only what is set, because engines refuse some limits, even at their defaults, where the kernel lacks them. */
+/** Passes only the keys that are set, because engines refuse some limits, even at their defaults, where the kernel lacks them. */
 function hostConfig(config: FabricConfig): ContainerSettings['hostConfig'] {
   const given = Object.entries(HOST_CONFIG).flatMap(([kind, names]) =>
     names.map((name) => [name, config.get(`vm.docker.hostConfig.${name}`, kind as keyof typeof HOST_CONFIG)] as const),

@@ -25,9 +25,9 @@ export interface CouchSettings {
 }
 
 const SECTION = 'ledger.state.couchDBConfig';
-/** Go's cache has parts of this size. */
+/** Go's cache size is a multiple of this size. */
 const CACHE_STEP_MB = 32;
-/** Node runs a longer timeout at once. */
+/** Node fires a timer with a longer delay immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** @throws FabricConfigError, which never shows the password */

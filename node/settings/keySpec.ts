@@ -39,7 +39,7 @@ export interface KeySpec {
   readonly kind: KeyKind;
   /** The default in YAML; null for none. */
   readonly fallback: unknown;
-  /** The default instead if the file was written for Go's peer, whose own default differs from its sample file. */
+  /** The default that applies instead if the file was written for Go's peer, whose own default differs from its sample file. */
   readonly goFallback?: unknown;
   readonly state: KeyState;
   readonly note?: string;

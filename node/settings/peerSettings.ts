@@ -246,7 +246,7 @@ export function peerSettings(
       logsKeys: config.value('ledger.pvtdataStore.purgedKeyAuditLogging', 'switch'),
     },
     privateData: {
-      // The committer has already waited, and sends what it has got.
+      // The committer has already waited for private data, and sends all that it received.
       pullRetryMs: role.name === 'endorser' ? 0 : duration('peer.gossip.pvtData.pullRetryThreshold'),
       skipInvalidTransactions: config.value('peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit', 'switch'),
       pushAckTimeoutMs: duration('peer.gossip.pvtData.pushAckTimeout'),

@@ -20,7 +20,7 @@ it('logs the expiry of a certificate at the start, and warns daily from its last
     let now = made.getTime();
     const stop = trackExpiry([{ role: 'server TLS', certificate: certificatePem }], log, () => now);
     expect(lines.splice(0)).toEqual(['info: the server TLS certificate will expire']);
-    /** What is told when the next day is over, so many days before the end. */
+    /** Returns the log lines of the next daily check, this many days before the expiry. */
     const told = (days: number): string[] => {
       now = expires - days * DAY_MS;
       vi.advanceTimersByTime(DAY_MS);

@@ -12,7 +12,8 @@ import type { RenewalHold } from './tlsRenewal.ts';
 
 /**
  * One of the two TLS keys by which channels know a consenter. With a key that a channel does not list, the orderer is cut off from it. So a
- * certificate with a new key waits until the first channel lists it: from then on, either key loses a channel until all are updated.
+ * certificate with a new key waits until the first channel lists it. Until all channels are updated, either key is then cut off from some
+ * channel.
  */
 export class ConsenterKey {
   readonly #field: 'serverCertificate' | 'clientCertificate';

@@ -46,7 +46,7 @@ export interface ContextOptions {
   readonly verificationThreads: number;
 }
 
-/** What every service of a node is opened with. */
+/** The shared context that every service of a node receives. */
 export interface NodeContext {
   readonly localMsp: X509Msp;
   readonly signer: Signer;

@@ -7,5 +7,5 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
 
 /** The version that nodes report: the Fabric release whose rules they follow, and the release of FTL. */
 export const NODE_RELEASE = `ftl-${manifest.version} (Fabric 3.1)`;
-/** The commit that a published package was made of; of a checkout, what Fabric says of its own. */
+/** The commit that a published package was built from. A checkout reports the same text as a development build of Fabric. */
 export const NODE_COMMIT = manifest.gitHead ?? 'development build';

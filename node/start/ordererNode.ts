@@ -68,7 +68,7 @@ async function startParts(
   const { tls, admin, expirationChecks, maxReceiveBytes, maxSendBytes } = settings;
   const { listener, clientCertificate } = settings.cluster;
   checkCertificates(settings);
-  // Before the ports, which a running Go orderer holds too.
+  // Check this before listening, because a running Go orderer holds the ports too.
   await refuseRunningGoOrderer(settings.ledgerPath);
   const context = await openNodeContext(
     settings,
@@ -123,7 +123,7 @@ async function startParts(
   }
   const server = await serve(settings, services, servedBy);
   clientRoots.guard(server);
-  // Before the servers stop, so that a leader can hand over.
+  // Close the orderer before the servers stop, so that a leader can transfer its leadership.
   shutdown.add(() => orderer.close());
 
   const log = operations.logs.named('orderer.common.server');

@@ -110,7 +110,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
     onConfig: () => clientRoots.refresh(),
   });
   reopen = (channelId, error) => channels.reopen(channelId, error);
-  // Not earlier, because a takeover pauses and resumes channels.
+  // Open the gate only now, because a takeover pauses and resumes channels.
   const rebuildGate = await RebuildGate.open(
     new LedgerFolders(settings.fileSystemPath),
     operations.logs.named('kvledger'),

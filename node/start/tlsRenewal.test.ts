@@ -11,7 +11,7 @@ import { type RenewalHold, TlsRenewal } from './tlsRenewal.ts';
 const KEPT = 'keeping the previous TLS certificate';
 const RENEWED = 'using the renewed TLS certificate';
 
-/** The files lie as Kubernetes mounts a secret: behind a symbolic link to the folder of its current version. */
+/** The files are laid out as Kubernetes mounts a secret: behind a symbolic link to the folder of its current version. */
 function followed(hold?: RenewalHold) {
   const { path, remove } = temporaryFolder();
   const clock = new VirtualClock();
@@ -82,7 +82,7 @@ it('keeps the certificate while the files are incomplete, mismatched or not vali
   expect(await poll()).toEqual([RENEWED]);
 });
 
-it('holds a certificate back for all who share its files, and takes it up as soon as the reason is gone', async () => {
+it('holds a certificate back for all users of its files, and applies it as soon as the reason is gone', async () => {
   let reason: string | null = 'not listed';
   const { first, issue, mount, poll, inForce, renewal } = followed(() => reason);
   const next = issue();

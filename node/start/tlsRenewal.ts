@@ -15,7 +15,7 @@ export type RenewalHold = (current: KeyPair, next: KeyPair) => string | null;
 
 /** Takes up renewed TLS certificates while a node runs. */
 export class TlsRenewal {
-  /** By their paths. Those who share the files change together. */
+  /** The followed files by their paths. Listeners that share the files switch certificates together. */
   readonly #files = new Map<string, FollowedFiles>();
   readonly #clock: Clock;
   #log: Pick<LogSink, 'info' | 'warn'> | null = null;

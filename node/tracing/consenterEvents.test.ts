@@ -98,7 +98,7 @@ test('reports a lost quorum with the reason for each consenter', async () => {
   ]);
 });
 
-test('ends its report about a dead leader when it follows the next one, which alone calls the others', async () => {
+test('ends its report about a dead leader when it follows a new leader, because only the leader calls other consenters', async () => {
   await ledBy(2);
   events.sendFailed(2, 'refused');
   await run(4);

@@ -18,7 +18,7 @@ export class ConsenterEvents {
   readonly #channelId: string;
   readonly #node: number;
   readonly #problems: NodeProblems;
-  /** The suspicion is why sending has failed. */
+  /** A consenter's suspicion is the error of the last failed send. */
   readonly #others: OtherConsenters<string>;
   #electionTimeoutMs = 0;
   #leader = 0;
@@ -61,7 +61,7 @@ export class ConsenterEvents {
     this.#leader = leader;
     this.#term = term;
     this.#changedAt = now;
-    // A consenter that votes for another one gives its leader up a little before its own timeout.
+    // A consenter that votes for another candidate abandons its leader shortly before its own timeout.
     const wasSilent = silenceMs >= this.#electionTimeoutMs / 2;
     this.#recordLeader(wasSilent ? Math.round(silenceMs * 1000) : undefined);
     if (wasSilent) {
@@ -107,7 +107,9 @@ export class ConsenterEvents {
     this.#tracer.nodeEvent(this.#problem('configuration'), 'began', error);
   }
 
-  /** The channel stands still for an error, which is reported every minute until `resumed` or `close`. Further calls change nothing. */
+  /**
+   * The channel has halted because of an error, which is reported every minute until `resumed` or `close`. Further calls change nothing.
+   */
   stopped(error: string): void {
     if (this.#stop === null) {
       const problem = this.#problem(/ENOSPC|EDQUOT|no space left/i.test(error) ? 'disk_full' : 'channel_stopped');
@@ -151,7 +153,7 @@ export class ConsenterEvents {
   }
 
   #check(): void {
-    // A stopped consenter receives no messages, by its own fault.
+    // A stopped consenter receives no messages, so the other consenters are not to blame for their silence.
     if (this.#stop !== null) {
       return;
     }

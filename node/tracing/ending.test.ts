@@ -87,7 +87,7 @@ describe('a process that ends', () => {
 
   it('exits on a full disk and reports how many lines were lost', async () => {
     const path = join(folder, 'full.ndjson');
-    // A limit on the size of files stands for a full disk: 4 KiB or 8 KiB, by the shell's unit.
+    // A limit on the size of files simulates a full disk: 4 KiB or 8 KiB, by the shell's unit.
     const { code, err, said } = await run('exit', { kind: 'file', path }, 'ulimit -f 8;');
     expect(code).toBe(0);
     const lost = Number(/^(\d+) lines could not be written/m.exec(err)?.[1]);

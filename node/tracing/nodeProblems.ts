@@ -4,10 +4,10 @@ import type { NodeProblem, Tracer } from './tracer.ts';
 const TICK_MS = 1000;
 /** A shorter failure is a reconnect, or a network that is stopping. */
 const CONFIRM_MS = 3000;
-/** For what has not worked since the node started, because the other node may be starting too. */
+/** The delay for a connection that has not worked since the node started, because the other node may be starting too. */
 const FIRST_CONFIRM_MS = 15_000;
 const REPEAT_MS = 60_000;
-/** A process that did not run for this long has timed out by its own fault. */
+/** If this process did not run for this long, a timeout is its own fault and not the other node's. */
 const STALL_MS = 3000;
 
 interface Subject {
@@ -70,7 +70,7 @@ export class NodeProblems {
     }
   }
 
-  /** For what is no longer attempted. An open problem ends, although nothing shows that it works again. */
+  /** Call it for an operation that is no longer attempted. An open problem ends, although nothing shows that it works again. */
   forget(key: string): void {
     const subject = this.#subjects.get(key);
     if (subject?.failure == null) {

@@ -69,7 +69,7 @@ class MemorySink implements LineSink {
   }
 }
 
-/** The records' own fields of what is called, without what the writer puts in. */
+/** Returns the fields of the records that the calls produce, without the fields that the writer adds. */
 async function traced(work: (tracer: Tracer) => void) {
   const sink = new MemorySink();
   const tracing = openTracing(
@@ -94,7 +94,7 @@ const blockFields = {
   data_hash: Buffer.from(block.dataHash).toString('hex'),
 };
 
-it('tell of chaincode that keeps transactions waiting', async () => {
+it('report chaincode that keeps transactions waiting', async () => {
   const overdue = { channelId: 'mychannel', chaincode: 'basic', txId: step.txId, waitedMs: 5003 };
   const records = await traced((tracer) => {
     tracer.chaincodeOverdue({ ...overdue, stage: 'began' });
@@ -172,7 +172,7 @@ describe('records of a transaction', () => {
     expect(records[1]).toMatchObject({ point: 'node.event', event: 'request_refused', channel: 'mychannel', error });
   });
 
-  it('are written as far as they go: without a channel, without a certificate, without an ID, with hostile text', async () => {
+  it('are written even if incomplete: without a channel, without a certificate, without an ID, with hostile text', async () => {
     const nobody = IdentityView.of('Org9MSP', Buffer.from('no certificate'));
     const records = await traced((tracer) => {
       tracer.endorseRequest({ channelId: '', txId: 'x'.repeat(1000), caller: { identity: nobody, address: 'a:1' } });
@@ -190,7 +190,7 @@ describe('records of a transaction', () => {
 });
 
 describe('records of blocks and of the node', () => {
-  it('tell which block went from whom to whom', async () => {
+  it('name the block, its sender and its receiver', async () => {
     const peer = {
       identity: IdentityView.fromBytes(organization.other.identity),
       kind: 'peer',
@@ -262,7 +262,7 @@ describe('records of blocks and of the node', () => {
     expect(others).toEqual([]);
   });
 
-  it('tell which way a block took between peers, and who is there to take it', async () => {
+  it('record how a block travelled between peers, and which peers are alive', async () => {
     const other = { identity: IdentityView.fromBytes(organization.other.identity), address: 'b:1' };
     const records = await traced((tracer) => {
       tracer.gossipSend('mychannel', block, [other, { address: 'c:1' }]);
@@ -299,7 +299,7 @@ describe('records of blocks and of the node', () => {
     ]);
   });
 
-  it('tell what a peer committed, and from whom it had it', async () => {
+  it('record the block that a peer committed, and its sender', async () => {
     const committed: CommittedBlock = {
       channelId: 'mychannel',
       number: 5,
@@ -330,7 +330,7 @@ describe('records of blocks and of the node', () => {
     expect(alone).not.toHaveProperty('sender');
   });
 
-  it('never throw: what cannot be made into a record is counted', async () => {
+  it('never throw, and count events that cannot be recorded', async () => {
     const records = await traced((tracer) => {
       const unreadable = {
         get hash(): never {
@@ -376,7 +376,7 @@ describe('an orderer of a cluster', () => {
 });
 
 describe('tracing that is off', () => {
-  it('is no tracer at all', async () => {
+  it('creates no tracer', async () => {
     const tracing = openTracing({ enabled: false }, { signer: organization.node });
     expect(tracing.tracer).toBe(NO_TRACER);
     expect(tracing.writer).toBeNull();

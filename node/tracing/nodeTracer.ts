@@ -205,7 +205,7 @@ export class NodeTracer implements Tracer {
     const { consensus, isCluster = false } = this.#leaders.get(channelId) ?? {};
     // The next leader may replace a created block, and stores would place its transactions in a block that does not have them.
     const isFinal = !isCluster || stage === 'written';
-    // With Raft, one record of all orderers lists the transactions. With Kafka none stands out, and none proposes the block.
+    // With Raft, only one orderer's record lists the transactions. With Kafka, no orderer is the leader, and none proposes the block.
     const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage !== 'written';
     this.#record(() => ({
       point: 'order.block',

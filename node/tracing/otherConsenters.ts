@@ -14,7 +14,7 @@ export interface OtherConsenter<Suspicion> {
   readonly problem: () => NodeProblem;
   /** Time of its last message. */
   heardAt: number;
-  /** A sign since then that it has failed. Its next message clears it. */
+  /** Evidence that it has failed since its last message. Its next message clears it. */
   suspicion: Suspicion | null;
 }
 

@@ -61,7 +61,7 @@ describe('the line of a transaction', () => {
     fc.assert(
       fc.property(fields, text, (one, nodeName) => {
         const lines = new RecordLines('fabric-peer', nodeName);
-        // Twice: the second finds what the first wrote.
+        // Run twice, so that the second run uses the parts that the first run cached.
         for (let time = 0; time < 2; time++) {
           expect(lines.line(one, TRACE_ID, MICROS, null)).toBe(byPino(one, nodeName));
         }

@@ -34,7 +34,7 @@ const seen = (writer: RecordWriter, from: number, count: number): void => {
 
 const check = (lines: readonly string[]) => checkStream(recordsOf(lines.join('\n')));
 
-/** Keeps what it is given, when it is let: a pipe whose reader is slow, a disk that is full. */
+/** A sink that accepts data only when the test allows it, like a pipe with a slow reader or a full disk. */
 class HeldSink implements LineSink {
   text = '';
   broken = false;
@@ -58,7 +58,7 @@ class HeldSink implements LineSink {
     if (this.broken) {
       throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
     }
-    // Half of it: the rest comes again.
+    // Accept only half of the bytes. The rest is passed again.
     const some = bytes.subarray(0, Math.ceil(bytes.length / 2));
     this.text += Buffer.from(some).toString('latin1');
     return some.length;
@@ -109,7 +109,7 @@ describe('a stream of records', () => {
     expect(writer.end).toEqual({ stream: writer.stream, seq: 4, chain: records[4]?.ftl.chain });
   });
 
-  it('shows a line that is altered, taken out, put in or moved', async () => {
+  it('reveals a line that was altered, removed, inserted or moved', async () => {
     const writer = RecordWriter.open(options(), { signer });
     seen(writer, 0, 6);
     await writer.close();
@@ -123,7 +123,7 @@ describe('a stream of records', () => {
     expect(check(lines.slice(1)).broken).toEqual([1]);
   });
 
-  it('goes on over rotated files, each of whole lines', async () => {
+  it('continues across rotated files, which each contain whole lines', async () => {
     const destination = { kind: 'file', path, maxBytes: 1000, maxFiles: 4 } as const;
     const writer = RecordWriter.open(options({ destination }), { signer });
     for (let from = 0; from < 40; from += 5) {
@@ -136,7 +136,7 @@ describe('a stream of records', () => {
     const first = records[0]?.ftl.seq ?? 0;
     expect(first).toBeGreaterThan(0);
     expect(records.map(({ ftl }) => ftl.seq)).toEqual(Array.from({ length: 40 - first }, (_, index) => first + index));
-    // Only the first, whose predecessor is gone with its file.
+    // Only the first link is broken, because its predecessor was deleted with its file.
     expect(checkStream(records).broken).toEqual([first]);
   });
 
@@ -158,7 +158,7 @@ describe('a stream of records', () => {
     expect(checkStream(records.slice(3))).toEqual(INTACT);
   });
 
-  it('goes on behind a line that a dying process left torn, and behind records of megabytes', async () => {
+  it('continues after a line that a dying process left incomplete, and after records of several megabytes', async () => {
     const first = RecordWriter.open(options(), { signer });
     const txs = Array.from({ length: 20_000 }, (_, index) => ({ id: `transaction ${index} of a large block` }));
     first.write({ point: 'gossip.commit', txs });
@@ -172,7 +172,7 @@ describe('a stream of records', () => {
     expect(readFileSync(path, 'utf8').split('\n')[1]).toBe('{"@timestamp":"2026-01-0');
   });
 
-  it('on standard output names the stream before from a file of its own', async () => {
+  it('on standard output names the previous stream, whose end it reads from a state file', async () => {
     const stateFile = join(folder, 'state.json');
     const sink = new HeldSink();
     const destination = { kind: 'stdout', stateFile } as const;
@@ -192,7 +192,7 @@ describe('a stream of records', () => {
 });
 
 describe('a destination that does not take what is written', () => {
-  it('makes nobody wait: what has no room is dropped, counted, and told of in one line', async () => {
+  it('never blocks the caller: records that do not fit are dropped, counted and reported in one line', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options({ maxWaiting: 1000 }), { signer, sink });
     sink.hold();
@@ -210,14 +210,14 @@ describe('a destination that does not take what is written', () => {
       ['seal', 'dropped', dropped],
       ['tx.seen', undefined, undefined],
     ]);
-    // The chain is whole; the numbers tell how many there would have been.
+    // The chain is intact, and the sequence numbers show how many records there would have been.
     expect(checkStream(records)).toEqual({
       broken: [],
       missing: Array.from({ length: dropped }, (_, index) => kept + index),
     });
   });
 
-  it('loses nothing that had room, once it takes it again', async () => {
+  it('loses no buffered record once it accepts writes again', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options(), { signer, sink });
     sink.broken = true;
@@ -230,7 +230,7 @@ describe('a destination that does not take what is written', () => {
     expect(recordsOf(sink.text)).toHaveLength(50);
   });
 
-  it('is told of once, and once more when it takes it again', async () => {
+  it('is reported once, and again when it recovers', async () => {
     const sink = new HeldSink();
     const told: unknown[] = [];
     const writer = RecordWriter.open(options(), { signer, sink, onTrouble: (error) => told.push(error) });
@@ -266,9 +266,9 @@ describe('a destination that does not take what is written', () => {
     expect(readRecords(path).map(({ ftl }) => (ftl as { tx_id?: string }).tx_id)).toEqual(['tx0', 'tx1', 'tx2', 'tx3']);
   });
 
-  it('has no room for another file: those that are there stay, and the last one grows', async () => {
+  it('has no room for another file: the existing files stay, and the last file grows', async () => {
     const destination = { kind: 'file', path, maxBytes: 1000, maxFiles: 3 } as const;
-    // Where the next file would begin there is something else.
+    // A folder occupies the path of the next file.
     mkdirSync(`${path}.next`);
     const writer = RecordWriter.open(options({ destination }), { signer });
     for (let from = 0; from < 40; from += 5) {
@@ -279,7 +279,7 @@ describe('a destination that does not take what is written', () => {
     expect(readRecords(path, 1)).toHaveLength(40);
   });
 
-  it('to the end does not keep the node from stopping', async () => {
+  it('permanently does not keep the node from stopping', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options({ closeTimeoutMs: 1 }), { signer, sink });
     sink.broken = true;
@@ -297,7 +297,7 @@ describe('seals', () => {
     const writer = RecordWriter.open(options({ seal: { everyRecords: 10 } }), { signer });
     for (let from = 0; from < 40; from += 5) {
       seen(writer, from, 5);
-      // Signatures come from other threads: time for them.
+      // Signatures are made on other threads, so wait for them.
       await writer.flush();
       await new Promise((resolve) => setImmediate(resolve));
     }
@@ -318,7 +318,7 @@ describe('seals', () => {
     expect(last?.seal?.seq).toBe((last?.seq ?? 0) - 1);
   });
 
-  it('are not signed over nothing but seals', async () => {
+  it('are not written when the only new records are seals', async () => {
     const writer = RecordWriter.open(options({ seal: { everyRecords: 1 } }), { signer });
     await writer.close();
     expect(readRecords(path)).toEqual([]);

@@ -13,7 +13,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The lines that the documentation gives to whoever has nothing but a shell, for one stream of a file. */
+/** Runs the shell commands from the documentation on one stream of a file. */
 function check(path: string, node: string, stream: string): string {
   const page = readFileSync(new URL('../../docs/audit/record-chain.md', import.meta.url), 'utf8');
   const [, lines = ''] = /```sh\n([\s\S]*?)```/.exec(page) ?? [];
@@ -24,20 +24,24 @@ function check(path: string, node: string, stream: string): string {
   return execFileSync('sh', ['-c', script], { encoding: 'utf8' });
 }
 
-it('the check by a shell finds what was altered, and nothing in a file of several starts', needs('linux'), async () => {
-  const path = join(folder, 'records.ndjson');
-  const { node: signer } = makeOrganization('Org1MSP', 'peer');
-  for (let start = 0; start < 3; start++) {
-    const destination = { kind: 'file', path } as const;
-    const tracing = openTracing({ enabled: true, serviceType: 'fabric-peer', destination, seal: {} }, { signer });
-    tracing.tracer.nodeStart('release', '127.0.0.1:7051');
-    await tracing.close();
-  }
-  const records = readRecords(path);
-  const streams = [...new Set(records.map(({ ftl }) => ftl.stream))];
-  expect(streams).toHaveLength(3);
-  const name = signer.certificate.subject.commonName as string;
-  expect(streams.map((stream) => check(path, name, stream))).toEqual(['', '', '']);
-  writeFileSync(path, readFileSync(path, 'utf8').replace('"node_version":"release"', '"node_version":"another"'));
-  expect(streams.map((stream) => check(path, name, stream).startsWith('broken at: '))).toEqual([true, false, false]);
-});
+it(
+  'the shell check detects altered records, and accepts a file that spans several restarts',
+  needs('linux'),
+  async () => {
+    const path = join(folder, 'records.ndjson');
+    const { node: signer } = makeOrganization('Org1MSP', 'peer');
+    for (let start = 0; start < 3; start++) {
+      const destination = { kind: 'file', path } as const;
+      const tracing = openTracing({ enabled: true, serviceType: 'fabric-peer', destination, seal: {} }, { signer });
+      tracing.tracer.nodeStart('release', '127.0.0.1:7051');
+      await tracing.close();
+    }
+    const records = readRecords(path);
+    const streams = [...new Set(records.map(({ ftl }) => ftl.stream))];
+    expect(streams).toHaveLength(3);
+    const name = signer.certificate.subject.commonName as string;
+    expect(streams.map((stream) => check(path, name, stream))).toEqual(['', '', '']);
+    writeFileSync(path, readFileSync(path, 'utf8').replace('"node_version":"release"', '"node_version":"another"'));
+    expect(streams.map((stream) => check(path, name, stream).startsWith('broken at: '))).toEqual([true, false, false]);
+  },
+);

@@ -76,12 +76,12 @@ export interface RaftTerm {
   readonly silenceUs?: number;
 }
 
-/** An accepted transaction goes to the leader later than at once, or not for the first time. */
+/** An accepted transaction is forwarded to the leader after a delay, or is forwarded again. */
 export interface LateForward {
   readonly channelId: string;
   readonly txId: string;
   readonly reason: ForwardReason;
-  /** Since it was accepted, last handed to a leader, or read from the disk after a restart. */
+  /** Time since it was accepted, last handed to a leader, or read from the disk after a restart. */
   readonly waitedUs: number;
 }
 

@@ -128,7 +128,7 @@ export async function shareBuild(folder: string, user: ProcessUser | null): Prom
   const paths = (await readdir(folder, { withFileTypes: true, recursive: true }))
     .filter((entry) => !entry.isSymbolicLink())
     .map((entry) => join(entry.parentPath, entry.name));
-  // The build's info comes last, so that an interrupted run is repeated.
+  // The build's info file is changed last, so that an interrupted run is repeated.
   for (const path of [...paths.filter((one) => one !== info), info]) {
     const { mode } = await lstat(path);
     await chmod(path, (mode & 0o777) | (mode & 0o100 ? 0o055 : 0o044));

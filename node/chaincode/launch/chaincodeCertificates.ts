@@ -58,7 +58,7 @@ export class ChaincodeCertificates {
     ]).pair;
   }
 
-  /** TLS settings of a listener that accepts only chaincode with a certificate of these. @param names as for `server` */
+  /** TLS settings of a listener that accepts only chaincode with a certificate from this authority. @param names as for `server` */
   listenerTls(names: readonly string[]): ServerTls {
     return { ...this.server(names), clientRoots: [this.root], requireClientCertificate: true };
   }

@@ -171,7 +171,7 @@ export class ChaincodeStarter {
   }
 }
 
-/** Removes the words about packages and containers from a failure of this file, for callers that are not a peer. */
+/** Removes the references to packages and containers from one of this file's error messages, for callers that are not a peer. */
 export function withoutPeerWording(failure: string): string {
   return failure
     .replace(/^connection to \S+ (?:failed: .*?grpc connection to \S+ |terminated:? ?)/, '')

@@ -32,7 +32,7 @@ export function runEnvironment(peer: Environment, names: readonly string[] = [])
   return pick(peer, [...ALWAYS, ...names]);
 }
 
-/** Those of the variables that are set. */
+/** Returns the named variables that are set. */
 export function pick(peer: Environment, names: readonly string[]): Record<string, string> {
   const kept: Record<string, string> = {};
   for (const name of names) {

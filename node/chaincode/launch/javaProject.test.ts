@@ -71,7 +71,7 @@ it('names the time limit, and not the project, if Maven does not finish', needs(
   expect(await message).toMatch(/^Maven did not finish in time\. Raise chaincode\.installTimeout/);
 });
 
-it('names JAVA_HOME if it has no Java, although the PATH has', needs('posix'), async () => {
+it('names JAVA_HOME in the error if it contains no Java, even if the PATH does', needs('posix'), async () => {
   const message = await build({ 'notes.jar': '' }, { java }, { variables: { JAVA_HOME: '/absent' } });
   expect(message).toMatch(/^Java not found.*Check JAVA_HOME, which selects \/absent\/bin\/java$/);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RestartDelay } from './restartDelay.ts';
 
-test('the first restart comes at once, the next ones later and later', () => {
+test('restarts at once the first time, then with growing delays', () => {
   const delay = new RestartDelay({ firstMs: 100, maxMs: 500, healthyMs: 60_000 });
   const delays = Array.from({ length: 6 }, () => {
     delay.ready();
@@ -12,7 +12,7 @@ test('the first restart comes at once, the next ones later and later', () => {
   expect(delays).toEqual([0, 0, 100, 200, 400, 500]);
 });
 
-test('whoever lived long enough begins anew', () => {
+test('resets the delay after a chaincode has run long enough', () => {
   const delay = new RestartDelay({ firstMs: 100, maxMs: 500, healthyMs: 0 });
   for (let death = 0; death < 5; death++) {
     delay.ended();

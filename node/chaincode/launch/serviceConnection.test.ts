@@ -5,7 +5,7 @@ const parse = (value: unknown, names?: Record<string, string>): ReturnType<typeo
   parseConnection(Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)), names);
 
 describe('parseConnection', () => {
-  test('reads an address, and how long to wait for it', () => {
+  test('reads the address and the dial timeout', () => {
     expect(parse({ address: 'host:9' })).toEqual({
       connect: { address: 'host:9', tlsRoots: null },
       dialTimeoutMs: 3000,
@@ -15,7 +15,7 @@ describe('parseConnection', () => {
     expect(parse({ address: 'host:9', dial_timeout: '' }).dialTimeoutMs).toBe(3000);
   });
 
-  test('reads what TLS needs', () => {
+  test('reads the TLS settings', () => {
     const tls = { address: 'host:9', tls_required: true, root_cert: 'root' };
     expect(parse(tls).connect).toEqual({ address: 'host:9', tlsRoots: 'root' });
     expect(
@@ -28,7 +28,7 @@ describe('parseConnection', () => {
     });
   });
 
-  test('puts in what differs from peer to peer', () => {
+  test('substitutes the values of each peer for placeholders', () => {
     const { connect } = parse({ address: '{{.peername}}_{{ .cc }}:9' }, { peername: 'peer0', cc: 'basic' });
     expect(connect.address).toBe('peer0_basic:9');
   });

@@ -8,7 +8,7 @@ import { readTar } from './tarArchive.ts';
 const INDEX = /^META-INF\/statedb\/couchdb\/(?:collections\/(?<collection>[^/]+)\/)?indexes\/./;
 
 export interface IndexFile {
-  /** From `META-INF` on. */
+  /** The file's path, starting with `META-INF`. */
   readonly name: string;
   /** Null for the public state. */
   readonly collection: string | null;

@@ -105,7 +105,7 @@ describe('readTar', () => {
     );
   });
 
-  test('refuses what unpacks to too much, and too many entries', async () => {
+  test('refuses an archive that unpacks to too many bytes or entries', async () => {
     const bomb = await writeTar([{ name: 'zeros', bytes: new Uint8Array(5_000_000) }]);
     await expect(Array.fromAsync(readTar(bomb, { maxBytes: 1_000_000, maxEntries: 10 }))).rejects.toMatchObject({
       code: 'bad_package',
@@ -115,14 +115,14 @@ describe('readTar', () => {
     await expect(Array.fromAsync(readTar(many, { maxBytes: 1e6, maxEntries: 2 }))).rejects.toThrow('2 entries');
   });
 
-  test('what is no archive is refused in the words of Go', async () => {
+  test('refuses data that is not an archive with the error message of Go', async () => {
     const reading = 'error reading as gzip stream';
     await expect(filesIn(bytesOf('no gzip'))).rejects.toThrow(`${reading}: gzip: invalid header`);
     const whole = await writeTar([{ name: 'a', bytes: bytesOf('some text') }]);
     await expect(filesIn(whole.subarray(0, -20))).rejects.toThrow(`${reading}: unexpected EOF`);
   });
 
-  test('refuses bytes that are no archive, or a part of one', async () => {
+  test('refuses bytes that are not an archive, or are a truncated archive', async () => {
     const whole = await createPackage(service);
     for (const bytes of [bytesOf('no gzip'), new Uint8Array(0), whole.subarray(0, -20), gzipSync('no tar')]) {
       await expect(filesIn(bytes)).rejects.toMatchObject({ code: 'bad_package' });
@@ -140,7 +140,7 @@ describe('parsePackage', () => {
     [[{ name: 'metadata.json', bytes: bytesOf('{') }, code], 'could not unmarshal metadata.json as json'],
     [[{ name: 'metadata.json', bytes: bytesOf('{"label":3}') }, code], 'label is not a string'],
     [[{ name: 'metadata.json', bytes: bytesOf('{"label":"../x"}') }, code], "invalid label '../x'"],
-  ])('refuses a package without its parts', async (files, message) => {
+  ])('refuses a package that lacks a required file', async (files, message) => {
     await expect(parsePackage(await writeTar(files))).rejects.toThrow(message);
   });
 });
@@ -161,7 +161,7 @@ describe('DiskPackageStore', () => {
     expect(await again.list()).toEqual([other, saved]);
   });
 
-  test('says what is not there, and what was altered', async () => {
+  test('reports missing and altered packages', async () => {
     const store = await DiskPackageStore.open({ folder });
     for (const id of [`a:${'0'.repeat(64)}`, 'a:b', `../a:${'0'.repeat(64)}`]) {
       await expect(store.load(id)).rejects.toMatchObject({
@@ -174,7 +174,7 @@ describe('DiskPackageStore', () => {
     await expect(store.load(packageId)).rejects.toMatchObject({ code: 'bad_package' });
   });
 
-  test('keeps nothing of a package whose code breaks a rule', async () => {
+  test('stores nothing of a package whose code is invalid', async () => {
     const store = await DiskPackageStore.open({ folder });
     const metadata = { name: 'metadata.json', bytes: bytesOf('{"type":"node","label":"a"}') };
     const index = await writeTar([{ name: 'META-INF/statedb/couchdb/indexes/a.json', bytes: bytesOf('{}') }]);

@@ -40,7 +40,7 @@ export interface GossipChannelOptions {
   readonly responseWaitMs: number;
   /** Recent blocks that are kept for other peers. */
   readonly blocks: number;
-  /** Blocks that are so far ahead of the ledger are not taken yet. */
+  /** Blocks that are this far ahead of the ledger are not accepted yet. */
   readonly bufferSize: number;
 }
 
@@ -52,7 +52,7 @@ export interface GossipChannelModules {
   readonly clock: Clock;
   readonly random: Random;
   readonly send: (envelope: Uint8Array, recipients: readonly Recipient[]) => void;
-  /** The first copy of a block that the orderers have signed. */
+  /** Called with the first copy of a block that has valid orderer signatures. */
   readonly onBlock: (block: BlockView, sender: ConnectedPeer, way: GossipMethod) => void;
   /** This peer has passed on a block. */
   readonly onSent: (block: BlockView, recipients: readonly Recipient[]) => void;
@@ -67,7 +67,7 @@ export interface ChannelHeight {
   readonly height: number;
 }
 
-/** What gossip does in one channel (Fabric, gossip/channel): spreads blocks and what peers tell about themselves. */
+/** The gossip protocol of one channel (Fabric, gossip/channel). It disseminates blocks and the peers' state info messages. */
 export class GossipChannel {
   readonly channelId: string;
   readonly stateInfos: StateInfos;
@@ -130,7 +130,7 @@ export class GossipChannel {
     );
   }
 
-  /** Others learn of this peer with `setChaincodes`. */
+  /** Other peers learn of this peer only once `setChaincodes` is called. */
   start(): void {
     this.#background.repeat(this.#options.publishStateInfoIntervalMs, () => this.#publish());
     this.#background.repeat(this.#options.requestStateInfoIntervalMs, () => this.#requestStateInfo());
@@ -235,7 +235,7 @@ export class GossipChannel {
       return;
     }
     const { number } = payload;
-    // Copies often arrive together. One is checked, and the next one only if that was wrong.
+    // Copies of a block often arrive together. Only one is verified, and the next only if that copy was invalid.
     for (let check = this.#checking.get(number); check !== undefined; check = this.#checking.get(number)) {
       await check;
     }
@@ -249,7 +249,7 @@ export class GossipChannel {
       if (
         block.number === number &&
         (await this.#modules.crypto.whyNotBlock(this.channelId, block)) === null &&
-        // What was pulled shares its memory with the other blocks of the answer.
+        // A pulled block shares its buffer with the other blocks of the response.
         this.#blocks.add(number, way === 'pull' ? Uint8Array.from(envelope) : envelope)
       ) {
         this.#modules.onBlock(block, sender, way);
@@ -304,7 +304,7 @@ export class GossipChannel {
       });
       this.#spreadStateInfo(info.pkiId, info.envelope, null);
     } catch (error) {
-      // An HSM may sign again by the next round.
+      // Retry in the next round, when an HSM may be able to sign again.
       this.#published = -1;
       throw error;
     }
@@ -322,7 +322,7 @@ export class GossipChannel {
     send(unsigned({ nonce: 0n, channel: '', tag: TAG.CHAN_OR_ORG, content }), this.#recipients(asked));
   }
 
-  /** Forgets what dead peers have told, and leadership messages of peers that are gone. */
+  /** Forgets the state info of dead peers, and the leadership messages of peers that are gone. */
   #review(): void {
     const { members, crypto } = this.#modules;
     for (const { pkiId } of this.stateInfos.all()) {
@@ -364,8 +364,8 @@ export class GossipChannel {
   }
 
   /**
-   * The member that comes next by its ID, and others by chance. By chance alone, a few peers would be left out and have to wait until they
-   * pull.
+   * Chooses the member with the next ID, and the others at random. A purely random choice would leave out a few peers, which would have to
+   * wait until they pull.
    */
   #chooseReceivers(members: readonly NetworkMember[]): readonly NetworkMember[] {
     const { random, crypto } = this.#modules;

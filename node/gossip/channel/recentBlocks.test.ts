@@ -26,7 +26,7 @@ describe('recent blocks', () => {
     );
   });
 
-  test('are as many as configured, and older ones are not new', () => {
+  test('are limited to the configured number, and older blocks do not count as new', () => {
     for (const number of [5, 7, 6, 8]) {
       expect(blocks.add(number, NOTHING)).toBe(true);
     }
@@ -35,7 +35,7 @@ describe('recent blocks', () => {
     expect(blocks.isNew(9)).toBe(true);
   });
 
-  test('tell how often each one has come again', () => {
+  test('report how many duplicates of each block arrived', () => {
     blocks.add(1, NOTHING);
     blocks.add(1, NOTHING);
     blocks.isNew(1);
@@ -53,7 +53,7 @@ describe('recent blocks', () => {
     expect(duplicates).toEqual({ 1: 0 });
   });
 
-  test('that were wrong may come again', () => {
+  test('that were invalid are accepted again', () => {
     blocks.add(1, NOTHING);
     blocks.forget(1);
     blocks.forget(2);

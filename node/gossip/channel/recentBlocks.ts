@@ -20,7 +20,7 @@ export interface RecentBlocksModules {
   readonly onRemoved: (number: number, duplicates: number) => void;
 }
 
-/** The last blocks of a channel, as other peers may ask for them. It also tells which blocks are new. */
+/** A channel's most recent blocks, kept for other peers to pull. It also detects which blocks are new. */
 export class RecentBlocks {
   readonly #options: RecentBlocksOptions;
   readonly #modules: RecentBlocksModules;
@@ -32,7 +32,7 @@ export class RecentBlocks {
     this.#modules = modules;
   }
 
-  /** Whether the block was not there yet, and is not too old. Counts another copy of a known one. */
+  /** Whether the block is unknown and not too old. For a known block, it counts a duplicate. */
   isNew(number: number): boolean {
     const known = this.#blocks.get(number);
     if (known !== undefined) {
@@ -54,7 +54,7 @@ export class RecentBlocks {
     return true;
   }
 
-  /** The block turned out to be wrong: another one with this number is new again. */
+  /** Forgets an invalid block, so that another block with this number counts as new. */
   forget(number: number): void {
     const block = this.#blocks.get(number);
     if (block !== undefined) {
@@ -63,7 +63,7 @@ export class RecentBlocks {
     }
   }
 
-  /** Removes old blocks. Their numbers stay known for longer, so that a late copy does not go round again. */
+  /** Removes old blocks. Their numbers stay known for longer, so that a late copy is not disseminated again. */
   expire(): void {
     const { count, expirationMs } = this.#options;
     const oldest = this.#modules.clock.now() - expirationMs;

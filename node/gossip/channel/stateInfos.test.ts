@@ -13,7 +13,7 @@ const CHANNEL = 'mychannel';
 const SELF = testIdentity('Org1', 'peer0');
 const OTHER = testIdentity('Org2', 'peer0');
 
-/** What a peer tells about itself, with its signature or another one's. */
+/** Creates a peer's state info, signed by that peer or by another peer. */
 function info(
   { pkiId, bytes }: KnownIdentity,
   sequence: bigint,
@@ -47,7 +47,7 @@ describe('what the peers of a channel tell about themselves', () => {
     await infos.configure(['Org1', 'Org2']);
   });
 
-  test('is replaced by what is newer', async () => {
+  test('is replaced by a newer message', async () => {
     expect(await infos.learn(info(OTHER, 2n))).toBe(true);
     expect(await infos.learn(info(OTHER, 2n))).toBe(false);
     expect(await infos.learn(info(OTHER, 1n))).toBe(false);
@@ -58,7 +58,7 @@ describe('what the peers of a channel tell about themselves', () => {
     expect(await Promise.all([infos.learn(newest), infos.learn(newest)])).toEqual([true, false]);
   });
 
-  test('is dropped without a valid signature, for other channels, and from others than members', async () => {
+  test('is dropped if its signature is invalid, it is for another channel, or it comes from a non-member', async () => {
     const refused = [
       info(OTHER, 1n, {}, SELF.bytes),
       info(OTHER, 1n, { channelMac: channelMac(OTHER.pkiId, 'other') }),

@@ -14,7 +14,7 @@ import {
 import { type ReadGossip, readGossip } from '#node/gossip/message/readGossip.ts';
 import { isNewer } from '#node/gossip/membership/aliveMessages.ts';
 
-/** What a peer has told about itself in a channel. */
+/** A peer's state info message for a channel. */
 export interface StateInfo {
   readonly pkiId: PkiId;
   readonly properties: ChannelProperties;
@@ -29,12 +29,12 @@ export interface StateInfosModules {
   readonly clock: Clock;
 }
 
-/** Proves that a peer knows the channel's name to others that know it, and tells nobody else. */
+/** Proves that a peer knows the channel's name, without revealing the name to peers that do not know it. */
 export function channelMac(pkiId: PkiId, channelId: string): Uint8Array {
   return hash('sha256', Buffer.concat([Buffer.from(pkiId, 'hex'), Buffer.from(channelId)]), 'buffer');
 }
 
-/** What the peers of a channel tell about themselves: ledger height, chaincodes, whether they have left. */
+/** The state info of a channel's peers: their ledger height, their chaincodes and whether they have left. */
 export class StateInfos {
   readonly #channelId: string;
   readonly #modules: StateInfosModules;
@@ -51,7 +51,7 @@ export class StateInfos {
     this.#incarnation = BigInt(modules.clock.now()) * 1_000_000n;
   }
 
-  /** The organisations of the channel. Forgets peers that may not read it any more. */
+  /** Sets the channel's organisations, and forgets peers that may no longer read the channel. */
   async configure(organizations: readonly string[]): Promise<void> {
     this.#organizations = new Set(organizations);
     this.#admitted = new WeakMap();
@@ -99,7 +99,7 @@ export class StateInfos {
     this.#infos.delete(pkiId);
   }
 
-  /** This peer's own. */
+  /** Creates this peer's own state info. */
   async create(properties: ChannelProperties): Promise<StateInfo> {
     const { crypto, clock } = this.#modules;
     const { pkiId } = crypto.self;

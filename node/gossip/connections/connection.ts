@@ -19,7 +19,7 @@ export interface ConnectionOrigin {
 /** Blocks are large: a peer that reads nothing must not fill the memory. A single message may be larger. */
 const MAX_BUFFER_BYTES = 64 * 1024 * 1024;
 
-/** A connection to a peer that has proved who it is, with a bounded buffer for what is sent. */
+/** A connection to an authenticated peer, with a bounded send buffer. */
 export class Connection {
   readonly peer: ConnectedPeer;
   readonly origin: ConnectionOrigin;
@@ -85,7 +85,7 @@ export class Connection {
         await handle(value);
       }
     } catch {
-      // The other side is gone. Whoever needs it connects again.
+      // The other side is gone. The next message to that peer opens a new connection.
     } finally {
       this.close();
     }

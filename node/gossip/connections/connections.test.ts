@@ -11,7 +11,7 @@ import { Connections, type SignedGossip, unsigned } from './connections.ts';
 
 const OPTIONS = { handshakeTimeoutMs: 2000, sendBuffer: 10 };
 
-/** A message that names itself. */
+/** Creates a message that the test can recognise by its text. */
 function message(text: string): GossipMessage {
   return { nonce: 0n, channel: text, tag: TAG.EMPTY, content: { kind: 'empty' } };
 }
@@ -84,7 +84,7 @@ describe('connections', () => {
     expect(network.links.size).toBe(1);
   });
 
-  test('that two peers open at once lose nothing, and one of them stays', async () => {
+  test('that two peers open to each other at once lose no message, and only one connection remains', async () => {
     for (let round = 0; round < 40; round++) {
       one.send(other, `${round}`);
       other.send(one, `${round}`);
@@ -96,7 +96,7 @@ describe('connections', () => {
     expect(network.links.size).toBe(1);
   });
 
-  test('go on with the newer one when a peer starts again', async () => {
+  test('switch to the newer connection when a peer restarts', async () => {
     one.send(other, 'before');
     await network.clock.run(10_000);
     // The old connection still looks open from here.
@@ -129,7 +129,7 @@ describe('connections', () => {
     expect([successor.received, await sent]).toEqual([[], [{ recipient: other.recipient, error: 'no connection' }]]);
   });
 
-  test('are not used if a peer of another organisation answers, or this one itself', async () => {
+  test('are not used if the answering peer is of another organisation, or is this peer itself', async () => {
     one.send(other, 'before');
     await network.clock.run(100);
     other.connections.stop();
@@ -145,7 +145,7 @@ describe('connections', () => {
     ]);
   });
 
-  test('drop what a slow peer does not take, and count it', async () => {
+  test('drop and count the messages that a slow peer does not read', async () => {
     other.onMessage = () => new Promise(() => {});
     one.send(other, 'first');
     await network.clock.run(100);
@@ -201,14 +201,14 @@ describe('connections', () => {
     expect(network.links.size).toBe(0);
   });
 
-  test('tell who answers at an address, and are closed after that', async () => {
+  test('identify the peer at an address, and are then closed', async () => {
     const [peer] = await Promise.all([one.connections.identify('other'), network.clock.run(100)]);
     expect(peer).toMatchObject({ pkiId: other.recipient.pkiId, mspId: 'Org2', address: 'other' });
     expect(network.links.size).toBe(0);
     expect(other.events).toEqual([]);
   });
 
-  test('end with stop, and none is opened after it', async () => {
+  test('are closed on stop, and no new connection is opened afterwards', async () => {
     one.send(other, 'a');
     await network.clock.run(100);
     one.connections.stop();
@@ -222,7 +222,7 @@ describe('connections', () => {
 });
 
 describe('messages with an acknowledgement', () => {
-  test('tell who has accepted them', async () => {
+  test('report which recipients accepted them', async () => {
     const network = new Network();
     const one = network.node('Org1', 'one');
     const accepts = network.node('Org2', 'accepts');
@@ -241,7 +241,7 @@ describe('messages with an acknowledgement', () => {
     expect(early[2]?.error).toBe('not answered yet');
   });
 
-  test('wait for room, and are given up with their time', async () => {
+  test('wait for room in the buffer, and are abandoned when they time out', async () => {
     const network = new Network();
     const one = network.node('Org1', 'one');
     const slow = network.node('Org2', 'slow');

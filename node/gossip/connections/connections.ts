@@ -41,9 +41,9 @@ export interface ConnectionsModules extends HandshakeModules {
   readonly onDropped: (sender: ConnectedPeer, reason: string) => void;
 }
 
-/** Two connections to a peer are both in use for so long, until both sides know of both. */
+/** How long two connections to the same peer both stay open, so that both sides learn of both. */
 const OVERLAP_MS = 2000;
-/** Connections of one peer at a time. */
+/** Maximum number of simultaneous connections to one peer. */
 const MAX_CONNECTIONS = 3;
 
 interface Dialling {
@@ -52,7 +52,7 @@ interface Dialling {
   readonly done: Promise<Connection | null>;
 }
 
-/** The connections to other peers: one for each, whoever opened it. */
+/** The connections to other peers: one per peer, regardless of which side opened it. */
 export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #modules: ConnectionsModules;
@@ -141,7 +141,7 @@ export class Connections {
     }
   }
 
-  /** Who answers at this address. @throws Error with the reason */
+  /** Identifies the peer at this address. @throws Error with the reason */
   async identify(endpoint: string): Promise<ConnectedPeer> {
     const link = await this.#modules.network.connect(endpoint);
     try {
@@ -321,7 +321,7 @@ export class Connections {
   }
 }
 
-/** An envelope for a single peer, whose handshake is proof enough. */
+/** Creates an unsigned envelope for a single peer. The handshake has already authenticated the sender. */
 export function unsigned(message: GossipMessage): Uint8Array {
   return encodeEnvelope({ payload: encodeGossip(message), signature: new Uint8Array(0), secret: null });
 }

@@ -5,7 +5,7 @@ export interface LinkCertificates {
   readonly remote: Uint8Array | null;
 }
 
-/** A stream of envelopes in both directions, between two peers that do not know each other yet. */
+/** A bidirectional stream of envelopes between two peers that have not authenticated each other yet. */
 export interface GossipLink {
   /** `host:port` of the other end. */
   readonly address: string;

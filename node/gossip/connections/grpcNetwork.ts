@@ -11,7 +11,7 @@ const STREAM = '/gossip.Gossip/GossipStream';
 
 export interface GrpcNetworkOptions {
   readonly dialTimeoutMs: number;
-  /** For the answer to a ping. */
+  /** Time limit for the answer to a ping. */
   readonly timeoutMs: number;
 }
 
@@ -93,7 +93,7 @@ export function gossipService(hasTls: boolean, accept: (link: GossipLink) => Pro
     context: CallContext,
   ): AsyncGenerator<Uint8Array, void> {
     const sent = new SentMessages();
-    // As Go's peers: the handshake proves who the peer is, and this peer may not know the CA of its TLS certificate yet.
+    // As in Go's peers, the handshake authenticates the peer, and this peer may not know the CA of its TLS certificate yet.
     const remote = context.shownCertificate?.hash ?? null;
     const link: GossipLink = {
       address: context.address,

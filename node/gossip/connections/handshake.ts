@@ -15,7 +15,7 @@ export interface HandshakeModules {
 
 const NO_HASH = new Uint8Array(0);
 
-/** The other side has closed the connection before its part of the handshake, as peers do that only look who is there. */
+/** The other side has closed the connection before its part of the handshake, as peers do when they only probe an address. */
 export class ClosedEarlyError extends Error {
   override readonly name = 'ClosedEarlyError';
 }
@@ -25,8 +25,8 @@ export class ClosedEarlyError extends Error {
  * handshake to another connection.
  *
  * @param messages of the link
- * @param probe whether this peer only wants to know who is there
- * @returns the other peer, and whether it only wanted to know who is here
+ * @param probe whether this peer only probes the remote identity
+ * @returns the other peer, and whether it only probed the identity of this peer
  * @throws Error with the reason
  */
 export async function shakeHands(

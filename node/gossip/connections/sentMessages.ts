@@ -26,7 +26,7 @@ export class SentMessages implements AsyncIterable<Uint8Array> {
         const next = this.#waiting.shift();
         if (next !== undefined) {
           yield next.message;
-          // Only now the connection asks for more.
+          // The connection has now requested the next message.
           next.taken();
         } else if (this.#closed) {
           return;

@@ -1,4 +1,4 @@
-/** A peer as far as it decides who may know of whom. */
+/** The properties of a peer that decide which other peers may learn of it. */
 export interface Disclosed {
   readonly mspId: string;
   /** Empty if the peer is not reachable for other organisations. */
@@ -6,8 +6,8 @@ export interface Disclosed {
 }
 
 /**
- * Whether a peer may learn of a member: those of its own organisation, and members of ours that other organisations can reach, if it can be
- * reached itself. Nobody learns of a third organisation's members from us.
+ * Whether a peer may learn of a member. It may learn of members of its own organisation and, if it has an external endpoint, of our members
+ * that have one too. We never disclose a third organisation's members.
  */
 export function mayLearnOf(member: Disclosed, learner: Disclosed, ownMspId: string): boolean {
   return (

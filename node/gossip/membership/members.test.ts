@@ -22,7 +22,7 @@ function aliveMessages(envelopes: readonly Uint8Array[]): readonly AliveMessage[
   });
 }
 
-/** What the last membership response says that a member has received. */
+/** The content of the last membership response that a member has received. */
 function told(member: ScriptedMember): Told {
   const answer = member.received.findLast(({ content }) => content.kind === 'membershipResponse')?.content;
   return answer?.kind === 'membershipResponse'
@@ -38,7 +38,7 @@ function idsOfPeers(peers: readonly SimulatedPeer[]): readonly string[] {
   return peers.map(({ identity }) => identity.pkiId).toSorted();
 }
 
-/** Has a member ask a peer whom it knows. */
+/** Makes a member send a membership request to a peer. */
 async function ask(
   network: Simulation,
   member: ScriptedMember,
@@ -117,7 +117,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('that are only said to be dead are not repeated to others', async () => {
+  test('that are only reported dead by another peer are not passed on', async () => {
     const network = await Simulation.start({ peers: [2] });
     const [first] = network.peers as [SimulatedPeer];
     const liar = new ScriptedMember('Org1', 'liar', network.links);
@@ -137,7 +137,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('learn late, and soon, whom they may know', async () => {
+  test('that start late soon learn of all members that they may know', async () => {
     const network = new Simulation({ peers: [7, 1] });
     const [late, ...others] = network.peers.toReversed() as [SimulatedPeer, ...SimulatedPeer[]];
     await Promise.all(others.map((peer) => peer.start()));
@@ -148,7 +148,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('of a third organisation, and those without an external address, are told to nobody else', async () => {
+  test('of a third organisation, and those without an external address, are not disclosed to other organisations', async () => {
     const network = new Simulation({ peers: [2, 1, 1] });
     const hidden = new Simulation({ peers: [2], settings: { externalEndpoint: '' } });
     await Promise.all([...network.peers, ...hidden.peers].map((peer) => peer.start()));
@@ -157,7 +157,7 @@ describe('members', () => {
     const stranger = new ScriptedMember('Org2', 'stranger', network.links);
     const known = await ask(network, stranger, first);
     expect(idsOf(known.alive)).toEqual(idsOfPeers([first, second, ...network.of('Org2')]));
-    // One that cannot be reached itself learns only of its own organisation.
+    // A peer without an external endpoint learns only of its own organisation.
     const unreachable = new ScriptedMember('Org2', 'unreachable', network.links);
     const self = unreachable.alive({ endpoint: '' });
     expect((await ask(network, unreachable, first, self)).alive).toEqual([]);
@@ -170,7 +170,7 @@ describe('members', () => {
     hidden.stop();
   });
 
-  test('of the own organisation alone receive the internal address', async () => {
+  test('receive the internal address only if they are in the same organisation', async () => {
     const network = await Simulation.start({ peers: [2, 1] });
     const [first] = network.peers as [SimulatedPeer];
     const own = await ask(network, new ScriptedMember('Org1', 'own', network.links), first);

@@ -18,7 +18,7 @@ import { textOfError } from '#base/errorText.ts';
 import { type AliveMessage, type AliveMessages, compact, isNewer } from './aliveMessages.ts';
 import { mayLearnOf } from './disclosure.ts';
 
-/** Another peer, alive or not heard of for a while. */
+/** Another peer, which is either alive or has been silent for a while. */
 export interface NetworkMember {
   readonly pkiId: PkiId;
   readonly mspId: string;
@@ -34,7 +34,7 @@ interface Entry {
   /** When the last newer message arrived. */
   seenAt: number;
   isAlive: boolean;
-  /** Another peer has told that it is dead, and nothing else was heard of it. */
+  /** Another peer has reported it as dead, and nothing else is known about it. */
   isHearsay: boolean;
 }
 
@@ -75,8 +75,8 @@ export interface MembersModules {
 const ANSWER_MS = 5000;
 
 /**
- * Who is there (Fabric, gossip/discovery): every peer tells regularly that it is alive, and peers tell each other what they heard. One that is
- * not heard of for a while counts as dead until it is heard again.
+ * Tracks membership (Fabric, gossip/discovery). Every peer regularly announces that it is alive, and peers exchange the announcements that
+ * they have received. A peer that is silent for a while counts as dead until its next announcement.
  */
 export class Members {
   readonly #options: MembersOptions;
@@ -110,7 +110,7 @@ export class Members {
     this.#background.stop();
   }
 
-  /** Those that are alive. */
+  /** The members that are alive. */
   alive(): readonly NetworkMember[] {
     return Array.from(this.#entries.values()).flatMap(({ member, isAlive }) => (isAlive ? member : []));
   }
@@ -256,7 +256,7 @@ export class Members {
     const alive = [bytesFor(own, isOwnOrganization)];
     const dead: Uint8Array[] = [];
     for (const entry of this.#entries.values()) {
-      // If peers repeated to each other who is said to be dead, they would never forget anybody.
+      // If peers passed on second-hand reports of dead members, they would never forget any member.
       const isTold = !entry.isHearsay && entry.member.pkiId !== sender.pkiId;
       if (isTold && mayLearnOf(entry.member, asker, crypto.self.mspId)) {
         (entry.isAlive ? alive : dead).push(bytesFor(entry.member.message, isOwnOrganization));
@@ -270,11 +270,11 @@ export class Members {
     });
   }
 
-  /** Asks a peer whom it knows, and tells it of this one. Returns whether it has answered. */
+  /** Sends a membership request, which also announces this peer. Returns whether the recipient has answered. */
   async #ask(recipient: Recipient, isOwnOrganization: boolean): Promise<boolean> {
     const { random, clock, send, messages } = this.#modules;
     const nonce = random.nonce();
-    // A new one each time, since the other side may have heard of the last one and then forgotten this peer.
+    // Create a new alive message each time, since the other side may have seen the last one and then forgotten this peer.
     this.#own = await messages.create();
     const self = bytesFor(this.#own, isOwnOrganization);
     const waiting = new AbortController();

@@ -54,7 +54,7 @@ describe('gossip messages', () => {
     );
   });
 
-  test('with any change are read or refused, and nothing else happens', () => {
+  test('with any mutation are either decoded or refused, and cause no other error', () => {
     fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), fc.nat(), (original, at, byte, length) => {
         const encoded = encodeEnvelope({ payload: encodeGossip(original), signature: new Uint8Array(0), secret: null });

@@ -27,7 +27,7 @@ export interface InstalledChaincode {
   readonly version: string;
 }
 
-/** What a peer tells about itself in a channel. */
+/** The properties that a peer announces in its state info for a channel. */
 export interface ChannelProperties {
   readonly ledgerHeight: number;
   readonly leftChannel: boolean;

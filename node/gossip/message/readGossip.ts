@@ -11,8 +11,8 @@ export interface ReadGossip {
 }
 
 /**
- * Reads a serialised envelope; null if it is malformed. Whoever passes on a message of another peer may not know that it is: Go accepts some
- * that are refused here, such as heights above 2^53.
+ * Reads a serialised envelope; null if it is malformed. A peer that forwards another peer's message may not know that it is malformed,
+ * because Go accepts some messages that FTL refuses, such as those with heights above 2^53.
  */
 export function readGossip(bytes: Uint8Array): ReadGossip | null {
   try {

@@ -89,8 +89,8 @@ async function elementsFor(
 }
 
 /**
- * Members by the latest definition may have all data, and earlier members what was committed in their time. Definitions that came with
- * private data do not count, because any peer of the channel could have sent them.
+ * Members under the latest definition may have all data. Former members may have the data committed while they were members. Definitions
+ * that came with private data do not count, because any peer of the channel could have sent them.
  */
 async function mayHave(
   identity: MspIdentity | null,
@@ -107,7 +107,7 @@ async function mayHave(
   return satisfies(identity, access.policyOf(before));
 }
 
-/** From the ledger, or for a block that this peer has not committed yet, all that endorsers have sent. */
+/** Reads write sets from the ledger or, for a block that this peer has not committed yet, returns all that endorsers have sent. */
 async function writeSets(digest: PrivateDataDigest, channel: AnsweringChannel): Promise<readonly Uint8Array[]> {
   const { txId, namespace, collection, block, tx } = digest;
   const isWanted = (name: string, one: string): boolean => name === namespace && one === collection;

@@ -55,7 +55,7 @@ export class CollectionAccess {
       return known;
     }
     const policy = this.policyOf(await this.collection(namespace, collection));
-    // Peers may ask for as many names as they like.
+    // Cache only existing collections, because peers can ask for any number of names.
     if (policy !== null) {
       this.#policies.set(name, policy);
     }

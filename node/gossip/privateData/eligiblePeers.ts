@@ -23,7 +23,7 @@ export function otherPeers(known: KnownPeers, channelId: string, access: Collect
   return shuffled(peers);
 }
 
-/** Those of the peers that a collection's member policy permits. */
+/** The peers that satisfy a collection's member policy. */
 export function eligiblePeers(
   peers: readonly IdentifiedPeer[],
   policy: SignaturePolicy | null,

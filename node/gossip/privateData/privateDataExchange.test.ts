@@ -97,7 +97,7 @@ afterEach(() => {
 });
 
 describe('peers that exchange private data', () => {
-  it('fetch what endorsers did not send them, as far as they are members', async () => {
+  it('fetch the private data that endorsers did not send them, if they are members of the collection', async () => {
     const network = new PrivateDataNetwork([BOTH]);
     await using endorser = await network.start(org1.node);
     await using sameOrganization = await network.start(org1.other);
@@ -116,7 +116,7 @@ describe('peers that exchange private data', () => {
     expect(endorser.peer.failures).toEqual([]);
   });
 
-  it('commit without what they cannot get in time, and fetch it later', async () => {
+  it('commit without private data that they cannot fetch in time, and fetch it later', async () => {
     const network = new PrivateDataNetwork([BOTH]);
     await using endorser = await network.start(org1.node);
     await using other = await network.start(org2.node);

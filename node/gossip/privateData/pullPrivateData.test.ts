@@ -22,7 +22,7 @@ const [self, ...signers] = signersOf(org1, 5);
 
 type Answer = (digests: readonly PrivateDataDigest[]) => readonly PrivateDataElement[];
 
-/** What a peer answers that has the data of these keys. */
+/** The response of a peer that has the private data of these keys. */
 const having =
   (...keys: readonly string[]): Answer =>
   (digests) =>
@@ -93,7 +93,7 @@ describe('missing private data', () => {
     expect(await peer.pull(['a'], endorser)).toEqual(['found']);
     expect(asked(peer.others)).toEqual([0, 1]);
     expect(await peer.pull(['a', 'b', 'c'], endorser)).toEqual(['found', 'found', 'not yet']);
-    // A peer that had some of what it was asked for is asked for the rest again.
+    // A peer that returned only part of the requested data is asked again for the rest.
     expect(asked(peer.others)).toEqual([2, 3]);
   });
 
@@ -120,7 +120,7 @@ describe('missing private data', () => {
     expect(await pulled).toEqual(['not yet']);
   });
 
-  it('does not wait for a peer that is silent longer than once', async () => {
+  it('waits only once for a silent peer', async () => {
     const peer = new Pulling();
     const silent = peer.add(having('a', 'b'));
     peer.network.silence(silent);

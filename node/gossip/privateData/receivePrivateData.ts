@@ -65,7 +65,7 @@ export class PrivateDataReceiver {
     if (!(await this.#isMember(payload, access))) {
       return `this peer is not a member of collection ${collection} of chaincode ${namespace}`;
     }
-    // It arrives too late. If this peer lacks it, reconciliation fetches it.
+    // The data arrived after its transaction was committed. If this peer lacks it, reconciliation fetches it.
     if (await channel.hasTransaction(txId)) {
       return null;
     }
@@ -76,7 +76,7 @@ export class PrivateDataReceiver {
     return null;
   }
 
-  /** By the latest definition. The endorser may have committed a later one, which is then the one in the message. */
+  /** Checks membership by the latest definition. If the endorser has committed a newer definition, the message contains it. */
   async #isMember({ namespace, collection, collectionConfigs }: PrivatePayload, access: CollectionAccess) {
     const latest = await access.collection(namespace, collection);
     if (latest?.isMemberOrg(this.#mspId) === true) {

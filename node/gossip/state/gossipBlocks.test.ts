@@ -86,7 +86,7 @@ describe('the blocks of a channel', () => {
     expect(chain.faults).toEqual([]);
   });
 
-  test('that another peer has sent are not held against the orderers', async () => {
+  test('that another peer has sent are not blamed on the orderers', async () => {
     order(2);
     blocks.offer({ view: orderedBlock('otherchannel', orderer.blocks[0]!, Buffer.from('wrong')) });
     await clock.run(100);

@@ -28,12 +28,12 @@ export interface GossipBlocksModules {
   readonly onConfig: () => void;
 }
 
-/** Blocks whose source is remembered, in case that they turn out to be wrong. */
+/** How many blocks have their source remembered, in case they turn out to be invalid. */
 const REMEMBERED = 1000;
 
 /**
- * A channel's blocks in order, wherever they come from: from an orderer if this peer leads, and from other peers. What other peers send fills
- * gaps also while this peer leads.
+ * Yields a channel's blocks in order. They come from an orderer if this peer leads, and from other peers. Blocks from other peers also fill
+ * gaps while this peer leads.
  */
 export class GossipBlocks implements BlockSource {
   readonly buffer: PayloadBuffer;
@@ -84,7 +84,7 @@ export class GossipBlocks implements BlockSource {
 
   reject(number: number, reason: string): void {
     const isFromOrderer = this.#fromOrderer.has(number);
-    // What came after a wrong block may come from the same sender.
+    // The blocks after an invalid block may come from the same sender.
     this.#fromOrderer.clear();
     this.#modules.onRejected(number, this.buffer.clear());
     if (isFromOrderer) {
@@ -123,7 +123,7 @@ export class GossipBlocks implements BlockSource {
           return;
         }
         if (this.#options.spread) {
-          // First, because the checks of the transactions keep this thread busy for a while.
+          // Publish first, because the checks of the transactions keep this thread busy for a while.
           await this.#publish(block.view, signal);
         }
         const { number } = block.view;

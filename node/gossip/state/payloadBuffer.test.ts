@@ -62,7 +62,7 @@ describe('the buffer of blocks', () => {
     expect(buffer.firstMissing).toBe(5);
   });
 
-  test('starts again at another block, and forgets what it had', () => {
+  test('restarts at another block, and drops the buffered blocks', () => {
     [3, 4, 6].forEach((number) => buffer.add(block(number)));
     buffer.startAt(4);
     expect(buffer.size).toBe(2);

@@ -80,8 +80,8 @@ export class PayloadBuffer {
   }
 
   /**
-   * Resolves when there are fewer blocks than this, or when the signal aborts. While the next block is missing there is always room, since
-   * nothing else can make any.
+   * Resolves when there are fewer blocks than this, or when the signal aborts. While the next block is missing there is always room,
+   * because only that block can drain the buffer.
    */
   async room(size: number, signal: AbortSignal): Promise<void> {
     while (this.size >= size && this.#blocks.has(this.#next) && !signal.aborted) {

@@ -5,7 +5,7 @@ const STALL_MS = 30_000;
 
 export interface Stall {
   readonly height: number;
-  /** Of the organisation's other peers, when the stall was noticed. */
+  /** The height of the organisation's other peers when the stall was noticed. */
   readonly othersHeight: number;
 }
 

@@ -124,7 +124,7 @@ describe('a peer that lacks blocks', () => {
     expect(rig.asked).toEqual([]);
   });
 
-  test('asks those that have the next block, however high others claim to be', async () => {
+  test('asks peers that have the next block, whatever height other peers claim', async () => {
     rig.heights.set('aa', 5).set('ff', 1_000_000).set('00', 1);
     rig.answer = (peer, first, last) => (peer === 'ff' ? null : BLOCKS.slice(first, Math.min(5, last + 1)));
     for (let round = 0; round < 5 && rig.buffer.size < 4; round++) {
@@ -154,7 +154,7 @@ describe('a peer that lacks blocks', () => {
     expect(rig.buffer.size).toBe(0);
   });
 
-  test('does not ask somebody again whose blocks the ledger has refused', async () => {
+  test('does not ask a peer again whose blocks the ledger has refused', async () => {
     rig.heights.set('aa', 60);
     await rig.clock.run(11_000);
     rig.transfer.rejected(1);
@@ -183,7 +183,7 @@ describe('a peer that is asked for blocks', () => {
       .map((answer) => (answer.kind === 'stateResponse' ? answer.payloads.map(({ number }) => number) : []));
   }
 
-  test('sends those that it has, up to the size of a batch', async () => {
+  test('sends the blocks that it has, up to the batch size', async () => {
     rig.receive('aa', message({ kind: 'stateRequest', first: 17, last: 25 }));
     expect(await answers()).toEqual([[17, 18, 19]]);
     rig.receive('aa', message({ kind: 'stateRequest', first: 5, last: 16 }));

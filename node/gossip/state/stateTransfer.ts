@@ -40,13 +40,13 @@ export interface StateTransferModules {
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
 }
 
-/** Answers end here, so that they fit into a message. The other side asks for the rest. */
+/** Size limit of a response, so that it fits into a message. The other side asks for the rest. */
 const MAX_ANSWER_BYTES = 32 * 1024 * 1024;
 /** Requests of one peer that wait for their answer. Peers send one at a time, and another if there is no answer in time. */
 const MAX_REQUESTS = 3;
-/** A peer whose block the ledger has refused is not asked for so long. */
+/** How long a peer is not asked after the ledger has refused one of its blocks. */
 const DISTRUST_MS = 600_000;
-/** Blocks whose sender is remembered, in case that they turn out to be wrong. */
+/** How many blocks have their sender remembered, in case they turn out to be invalid. */
 const REMEMBERED = 1000;
 
 /** Catches up by asking peers with a higher ledger for ranges of blocks, and answers such requests (Fabric, gossip/state). */
@@ -139,7 +139,7 @@ export class StateTransfer {
     return false;
   }
 
-  /** Peers that tell that they have this block. */
+  /** The peers whose announced height includes this block. */
   #peersWith(number: number): ReturnType<StateTransferModules['peers']> {
     const now = this.#modules.clock.now();
     for (const [pkiId, until] of this.#distrusted) {
@@ -204,7 +204,7 @@ export class StateTransfer {
     return next > first;
   }
 
-  /** One after the other, since an answer may be large. */
+  /** Requests are answered one at a time, because a response may be large. */
   async #answerAfter(
     before: Promise<void>,
     received: ReceivedGossip,

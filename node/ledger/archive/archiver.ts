@@ -6,7 +6,7 @@ import type { Archive } from './objectKeys.ts';
 
 const PASS_MS = 1000;
 const FAILED_PASS_MS = 3000;
-/** So that a failure shows before the next file is closed. */
+/** Interval of probes of the object store, so that a failure is noticed before the next file is closed. */
 const PROBE_MS = 30_000;
 /** The pause after the failure of one file. Other files are archived meanwhile. */
 const RETRY = { firstMs: PASS_MS, maxMs: 10 * 60_000 };
@@ -107,7 +107,7 @@ export class Archiver {
         continue;
       }
       const works = await this.#attempt(path, async () => {
-        // Also for one that was stored earlier, because the object may have been lost since.
+        // Also store a file that was stored earlier, because the object may have been lost since.
         await holding.store();
         if (!isStored) {
           onDone('uploaded', holding, of);

@@ -11,5 +11,5 @@ export interface Holding {
   drop(): Promise<void>;
 }
 
-/** What a channel has of one kind, the oldest first. */
+/** Lists a channel's block files or its snapshots, the oldest first. */
 export type Holdings = () => Promise<readonly Holding[]>;

@@ -47,7 +47,7 @@ export function snapshotKey({ prefix }: Archive, snapshot: SnapshotMetadata): st
   return `${prefix}${snapshot.channel_name}/snapshots/${name}/`;
 }
 
-/** What the names of the objects claim. @throws ArchiveError */
+/** Lists block objects as their names describe them, without verification. @throws ArchiveError */
 export async function listBlockObjects({ store, prefix }: Archive, channelId: string): Promise<BlockObject[]> {
   const folder = `${prefix}${channelId}/blocks/`;
   return (await store.list(folder)).flatMap(({ key, size }) => {

@@ -19,7 +19,7 @@ const MAX_MESSAGE = 300;
 const MAX_ATTEMPTS = 4;
 const RETRY = { firstMs: 200, maxMs: Infinity, jitter: 0.5 };
 const TRANSIENT_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
-/** S3's with status 400 or 409, and Node's for a broken connection. A store that is down or silent is reported at once. */
+/** Retried errors: S3's with status 400 or 409, and Node's for a broken connection. A store that is down or silent is reported at once. */
 const TRANSIENT_CODES = new Set([
   'RequestTimeout',
   'ConditionalRequestConflict',
@@ -31,7 +31,7 @@ const TRANSIENT_CODES = new Set([
 interface Attempt extends Disposable {
   readonly options: { readonly abortSignal: AbortSignal };
   readonly abort: (reason: unknown) => void;
-  /** Bytes have moved. */
+  /** Called when bytes were transferred. */
   readonly progress: () => void;
 }
 
@@ -50,7 +50,7 @@ export class S3Store implements ObjectStore {
     this.name = `s3://${settings.bucket}`;
     this.#settings = settings;
     this.#clock = clock;
-    // All is explicit, so that the SDK takes nothing from `AWS_…`, `~/.aws` or a metadata service that changes where requests go.
+    // Every option is explicit, so that nothing in `AWS_…`, `~/.aws` or a metadata service can change where the SDK sends requests.
     this.#client = new S3Client({
       endpoint,
       region,

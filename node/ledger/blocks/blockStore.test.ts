@@ -35,7 +35,7 @@ async function fill(set: RecordedSet, options = {}): Promise<BlockStore> {
   return store;
 }
 
-/** By number, hash, each transaction's ID, each position, and in a row. */
+/** Checks all reads: by block number, block hash, transaction ID and position, and sequentially. */
 async function expectWhole(store: BlockStore, set: RecordedSet): Promise<void> {
   expect(store.height).toBe(set.blocks.length);
   const firsts = new Map<string, { block: number; index: number; code: number }>();

@@ -33,7 +33,7 @@ async function write(blocks: Parameters<BlockStore['append']>[0][], options = {}
 }
 
 describe('a file that ends anywhere within its last two blocks', () => {
-  it('is cut after the last whole block, and the rest appended again gives the same file (generated, every byte)', async () => {
+  it('is truncated after the last whole block, and appending the rest again gives the same file (generated, every byte)', async () => {
     const chain = generatedChain(6, { transactions: 1, envelopeBytes: 1 });
     const ends = await write([...chain]);
     const whole = readFileSync(file());
@@ -42,7 +42,7 @@ describe('a file that ends anywhere within its last two blocks', () => {
     cpSync(index, kept, { recursive: true });
     for (let size = ends[3] as number; size < whole.length; size++) {
       writeFileSync(file(), whole.subarray(0, size));
-      // By turns: the index as it was after the last block, and none.
+      // Alternate between the index as it was after the last block, and no index.
       rmSync(index, { recursive: true });
       if (size % 2 === 0) {
         cpSync(kept, index, { recursive: true });
@@ -64,7 +64,7 @@ describe('a file that ends anywhere within its last two blocks', () => {
     }
   }, 120_000);
 
-  it('is read up to the last whole block by who only reads (real blocks, at intervals)', async () => {
+  it('is read up to the last whole block by a read-only reader (real blocks, at intervals)', async () => {
     const { blocks } = vendoredBlocks('v2.5.9');
     const ends = await write(blocks.map(({ bytes }) => bytes));
     for (let size = statSync(file()).size; size >= (ends.at(-3) as number); size -= IS_LONG ? 11 : 97) {
@@ -79,7 +79,7 @@ describe('a file that ends anywhere within its last two blocks', () => {
 
 describe('a process that is killed while it appends', () => {
   for (const durability of ['each', 'group']) {
-    it(`has stored every block that it said it had, again and again (durability: ${durability})`, async () => {
+    it(`has stored every block that it acknowledged, over repeated kills (durability: ${durability})`, async () => {
       for (let round = 0; round < runs(15); round++) {
         const child = spawn(
           process.execPath,
@@ -88,7 +88,7 @@ describe('a process that is killed while it appends', () => {
         );
         let said = '';
         child.stdout.setEncoding('utf8');
-        // Some time after its first block, so that any step may be the last.
+        // Kill the process some time after its first block, so that any step may be interrupted.
         let timer: NodeJS.Timeout | undefined;
         child.stdout.on('data', (text: string) => {
           said += text;
@@ -138,7 +138,7 @@ describe('a power cut while blocks are synced in groups', () => {
     return copy;
   }
 
-  it('takes away what was not synced from the first spoilt block on, although later ones are whole', async () => {
+  it('truncates unsynced blocks from the first damaged block on, even if later blocks are intact', async () => {
     const store = await BlockStore.open(await cutPower(8), CHANNEL);
     expect(store.height).toBe(8);
     expect(store.recovery).toMatchObject({ forgotten: 2, cut: { file: 0 } });
@@ -148,15 +148,15 @@ describe('a power cut while blocks are synced in groups', () => {
     await store.close();
   });
 
-  it('takes away nothing that was synced: that it is spoilt is an error', async () => {
+  it('never truncates synced blocks, and reports their damage as an error', async () => {
     await expect(BlockStore.open(await cutPower(7, false), CHANNEL)).rejects.toMatchObject({ code: 'corrupt' });
   });
 });
 
 describe('a write that fails half-way', () => {
-  it('is taken back: what was stored stays, and the next block that fits is appended', () => {
+  it('is rolled back: stored blocks remain, and the next block that fits is appended', () => {
     const child = join(import.meta.dirname, '../../../test/kit/blocks/appendingChild.ts');
-    // A limit on the size of files stands for a full disk.
+    // A file size limit simulates a full disk.
     const limited = 'ulimit -f 200; exec "$0" "$@"';
     const said = execFileSync('sh', ['-c', limited, process.execPath, child, folder, '100000000', 'each'], {
       encoding: 'utf8',

@@ -18,7 +18,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 
 const next = (): string => join(folder, String(count++));
 
-/** With the codes that their metadata hold. */
+/** Commits blocks with the validation codes in their metadata. */
 async function commitFrom(history: HistoryDatabase, blocks: readonly BlockView[], first: number): Promise<void> {
   for (const block of blocks.slice(first)) {
     await history.commit(block, block.transactionsFilter);
@@ -59,7 +59,7 @@ function blockOf(number: number, transactions: readonly Readonly<Record<string, 
 const told = ({ txId, value, isDelete }: KeyModification) => [txId, Buffer.from(value).toString(), isDelete];
 
 describe('history', () => {
-  it('of a key is told newest first, of valid transactions alone', async () => {
+  it('of a key lists the writes of valid transactions only, newest first', async () => {
     const blocks = [
       blockOf(0, [{ a: '0' }]),
       blockOf(1, [{ a: '1', b: '1' }, { a: '2' }, { a: 'never' }]),
@@ -92,7 +92,7 @@ describe('history', () => {
     }
   });
 
-  it('keeps keys apart that begin alike', async () => {
+  it('separates keys that share a prefix', async () => {
     const keys = ['a', 'a\0', 'a\0\x01\x01', '', '\0', 'é', '\u{10ffff}'];
     const blocks = [
       blockOf(
@@ -107,7 +107,7 @@ describe('history', () => {
     }
   });
 
-  it('catches up from where it was, and takes no block twice', async () => {
+  it('resumes from its savepoint, and commits no block twice', async () => {
     const path = next();
     const blocks = [blockOf(0, [{ a: '0' }]), blockOf(1, [{ a: '1' }]), blockOf(2, [{ a: '2' }])];
     {
@@ -128,7 +128,7 @@ describe('history', () => {
     await expect(history.startAt({ block: 9, tx: 0 })).rejects.toMatchObject({ code: 'not_empty' });
   });
 
-  it('says so where blocks and history do not fit, and when it is closed', async () => {
+  it('fails if blocks and history do not match, and when it is closed', async () => {
     const history = await HistoryDatabase.open(next());
     await history.commit(blockOf(0, [{ a: '0' }]), new Uint8Array(1));
     for (const blocks of [[], [blockOf(0, [{ b: '0' }])]]) {

@@ -4,7 +4,7 @@ import { MemoryStateDatabase } from '../state/memoryStateDatabase.ts';
 import { StateUpdates } from '../state/stateUpdates.ts';
 import { combinedRange } from './combinedRange.ts';
 
-/** The last two in the order of their UTF-8 bytes, which is not that of JavaScript. */
+/** The last two keys are in UTF-8 byte order, which differs from JavaScript's string order. */
 const KEYS = ['a', 'b', 'c', 'd', 'e', '\uff5e', '\u{1f600}'];
 const committed = { block: 1, tx: 0 };
 const updated = { block: 2, tx: 3 };

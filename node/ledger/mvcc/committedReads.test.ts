@@ -23,7 +23,7 @@ interface Asked {
   readonly versions: readonly string[];
 }
 
-/** What the state is asked for; keys of collections under their plain names. */
+/** Returns the keys that are read from the state, with private keys under their plain names. */
 async function askedFor(
   sets: readonly (readonly NamespaceReadWriteSet[])[],
   { metadata = false, readVersions = true } = {},
@@ -127,7 +127,7 @@ it('asks for no versions where no read is checked', async () => {
   expect(await askedFor([read], { readVersions: false })).toMatchObject(NOTHING);
 });
 
-it('gives what the state held, and null for all else', async () => {
+it('returns the committed values, and null for all other keys', async () => {
   const metadataUpdates = ['a', 'c'].map((key) => ({ key, entries: [] }));
   const reads = ['a', 'c'].map((key) => ({ key, version }));
   const { reads: found } = await askedFor([[...read, of({ namespace: 'two', reads, metadataUpdates })]]);

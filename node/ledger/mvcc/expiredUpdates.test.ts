@@ -10,7 +10,7 @@ const { VALID, MVCC_READ_CONFLICT } = peer.TxValidationCode;
 const org = makeOrganization('Org1MSP', 'peer');
 const PLAIN = new Map(['a', 'b', 'c'].map((key) => [hash('sha256', key, 'hex'), key]));
 
-/** A transaction that writes these keys of a collection, and the metadata of those. */
+/** A transaction that writes the values of some keys of a collection, and the metadata of other keys. */
 const writes = (
   keys: readonly string[],
   metadataOf: readonly string[],
@@ -25,7 +25,7 @@ const writes = (
     type,
   });
 
-// Fabric, core/ledger/kvledger/txmgmt/pvtstatepurgemgmt: the hashes whose time begins with a block.
+// Fabric, core/ledger/kvledger/txmgmt/pvtstatepurgemgmt: the hashes whose `blockToLive` starts with a block.
 it('a block has written the hashes of its valid transactions, values and metadata', () => {
   const data = [writes(['a'], ['b']), writes(['c'], []), writes(['c'], [], common.HeaderType.CONFIG)];
   const block = BlockView.fromBytes(new BlockMaker(org.node).next(data));

@@ -19,7 +19,7 @@ const namespaceOf = (set: Partial<NamespaceReadWriteSet>): NamespaceReadWriteSet
   return { namespace: 'ns', reads: [], rangeQueries: [], writes: [], metadataUpdates: [], collections: [], ...set };
 };
 
-/** One transaction that does all this to one key; what it writes is numbered, so that the last can be told from the others. */
+/** Applies one transaction with all these operations on one key. Its writes are numbered, so that the last can be identified. */
 function outcomeOf(operations: readonly Operation[], isPrivate: boolean, committed: typeof old | null) {
   const numbered = operations.map((operation, index) => ({ operation, value: sha256(String(index)), index }));
   const values = numbered.filter(({ operation }) => operation === 'put' || operation === 'delete');
@@ -60,8 +60,8 @@ const put = (index: number): Uint8Array => sha256(String(index));
 const described = (index: number): Uint8Array => encodeMetadata(entries(String(index)));
 
 /**
- * By the flags of core/ledger/kvledger/txmgmt/validation/tx_ops.go, which are added up in a byte: a value 1, metadata 2, no metadata 4,
- * a deletion 8. Honest endorsers never do the same twice to a key; what they would come to, all peers must agree on all the same.
+ * By the flags of core/ledger/kvledger/txmgmt/validation/tx_ops.go, which are added up in a byte: a value 1, metadata 2, no metadata 4, a
+ * deletion 8. Honest endorsers never repeat an operation on a key, but all peers must still agree on the result.
  */
 describe.each([
   ['a public key', false],

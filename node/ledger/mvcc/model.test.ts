@@ -29,7 +29,7 @@ const databases = {
   leveldb: (): Promise<StateDatabase> => LevelStateDatabase.open(join(folder, String(count++))),
 };
 
-/** One call of a chaincode. `limit`: keys that it takes of a range before it stops. */
+/** One call of a chaincode. `limit` is the number of keys that it reads from a range before it stops. */
 type Step =
   | { readonly do: 'get'; readonly ns: string; readonly key: string }
   | { readonly do: 'put'; readonly ns: string; readonly key: string; readonly value: string }
@@ -57,7 +57,7 @@ interface Seen {
   readonly what: string;
 }
 
-/** What a transaction saw, as questions that can be asked again. */
+/** The results that a transaction saw, as reads that can be repeated. */
 function observations(steps: readonly Step[], table: Table): Seen[] {
   const looks = steps.flatMap((step): Omit<Seen, 'what'>[] => {
     if (step.do === 'get') {
@@ -68,7 +68,7 @@ function observations(steps: readonly Step[], table: Table): Seen[] {
     }
     if (step.do === 'range') {
       const all = within(table, step.ns, step.start, step.end);
-      // Who stopped early depends on nothing behind the last key seen.
+      // A query that stopped early does not depend on keys after the last key that it read.
       const end = all.length < step.limit ? step.end : `${all[step.limit - 1]?.[0]}\0`;
       return [{ kind: 'range', look: (now) => JSON.stringify(within(now, step.ns, step.start, end)) }];
     }
@@ -162,7 +162,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 const transaction = fc.record({ steps: fc.array(step, { minLength: 1, maxLength: 5 }), lag: fc.nat(2) });
 const chain = fc.array(fc.array(transaction, { minLength: 1, maxLength: 5 }), { minLength: 1, maxLength: 6 });
 
-/** How a state database holds what the model holds, for the keys of the model. */
+/** Reads the model's keys from a state database, in the form of the model. */
 async function stateOf(state: StateDatabase): Promise<Record<string, unknown>> {
   const all: Record<string, unknown> = {};
   for await (const { namespace, key: name, value: bytes, metadata, version } of state.scan()) {
@@ -188,7 +188,7 @@ function expected(table: Table): Record<string, unknown> {
 }
 
 describe.each(Object.entries(databases))('MVCC over %s', (_kind, open) => {
-  it('decides as one who asks every question again does, and leaves the same state', async () => {
+  it('agrees with a model that repeats every read, and leaves the same state', async () => {
     const met = new Set<number>();
     await fc.assert(
       fc.asyncProperty(chain, async (blocks) => {
@@ -196,7 +196,7 @@ describe.each(Object.entries(databases))('MVCC over %s', (_kind, open) => {
         let table: Table = new Map();
         /** State before each block, for simulations that lag behind. */
         const past: Table[] = [];
-        /** Results by the block at which they were simulated: done while that state was current. */
+        /** Simulation results by the block at which they were simulated. Each simulation ran while that state was current. */
         const simulated = new Map<string, Uint8Array>();
         for (let number = 0; number < blocks.length; number++) {
           past.push(table);

@@ -90,7 +90,7 @@ describe('private data', () => {
     });
   });
 
-  it('that is missing here is told from data that is not there at all', async () => {
+  it('that this peer lacks is distinguished from data that does not exist', async () => {
     const state = new MemoryStateDatabase();
     const { publicBytes } = await simulate(state, (one) => one.setPrivateData('cc', 'col', 'k', bytes('secret')));
     const block = testBlock(1, [{ results: publicBytes }]);
@@ -108,7 +108,7 @@ describe('private data', () => {
     });
   });
 
-  it('with another hash than the block holds is refused; so is what no transaction has', async () => {
+  it('is refused if its hash differs from the hash in the block, or if no transaction refers to it', async () => {
     const state = new MemoryStateDatabase();
     const { block, result, sets } = await commit(state, 1, [
       (one) => one.setPrivateData('cc', 'col', 'k', bytes('secret')),
@@ -124,7 +124,7 @@ describe('private data', () => {
     await addPrivateUpdates(block, result, [{ tx: 7, collections: [forged] }], state);
   });
 
-  it('that is purged goes, unless it was written again', async () => {
+  it('that is purged is deleted, unless it was written again', async () => {
     const state = new MemoryStateDatabase();
     await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     const { result } = await commit(state, 2, [
@@ -146,7 +146,7 @@ describe('private data', () => {
     expect(result.updates.getPrivate('cc', 'col', 'unseen')?.value).toBeNull();
   });
 
-  it('expires with its hash, unless something wrote it since; a stale private value goes alone', async () => {
+  it('expires with its hash unless it was rewritten since, and a stale private value is deleted without its hash', async () => {
     const state = new MemoryStateDatabase();
     const first = await commit(state, 1, [
       async (one) => {
@@ -191,12 +191,12 @@ describe('private data', () => {
         [keyHashOf('rewritten'), 3],
       ]),
     );
-    // Who read the key while it was there conflicts now.
+    // A transaction that read the key before it expired now has a read conflict.
     const late = testBlock(4, [{ results: reading.publicBytes }]);
     expect([...(await validateAndPrepare(late, new Uint8Array(1), state)).codes]).toEqual([MVCC_READ_CONFLICT]);
   });
 
-  it('without its data here expires by its hash alone', async () => {
+  it('that this peer does not have expires by its hash alone', async () => {
     const state = new MemoryStateDatabase();
     const { block, result } = await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     const updates = new StateUpdates();

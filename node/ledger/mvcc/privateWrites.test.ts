@@ -117,7 +117,7 @@ describe('private data of a block', () => {
     const read = { ...hashedSet({}), name: 'read', privateHash: new Uint8Array(0) };
     await commit(state, 1, [[namespaceOf({ collections: [read] })]], [setOf(0, { k: '1' })]);
     expect(await held(state, 'k')).toBeNull();
-    // One collection of one namespace is enough for the others to be looked at.
+    // If one collection of one namespace has a hash, the other collections are checked too.
     const mixed = [namespaceOf({ namespace: 'aa' }), namespaceOf({ collections: [read, hashedSet({ k: '2' })] })];
     await commit(state, 2, [mixed], [setOf(0, { k: '2' })]);
     expect(await held(state, 'k')).toBe('2 2:0');
@@ -139,7 +139,7 @@ describe('metadata of a private key', () => {
     const state = new MemoryStateDatabase();
     const first = { good: 'a', stale: 'a' };
     await commit(state, 1, [publicOf(first)], [setOf(0, first)]);
-    // Of these two only the hashes arrive.
+    // Only the hashes of these two writes arrive.
     await commit(state, 2, [publicOf({ stale: 'b', missing: 'c' })], []);
     const metadata: Writes = { good: true, stale: true, missing: true, none: true };
     await commit(state, 3, [publicOf(metadata)], [setOf(0, metadata)]);

@@ -35,7 +35,7 @@ interface Replayed {
   readonly codes: readonly (readonly number[])[];
   /** In hex, from block 1 on. */
   readonly commitHashes: readonly string[];
-  /** Blocks whose writes came out otherwise when they were replayed with their final codes. */
+  /** Blocks whose writes differed when they were replayed with their final codes. */
   readonly unequalAgain: readonly number[];
   readonly reasons: readonly string[];
 }

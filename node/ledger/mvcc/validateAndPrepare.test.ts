@@ -182,7 +182,7 @@ describe('range queries', () => {
 
   it('detects a phantom read when the range outgrows the level of its Merkle summary', async () => {
     const state = await stateOf(6);
-    // Degree 2, six keys: two hashes of three keys each. Three keys more lift the tree.
+    // Degree 2, six keys: two hashes of three keys each. Three more keys add a level to the tree.
     const codes = await codesOf(state, [
       rwset({ writes: [put('l1', '1'), put('l2', '1'), put('l3', '1')] }),
       rwset({ rangeQueries: [query(keys(6), {}, 2)] }),

@@ -4,7 +4,9 @@ import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { MissingPrivateData, TxPrivateData } from '#fabric/privateData/privateData.ts';
 
 const { VALID, MVCC_READ_CONFLICT, PHANTOM_READ_CONFLICT } = peer.TxValidationCode;
-/** Codes of transactions that satisfied their endorsement policies. Others could make this peer store data that nobody endorsed. */
+/**
+ * Codes of transactions that satisfied their endorsement policies. Other transactions could make this peer store data that nobody endorsed.
+ */
 const ENDORSED: ReadonlySet<number | undefined> = new Set([VALID, MVCC_READ_CONFLICT, PHANTOM_READ_CONFLICT]);
 
 /** Private data that a valid or conflicting transaction of a block refers to by hash. */

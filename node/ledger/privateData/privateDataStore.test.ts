@@ -87,7 +87,7 @@ describe('private data of a block', () => {
       await store.commit(3, [], []);
       expect(await keysOf(store, 0)).toEqual([['0 forever', ['b']]]);
       expect(await store.missing(5)).toEqual([]);
-      // What comes too late is not stored again.
+      // Data that arrives after its expiry is not stored.
       await store.reconcile([{ block: 0, data: [tx(1, collection('two', { late: '1' }))] }]);
       expect(await keysOf(store, 0)).toEqual([['0 forever', ['b']]]);
       expect(await store.keyOf('assets', 'two', sha256('late'))).toBeNull();

@@ -25,7 +25,7 @@ async function stored(store: TransientStore, txId: string): Promise<string[]> {
 }
 
 describe('the transient store', () => {
-  it('keeps what each endorser sent until its transaction is committed, or nobody commits it', async () => {
+  it('keeps the data of each endorser until its transaction is committed, or is purged as never committed', async () => {
     let store = await TransientStore.open(folder, 'mychannel');
     expect(await store.lowestHeight()).toBeNull();
     await store.persist('tx', 5, bytes('one'));
@@ -52,7 +52,7 @@ describe('the transient store', () => {
 });
 
 describe('private data of other organisations', () => {
-  it('is limited for each, and its oldest data makes room', async () => {
+  it('is limited per sender, whose oldest data is removed to make room', async () => {
     const options = { maxBytesPerSender: 10_000 };
     let store = await TransientStore.open(folder, 'mychannel', options);
     const there = async () => {

@@ -19,7 +19,7 @@ export interface TransientStoreOptions {
 
 /** More than an endorsement can carry over gRPC. */
 const MAX_ENTRY_BYTES = 100 * 1024 * 1024;
-/** The part of a sender's maximum that remains after a removal, so that not every new entry leads to one. */
+/** The fraction of a sender's limit that remains after an eviction, so that not every new entry causes another eviction. */
 const KEPT = 0.9;
 
 /**
@@ -167,7 +167,7 @@ export class TransientStore {
 /** A key that starts with `h`, and its value. */
 type Entry = readonly [key: Uint8Array, origin: Uint8Array];
 
-/** What keys and index take up beside the data. */
+/** The bytes that an entry's keys and index take up in addition to its data. */
 const ENTRY_OVERHEAD = 512;
 
 /** The size of the stored data of each other organisation. */

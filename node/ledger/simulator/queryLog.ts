@@ -9,7 +9,7 @@ const MAX_INDEX_NAME = 300;
 
 export interface AskedQuery extends Pick<RecordedQuery, 'database' | 'collection'> {
   readonly chaincode: string;
-  /** With its values. */
+  /** The query text, including its values. */
   readonly query: string;
 }
 
@@ -38,7 +38,7 @@ export class QueryLog {
         note({ index, returned: page.matches.length, examined: page.examined ?? undefined });
         return page;
       } catch (error) {
-        // Only the name, because CouchDB's reasons quote values.
+        // Record only the error's name, because CouchDB's reasons quote values.
         note({
           returned: 0,
           error: error instanceof CouchError && /^\w{1,64}$/.test(error.error) ? error.error : 'failed',
@@ -48,7 +48,7 @@ export class QueryLog {
     };
   }
 
-  /** Returns and forgets those of a chaincode. */
+  /** Returns and removes the recorded queries of a chaincode. */
   take(chaincode: string): RecordedQuery[] {
     const queries = [...(this.#byChaincode.get(chaincode)?.values() ?? [])];
     this.#byChaincode.delete(chaincode);

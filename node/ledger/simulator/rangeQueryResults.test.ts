@@ -45,7 +45,7 @@ function groups<T>(all: readonly T[], size: number): T[][] {
   );
 }
 
-/** The tree built at once, level by level, from all reads: groups of degree + 1; the last of a level, alone, rises as it is. */
+/** Builds the whole tree level by level, in groups of degree + 1. A single leftover node moves up a level unchanged. */
 function wholeTree(all: readonly ReadView[], degree: number): { maxLevel: number; hashes: Uint8Array[] } {
   let level = 1;
   let hashes = groups(all, degree + 1).map(leaf);

@@ -44,7 +44,7 @@ interface Namespace {
 }
 
 export interface BuiltReadWriteSet {
-  /** Those that were read or written, sorted. */
+  /** The namespaces that were read or written, sorted. */
   readonly namespaces: readonly string[];
   /** `rwset.TxReadWriteSet`: public data, and hashes of private data. */
   readonly publicBytes: Uint8Array;

@@ -58,7 +58,7 @@ describe('recorded read-write sets', () => {
         for (const { key, entries } of one.metadataUpdates) {
           builder.addMetadataWrite(one.namespace, key, new Map(entries.map((entry) => [entry.name, entry.value])));
         }
-        // A namespace without anything in it still has its place.
+        // An empty namespace is still encoded.
         if (one.reads.length + one.writes.length + one.rangeQueries.length + one.metadataUpdates.length === 0) {
           throw new Error(`${name}: an empty namespace`);
         }

@@ -2,12 +2,12 @@ import type { QueryMatch, QueryPage } from '../state/richQueries.ts';
 import type { FoundKey, StateIterator } from './stateIterator.ts';
 
 export interface RichQueryOptions {
-  /** The chaincode's, also for private data. */
+  /** The chaincode's namespace, also for a query of private data. */
   readonly namespace: string;
   /** The number of results that the chaincode asked for; 0 or less for all. */
   readonly pageSize: number;
   readonly bookmark: string;
-  /** Of one request to the database. */
+  /** Maximum number of results of one request to the database. */
   readonly maxPageSize: number;
 }
 
@@ -54,7 +54,7 @@ export class RichQueryIterator implements StateIterator {
     return { namespace: this.#options.namespace, key: match.key, value: match.value };
   }
 
-  /** That of the last page that was fetched. */
+  /** The bookmark of the last page that was fetched. */
   async bookmark(): Promise<string> {
     await this.close();
     return this.#bookmark;

@@ -40,7 +40,7 @@ export interface JoinFolders {
   readonly privateData: string;
 }
 
-/** What a ledger without its first blocks begins with. */
+/** The initial content of a ledger that is created without its first blocks. */
 export interface SnapshotContent {
   readonly channelId: string;
   readonly metadataFiles: { readonly signable: Uint8Array; readonly additional: Uint8Array };

@@ -70,7 +70,7 @@ function files(of: string): Record<string, string> {
 
 describe('a snapshot of a recorded channel', () => {
   for (const set of sets) {
-    it(`of ${set.name} is joined from, goes on with the next block, and comes out again with the same hash`, async () => {
+    it(`of ${set.name} can be joined from, continues with the next block, and is exported again with the same hash`, async () => {
       const last = set.blocks.length - 3;
       const state = new MemoryStateDatabase();
       const blocks = await BlockStore.open(join(folder, 'first'), set.channel);
@@ -108,7 +108,7 @@ describe('a snapshot of a recorded channel', () => {
       const reopened = await BlockStore.open(join(folder, 'second'), set.channel);
       expect([reopened.height, await reopened.hasTxId(earlier)]).toEqual([last + 3, true]);
       await reopened.close();
-      // The index can be made anew for blocks, not for what came before them.
+      // The index can be rebuilt from blocks, but not for the transactions before the snapshot.
       rmSync(join(folder, 'second', 'index'), { recursive: true });
       await expect(BlockStore.open(join(folder, 'second'), set.channel)).rejects.toMatchObject({ code: 'corrupt' });
       await blocks.close();
@@ -118,7 +118,7 @@ describe('a snapshot of a recorded channel', () => {
 });
 
 describe('a snapshot of private data', () => {
-  it('holds hashes and collections, and what this peer should have of them is missing after joining', async () => {
+  it('contains hashes and collections, and the private data that this peer is eligible for counts as missing after joining', async () => {
     const set = vendoredBlocks('v2.5.9');
     const blocks = await BlockStore.open(join(folder, 'first'), set.channel);
     for (const { bytes: recorded } of set.blocks) {
@@ -223,7 +223,7 @@ describe('the files', () => {
     await expect(verifySnapshot(at)).rejects.toMatchObject({ code: 'malformed' });
   });
 
-  it('give entries of any size, and a typed error where they end too early or claim too much', async () => {
+  it('return entries of any size, and a typed error if they are truncated or declare too large a length', async () => {
     const path = join(folder, 'file');
     const writer = await SnapshotFileWriter.create(path);
     const sizes = [0, 1, 127, 128, 300_000, 5, 262_144, 700_000];

@@ -6,7 +6,7 @@ import type { MemoryStateDatabase } from './memoryStateDatabase.ts';
 import { writeStateCheckpoint } from './stateCheckpoint.ts';
 
 const INTERVAL_MS = 60_000;
-/** A pause lasts at least this many times as long as the last write, which limits the cost of a large state to a tenth. */
+/** A pause lasts at least this many times as long as the last write, so checkpoints take at most a tenth of the time. */
 const PAUSE_FACTOR = 9;
 
 export type CheckpointResult = { readonly block: number; readonly durationMs: number } | { readonly error: unknown };

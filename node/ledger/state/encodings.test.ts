@@ -20,7 +20,7 @@ describe('heights', () => {
     expect([...encodeHeight({ block: 256, tx: 2 ** 32 })]).toEqual([2, 1, 0, 5, 1, 0, 0, 0, 0]);
   });
 
-  it('come back, and sort as they are', () => {
+  it('round-trip, and keep their order when encoded', () => {
     fc.assert(
       fc.property(height, height, (first, second) => {
         expect(decodeHeight(encodeHeight(first)).height).toEqual(first);
@@ -38,7 +38,7 @@ describe('heights', () => {
   );
 });
 
-it('stored values come back', () => {
+it('stored values round-trip', () => {
   fc.assert(
     fc.property(bytes, fc.option(bytes), height, (value, metadata, version) => {
       expect(decodeStoredValue(encodeStoredValue(value, metadata, version))).toEqual({ value, metadata, version });
@@ -73,7 +73,7 @@ it('nested messages of every length get their length right', () => {
       .finish();
     const collection = new ledger.rwset.CollectionPvtReadWriteSet();
     collection.setRwset(inner);
-    // The same shape, other field numbers: what counts are the lengths.
+    // This message has the same shape with other field numbers, so only the lengths are compared.
     expect(written.length).toBe(outerLength(outerLength(length === 0 ? 0 : outerLength(length))));
     expect(written.subarray(written.length - length)).toEqual(inner);
   }

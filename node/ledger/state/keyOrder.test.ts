@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { compareKeys, sortedKeys } from './keyOrder.ts';
 import { SortedKeySet } from './sortedKeySet.ts';
 
-/** Few units, of every kind that orders differently. */
+/** Generates keys from a few code units, one of each kind that sorts differently. */
 const key = fc.string({
   unit: fc.constantFrom('\0', '\x01', 'a', 'b', 'é', '\u{d7ff}', '\u{e000}', '\u{ffff}', '😀', '\u{10ffff}'),
 });

@@ -25,6 +25,6 @@ function weight(unit: number): number {
 /** A sorted copy. */
 export function sortedKeys(keys: Iterable<string>): string[] {
   const all = [...keys];
-  // V8 prepares every sort at length, and most transactions have one key of a kind, or none.
+  // V8 has a high setup cost for every sort, and most transactions have at most one key of each kind.
   return all.length < 2 ? all : all.toSorted(compareKeys);
 }

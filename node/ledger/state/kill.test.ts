@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-/** Lets the writer go on for `blocks` blocks, then kills it; gives the last block that it knew to be written. */
+/** Lets the writer commit `blocks` blocks, then kills it. Returns the last block that it reported as written. */
 async function writeAndKill(blocks: number): Promise<number> {
   const child = spawn(process.execPath, [WRITER, folder, String(KEYS)], { stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = new Promise<void>((resolve) => child.once('close', () => resolve()));
@@ -30,7 +30,7 @@ async function writeAndKill(blocks: number): Promise<number> {
   return Number(text.slice(0, text.lastIndexOf('\n')).split('\n').at(-1));
 }
 
-it('a writer killed at any moment leaves whole blocks, and every block that it knew to be written', async () => {
+it('a writer killed at any moment leaves whole blocks, and every block that it reported as written', async () => {
   let last = -1;
   for (const blocks of [1, 7, 40, 3, 200]) {
     const known = await writeAndKill(blocks);

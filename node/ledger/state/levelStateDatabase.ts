@@ -78,7 +78,7 @@ export class LevelStateDatabase implements StateDatabase {
       keyEncoding: 'utf8',
       valueEncoding: 'view',
       cacheSize: options.cacheBytes ?? 8 * 1024 * 1024,
-      // With random keys, half of this costs a sixth more CPU in compactions, and twice as much saves none.
+      // With random keys, half this buffer size costs a sixth more CPU in compactions, and twice the size saves nothing.
       writeBufferSize: 8 * 1024 * 1024,
     });
     try {

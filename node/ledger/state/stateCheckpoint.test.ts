@@ -22,7 +22,7 @@ async function all(state: StateDatabase): Promise<VersionedEntry[]> {
   return entries;
 }
 
-/** More than one write of the file. */
+/** Creates a state whose checkpoint needs more than one write. */
 async function filled(): Promise<MemoryStateDatabase> {
   const state = new MemoryStateDatabase();
   const keys = Array.from({ length: 4000 }, (_, index): [string, string] => [`key${index}`, 'v'.repeat(index % 1000)]);
@@ -37,7 +37,7 @@ async function filled(): Promise<MemoryStateDatabase> {
 }
 
 describe('a checkpoint of state', () => {
-  it('brings it all back', async () => {
+  it('restores the whole state', async () => {
     const file = join(folder, 'whole');
     const state = await filled();
     expect(await writeStateCheckpoint(state, file)).toEqual({ block: 7, tx: 300 });
@@ -49,7 +49,7 @@ describe('a checkpoint of state', () => {
     await back?.apply(publicUpdates(8, {}), { block: 8, tx: 0 });
   });
 
-  it('shows one moment, whatever is committed while it is written', async () => {
+  it('captures one consistent state, whatever is committed while it is written', async () => {
     const file = join(folder, 'moment');
     const state = await filled();
     const before = await all(state);
@@ -61,7 +61,7 @@ describe('a checkpoint of state', () => {
     expect(await back?.savepoint()).toEqual({ block: 7, tx: 300 });
   });
 
-  it('shows one moment when keys are changed, deleted and added again between its writes', async () => {
+  it('captures one consistent state when keys are changed, deleted and added again between its writes', async () => {
     const file = join(folder, 'busy');
     const state = await filled();
     const before = await all(state);
@@ -78,7 +78,7 @@ describe('a checkpoint of state', () => {
     expect(await all((await readStateCheckpoint(file)) as MemoryStateDatabase)).toEqual(before);
   });
 
-  it('is none where nothing was committed, and none where there is no file', async () => {
+  it('is null if nothing was committed, or if there is no file', async () => {
     const file = join(folder, 'none');
     expect(await writeStateCheckpoint(new MemoryStateDatabase(), file)).toBeNull();
     expect(await readStateCheckpoint(file)).toBeNull();
@@ -102,7 +102,7 @@ describe('a checkpoint of state', () => {
     }
   });
 
-  it('says so where it cannot be written or read', async () => {
+  it('reports an error if it cannot be written or read', async () => {
     const state = await filled();
     await expect(writeStateCheckpoint(state, join(folder, 'no', 'folder'))).rejects.toMatchObject({ code: 'io' });
     await expect(readStateCheckpoint(folder)).rejects.toMatchObject({ code: 'io' });

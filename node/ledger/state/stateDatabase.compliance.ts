@@ -44,7 +44,7 @@ export interface StateTraits {
   readonly storesEmptyKey?: boolean;
   /** A namespace that it can store, and that sorts after `b`. */
   readonly lastNamespace?: string;
-  /** Whether what follows 0x00 in a namespace belongs to the key. Otherwise such a namespace is empty. */
+  /** Whether the text after 0x00 in a namespace belongs to the key. Otherwise such a namespace is empty. */
   readonly joinsNamespaceAndKey?: boolean;
   /** Generated cases of the comparison with a model. */
   readonly modelRuns?: number;
@@ -70,7 +70,7 @@ export function stateDatabaseCompliance(
     writesWaitForSnapshots ? void write.catch(() => {}) : write;
 
   describe('keys and versions', () => {
-    it('knows nothing at first', async () => {
+    it('is empty at first', async () => {
       await using db = await open();
       expect(await db.get('ns', 'key')).toBeNull();
       expect(await db.savepoint()).toBeNull();
@@ -192,7 +192,7 @@ export function stateDatabaseCompliance(
       });
     });
 
-    it('follow what is inserted and deleted after the first of them', async () => {
+    it('reflect inserts and deletes that are made after the first range query', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { b: '1', d: '1' } }), { block: 1, tx: 0 });
       expect(await keysOf(db, 'ns')).toEqual(['b', 'd']);
@@ -222,7 +222,7 @@ export function stateDatabaseCompliance(
       expect((await db.page('ns', '', '', 0)).entries).toHaveLength(KEYS.length);
     });
 
-    it('may be left before their end, and be long', async () => {
+    it('can be abandoned before their end, and can be long', async () => {
       await using db = await open();
       const many = Object.fromEntries(Array.from({ length: 3000 }, (_, index) => [`k${index}`, String(index)]));
       await db.apply(publicUpdates(1, { ns: many }), { block: 1, tx: 0 });
@@ -243,7 +243,7 @@ export function stateDatabaseCompliance(
       expect((await db.get('ns', 'b'))?.version).toEqual({ block: 2, tx: 0 });
     });
 
-    it('are refused at or below the savepoint, whole', async () => {
+    it('are refused entirely at or below the savepoint', async () => {
       await using db = await open();
       await db.apply(publicUpdates(5, { ns: { a: '5' } }), { block: 5, tx: 9 });
       expect(await codeOf(() => db.apply(publicUpdates(5, { ns: { a: 'x' } }), { block: 5, tx: 10 }))).toBe('order');
@@ -284,7 +284,7 @@ export function stateDatabaseCompliance(
       });
     });
 
-    it('of the same moment are closed one by one', async () => {
+    it('of the same state are closed independently', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { a: '1' } }), { block: 1, tx: 0 });
       const [first, second] = [db.snapshot(), db.snapshot()];
@@ -306,7 +306,7 @@ export function stateDatabaseCompliance(
       expect(await shown(after)).toEqual(['a2', 'b2']);
     });
 
-    it('are of no use once closed', async () => {
+    it('cannot be read once they are closed', async () => {
       await using db = await open();
       const snapshot = db.snapshot();
       await snapshot.close();
@@ -317,7 +317,7 @@ export function stateDatabaseCompliance(
   });
 
   describe('exports and imports', () => {
-    it('a scan gives all namespaces in order, but those not wanted', async () => {
+    it('a scan returns all wanted namespaces in order', async () => {
       await using db = await open();
       const version = { block: 1, tx: 0 };
       const updates = publicUpdates(1, {
@@ -345,7 +345,7 @@ export function stateDatabaseCompliance(
       ]);
     });
 
-    it('what is scanned can be loaded, once', async () => {
+    it('the result of a scan can be loaded, but only once', async () => {
       await using source = await open();
       await using target = await open();
       const version = { block: 7, tx: 2 };
@@ -363,7 +363,7 @@ export function stateDatabaseCompliance(
     });
   });
 
-  it('says so when it is closed', async () => {
+  it('throws when it is closed', async () => {
     const db = await open();
     await db.close();
     expect(await codeOf(() => db.get('ns', 'a'))).toBe('closed');

@@ -22,7 +22,7 @@ describe('state in memory', () => {
 describe('state in LevelDB', () => {
   stateDatabaseCompliance(() => LevelStateDatabase.open(next()));
 
-  it('is there again after a restart', async () => {
+  it('keeps its data after a restart', async () => {
     const path = next();
     const updates = publicUpdates(3, { ns: { a: '1' } });
     updates.putPublic('cc', 'k', { value: Buffer.from('v'), metadata: Buffer.from('m'), version: { block: 3, tx: 1 } });
@@ -38,7 +38,7 @@ describe('state in LevelDB', () => {
     await expect(db.apply(updates, { block: 3, tx: 1 })).rejects.toMatchObject({ code: 'order' });
   });
 
-  it('is one process at a time, and no other kind of folder', async () => {
+  it('can be opened by only one process at a time, and refuses other kinds of folder', async () => {
     const path = next();
     await using db = await LevelStateDatabase.open(path);
     expect(await db.savepoint()).toBeNull();

@@ -125,7 +125,7 @@ describe('after a rollback', () => {
     expect(await readFormerHeight(own.folders.blockFiles(CHANNEL))).toBe(0);
   });
 
-  it('other blocks do not get the private data of those that they replace', async () => {
+  it('replacement blocks do not get the private data of the blocks that they replace', async () => {
     await using own = await fullPeer();
     await own.run(ROLLBACK);
     await own.peer.restart();

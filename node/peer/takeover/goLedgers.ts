@@ -16,7 +16,7 @@ const STATUSES = ['active', 'paused', 'partly created', 'partly removed'] as con
 /** Kinds of keys in Go's private data store. */
 const LAST_BLOCK = '\x01';
 const WRITE_SET = '\x02';
-/** The name in the place of a channel under which a database has its format. */
+/** The pseudo channel name under which a database stores its format version. */
 const INTERNAL = '_';
 /** The part of the bookkeeping that has the snapshot requests. */
 const SNAPSHOT_REQUESTS = 2;

@@ -26,7 +26,7 @@ export interface ChannelPlan extends GoChannel {
   readonly isNew: boolean;
   /** The first of Go's blocks that FTL lacks. */
   readonly from: number;
-  /** Of Go's ledger, without a last block that was partly written. */
+  /** The height of Go's ledger, without a last block that was partly written. */
   readonly height: number;
   /** An estimate of the disk space that it needs. */
   readonly bytes: number;
@@ -64,7 +64,7 @@ export async function planTakeover(
   return plans;
 }
 
-/** Go's peer does not see FTL's channels, and would hide them. */
+/** Go's peer does not see FTL's channels, and taking over its folder would hide them. */
 function refuseOwnLedgers({ folder }: GoLedgers): void {
   if (existsSync(join(folder.path('ledgers'), 'privateData'))) {
     throw new TakeoverError(

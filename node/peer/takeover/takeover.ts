@@ -88,7 +88,7 @@ export class Takeover implements AsyncDisposable {
     if ((await go.folder.fingerprint()) !== fingerprint) {
       throw new TakeoverError('running', `the Go peer's files in ${root} changed during the takeover. Stop it first`);
     }
-    // Its scratch folder has private data, and after the record no start would remove it.
+    // Remove the scratch folder now, because it has private data and no later start would remove it once the takeover is recorded.
     await go[Symbol.asyncDispose]();
     await writeTakeoverRecord(root, { fingerprint, channels });
     log.info(

@@ -7,7 +7,7 @@ import { GoFolder } from './goFolder.ts';
 import { TakeoverError } from './takeoverError.ts';
 
 const stored = z.object({
-  /** Of Go's files when they were taken over. */
+  /** Fingerprint of Go's files when they were taken over. */
   fingerprint: z.string(),
   /** The channels that Go's peer had. */
   channels: z.array(z.string()),

@@ -15,7 +15,7 @@ import { type ContainerExit, Engine, type FoundContainer } from './engine.ts';
 import { type ConfiguredImage, namesOf, type Platform, platformOf } from './platforms.ts';
 
 export interface ContainersOptions extends ContainerSettings {
-  /** Tells this peer's containers from those of all others on the engine. The same after a restart. */
+  /** Distinguishes this peer's containers from all others on the engine. It stays the same after a restart. */
   readonly owner: string;
   readonly environment: Environment;
   /** How long a removal may take, so that an engine that hangs does not keep the peer from stopping. */
@@ -128,7 +128,8 @@ export class ChaincodeContainers {
         Cmd: ['/bin/sh', '-c', platform.script],
         Labels: { [OWNER_LABEL]: this.#options.owner },
         variables: platform.variables,
-        // As in Fabric, a build has no limits, and not the chaincode's network, which may not reach registries. The host's does.
+        // As in Fabric, a build has no resource limits. It uses the host's network, because the chaincode's may not reach package
+        // registries.
         hostConfig: this.#options.hostConfig.NetworkMode === 'host' ? { NetworkMode: 'host' } : {},
       },
       signal,
@@ -195,7 +196,7 @@ export class ChaincodeContainers {
         get tail() {
           return output.text;
         },
-        // At once, as in Fabric, because a shell as the first process ignores SIGTERM.
+        // Stops the container without a grace period, as Fabric does, because a shell as the first process ignores SIGTERM.
         async stop() {
           const timer = setTimeout(() => lifetime.abort(), removeMs);
           await engine.kill(id, lifetime.signal).catch(() => lifetime.abort());
@@ -219,7 +220,7 @@ export class ChaincodeContainers {
       return name;
     }
     if (isLeftover(found, owner)) {
-      // By its ID, because another peer may take the name in the meantime.
+      // Remove the container by its ID, because another peer may take the name in the meantime.
       await this.#engine.remove(found.id, signal);
       return name;
     }

@@ -146,7 +146,7 @@ export class Engine {
     for (let isAttached = true; ; isAttached = false) {
       try {
         return await this.#call(lifetime, async (abortSignal) => {
-          // First, because the client does not notice that the engine is gone while it waits.
+          // Wait for the output to end first, because the client does not notice that the engine is gone while it waits for the exit.
           await read;
           if (!isAttached && (await container.inspect({ abortSignal })).State.Running) {
             const again = await this.#attach(container, output, abortSignal);
@@ -223,7 +223,7 @@ export class Engine {
       }
       const { statusCode } = cause as { statusCode?: number };
       if (statusCode !== undefined) {
-        // Without the client's guess, which says "no such container" for a missing network.
+        // Strip the client's guess at the cause, which says "no such container" for a missing network.
         const reason = textOfError(cause).replace(/^\(HTTP code \d+\) .*? - /, '');
         throw new RefusedError(statusCode, `API error (${statusCode}): ${reason.trim()}`);
       }

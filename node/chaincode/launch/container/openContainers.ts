@@ -55,7 +55,7 @@ export async function openContainers(
   return containers;
 }
 
-/** Peers of two networks can agree in every setting, and in containers even in their paths. */
+/** Identifies this peer. Peers of two networks can have identical settings, and in containers even identical paths. */
 async function instanceId(buildsFolder: string): Promise<string> {
   const file = join(buildsFolder, MARKER);
   let id = (await exists(file)) ? await readFile(file, 'utf8') : '';

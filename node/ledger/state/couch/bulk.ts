@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 
-/** Keeps a request far below the longest string. */
+/** Keeps a request far below V8's maximum string length. */
 const MAX_CHUNK_SIZE = 16 * 1024 * 1024;
 const PARALLEL_REQUESTS = 8;
 

@@ -15,7 +15,7 @@ export function isOwnDocument(namespace: string, id: string): boolean {
   return id.startsWith('_') || (namespace === CONFIG_NAMESPACE && (id === SAVEPOINT || id === METADATA));
 }
 
-/** Go's document, and `FTL`. */
+/** The metadata document of a Go peer, with the additional field `FTL`. */
 interface MetadataDocument {
   readonly _rev: string;
   readonly NamespaceDBsInfo?: Readonly<Record<string, unknown>>;
@@ -65,7 +65,7 @@ export class ChannelDatabases {
   readonly client: CouchClient;
   /** Chaincodes in which a key ever had metadata. */
   readonly withMetadata: Set<string>;
-  /** Called when CouchDB turns out not to have what the peer wrote. */
+  /** Called when CouchDB turns out to have lost data that the peer wrote. */
   onLost: (error: StateError) => void = () => {};
   readonly #channel: string;
   readonly #owner: string;
@@ -123,7 +123,7 @@ export class ChannelDatabases {
     return namespaceDatabase(this.#channel, namespace);
   }
 
-  /** A request to the database of a namespace that it has. @throws CouchError, StateError `lost` */
+  /** Sends a request to a namespace's database, which must exist. @throws CouchError, StateError `lost` */
   request<Answer>(namespace: string, request: Omit<CouchRequest, 'database'>): Promise<Answer> {
     return this.#request({ ...request, database: this.nameOf(namespace) });
   }
@@ -159,7 +159,10 @@ export class ChannelDatabases {
     }
   }
 
-  /** Asks for each of its databases that a list of the server lacks, because the list may be older. @throws CouchError, StateError `lost` */
+  /**
+   * Checks each of the channel's databases that is missing from the server's list, because the list may be outdated. @throws CouchError,
+   * StateError `lost`
+   */
   async confirmListed(listed: ReadonlySet<string>): Promise<void> {
     const own = [metadataDatabase(this.#channel), ...Array.from(this.#namespaces, (name) => this.nameOf(name))];
     for (const database of own.filter((name) => !listed.has(name))) {
@@ -196,7 +199,7 @@ export class ChannelDatabases {
     return error;
   }
 
-  /** One at a time, because they write the same document. */
+  /** Runs one change at a time, because all changes write the same document. */
   #change(change: () => Promise<void>): Promise<void> {
     const done = this.#changes.then(change);
     this.#changes = done.catch(() => {});

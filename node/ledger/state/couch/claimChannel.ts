@@ -66,7 +66,7 @@ export async function dropChannel(client: CouchClient, channelId: string, owner:
   const stored = await readChannel(client, channel);
   if (stored?.owner === owner) {
     await dropNamespaces(client, channel, stored, await listDatabases(client));
-    // Last, because it names the owner for a repetition.
+    // Drop the metadata database last, because a repeated drop needs the owner that it names.
     await dropDatabase(client, metadataDatabase(channel));
   }
 }

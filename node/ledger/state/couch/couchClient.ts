@@ -12,7 +12,7 @@ import { LockoutGuard } from './lockoutGuard.ts';
 
 const RETRY = { firstMs: 125, maxMs: 64_000 };
 const CONNECT_TIMEOUT_MS = 5000;
-/** What a request may still take when the peer stops. */
+/** How long a request may still take when the peer stops. */
 const STOP_TIMEOUT_MS = 5000;
 
 export interface CouchRequest {
@@ -53,7 +53,7 @@ export class CouchClient {
   readonly #observer: CouchObserver;
   readonly #lockoutGuard = new LockoutGuard();
   readonly #stop = new AbortController();
-  /** For each request in progress, what shortens its timeout. */
+  /** For each request in progress, a function that shortens its timeout. */
   readonly #hurry = new Set<() => void>();
   #isClosed = false;
   #epoch = 0;

@@ -18,7 +18,7 @@ import { listDatabases, prepareServer } from './serverDatabases.ts';
 import { StateCaches } from './stateCache.ts';
 
 const RETRY = { firstMs: 250, maxMs: 2000 };
-/** Between two lists of the server's databases, which may be long. */
+/** Minimum time between two requests for the server's list of databases, which may be long. */
 const LIST_MS = 10_000;
 /** Names of channels have no underscore. */
 const ID_FILE = 'peer_id';
@@ -50,7 +50,7 @@ export class CouchDb implements RemoteState {
     return prepareServer(this.#client, this.#client.settings.maxRetriesOnStartup);
   }
 
-  /** Does not wait while CouchDB is away. @throws StateError, errors of the file system */
+  /** Does not wait while CouchDB is unreachable. @throws StateError, errors of the file system */
   async open(channel: RemoteStateChannel): Promise<CouchStateDatabase> {
     try {
       const state = await this.#openState(channel);
@@ -128,7 +128,7 @@ export class CouchDb implements RemoteState {
       onClose: () => this.#open.delete(databases),
     });
     try {
-      // An empty state needs no record, and that of an earlier ledger must not be applied to it.
+      // An empty state needs no redo record, and the record of an earlier ledger must not be applied to it.
       await (databases.savepoint === null && databases.namespaces.size === 0 ? redoLog.clear() : state.recover());
     } catch (error) {
       await state.close();

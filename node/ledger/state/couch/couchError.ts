@@ -35,7 +35,7 @@ export class CouchError extends StateError {
     return new CouchError('the answer of CouchDB is too large', 413, ANSWER_TOO_LARGE);
   }
 
-  /** Whether it concerns every request: the server is away, or refuses the peer's account. */
+  /** Whether the error affects every request: the server is unreachable, or refuses the peer's account. */
   get isOutage(): boolean {
     const { status, error } = this;
     return status === 0 || status === 401 || status === 403 || (status > 500 && error !== NO_INDEX_SERVICE);
@@ -47,7 +47,7 @@ export class CouchError extends StateError {
     return this.isOutage || status === 408 || status === 429 || (status === 500 && OVERLOADED.has(error));
   }
 
-  /** A user who only lacks a right also gets status 401. */
+  /** A user who only lacks a permission also gets status 401. */
   get isWrongPassword(): boolean {
     return this.status === 401 && this.message.includes('Name or password is incorrect');
   }

@@ -42,7 +42,7 @@ export async function findInCouch(place: CouchNamespace, query: QueryRequest): P
   return {
     matches,
     bookmark,
-    // CouchDB 3.3 leaves out what it has read if the page is full before the end.
+    // CouchDB 3.3 omits the number of examined documents if the page is full before the end.
     examined: examined === null || examined < docs.length ? null : examined,
     index: /no matching index found/i.test(warning) ? ALL_DOCUMENTS : await indexOf(place, request, body),
   };
@@ -54,7 +54,7 @@ export async function createCouchIndex({ client, database }: CouchNamespace, def
   EXPLAINED.delete(client);
 }
 
-/** Not by its URL: a key may be too long for one, and the client would take a field `error` of the document for CouchDB's. */
+/** Does not fetch by URL: the key may be too long, and the client would mistake a document's field `error` for a CouchDB error. */
 async function whole({ client, database }: CouchNamespace, { _id: id }: CouchDocument): Promise<CouchDocument> {
   const { rows } = await client.request<{ rows: readonly { doc?: CouchDocument | null }[] }>({
     operation: 'ReadDoc',

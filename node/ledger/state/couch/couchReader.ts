@@ -28,7 +28,7 @@ export interface ChannelParts {
 type Known = Omit<KeyState, 'revision'>;
 
 const absent = (): KeyState => ({ version: null, revision: null, value: null, isInGoCache: false });
-/** Most ranges are left early, so their pages start small. */
+/** Most range queries stop early, so their pages start small. */
 const FIRST_PAGE = 100;
 
 /** Reads the batches that are not written yet, then the cache, then CouchDB. */
@@ -125,7 +125,7 @@ export abstract class CouchReader implements StateReader {
     return { client: databases.client, database: databases.nameOf(namespace), namespace };
   }
 
-  /** The same, once CouchDB has exactly this reader's state of the namespace. A snapshot keeps it so until it is closed. */
+  /** Like `namespace`, but waits until CouchDB has exactly this reader's state of it. A snapshot holds that state until it is closed. */
   settled(namespace: string): Promise<CouchNamespace> {
     return this.read(async (generation) => {
       await this.parts.pending.touching(generation, namespace).at(-1)?.written.promise;

@@ -6,7 +6,7 @@ import { findInCouch } from './couchQueries.ts';
 import { type ChannelParts, CouchReader } from './couchReader.ts';
 import { type CouchDocument, documentId, keyRefusal } from './documents.ts';
 
-/** The state of a simulation. It holds back the next commit until it is closed. While CouchDB is away, its reads fail. */
+/** The state of a simulation. It holds back the next commit until it is closed. While CouchDB is unreachable, its reads fail. */
 export class CouchSnapshot extends CouchReader implements StateSnapshot {
   readonly height: Height | null;
   readonly bookmarksEndOfRange = true;
@@ -14,7 +14,7 @@ export class CouchSnapshot extends CouchReader implements StateSnapshot {
   readonly #checkUsable: () => void;
   #isClosed = false;
 
-  /** @param checkUsable throws if the database is not */
+  /** @param checkUsable throws if the database is not usable */
   constructor(parts: ChannelParts, height: Height | null, checkUsable: () => void) {
     super(parts);
     this.height = height;

@@ -30,7 +30,7 @@ export interface CouchStateModules {
   readonly onClose: () => void;
 }
 
-/** World state in CouchDB, with the databases and documents of a Go peer. Its own reads and writes wait while CouchDB is away. */
+/** World state in CouchDB, with the databases and documents of a Go peer. Its own reads and writes wait while CouchDB is unreachable. */
 export class CouchStateDatabase extends CouchReader implements StateDatabase {
   readonly kind = 'couchdb';
   readonly indexes: QueryIndexes = {
@@ -38,10 +38,10 @@ export class CouchStateDatabase extends CouchReader implements StateDatabase {
   };
   readonly #modules: CouchStateModules;
   readonly #closed = new AbortController();
-  /** Of the last batch that was passed to `apply`, whether it is written yet or not. */
+  /** Height of the last batch that was passed to `apply`, whether it is written yet or not. */
   #height: Height | null;
   #writes: Promise<unknown> = Promise.resolve();
-  /** After it, nothing is read or written. */
+  /** After a failure, nothing is read or written. */
   #failure: unknown = null;
 
   constructor(modules: CouchStateModules) {

@@ -4,7 +4,7 @@ import { type ChannelDatabases, isOwnDocument } from './channelDatabases.ts';
 import { ANSWER_TOO_LARGE, CouchError } from './couchError.ts';
 import type { CouchDocument } from './documents.ts';
 
-/** A thousand large values exceed the longest string. Documents that do not fit into one answer are read again in smaller parts. */
+/** A thousand large values exceed V8's maximum string length. Documents that do not fit into one answer are read again in smaller parts. */
 const MAX_ANSWER_BYTES = 32 * 1024 * 1024;
 const PARTS = 8;
 
@@ -70,7 +70,7 @@ export interface DocumentPage {
   readonly documents: readonly CouchDocument[];
   /** Null at the end of the range. */
   readonly next: string | null;
-  /** Lower than the one asked for if the values are large. */
+  /** Lower than the requested limit if the values are large. */
   readonly limit: number;
 }
 
@@ -104,7 +104,7 @@ export async function readRange(
   };
 }
 
-/** So many reads do not wait for the request before them. */
+/** A queue of this many reads is sent without waiting for the previous request. */
 const FULL_QUEUE = 64;
 
 interface Queue {
@@ -112,7 +112,7 @@ interface Queue {
   requests: number;
 }
 
-/** Joins the reads of concurrent simulations, because a request costs CouchDB and the peer far more than a key in it. */
+/** Batches the reads of concurrent simulations, because a request costs CouchDB and the peer far more than a key in it. */
 export class ReadQueues {
   readonly #databases: ChannelDatabases;
   readonly #queues = new Map<string, Queue>();

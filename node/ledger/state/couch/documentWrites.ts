@@ -8,7 +8,7 @@ export interface DocumentWrite {
   /** See `encodeDocument`. */
   readonly members: string;
   readonly isDelete: boolean;
-  /** The document's current one: null if it does not exist, and undefined if that is unknown. Writing updates it. */
+  /** The document's current revision: null if it does not exist, and undefined if that is unknown. Writing updates it. */
   revision?: string | null | undefined;
   isDone?: boolean;
 }

@@ -33,7 +33,7 @@ export function readGoObject(bytes: Uint8Array): ReadObject | null {
   }
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const isBroken = !isUtf8(buffer);
-  // Mending is slow, and one binary value in 256 begins with a brace.
+  // Repairing UTF-8 is slow, and one binary value in 256 begins with a brace.
   if (isBroken && parseObject(buffer.toString('latin1')) === null) {
     return null;
   }
@@ -58,7 +58,9 @@ function parseObject(text: string): JsonObject | null {
   }
 }
 
-/** Go replaces each byte of a broken sequence with U+FFFD. Node replaces the whole sequence, but 0xff is always one of its own. */
+/**
+ * Go replaces each byte of a broken sequence with U+FFFD. Node replaces the whole sequence, but treats each 0xff as a separate sequence.
+ */
 function mendUtf8(bytes: Buffer): Buffer {
   const mended = Buffer.from(bytes);
   for (let at = 0; at < bytes.length; ) {

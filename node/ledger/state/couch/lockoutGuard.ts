@@ -6,8 +6,8 @@ const FIRST_PAUSE_MS = 10_000;
 const PAUSE_MS = 150_000;
 
 /**
- * Sends a refused password rarely. After five wrong ones within five minutes, CouchDB 3.4 also refuses the right one of that user from
- * that address.
+ * Limits how often a refused password is sent. After five wrong passwords within five minutes, CouchDB 3.4 also refuses the correct
+ * password of that user from that address.
  */
 export class LockoutGuard {
   readonly #trialEnded = new Waiters();
@@ -35,7 +35,7 @@ export class LockoutGuard {
         this.#refusal = { error: outcome, until: performance.now() + pauseMs };
         this.#isAccepted = false;
       } else if (isTrial && !(outcome instanceof CouchError && outcome.isOutage)) {
-        // Only a trial counts, because another request may be older than the refusal.
+        // Only a trial request clears the refusal, because another request may have started before the refusal.
         this.#refusal = null;
         this.#isAccepted = true;
       }

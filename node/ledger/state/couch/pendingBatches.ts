@@ -22,9 +22,9 @@ export interface Batch {
 }
 
 /**
- * Gives each reader one state, although CouchDB has no snapshots. A batch is written only when no reader of an earlier state is left,
- * which is what Go's lock does. But Go also makes new readers wait, so that a reader within a reader would deadlock. Here they start at
- * once, and see the batch above CouchDB however much of it is written.
+ * Gives each reader one state, although CouchDB has no snapshots. A batch is written only when no reader of an earlier state is left, which
+ * is what Go's lock does. But Go also makes new readers wait, so that a reader within a reader would deadlock. Here they start at once, and
+ * see the batch overlaid on CouchDB, however much of it is written.
  */
 export class PendingBatches {
   readonly #cache: StateCache;
@@ -39,7 +39,7 @@ export class PendingBatches {
     this.#cache = cache;
   }
 
-  /** Of the last batch that was added. */
+  /** The generation of the last batch that was added. */
   get generation(): number {
     return this.#generation;
   }

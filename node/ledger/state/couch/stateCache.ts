@@ -19,7 +19,7 @@ export interface KeyState {
 
 const SYSTEM_NAMESPACES: ReadonlySet<string> = new Set(['_lifecycle', 'lscc']);
 const SYSTEM_BYTES = 64 * 1024 * 1024;
-/** Of the objects around a value, and of its revision. */
+/** Memory overhead of an entry: the objects around its value, and its revision. */
 const ENTRY_BYTES = 500;
 /** Go's cache drops an entry of 64 KB. This leaves room for its version, revision and framing. */
 const GO_ENTRY_BYTES = 65_536 - 56;
@@ -34,7 +34,7 @@ export class StateCaches {
     this.user = userBytes > 0 ? lruOf(userBytes) : null;
   }
 
-  /** Empty, also for a channel that was open before. */
+  /** Returns an empty cache, even for a channel that was open before. */
   open(channelId: string): StateCache {
     return new StateCache(this, this.#opened++, channelId);
   }

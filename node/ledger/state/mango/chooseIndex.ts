@@ -13,7 +13,7 @@ export interface FieldRange {
 export interface QueryPlan {
   /** Null to read documents in the order of their keys. */
   readonly index: MangoIndex | null;
-  /** Of the first fields of the index, or of the key. */
+  /** The ranges of the index's first fields, or of the key. */
   readonly ranges: readonly FieldRange[];
 }
 

@@ -100,7 +100,7 @@ class Matcher {
     }
   }
 
-  /** Unlike `$eq`, this does not take strings for equal that only collate equally. */
+  /** Unlike `$eq`, this does not treat strings as equal if they only collate equally. */
   #hasAll(values: readonly unknown[], wanted: readonly unknown[]): boolean {
     const isSame = (one: unknown, other: unknown): boolean => {
       this.#spendOn(one, other);
@@ -117,7 +117,7 @@ class Matcher {
     return regex.test(bytes);
   }
 
-  /** Only values of one type take longer the larger they are. */
+  /** A comparison takes longer for larger values only if both have the same type. */
   #spendOn(one: unknown, other: unknown): void {
     this.#spend(STEPS_PER_VALUE + (typeOf(one) === typeOf(other) ? sizeOf(one) + sizeOf(other) : 0));
   }
@@ -134,7 +134,7 @@ function hasRemainder(value: number, [divisor, remainder]: readonly unknown[]): 
   return exactInteger(value) % exactInteger(divisor as number) === exactInteger(remainder as number);
 }
 
-/** In steps. */
+/** The size of a value, in steps. */
 function sizeOf(root: unknown): number {
   let size = 0;
   for (const open = [root]; open.length > 0; ) {

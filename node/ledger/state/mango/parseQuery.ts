@@ -109,7 +109,7 @@ function withExactIntegers(text: string): JsonObject {
   ) as JsonObject;
 }
 
-/** They change no result, but a query with a wrong one fails in CouchDB. */
+/** These options change no result, but a query with an invalid option fails in CouchDB. */
 function checkOptions(json: JsonObject): void {
   const { r = 1, stale = false } = json;
   if (!Number.isInteger(r) || (r as number) < 1) {

@@ -63,7 +63,7 @@ const ONLY_IN_COUCHDB = new Set(['$text', '$default', '$beginsWith']);
 const MAX_PATTERN_LENGTH = 1000;
 const MAX_INSTRUCTIONS = 20_000;
 
-/** Where a part of a selector stands. */
+/** The context of a part of a selector. */
 interface Place {
   readonly field: string;
   readonly isNegated: boolean;

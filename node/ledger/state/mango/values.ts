@@ -18,7 +18,7 @@ export function typeOf(value: unknown): string {
   return value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
 }
 
-/** The error that CouchDB answers too, so that a developer meets it before production does. */
+/** Creates the error that CouchDB would return, so that a developer sees it before production. */
 export const badRequest = (error: string, reason: string): CouchError => CouchError.answered(400, error, reason);
 
 export function unsupported(what: string): QueryError {
@@ -52,14 +52,14 @@ export function collate(first: unknown, second: unknown, depth = 0): number {
   return these.length - those.length;
 }
 
-/** Also of booleans. A bigint is an integer of the query that no document has, because it would have been rounded. */
+/** Also compares booleans. A bigint is an integer of the query that no document has, because it would have been rounded. */
 function compareNumbers(first: unknown, second: unknown): number {
   const order = Number(first) - Number(second);
   const isRounded = order === 0 && (typeof first === 'bigint' || typeof second === 'bigint');
   return isRounded ? Number(exactInteger(first as number) - exactInteger(second as number)) : order;
 }
 
-/** Go writes numbers from this one with an exponent, so CouchDB takes them for fractions. */
+/** Go writes numbers from this value on with an exponent, so CouchDB reads them as floating-point numbers. */
 export const MIN_EXPONENT_FORM = 1e21;
 
 /** The integer that CouchDB reads: Go writes the shortest digits of a float64, and fills them up with zeros. */
