@@ -7,12 +7,15 @@ import { datedChangelog } from './release/changelog.ts';
 import { VERSIONED_FILES, withVersion } from './release/imageVersion.ts';
 import { publishedManifest } from './release/publishedManifest.ts';
 
-/** Where the sources are public, as package.json names it (`git+https://HOST/OWNER/NAME.git`). While it is empty, the package names no place. */
+/**
+ * The URL of the public repository in the form of package.json (`git+https://HOST/OWNER/NAME.git`). While it is empty, the package names no
+ * repository.
+ */
 const REPOSITORY: string = '';
 
 /**
- * `npm run release -- VERSION`: sets the version and dates the changelog, checks, and makes in `release/` the package and its bill of
- * materials. It commits, tags and publishes nothing.
+ * `npm run release -- VERSION`: sets the version and dates the changelog, runs the checks, and writes the package and its bill of materials
+ * to `release/`. It commits, tags and publishes nothing.
  */
 const root = fileURLToPath(new URL('..', import.meta.url));
 const release = join(root, 'release');
@@ -71,7 +74,7 @@ process.stdout.write(
     `When \`.ci/run\` has passed, commit, tag v${version}, and publish with \`npm publish release/${archive}\`.\n`,
 );
 
-/** @returns what it printed */
+/** @returns the program's output */
 function run(program: string, ...args: readonly string[]): string {
   return execFileSync(program, args, {
     cwd: root,

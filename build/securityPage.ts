@@ -4,7 +4,7 @@ import { OPERATIONS } from '#server/operations.ts';
 import { PUBLIC_PATHS } from '#server/app.ts';
 import { withGeneratedPart } from './generatedPart.ts';
 
-/** `docs/operate/security.md`, with the public paths as the access control has them. People write the rest of the page. */
+/** `docs/operate/security.md`, with the public paths taken from the access control. The rest of the page is written manually. */
 export function securityPage(): string {
   const roots = PROTECTED_ROOTS.map((root) => `\`/${root}\``).join(', ');
   const rows = OPERATIONS.filter(({ path }) => PUBLIC_PATHS.has(path)).map(

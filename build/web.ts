@@ -27,7 +27,7 @@ function isStale(): boolean {
   return sources.some((path) => !path.endsWith('.test.ts') && statSync(path).mtimeMs > built);
 }
 
-/** Servers keep the old page until the new one is complete, and an interrupted build leaves no half page. */
+/** Servers keep the old page until the new one is complete, and an interrupted build leaves no partial page. */
 async function buildPage(build: typeof viteBuild): Promise<void> {
   const outDir = `${folder}.next`;
   await build({ configFile: `${root}web/vite.config.ts`, logLevel: 'warn', build: { outDir } });
@@ -37,19 +37,19 @@ async function buildPage(build: typeof viteBuild): Promise<void> {
 }
 
 /**
- * Builds the browser's bundle into `dist/web`; with `--if-stale` only when it is needed, and where what builds it is installed. With
+ * Builds the browser's bundle into `dist/web`; with `--if-stale` only when it is needed, and only if the build tools are installed. With
  * `--background` it leaves the CPU to a running FTL.
  */
 const onlyIfStale = process.argv.includes('--if-stale');
 const isNeeded = () => !onlyIfStale || isStale();
 if (process.argv.includes('--background')) {
-  // Before the bundler starts its threads, which inherit it.
+  // Lower the priority before the bundler starts its threads, which inherit it.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 }
 if (isNeeded()) {
   // Otherwise the caller's value would choose React's build for development.
   process.env['NODE_ENV'] = 'production';
-  // Missing after `--omit=dev` and, as it has a part for each system, after `--omit=optional`.
+  // Vite is missing after `--omit=dev`, and also after `--omit=optional`, because its native parts are optional packages.
   const vite = await import('vite').catch(() => null);
   if (vite !== null) {
     process.stdout.write('Building the web page (about 20 seconds, only after changes) …\n');

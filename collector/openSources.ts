@@ -51,7 +51,7 @@ export interface CollectorOptions extends ProfileOptions, CommonOptions {
 /** Standard input cannot be read a second time. */
 export const readsStdin = ({ logs }: CollectorOptions): boolean => logs.includes('-');
 
-/** Whether a restart loses nothing. Senders of spans need not retry while their port is closed. Shippers of logs do. */
+/** Whether a restart loses nothing. Senders of spans need not retry while their port is closed. Log shippers do retry. */
 export const canRestart = (options: CollectorOptions): boolean => !readsStdin(options) && options.otlp === undefined;
 
 export type SourcesOfKind = Source | undefined | (Source | undefined)[];

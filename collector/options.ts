@@ -64,7 +64,7 @@ export interface CollectorModules {
   readonly store: RecordStore;
   /** Refreshes the store's summaries. By default, the collector runs a loop of its own. */
   readonly summaries?: Summaries;
-  /** When the collector that this one relieves began, in milliseconds since 1970. */
+  /** When the collector that this collector replaces began, in milliseconds since 1970. */
   readonly followedSince?: number;
   readonly registry: Registry;
   readonly logger: Logger;

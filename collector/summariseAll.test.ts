@@ -35,7 +35,7 @@ async function summarise(outcomes: (Error | number)[], signal?: AbortSignal): Pr
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('an import outlasts a store that is busy while it summarises', async () => {
+test('an import survives a store that is busy while it summarises', async () => {
   vi.useRealTimers();
   const outcomes = [BUSY, 1, BUSY, 0];
   await importAll({ paths: [], retryMs: 1 }, { store: storeWith(outcomes), logger, registry: new Registry() });

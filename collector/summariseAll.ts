@@ -8,7 +8,7 @@ import { storeFailure } from './pipeline/storeFailure.ts';
 import type { RecordStore, WriterOptions } from './pipeline/storeWriter.ts';
 
 /**
- * Summarises all traces at the end of an import, with the writer's patience: it gives up when the store has been failing for `giveUpMs`
+ * Summarises all traces at the end of an import, with the writer's timeout: it gives up when the store has been failing for `giveUpMs`
  * without progress.
  * @throws CollectorError `store_failed`, `aborted`
  * @throws StoreError `not_assembled`

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Links of a Markdown text that lead to no file, seen from a folder. */
+/** Returns the links in a Markdown text whose target file does not exist, relative to a folder. */
 export function brokenLinks(text: string, folder: string): readonly string[] {
   return [...text.matchAll(/\]\((?<target>[^)#\s]+)[^)]*\)/g)]
     .map(({ groups }) => groups?.['target'] ?? '')

@@ -1,4 +1,4 @@
-/** Heads the unreleased changes with the version and the day. @throws Error where there are none */
+/** Gives the unreleased changes a heading with the version and the date. Throws if there are no such changes. */
 export function datedChangelog(text: string, version: string, day: string): string {
   const heading = /^## (?:Unreleased|\S+ \(unreleased\))$/im;
   if (!heading.test(text)) {

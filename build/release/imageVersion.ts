@@ -1,4 +1,4 @@
-/** Files that name the container image with its version, and the chart's own. */
+/** Files that contain the version of the container image, or the version of the chart. */
 export const VERSIONED_FILES = [
   'deploy/Dockerfile',
   'elk/docker-compose.yml',

@@ -1,6 +1,9 @@
 type Manifest = Readonly<Record<string, unknown>>;
 
-/** What concerns the checkout alone (`dist` has `imports` of its own). `private` keeps `npm publish` from taking the checkout for the package. */
+/**
+ * Fields that only apply to the checkout (`dist` has its own `imports`). `private` keeps `npm publish` from publishing the checkout instead
+ * of the package.
+ */
 const CHECKOUT_ONLY = new Set(['private', 'scripts', 'devDependencies', 'overrides', 'imports']);
 
 /** The package.json that is published. */

@@ -8,7 +8,7 @@ import { publishedManifest } from './publishedManifest.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-test("the package's README links to what the package holds", () => {
+test("the package's README links only to files in the package", () => {
   const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8');
   // The folder `dist` is made when the package is packed; a release looks there, too.
   expect(brokenLinks(readme, ROOT).filter((target) => !target.startsWith('dist/'))).toEqual([]);
@@ -17,7 +17,7 @@ test("the package's README links to what the package holds", () => {
   expect(brokenLinks('[a](docs/develop/api.md#x) [b](none.md) [c](https://example.com/d)', ROOT)).toEqual(['none.md']);
 });
 
-test('a release heads the unreleased changes with its version and day', () => {
+test('a release gives the unreleased changes a heading with its version and date', () => {
   const text = '# Changelog\n\n## Unreleased\n\n- New.\n\n## 0.1.0 (2026-01-02)\n';
   const dated = datedChangelog(text, '0.2.0', '2026-03-04');
   expect(dated).toBe('# Changelog\n\n## 0.2.0 (2026-03-04)\n\n- New.\n\n## 0.1.0 (2026-01-02)\n');

@@ -38,10 +38,10 @@ export class BeatsStreams {
   readonly #streams = new Map<string, BeatsStream>();
   /** A cache, because consecutive lines usually belong to the same file. */
   #last: (Pick<ShippedLine, 'host' | 'path' | 'rebuilt'> & { readonly stream: BeatsStream }) | null = null;
-  /** The key of the stream for the key of a renamed host. */
+  /** Maps the key of a renamed host to the key of its stream. */
   readonly #aliases = new Map<string, string>();
   #index: Promise<HostsByPath> | undefined;
-  /** By the line's own key, and by the stream's key. */
+  /** Pending lookups, by the line's own key and by the stream's key. */
   readonly #finding = new Map<string, Promise<BeatsStream>>();
   readonly #opening = new Map<string, Promise<BeatsStream>>();
   readonly #nodes: ReadonlyMap<string, NodeEntry>;

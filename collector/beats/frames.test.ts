@@ -6,7 +6,7 @@ import { BeatsProtocolError } from './protocolError.ts';
 
 const LIMITS = { maxWindow: 1000, maxEventBytes: 100_000, maxCompressedBytes: 1_000_000 };
 
-/** Frames as plain data: a payload is good until the next frame only. */
+/** Copies a frame to plain data, because a payload is only valid until the next frame. */
 function plain(frame: Frame): unknown {
   switch (frame.kind) {
     case 'json':
@@ -20,7 +20,7 @@ function plain(frame: Frame): unknown {
   }
 }
 
-/** Pieces of one compressed frame joined: where they are cut hangs on how the bytes came. */
+/** Joins the pieces of a compressed frame, because their boundaries depend on how the bytes arrived. */
 function joined(frames: readonly unknown[]): unknown[] {
   const all: unknown[] = [];
   let open: { kind: 'compressed'; piece: string; last: boolean } | null = null;
@@ -73,7 +73,7 @@ function cut(bytes: Buffer, places: readonly number[]): Buffer[] {
   return [0, ...sorted].map((start, index) => bytes.subarray(start, sorted[index] ?? bytes.length));
 }
 
-/** What becomes of bytes that need not be frames. */
+/** The result of parsing bytes that may not be valid frames. */
 function outcome(chunks: readonly Buffer[]): { code: string; frames: unknown[] } {
   const parser = new FrameParser(LIMITS);
   const frames: unknown[] = [];
@@ -125,18 +125,18 @@ describe('FrameParser', () => {
     ]);
   });
 
-  it('reads the same wherever the bytes are cut in two', () => {
+  it('reads the same frames wherever the input is split in two', () => {
     const whole = parse([EVERYTHING]);
     for (let at = 0; at <= EVERYTHING.length; at++) {
       expect(parse([EVERYTHING.subarray(0, at), EVERYTHING.subarray(at)]), `cut at ${at}`).toEqual(whole);
     }
   });
 
-  it('reads the same from single bytes', () => {
+  it('reads the same frames when the bytes arrive one by one', () => {
     expect(parse(Array.from(EVERYTHING, (byte) => Buffer.of(byte)))).toEqual(parse([EVERYTHING]));
   });
 
-  it('reads any frames, cut anywhere', () => {
+  it('reads arbitrary frames that are split anywhere', () => {
     const frame = fc.oneof(
       fc.nat(1000).map((count) => lumberjack.window(count)),
       fc.tuple(fc.string({ maxLength: 300 }), fc.nat()).map(([text, sequence]) => lumberjack.json(text, sequence)),
@@ -153,7 +153,7 @@ describe('FrameParser', () => {
     );
   });
 
-  it('answers any bytes with frames or a protocol error, and with the same however they are cut', () => {
+  it('turns arbitrary bytes into frames or a protocol error, with the same result however they are split', () => {
     const header = fc.constantFrom('2W', '2J', '2C', '1D', '1W', '2A', '3W', '').map((text) => Buffer.from(text));
     fc.assert(
       fc.property(header, fc.uint8Array({ maxLength: 200 }), fc.array(fc.nat(300)), (start, rest, places) => {
@@ -182,13 +182,13 @@ describe('FrameParser', () => {
     expect(codeOf(() => parse([bytes]))).toBe(code);
   });
 
-  it('tells a peer that speaks TLS or HTTP from one that is broken', () => {
+  it('distinguishes a sender that speaks TLS or HTTP from a broken sender', () => {
     expect(() => parse([Buffer.of(0x16, 3, 1)])).toThrow(/uses TLS/);
     expect(() => parse([Buffer.from('GET / HTTP/1.1')])).toThrow(/protocol other than Beats/);
     expect(() => parse([lumberjack.window(1), Buffer.from('GET / HTTP/1.1')])).toThrow(/0x47/);
   });
 
-  it('takes events alone out of a compressed frame', () => {
+  it('accepts only events inside a compressed frame', () => {
     expect(parse([lumberjack.json(EVENT, 1)], true)).toHaveLength(1);
     expect(codeOf(() => parse([lumberjack.window(1)], true))).toBe('bad_frame');
     expect(codeOf(() => parse([lumberjack.compressed(Buffer.from('x'))], true))).toBe('bad_frame');

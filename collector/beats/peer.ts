@@ -28,8 +28,8 @@ export class Peer {
   }
 
   /**
-   * Returns a function that tells whether the data in transit has been read, so that each busy connection was idle once, has completed its
-   * current window and the next one, or is closed. Returns null if no connection is busy.
+   * Returns a function that tells whether the data in transit has been read, which means that each busy connection was idle once, has
+   * completed its current window and the next one, or is closed. Returns null if no connection is busy.
    */
   underWay(): (() => boolean) | null {
     const busy = [...this.#connections]

@@ -12,7 +12,7 @@ const MAX_OUTDATED_CONFIGS = 64;
 const MAX_CONFIGS = 1024;
 const MAX_REASON = 300;
 
-/** A string says why it cannot be used. */
+/** A configuration, or a string that says why it cannot be used. */
 export type Configuration = ChannelBundle | string;
 
 interface Known {

@@ -400,7 +400,7 @@ function signedBy(id: number): Uint8Array {
   return metadata.serializeBinary();
 }
 
-/** A configuration envelope turned to BFT, with one consenter. */
+/** Converts a configuration envelope to BFT, with one consenter. */
 function bftConfig(bytes: Uint8Array, consenter: common.Consenter): Uint8Array {
   const envelope = common.Envelope.deserializeBinary(bytes);
   const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());

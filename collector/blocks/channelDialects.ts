@@ -7,7 +7,7 @@ import { fabricXError, isFabricX } from './fabricX.ts';
 
 const MAX_CHANNELS = 10_000;
 
-/** Checks data hashes. A channel of Fabric stays one, so that a forged block cannot avoid the check of its signatures by another dialect. */
+/** Checks data hashes. A Fabric channel keeps its dialect, so that a forged block cannot evade its signature check by using another. */
 export class ChannelDialects {
   readonly #known = new LRUCache<string, Dialect>({ max: MAX_CHANNELS });
 

@@ -19,7 +19,7 @@ export function isFabricX(block: BlockView, isExpected = false): boolean {
     dialectOf(block) === 'fabric_x' ||
     block.envelopes.some((envelope, index) => {
       const isCommitted = block.transactionsFilter[index] === COMMITTED;
-      // The first envelope may be a configuration. The others need a look only if they could prove something.
+      // The first envelope may be a configuration. The other envelopes are only inspected if they could prove the block to be Fabric-X's.
       return (index === 0 || isCommitted || isExpected) && isOfFabricX(envelope, isCommitted, isExpected);
     })
   );

@@ -20,7 +20,7 @@ function flipped(bytes: Uint8Array, places: readonly (readonly [number, number])
   return damaged;
 }
 
-/** Points of the records, each fit for the store; or the code of the BlockError. */
+/** Returns the trace points of the records, which must all be valid for the store, or the code of the BlockError. */
 function outcome(bytes: Uint8Array): string {
   try {
     const records = new BlockSource({ channel: 'fallback' }).decode(bytes);

@@ -7,13 +7,13 @@ import { BLOCK_KEY_PREFIX } from '../sources/blockFiles.ts';
 import type { Platform } from './platform.ts';
 
 export const CONTAINER_KEY_PREFIX = 'container:';
-/** Among the positions in other ledger files, which tell whether a network was created again. */
+/** These positions are stored with those of other ledger files, which show whether a network was created again. */
 export const LEDGER_KEY_PREFIX = BLOCK_KEY_PREFIX + CONTAINER_KEY_PREFIX;
 
 export interface ContainerOptions extends Pick<CommonOptions, 'contents' | 'history'> {
   /** A log that is silent for this long has been read to its end. Also the first delay of retries. */
   readonly pollMs: number;
-  /** Interval between looks at ledgers. */
+  /** Interval between checks of the ledgers. */
   readonly discoverMs: number;
   readonly maxLineBytes: number;
   readonly start: 'beginning' | 'end';

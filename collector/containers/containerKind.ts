@@ -24,7 +24,7 @@ const IMAGES: readonly (readonly [ContainerKind, RegExp])[] = [
 const TOOL =
   /^(?:\S*\/)?(?:(?:ba)?sh$|(?:(?:ba)?sh -c )?(?:sleep \S+$|tail -f |fabric-ca-client |osnadmin |peer (?:channel|chaincode|lifecycle|version)\b))/;
 
-/** Labels and `CORE_PEER_*` prove nothing, because tools and chaincodes have them too. Null for a container that is not Fabric's. */
+/** Labels and `CORE_PEER_*` are ignored, because tools and chaincodes have them too. Null for a container that is not Fabric's. */
 export function containerKind(container: Container): ContainerKind | null {
   const command = container.command.join(' ');
   const image = container.image.replace(/@.*/, '').replace(/:[^/]*$/, '');

@@ -5,7 +5,7 @@ export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> 
   /** The common name of the node's enrolment certificate, if that can be read. */
   readonly commonName?: string | undefined;
   readonly fingerprint?: string | undefined;
-  /** At which other nodes reach it. */
+  /** The address at which other nodes reach it. */
   readonly address?: string | undefined;
   /** The address of a peer's CouchDB. */
   readonly couchDb?: string | undefined;
@@ -21,7 +21,7 @@ export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> 
   readonly ledger?: PeerLedger;
 }
 
-/** The ways to the blocks of a peer. */
+/** The ways in which FTL can get a peer's blocks. */
 export interface PeerLedger {
   /** The ledger's folder, which has a subfolder for each channel. */
   readonly folder: string;

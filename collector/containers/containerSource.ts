@@ -235,9 +235,9 @@ export class ContainerSource implements Source {
         nodes: await recogniseNodes(context.platform, container, kind),
       })),
     );
-    // Settings that the stop has cut off would give wrong names.
+    // Settings that were only partly read because of the stop would give wrong names.
     this.#stop.signal.throwIfAborted();
-    // Nodes first, because services are known by their peers.
+    // Handle nodes first, because services are identified through their peers.
     for (const { container, nodes } of recognised.filter((one) => one.nodes.some(isFabricNode))) {
       this.#followed.set(container.id, new FollowedContainer(container, nodes, context));
     }

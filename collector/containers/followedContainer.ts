@@ -114,7 +114,7 @@ export class FollowedContainer {
     }
   }
 
-  /** @param outage why its log, and why its ports are out of reach for now */
+  /** @param outage the reasons why the container's log and its ports are currently unreachable */
   found(node: ContainerNode, outage: Partial<Record<'log' | 'ports', Text | undefined>> = {}): FoundNode {
     const { name, image } = this.container;
     const { url, lack: own }: Operations = this.#operations.get(node) ?? {};

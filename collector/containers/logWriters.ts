@@ -14,8 +14,8 @@ export const Writers = z.array(
 type Writers = z.infer<typeof Writers>;
 
 /**
- * Joins what a container and its log say about a node. Settings may be unreadable or changed by a script, so the log has the last word.
- * A rotated log lacks the start of the node, so the settings fill in.
+ * Joins what a container and its log say about a node. Settings may be unreadable or changed by a script, so the log takes precedence. A
+ * rotated log lacks the start of the node, so the settings supply what is missing.
  */
 export class LogWriters {
   readonly #nodes: readonly ContainerNode[];

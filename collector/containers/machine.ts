@@ -13,7 +13,7 @@ const GIVE_UP_MS = 12_000;
 
 /** The engine or kubelet that serves some containers. One that hangs leaves their logs open and silent, so it is pinged. */
 export class Machine {
-  /** The one for which it is asked. */
+  /** The container that the ping asks about. */
   container: Container;
   readonly #context: ContainerContext;
   readonly #failure: Failure;

@@ -30,7 +30,7 @@ export async function readNodeSettings(
   };
 }
 
-/** Keys have any case. */
+/** Keys are case-insensitive. */
 function valueAt(file: unknown, key: string): string | undefined {
   let value = file;
   for (const part of key.toLowerCase().split('.')) {

@@ -6,7 +6,7 @@ export interface Container {
   readonly id: string;
   /** The name that the platform's own commands show: `NAME` or `POD/CONTAINER`. */
   readonly name: string;
-  /** Stays when it is created again: its name in Docker, its owner and name in Kubernetes. */
+  /** A name that stays when the container is created again: its name in Docker, its owner and name in Kubernetes. */
   readonly workload: string;
   readonly image: string;
   readonly command: readonly string[];

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { halfWidth } from '#base/settings/typedList.ts';
 import { comparable } from './masking.ts';
 
-/** Whose contents are collected, and how. */
+/** Which chaincodes' contents are collected, and how. */
 export interface ContentsOptions {
   /** The names of the chaincodes. `*` means all except the system chaincodes. */
   readonly chaincodes: readonly string[];

@@ -10,8 +10,8 @@ const KEYS_AT_ONCE = 1000;
 const timeOf = ({ record }: StoredRecord): number => Date.parse(record['@timestamp']);
 
 /**
- * The contents to store of a block that is read again. Those before `since` or the retention time only replace stored ones, which a
- * new mask must reach, because the retention may be waiting and then be corrected.
+ * The contents to store of a block that is read again. Contents from before `since` or the retention time only replace stored contents. A
+ * new mask must reach those too, because the retention may be on hold and be corrected later.
  */
 export async function keptContents(
   records: readonly StoredRecord[],

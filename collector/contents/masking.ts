@@ -5,7 +5,7 @@ import { type JsonScalar, MASK, scalarsOf } from '#trace/contents/flatten.ts';
 /** Shorter values, and these literals, are so common that masking their copies would reveal the masked value. */
 const MIN_COPY_BYTES = 3;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
-/** A shorter number is found inside too many others, so only an equal one counts as its copy. */
+/** A shorter number occurs inside too many other numbers, so only an exact match counts as its copy. */
 const MIN_SOUGHT_DIGITS = 6;
 /** With more masked values than this, every text is treated as a copy, because searching for them all would take too long. */
 const MAX_SOUGHT = 256;

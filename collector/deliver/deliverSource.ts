@@ -40,7 +40,7 @@ export interface DeliverSourceOptions {
   /** Delay before the first retry in milliseconds. It doubles with each retry, up to `maxRetryMs`. */
   readonly retryMs: number;
   readonly maxRetryMs: number;
-  /** Interval between the questions to a peer for its channels, in milliseconds. */
+  /** Interval between the requests for a peer's list of channels, in milliseconds. */
   readonly channelsMs: number;
 }
 
@@ -131,7 +131,7 @@ export class DeliverSource implements Source {
     this.#subscribe();
   }
 
-  /** The nodes of the targets with what they lack of blocks, and the further peers that discovery names. */
+  /** The nodes of the targets with the reasons why their blocks are missing, and the further peers that discovery names. */
   nodes(): FoundNode[] {
     return foundNodes([...this.#watches.values()], this.status());
   }
@@ -241,7 +241,7 @@ class ChannelFollower {
   /** The last error that was logged. */
   #told: string | null = null;
   #fault: DeliverFault | null = null;
-  /** The node of the fault. The next attempt is already with its fallback. */
+  /** The node that caused the fault. The next attempt already uses its fallback. */
   #faultAddress = '';
 
   constructor(
@@ -370,7 +370,7 @@ class ChannelFollower {
     const known = last === undefined ? [] : await Array.fromAsync(ledger.blocks(last, last, signal));
     known.forEach((block) => this.#check(block));
     if (last !== undefined && known.length === 0) {
-      // Nothing shows that it is the same chain. The request for this block says what to do.
+      // Nothing shows that it is the same chain. The request for this block will report the remedy.
       return;
     }
     const { past, passed } = await history.open(ledger, { last: isInOrder ? undefined : last, isInOrder }, signal);

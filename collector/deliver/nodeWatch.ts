@@ -8,9 +8,9 @@ import { channelsRefused, type DeliverFault, explain, faultOf } from './explain.
 import { type ChannelPeer, channelsInMetrics } from './peerQueries.ts';
 import type { DeliverTarget } from './targets.ts';
 
-/** A peer logs a warning for each question that it refuses. */
+/** A peer logs a warning for each request that it refuses. */
 const AFTER_REFUSAL_MS = { channels: 60_000, peers: 600_000 } as const;
-/** Peers are asked for less often than channels, because each channel takes a request. */
+/** The list of peers is requested less often than the list of channels, because each channel takes a request. */
 const ROUNDS_PER_DISCOVERY = 3;
 /** A node that starts together with FTL needs a moment. */
 const WARN_AT_FAILURE = 6;

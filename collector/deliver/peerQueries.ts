@@ -9,7 +9,7 @@ import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
 
 const TIMEOUT_MS = 5000;
-/** A retry includes a new connection. Through a slow tunnel, a fixed limit would end each one just before its answer. */
+/** A retry includes a new connection. Through a slow tunnel, a fixed limit would end each attempt just before its answer. */
 const GROWING_TIMEOUT = { firstMs: TIMEOUT_MS, factor: 3, maxMs: 30_000 };
 const MAX_METRICS_BYTES = 16 * 1024 * 1024;
 const HEIGHT = /^ledger_blockchain_height\{[^}\n]*\bchannel="([a-z][a-z0-9.-]{0,248})"/gm;

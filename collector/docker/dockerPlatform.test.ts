@@ -43,7 +43,7 @@ const lateEngine: RequestListener = ({ url = '' }, response) => {
   response.end(answers[url.split('?')[0]!]);
 };
 
-it('takes the requests to stop and the exits that an inspection misses from the events, over mutual TLS', async () => {
+it('takes the stop requests and exits that an inspection misses from the event stream, over mutual TLS', async () => {
   using folder = temporaryFolder();
   const { ca, server: own, client } = tlsMaterial();
   await using server = createTlsServer({ ...own, ca, requestCert: true }, lateEngine);
@@ -98,7 +98,7 @@ it.each([
   expect(paths.filter((path) => !path.endsWith('/_ping'))).toEqual([`${prefix}/events`, `${prefix}/containers/json`]);
 });
 
-it('hands over lines together that the engine sends one by one', async () => {
+it('batches lines that the engine sends one by one', async () => {
   await using server = createServer((_, response) => {
     response.socket!.cork();
     for (let line = 0; line < 100; line++) {

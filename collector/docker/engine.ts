@@ -33,7 +33,8 @@ export class Engine {
     const protocol = tls === undefined ? 'http' : 'https';
     this.endpoint = endpoint;
     this.#agent = tls === undefined ? new Agent({ keepAlive: true }) : new TlsAgent({ keepAlive: true, ...tls });
-    // dockerode formats each request for its debug log, even if that is off. The agent would add every open socket, and the TLS key.
+    // dockerode formats each request for its debug log, even if that is off. Formatting the agent would add every open socket, and the TLS
+    // key.
     Object.assign(this.#agent, { [inspect.custom]: () => 'Agent' });
     // Undefined values replace what dockerode takes from the environment.
     const url = host && `${protocol}://${joinHostPort(host, port)}`;

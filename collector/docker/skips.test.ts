@@ -24,7 +24,10 @@ it.each([
   expect(engineClock(date, 60_400, 60_500)(60_500)).toBe(time);
 });
 
-/** Each line is the second of its writing and of its arrival. The request began at second 10, and a file takes at least 1 s. */
+/**
+ * Each line is a pair of seconds: when it was written and when it arrived. The request began at second 10, and a file takes at least 1 s to
+ * fill.
+ */
 it.each([
   ['a pause that had ended before the earlier line arrived', [11, 30], [20, 30], true],
   ['such a pause after the last line that the log held at the request', [5, 30], [20, 30], true],

@@ -18,7 +18,7 @@ export function fileTimeOf({ HostConfig: { LogConfig: log } }: Inspection): numb
   return amount === undefined ? null : (Number(amount) * 1000 ** UNITS.indexOf(unit)) / MAX_BYTES_PER_MS;
 }
 
-/** The engine's time. It is this machine's, unless the header `Date`, which has whole seconds, proves another. */
+/** The engine's time. It is this machine's time, unless the `Date` header (whole seconds) proves an offset. */
 export function engineClock(date: string | undefined, requestedAt: number, answeredAt: number): (at: number) => number {
   const second = Date.parse(date ?? '');
   const offset = Math.min(Math.max(0, second - answeredAt), second + 1000 - requestedAt) || 0;

@@ -29,8 +29,8 @@ interface Segment {
 }
 
 /**
- * Reads what a source has passed over, in segments from the newest to the oldest. Each is read in its order, as files, Deliver and the
- * decoder need it. Each is as long as all before it, so there are few seams.
+ * Reads the blocks that a source has skipped, in segments from the newest to the oldest. Each segment is read in ascending order, as files,
+ * Deliver and the decoder require. Each is as long as all previous segments together, so there are few boundaries.
  */
 export class Backfill {
   readonly ledger: Ledger;
@@ -67,7 +67,7 @@ export class Backfill {
     return wanted.length > 0 || (unread.length > 0 && !this.#hasAppliedCutoff);
   }
 
-  /** The work that takes a few blocks, and that answers wait for. */
+  /** Does the short preparatory work, which reads only a few blocks and which queries wait for. */
   async prepare(): Promise<void> {
     for (const number of this.past.state.wanted.slice()) {
       await this.#fetchRules(number);
@@ -120,7 +120,7 @@ export class Backfill {
     }
   }
 
-  /** A definition names the one that it replaces, and the block before a configuration names the previous one. */
+  /** A definition refers to the definition that it replaces, and the block before a configuration to the previous configuration. */
   async #fetchRules(number: number): Promise<void> {
     const { state } = this.past;
     const near = await this.#reader.read(number - 1, number);
@@ -133,9 +133,9 @@ export class Backfill {
     this.past.want(named.values().filter((one) => one < number));
   }
 
-  /** Decides anew what is left out, because the options or the ledger may have changed. */
+  /** Recomputes which blocks are left out, because the options or the ledger may have changed. */
   async #applyCutoff(range: Range): Promise<void> {
-    // Retention has deleted what follows them, so reading them would leave a hole that nothing explains.
+    // Retention has deleted the blocks after these, so reading these would leave an unexplained gap.
     if (range.leftOut !== undefined && range.before <= this.#modules.deletedBefore) {
       return;
     }
@@ -202,7 +202,7 @@ export class Backfill {
     );
   }
 
-  /** After an abort, the mark may belong to a successor. */
+  /** After an abort, the mark may belong to the next backfill of this ledger. */
   #save(): void {
     this.#signal.throwIfAborted();
     this.past.save();

@@ -30,7 +30,7 @@ it.each([
           for (const { growth, batches, batchRecords, sliceTransactions, since } of runs) {
             height += growth;
             rig.write(blocks.slice(0, height), perFile);
-            // To the store, a kill is a run whose later batches never arrive.
+            // To the store, a killed process looks like a run whose later batches never arrive.
             let left = batches;
             store.before = () => (left-- > 0 ? undefined : Promise.reject(new Error('killed')));
             const history = {

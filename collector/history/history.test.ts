@@ -168,7 +168,7 @@ it('reports blocks with damaged data as unavailable, and reads them once they ar
   expect(rig.history).toBeUndefined();
 });
 
-it.each([2001, 2999])('does not date the unread past by a client whose clock is in %i', async (year) => {
+it.each([2001, 2999])('does not date the unread blocks by a client whose clock is in %i', async (year) => {
   await using rig = new HistoryRig('folder');
   rig.backlog = Infinity;
   rig.write(ledgerOf(30, (number) => (number % 5 === 0 ? Date.UTC(year) : START) + number * 1000));

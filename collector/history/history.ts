@@ -33,7 +33,7 @@ export interface OpenedLedger {
 
 const POLL_MS = 100;
 const IDLE_MS = 500;
-/** A source that never catches up slows the past down, and does not end it. */
+/** A source that never catches up slows the backfill down, but does not stop it. */
 const MAX_YIELD_MS = 10_000;
 const RETRY = { firstMs: 250, maxMs: 60_000 };
 const WARN_AT_FAILURE = 5;
@@ -126,7 +126,7 @@ export class History {
       this.#wake = new AbortController();
       await sleep(this.#due.length > 0 ? 0 : IDLE_MS, this.#wake.signal);
       await this.#prepare();
-      // Channels take turns. Further copies of a channel add little, so they wait for the peer's that is nearest to its end.
+      // Channels take turns. Further copies of a channel add little, so they wait for the peer's copy that is closest to completion.
       const pending = this.#due
         .filter((job) => job.backfill.pendingBlocks > 0)
         .toSorted(
@@ -175,7 +175,7 @@ export class History {
       (this.#areSourcesBehind() && performance.now() < yieldsUntil) ||
       ((await store.backlog?.({ isOnlyCount: true }))?.transactions ?? 0) > this.#options.maxBacklog;
     while (!signal.aborted && (await orAborted(mustWait(), signal))) {
-      // New blocks need their definitions however long the past waits.
+      // New blocks need their definitions even while the backfill is waiting.
       await this.#prepare();
       await sleep(POLL_MS, signal);
     }

@@ -36,7 +36,7 @@ export function marksAfterImport(
   }
   for (const key of ownKeys) {
     if (marks.has(key) && isDeepStrictEqual(joinHistory(new Map(marks).set(key, NO_MARK), 0), joinHistory(marks, 0))) {
-      // Last, because it may rely on the others.
+      // Handle this mark last, because it may rely on the other marks.
       marks.delete(key);
       marks.set(key, NO_MARK);
     }

@@ -11,13 +11,13 @@ export interface Ledger {
   /** The metric that counts its blocks. */
   readonly counter: 'blockFiles' | 'deliveredBlocks';
   readonly first: number;
-  /** When it was opened. */
+  /** The newest block at the time when the ledger was opened. */
   readonly newest: number;
   /** Yields the blocks of the range that the ledger has, in order. Rejects if the ledger cannot be read now. */
   blocks(from: number, to: number, signal: AbortSignal): AsyncIterable<BlockView>;
 }
 
-/** Clients set the times, so a block counts as old only if so many before it are old too. */
+/** Clients set the times, so a block counts as old only if this many blocks before it are old too. */
 const WITNESSES = 4;
 
 /** The latest time of its transactions in milliseconds; 0 if they have none. */
@@ -25,14 +25,14 @@ export const timeOf = (block: BlockView): number =>
   block.data.reduce((at, _, index) => Math.max(at, Date.parse(decodeTransaction(block, index).time ?? '') || 0), 0);
 
 /**
- * When a seam between read and unread blocks lies. One wrong clock does not move it back, nor beyond the limit.
+ * The time of a boundary between read and unread blocks. One wrong clock moves it neither back nor beyond the limit.
  * @param near the blocks up to the first one after the seam
  */
 export function seamTime(near: readonly BlockView[], limit: number): number {
   return Math.max(0, ...near.map(timeOf).filter((time) => time <= limit)) || limit;
 }
 
-/** Questions to a ledger. None leaves a request open, because that would lock a container or time out while the store is busy. */
+/** Queries a ledger. No method leaves a request open, because that would lock a container or time out while the store is busy. */
 export class LedgerReader {
   readonly ledger: Ledger;
   readonly #signal: AbortSignal;

@@ -24,11 +24,11 @@ export interface PastModules {
   readonly clock: () => number;
 }
 
-/** Where a source stands when it opens a ledger. */
+/** A source's read position when it opens a ledger. */
 export interface Position {
   /** The last block that it has read of this chain. */
   readonly last: number | undefined;
-  /** It must read on in order, for example because only an unbroken chain shows that a network was created again. */
+  /** The source must continue in order, for example because only an unbroken chain shows that a network was created again. */
   readonly isInOrder?: boolean;
 }
 
@@ -41,7 +41,7 @@ const SAVE_EVERY_BLOCKS = 100;
 /** Readers of the store need not learn paths and addresses. */
 export const keyOf = ({ channel, name }: Ledger): string => historyKey(channel, hash('sha256', name).slice(0, 16));
 
-/** Decides which blocks of a ledger its source passes over, and keeps account of them. */
+/** Decides which blocks of a ledger its source skips, and tracks them. */
 export class LedgerPast {
   state: PastState;
   readonly #ledger: Ledger;
@@ -49,7 +49,7 @@ export class LedgerPast {
   readonly #modules: PastModules;
   readonly #marks: Map<string, string>;
 
-  /** @param marks of all ledgers. It keeps its own up to date there. */
+  /** @param marks the marks of all ledgers, in which this ledger keeps its own mark up to date */
   constructor(ledger: Ledger, marks: Map<string, string>, options: HistoryOptions, modules: PastModules) {
     this.#ledger = ledger;
     this.#marks = marks;
@@ -58,7 +58,7 @@ export class LedgerPast {
     this.state = PastState.safeParse(tryParseJson(marks.get(keyOf(ledger)) ?? '')).data ?? emptyState(ledger.first);
   }
 
-  /** Returns the block after which the source continues, if it is to pass over any. */
+  /** Returns the block after which the source continues, if it is to skip any blocks. */
   async open({ last, isInOrder = false }: Position, signal: AbortSignal): Promise<BlockView | undefined> {
     const reader = new LedgerReader(this.#ledger, signal);
     const next = last === undefined ? this.#ledger.first : last + 1;
@@ -131,7 +131,7 @@ export class LedgerPast {
     return segment === undefined ? records : inSegment(records, this.#ledger.channel, segment);
   }
 
-  /** A mark without unread blocks tells that the store has what another source of the channel passes over. */
+  /** A mark without unread blocks shows that the store has the blocks that another source of the channel skips. */
   get #needsMark(): boolean {
     const { unread, first, last } = this.state;
     return (
@@ -159,7 +159,7 @@ export class LedgerPast {
       from: next,
       to: passed.number,
       after: oldest ? timeOf(oldest) : 0,
-      // If all of them are in the future, it is FTL's clock that is wrong.
+      // If all these blocks are dated in the future, FTL's own clock is wrong.
       before: seamTime(near, near.some((block) => timeOf(block) <= clock()) ? clock() : Infinity),
       hash: hex(passed.hash),
       ...(cutoff !== null && start > recent && { leftOut: cutoff.reason, before: cutoff.time }),
@@ -177,7 +177,7 @@ export class LedgerPast {
     return passed;
   }
 
-  /** The number of blocks that come first; null if so many unread blocks are soon read in their order. */
+  /** The number of newest blocks to read first; null if the unread blocks are few enough to be read in order. */
   async #sliceIfLong(reader: LedgerReader, unread: number): Promise<number | null> {
     const { longBlocks, longTransactions, sliceTransactions, batchBytes } = this.#options;
     const { newest } = this.#ledger;

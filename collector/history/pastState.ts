@@ -7,7 +7,7 @@ import { seamTime, timeOf } from './ledger.ts';
 const Range = UnreadRange.extend({
   /** The hash of block `to`, once the next block has been checked against it. */
   hash: z.string().optional(),
-  /** The block at which reading it began. */
+  /** The block at which reading of this range began. */
   segment: z.int().optional(),
 });
 export type Range = z.infer<typeof Range>;
@@ -16,7 +16,7 @@ export type Range = z.infer<typeof Range>;
 export const PastState = HistoryMark.extend({
   unread: z.array(Range),
   genesis: z.string().optional(),
-  /** The block with which the source continued when it last passed over some. */
+  /** The block with which the source continued when it last skipped blocks. */
   segment: z.int().optional(),
   /** The ledger seems to be an orderer's. */
   lacksCodes: z.boolean().optional(),
@@ -40,7 +40,7 @@ export const emptyState = (first: number): PastState => ({
 });
 
 /**
- * Makes the blocks of a range before `number` a range of their own, and returns that.
+ * Splits off the blocks of a range before `number` as a new range, and returns it.
  * @param near the blocks on both sides of the cut, as far as the ledger has them
  */
 export function splitOff(state: PastState, range: Range, number: number, near: readonly BlockView[]): Range {

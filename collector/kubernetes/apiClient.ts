@@ -25,7 +25,7 @@ export interface ApiRequest extends Right {
   readonly path: string;
   readonly group?: string;
   readonly query?: Readonly<Record<string, string>>;
-  /** FTL goes on without this right, and lists it in `refusals`. */
+  /** FTL continues without this permission, and lists it in `refusals`. */
   readonly isOptional?: true;
   readonly signal?: AbortSignal;
 }
@@ -64,7 +64,7 @@ export class ApiClient {
       namespace === '' ? (config.getContextObject(config.currentContext)?.namespace ?? 'default') : namespace;
   }
 
-  /** Read again after a failure, so that a new token needs no restart. The context stays, whichever kubectl has been switched to. */
+  /** The kubeconfig is read again after a failure, so that a new token needs no restart. The context stays even if kubectl's changes. */
   get config(): KubeConfig {
     if (this.#hasFailed) {
       const before = this.#plugin;
@@ -95,7 +95,7 @@ export class ApiClient {
     }
   }
 
-  /** Hands out a body until it ends, breaks, or is silent for `silenceMs()`. Returns whether it is complete. */
+  /** Yields a response body until it ends, breaks, or is silent for `silenceMs()`. Returns whether it is complete. */
   async *stream(request: ApiRequest, silenceMs: () => number): AsyncGenerator<Buffer, boolean> {
     const response = await this.#open(request);
     response.socket?.setTimeout(0);

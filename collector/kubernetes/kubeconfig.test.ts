@@ -39,7 +39,7 @@ describe('loadConfig', () => {
     expect(config.getCurrentCluster()?.server).toBe('https://first.invalid');
   });
 
-  it('passes over empty files and broken entries of other contexts', () => {
+  it('skips empty files and broken entries of other contexts', () => {
     const config = load(
       '',
       '# nothing yet',
@@ -52,7 +52,7 @@ current-context: x`,
     expect(config.getContextObject('x')?.namespace).toBeUndefined();
   });
 
-  it('takes what kubectl takes: yes and no, an empty extension, and a token beside a missing file', async () => {
+  it('accepts what kubectl accepts: yes and no, an empty extension, and a token beside a missing file', async () => {
     const config = load(`
 clusters:
   - name: c

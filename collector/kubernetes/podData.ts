@@ -112,7 +112,7 @@ const fieldsOf = ({ metadata, spec, status }: V1Pod) =>
     ...Object.entries(metadata?.labels ?? {}).map(([key, value]) => [`metadata.labels['${key}']`, value] as const),
   ]);
 
-/** Any volume in the form of a projected one. */
+/** Describes any kind of volume in the form of a projected volume. */
 function sourcesOf(pod: V1Pod, volume: string): readonly V1VolumeProjection[] {
   const { configMap, secret, projected } = pod.spec?.volumes?.find(({ name }) => name === volume) ?? {};
   if (secret?.secretName !== undefined) {

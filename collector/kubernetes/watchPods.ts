@@ -9,7 +9,7 @@ import { KUBERNETES_TEXTS } from './texts.ts';
 const WATCH_SECONDS = 10;
 const SILENCE_MS = (WATCH_SECONDS + 5) * 1000;
 const PAUSE_MS = 250;
-/** Between lists, without the right to watch. */
+/** Interval between lists if FTL has no permission to watch. */
 const POLL_MS = 10_000;
 const PODS = { resource: 'pods', path: '/pods' };
 
@@ -68,7 +68,7 @@ async function* changesAfter(list: V1PodList, api: ApiClient, signal: AbortSigna
   }
 }
 
-/** A namespace that does not exist has an empty list of pods. Not every account may ask which it is. */
+/** A namespace that does not exist has an empty list of pods. Not every account may ask whether it exists. */
 async function checkNamespace(api: ApiClient, signal: AbortSignal): Promise<void> {
   await api.read({ verb: 'get', resource: 'namespaces', path: '', signal }).catch((error: unknown) => {
     if (hasStatus(error, 404)) {

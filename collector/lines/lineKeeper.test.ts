@@ -58,7 +58,7 @@ it('keeps each line once through restarts between equal lines, and through an im
   expect(kept()).toEqual(before);
 });
 
-it('has kept the lines before it stores the position behind them', async () => {
+it('stores the lines before it stores the position after them', async () => {
   const { modules, lines, log, kept } = await setUp();
   writeFileSync(log, `${entry(1, 'one')}\n`);
   const append = modules.store.append.bind(modules.store);

@@ -12,7 +12,7 @@ export interface LinesOptions {
   readonly maxBytes: number;
 }
 
-/** For lines that no batch of records follows. */
+/** Delay before lines are written if no batch of records follows them. */
 const FLUSH_MS = 2000;
 const RETRY_MS = 5000;
 const FULL_CHUNKS_PER_WRITE = 4;

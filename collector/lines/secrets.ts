@@ -6,7 +6,7 @@ export const REMOVED = '(removed)';
 const MIN_SECRET = 4;
 const MAX_SECRETS = 1000;
 
-/** Part of all that the rules match. Few lines have it, so most are scanned only once. */
+/** Matches a part of everything that the rules match. Few lines contain it, so most lines are scanned only once. */
 const HINT =
   /pass|pwd|secret|token|pin\b|auth[os]|api.?key|private.?key|bearer|:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
@@ -19,7 +19,7 @@ const IN_LINE = String.raw`(?:\\[^n]|[^\\]|\\$)`;
 const QUOTED = String.raw`\\{3}".*?(?:(?<!\\)\\{3}"|$)|\\"(?:\\\\\\"|(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|\[[^\]]*\]?|\{[^}]*\}?|<Buffer [^>]*>?`;
 const VALUE = String.raw`(?:${QUOTED}|(?:(?:Basic|Bearer|Token|ApiKey|Negotiate) )?(?:(?![\s"])${IN_LINE})+)`;
 
-/** The first group of each stays. */
+/** The first group of each rule is kept. */
 const RULES: readonly RegExp[] = [
   /(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----)(?:(?!-----END).)+/g,
   // Private keys in Base64, as in Microfab's identities and in Kubernetes' Secrets: PKCS #8, EC and RSA.

@@ -28,7 +28,7 @@ export class TextBudget {
     this.#left = characters;
   }
 
-  /** Returns whether it was enough. */
+  /** Returns whether the budget was large enough. */
   spend(characters: number): boolean {
     const isEnough = characters <= this.#left;
     this.#left -= isEnough ? characters : 0;

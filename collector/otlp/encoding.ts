@@ -29,7 +29,7 @@ const REJECTED_FIELDS = { spans: 'rejectedSpans', 'log records': 'rejectedLogRec
 
 /**
  * Null if nothing was rejected.
- * @param reasons each continues "3 with"
+ * @param reasons each completes a text such as "3 with …"
  */
 export function partialSuccessOf<Reason extends string>(
   of: PartialSuccess['of'],

@@ -1,7 +1,7 @@
 import { countJsonParts } from '#base/json.ts';
 import { OtlpError } from './otlpError.ts';
 
-/** Brackets that open, and commas. 16 MiB of spans with the shortest usual attributes have 1.8 million. */
+/** Maximum number of opening brackets and commas. 16 MiB of spans with the shortest usual attributes have 1.8 million. */
 const MAX_MARKS = 2_000_000;
 /** The decoder takes 100 nested messages, and JSON needs up to two levels for each. */
 const MAX_DEPTH = 256;

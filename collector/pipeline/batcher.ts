@@ -23,8 +23,8 @@ export interface BatcherOptions {
 
 export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 };
 /**
- * Checkpoints without records are saved less often. If they are lost, only irrelevant lines are read again. Records under load wait as
- * long, because each write has a fixed cost, and summaries then follow only once a second.
+ * Checkpoints without records are saved less often. If they are lost, only irrelevant lines are read again. Under load, records wait
+ * equally long, because each write has a fixed cost, and summaries then follow only once a second.
  */
 const LONG_DELAY_FACTOR = 5;
 /** A batch with this many records means load, which then lasts for one long delay. */

@@ -8,7 +8,7 @@ import { chainAfter } from '../decoders/recordStream/chain.ts';
 import { CollectorRig, range } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
 
-/** Container runtimes cut a line after so many bytes, and so within a character. */
+/** Container runtimes split a line after a fixed number of bytes, which may be within a character. */
 
 const NODE = 'peer0.org1.example.com';
 const STREAM = '0123456789abcdef';
@@ -16,7 +16,7 @@ const ZEROS = '0'.repeat(64);
 const TIME = '2026-01-01T00:00:00.123456789Z';
 const PIECE = 16 * 1024;
 
-/** Lines of one of our nodes, chained, three pieces long; in each the cuts fall on another byte of a character. */
+/** Chained records of an FTL node, each three pieces long. In each line, the splits fall on a different byte of a character. */
 const lines = chained(
   range(0, 24).map(
     (seq) => 'x'.repeat(seq % 12) + ['äöü', '背书策略', '🙂🙃'][seq % 3]!.repeat(seq % 3 === 1 ? 3500 : 6000),

@@ -7,7 +7,7 @@ import type { ReadMarkerOptions } from './readMark.ts';
 interface UnreadMarkerOptions extends Pick<ReadMarkerOptions, 'id' | 'clock' | 'write'> {
   /** The heartbeat checkpoints at the start. */
   readonly heartbeats: ReadonlyMap<string, string>;
-  /** Whether this collector continues one of the same process without a gap. */
+  /** Whether this collector replaces another collector of the same process without a gap. */
   readonly isRelief: boolean;
   readonly lags: () => Iterable<Pick<FileLag, 'bytes' | 'seconds'>>;
   /** Whether blocks that existed at the start are still being read. */
@@ -23,7 +23,10 @@ export class UnreadMarker implements CheckpointSource {
   readonly #options: UnreadMarkerOptions;
   #timer: NodeJS.Timeout | undefined;
   #mark: UnreadMark | null = null;
-  /** The start, until the collector has caught up once. The store may lack hours of records then, however short its own delay is. */
+  /**
+   * The start time, until the collector has caught up once. Until then, the store may lack hours of records, however short its own delay
+   * is.
+   */
   #startedAt: number | null;
   #mustClear: boolean;
   /** Whether the previous run ended while it was behind. That lag lasts until this run has read the old blocks too. */

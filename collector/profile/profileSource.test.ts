@@ -39,7 +39,7 @@ const BLOCKS = [
   ...Array.from({ length: 5 }, () => maker.next([transaction()])),
 ];
 
-/** As Go's peer `first` answers: only its own alive message has no signature. */
+/** The response of the Go peer `first`, in which only its own alive message has no signature. */
 function membership(): Uint8Array {
   const peers = new discovery.Peers();
   for (const [name, signature] of [
@@ -155,7 +155,7 @@ describe('the peers of a profile', () => {
 });
 
 describe('a target without channels', () => {
-  it('is probed on the channels that the peer tells, or with the remedy if it refuses', async () => {
+  it('is probed on the channels that the peer lists, or reports the remedy if the peer refuses', async () => {
     const rig = openRig();
     const probe = async (status: number) => probeTarget(profileTargets(writeFiles(rig, await peer(2, status)))[0]!);
     expect(await probe(200)).toEqual([{ ok: true, text: expect.stringMatching(/mychannel .* 0 to 1/) }]);

@@ -47,7 +47,7 @@ export class ProfileSource extends DeliverSource {
   #read(): void {
     for (const file of this.#options.profile ?? []) {
       const { targets, problems } = readProfile(file, this.#options);
-      // A file that is being rewritten interrupts nothing.
+      // A file that is being rewritten does not interrupt the delivery of blocks.
       this.#readings.set(file, {
         problems,
         targets: targets.length > 0 ? targets : (this.#readings.get(file)?.targets ?? []),

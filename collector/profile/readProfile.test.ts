@@ -284,7 +284,7 @@ describe('connection profiles', () => {
     expect(read({ profile, ...msp('wallet/ann', ann), 'wallet/a.id': walletEntry(admin, 'OrdererMSP') })).toEqual(READ);
   });
 
-  it('goes on with the other peers if one is invalid', () => {
+  it('continues with the other peers if one is invalid', () => {
     const profile = profileOf({ bad: { url: 'https://localhost' }, peer0: PEER });
     expect(read({ ...WALLET, profile })).toEqual({ ...READ, problems: [expect.stringContaining('`url` of bad')] });
   });

@@ -127,7 +127,7 @@ function signerFor(
         msp !== mspId || endpoint instanceof SourceProblem ? [] : (endpoint.tlsRoots ?? []),
       ),
     );
-  // An identity without an MSP ID would pass for one of the first organisation.
+  // An identity without an MSP ID would pass for an identity of the first organisation.
   const attributed = identities.map((identity) => {
     const fitting =
       !hasClient && identity.mspId === null ? mspIds.filter((one) => sharesOrganization(identity, rootsOf(one))) : [];

@@ -196,7 +196,7 @@ export class LogFacts {
     return Math.max(0, this.#lines - this.#dead - (this.#stray?.count ?? 0));
   }
 
-  /** A form that was guessed is shown with its result, also if it is complete. */
+  /** If the log's format was guessed, its coverage is shown even if every line was understood. */
   #coverage(): string {
     if (this.#understood === this.#lines && this.#around.length === 0) {
       return '';

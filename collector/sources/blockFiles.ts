@@ -57,7 +57,7 @@ export class BlockFiles implements Source {
   #running: Promise<void> = Promise.resolve();
   #settled = false;
   #looks = 0;
-  /** When the current look began to read files, by `performance.now`. */
+  /** When the current scan began to read files, by `performance.now`. */
   #readingSince: number | null = null;
 
   constructor(options: BlockFilesOptions, modules: BlockFilesModules) {
@@ -86,7 +86,7 @@ export class BlockFiles implements Source {
     return findUnmatched(this.#options.patterns, { recursive: true });
   }
 
-  /** A file is read at the second look that finds it unchanged. */
+  /** A file is read at the second scan that finds it unchanged. */
   get hasOldBlocks(): boolean {
     return !this.#settled && this.#looks < 2;
   }

@@ -129,7 +129,7 @@ export class FileChooser {
     const live = this.#stream.follow ? await readFileInfo(this.#stream.path) : null;
     const { found } = this.#options;
     const mayBeRotated = found !== null && found.mtimeNs > 0n && (live === null || !isAsFound(found, live));
-    // Where rotated files are read anyway, none may be passed over.
+    // If rotated files are read anyway, none of them may be skipped.
     if (this.#stream.follow && mayBeRotated && unread.length === 0 && !this.#modules.history.hasBegun) {
       this.#modules.history.passOver(found.mtimeNs);
       this.#modules.intake.moved();

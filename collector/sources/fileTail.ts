@@ -60,7 +60,9 @@ export const FILE_TAIL_DEFAULTS = {
 const READ_BUFFERS = 4;
 /** Maximum share of the time for finding new files. */
 const DISCOVERY_SHARE = 0.02;
-/** The fastest of so many searches is their cost. One that waited for a busy process must not hide new files for minutes. */
+/**
+ * The cost of a search is the fastest of this many searches, so that one slow search on a busy process does not hide new files for minutes.
+ */
 const DISCOVERY_SAMPLES = 5;
 /** Number of checkpoints to keep for streams with deleted files, in case the files reappear. */
 const MAX_DELETED_STREAMS = 1000;
@@ -223,7 +225,10 @@ export class FileTail implements Source {
     this.#gone.see(this.#streams.keys(), present, performance.now());
   }
 
-  /** Unlike an import, a collector cannot join them: if both are logs of nodes, it would miss what is appended to the second. */
+  /**
+   * Unlike an import, a collector cannot join numbered files into one stream: if both are logs of nodes, it would miss lines that are
+   * appended to the second.
+   */
   #warnOfNumbered(paths: ReadonlySet<string>): void {
     for (const path of paths) {
       const beside = withoutNumber(path);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 
-/** The files in the data folder of a peer or orderer. Only its ledger files are of use. */
+/** The files in the data folder of a peer or orderer. FTL uses only its ledger files. */
 
 const LEDGER_FILE = /^blockfile_\d{6,}(?:\.gz|\.zst)?$/;
 /** The files that an FTL peer with object storage keeps beside its block files. */

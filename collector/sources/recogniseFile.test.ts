@@ -21,7 +21,7 @@ function mailOf(encoding: string, type: string): string {
   return `From: a@test\r\nSubject: log\r\nContent-Type: multipart/mixed;\r\n boundary=b\r\n\r\n--b\r\n\r\n${ENTRY}${part}`;
 }
 
-describe('a file that people have beside their logs', () => {
+describe('another kind of file among the logs', () => {
   it.each([
     ['client-output-only/terminal.txt', /`peer` command.*transaction b0ea21a0.* with code ENDORSEMENT_POLICY_FAILURE/],
     ['client-output-only/sdk-node.txt', /a Fabric SDK.*b0ea21a0.* was rejected with status 500.*API error \(404\)/],
@@ -31,7 +31,7 @@ describe('a file that people have beside their logs', () => {
     ['orderer-environment/orderer-2.2.env', /^settings of a peer's or an orderer's container/],
     ['vscode-fabric-1.4/plain-1.4.log', /^a log of Fabric 1\.4\. FTL supports/],
     ['vscode-fabric-1.4/vscode-output.txt', /^a log of Fabric 1\.4\. FTL supports/],
-  ])('is told by name: %s', async (file, told) => {
+  ])('is skipped with a message that says what it is: %s', async (file, told) => {
     expect(skipReason(await recogniseFile(CASES + file))).toMatch(told);
   });
 
@@ -71,7 +71,7 @@ describe('a file that people have beside their logs', () => {
     expect(skipReason(await recogniseFile(rig.path('file')))).toContain(what);
   });
 
-  it('is no mail that must be saved anew if its text is plain', async () => {
+  it('is not reported as an encoded mail if its text is plain', async () => {
     for (const type of ['text/html', 'image/png']) {
       writeFileSync(rig.path('mail.eml'), mailOf('base64', type));
       expect(await recogniseFile(rig.path('mail.eml'))).toEqual({ kind: 'log' });
@@ -86,7 +86,7 @@ describe('a file that people have beside their logs', () => {
     expect(told).toContain('a ledger file that does not start with a block');
   });
 
-  it('is a log all the same if its node was upgraded from 1.4 and went on in it', async () => {
+  it('is still a log if its node was upgraded from 1.4 and continued in the same file', async () => {
     const old =
       '2020-10-07 21:23:34.000 UTC [endorser] callChaincode -> INFO 6e1 [][72cbfa55] Exit chaincode: name:"cscc"  (1ms)\n';
     const later =

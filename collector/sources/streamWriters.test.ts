@@ -107,7 +107,7 @@ describe('logs of several nodes', () => {
     expect(joined.writers['b.log']).toBe('b');
   });
 
-  it('keeps logs apart that share too little to be sure', async () => {
+  it('keeps logs apart if their overlap is too short to prove that they belong to one node', async () => {
     const files = { 'a.log': commits(0, 3), 'b.log': commits(0, 3) };
     expect((await imported(files)).writers).toEqual({ 'a.log': 'a', 'b.log': 'b' });
   });

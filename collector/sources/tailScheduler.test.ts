@@ -3,7 +3,7 @@ import { until } from '#test/kit/until.ts';
 import type { FollowedStream } from './followedStream.ts';
 import { TailScheduler } from './tailScheduler.ts';
 
-/** A closed stream that has changed at every look. `onLook` is called while its files are being looked at. */
+/** A closed stream that has changed at every check. `onLook` is called while its files are being checked. */
 function changingStream(onLook: (stream: FollowedStream) => void) {
   const stream = {
     reads: 0,
@@ -27,7 +27,7 @@ function changingStream(onLook: (stream: FollowedStream) => void) {
   return stream;
 }
 
-it('does not read a stream again that was released while its files were looked at', async () => {
+it('does not read a stream again that was released while its files were being checked', async () => {
   const scheduler = new TailScheduler({ pollMs: 1, openFiles: 10, clock: Date.now });
   const released = changingStream((stream) => void scheduler.release(stream));
   const other = changingStream(() => undefined);

@@ -189,7 +189,7 @@ export class TailStream {
       this.#intake.newFile();
     }
     if (live && look.head.length === 0 && !this.#history.hasBegun) {
-      // Whatever is rotated from now on is unread, also after a restart.
+      // Files that are rotated from now on count as unread, also after a restart.
       this.#history.passOver(look.mtimeNs);
       this.#intake.moved();
     }

@@ -179,7 +179,7 @@ class Export {
 
   /** Yields the unsigned records: those from logs and blocks, and those of nodes whose stream is not in the file. */
   async *#otherRecords(keys: readonly TraceKey[]): AsyncGenerator<string, void> {
-    // Records about a block belong to all its transactions. A store that shows only a part shows other fields for each.
+    // Records about a block belong to all its transactions. With limited visibility, the store shows different fields for each.
     const isSame = (this.#options.visibility ?? null) === null;
     const written = new Set<string>();
     for (const key of keys) {

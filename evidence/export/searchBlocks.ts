@@ -114,7 +114,7 @@ class Search {
     while (reached + step >= 0 && Math.abs(reached - from) < this.#maxBlocks) {
       const block = await blocks.block(channel, reached + step);
       if (block === null) {
-        // At the start, the block exists, so the export reports that it has no copy.
+        // Before the period's start, the block must exist, so include it and let the export report that it has no copy.
         return side === 'start' ? reached + step : reached;
       }
       const transactions = transactionsOf(block);

@@ -44,7 +44,7 @@ async function rulesOf(found: Partial<ChaincodeDefinition>, bundle = bundleOf(['
 const printed = (policy: unknown): string =>
   printPolicy(peer.ApplicationPolicy.deserializeBinary(policy as Uint8Array).getSignaturePolicy()!);
 
-describe('whose endorsement a chaincode wants', () => {
+describe('the endorsement policy of a chaincode', () => {
   it.each([
     ['nothing is defined', null, 'not defined'],
     ['no plugin is named', { ...definition, validationPlugin: '' }, 'does not specify a validation plugin'],
@@ -98,7 +98,7 @@ const lifecyclePolicy = async (mspIds: readonly string[], paths: readonly string
 };
 
 // Fabric, core/chaincode/lifecycle/lifecycle.go, `LifecycleEndorsementPolicyAsBytes` and `GenerateImplicitCollectionForOrg`.
-describe('of the channel itself', () => {
+describe('policies that come from the channel', () => {
   const three = ['Org2MSP', 'Org1MSP', 'Org3MSP'];
   const lifecycle = '/Channel/Application/LifecycleEndorsement';
   const ofOrg1 = '/Channel/Application/name of Org1MSP/Endorsement';

@@ -36,7 +36,7 @@ const everything = viewOf({
 });
 
 // Fabric, core/common/validation/statebased/v20.go.
-describe('keys whose policies are asked', () => {
+describe('keys whose policies are evaluated', () => {
   it('include all keys that get a value or metadata, in the order public keys, private values, private metadata', () => {
     expect([...writtenKeys(everything)].map(nameOf)).toEqual([
       ': ns/a',

@@ -2,7 +2,7 @@ import { peer } from '@hyperledger/fabric-protos';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { TransactionActionView } from '#fabric/protos/transactionView.ts';
 
-/** Positions in a call of `lscc`, after the function and the channel. Policy, `escc` and `vscc` are between the two. */
+/** Argument positions in a call of `lscc`. Function and channel come first, and policy, `escc` and `vscc` follow the spec. */
 const SPEC = 2;
 const COLLECTIONS = 6;
 

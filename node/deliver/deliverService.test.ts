@@ -75,13 +75,13 @@ describe('a seek', () => {
     expect(await answered(service, anybody, [await seek(request)])).toEqual(expected);
   });
 
-  it('follows another one on the same stream, unless that one failed', async () => {
+  it('can follow another seek on the same stream, unless that seek failed', async () => {
     const { service } = rig();
     const requests = [await seek({ from: 0, to: 1 }), await seek({ from: 9, to: 9 }), await seek({ from: 0, to: 0 })];
     expect(await answered(service, anybody, requests)).toEqual([0, 1, SUCCESS, 'status 404']);
   });
 
-  it('waits for blocks, the newest of which end it', async () => {
+  it('waits for new blocks, and ends with the last requested block', async () => {
     const { service, chain, more } = rig(2);
     const all = answered(service, anybody, [await seek({ from: 'next_commit', to: 4 })]);
     for (let number = 2; number <= 4; number++) {

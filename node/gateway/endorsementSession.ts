@@ -30,7 +30,7 @@ export class EndorsementSession {
     return this.#first?.payload ?? new Uint8Array(0);
   }
 
-  /** Failures since the last time. */
+  /** Returns the failures since the previous call, and clears them. */
   takeFailures(): readonly NodeFailure[] {
     const failures = this.#failures;
     this.#failures = [];

@@ -32,7 +32,7 @@ async function verifies(holder: Holder, data = 'data'): Promise<boolean> {
   return crypto.verify({ identity: signer.identity, data: Buffer.from(data), signature });
 }
 
-describe('in gossip, a peer of the own organisation', () => {
+describe('in gossip, a peer of the same organisation', () => {
   test('is accepted under a second CA that only the channel lists', async () => {
     expect(crypto.identify(signerOf(renewed).identity).mspId).toBe(mspId);
     expect([await verifies(renewed), await verifies(renewed, 'other data')]).toEqual([true, false]);

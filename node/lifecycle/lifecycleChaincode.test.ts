@@ -39,7 +39,7 @@ const infoOf = async ({ channel, definitions }: LifecyclePeer, name = 'basic') =
   return await definitions.endorsementInfo('own', name, query);
 };
 
-describe('a definition on its way', () => {
+describe('a chaincode definition', () => {
   let network: LifecycleNetwork;
   let packageId: string;
   beforeAll(async () => {
@@ -204,7 +204,7 @@ describe('a definition on its way', () => {
   });
 });
 
-describe('calls that are none', () => {
+describe('invalid calls', () => {
   it('are refused in the words of a Go peer', async () => {
     await using network = await LifecycleNetwork.start();
     const { lifecycle: chaincode, channel } = network.org1;

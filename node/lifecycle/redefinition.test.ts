@@ -16,7 +16,7 @@ import {
 
 const kept = collection('kept', (config) => config.setBlockToLive(7));
 
-describe('a definition after another', () => {
+describe('a definition that follows another definition', () => {
   let network: LifecycleNetwork;
   beforeAll(async () => {
     network = await LifecycleNetwork.start();
@@ -108,7 +108,7 @@ describe('a definition after another', () => {
   });
 });
 
-describe('what the ledger holds', () => {
+describe('state in the ledger', () => {
   it('from lscc is not run, and can be defined again with the same collections', async () => {
     await using network = await LifecycleNetwork.start();
     const { org1, org2 } = network;

@@ -36,7 +36,7 @@ const principalPolicy = (classification: 0 | 1 | 2 | 3 | 4, bytes: Uint8Array): 
 
 const one = (change: (config: Config) => void): DefinitionInput => ({ collections: [collection('private', change)] });
 
-describe('a definition that is none', () => {
+describe('an invalid definition', () => {
   let network: LifecycleNetwork;
   beforeAll(async () => {
     network = await LifecycleNetwork.start();

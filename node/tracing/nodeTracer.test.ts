@@ -375,7 +375,7 @@ describe('an orderer of a cluster', () => {
   });
 });
 
-describe('tracing that is off', () => {
+describe('disabled tracing', () => {
   it('creates no tracer', async () => {
     const tracing = openTracing({ enabled: false }, { signer: organization.node });
     expect(tracing.tracer).toBe(NO_TRACER);

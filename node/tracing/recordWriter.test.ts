@@ -191,7 +191,7 @@ describe('a stream of records', () => {
   });
 });
 
-describe('a destination that does not take what is written', () => {
+describe('a destination that does not accept writes', () => {
   it('never blocks the caller: records that do not fit are dropped, counted and reported in one line', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options({ maxWaiting: 1000 }), { signer, sink });

@@ -17,7 +17,7 @@ export class ChannelFiles {
   readonly #channel: string;
   readonly #key: string;
   readonly #intake: LedgerIntake;
-  /** The last file that was read to its end, with its state before that. */
+  /** The last file that was read to its end, with its size and time before that read. */
   #read = '';
   #openedWith: LedgerAccess | undefined;
 
@@ -36,7 +36,7 @@ export class ChannelFiles {
     let file = last?.file ?? this.firstFile;
     let passed = 0;
     for (;;) {
-      // Asked first, because only a file with a successor is complete.
+      // Check for a next file first, because only a file with a successor is complete.
       const hasNext = (await access.stateOf(this.#pathOf(file + 1))) !== null;
       const state = await access.stateOf(this.#pathOf(file));
       let isSameLedger = state !== null || last === undefined;

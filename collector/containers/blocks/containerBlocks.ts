@@ -22,7 +22,7 @@ interface PeerBlocks {
   pull?: { readonly basis: string; readonly target?: DeliverTarget; readonly lack?: Text } | undefined;
 }
 
-/** A ledger is read when the log shows a block, and in every so many rounds anyway. More peers wait longer, so the cost stays the same. */
+/** A ledger is read when the log shows a block, and otherwise every few rounds. More peers mean more rounds, to keep the cost the same. */
 const MIN_ROUNDS = 5;
 /** The first inventory does not wait longer for a long ledger. */
 const SEARCH_MS = 3000;
@@ -88,7 +88,7 @@ export class ContainerBlocks {
     );
   }
 
-  /** Returns a function that adds the channels of a node, and what it lacks of blocks. */
+  /** Returns a function that adds the channels of a node, and the reasons why its blocks are missing. */
   describer(): (node: ContainerNode, found: FoundNode) => FoundNode {
     const pulled = this.#pulled();
     return (node, found) => {

@@ -34,7 +34,7 @@ export function localLedger(folder: string): LedgerAccess {
   };
 }
 
-/** An engine lists a folder only by sending all that is in it. */
+/** An engine can only list a folder by sending its whole content. */
 const MAX_LISTED_BYTES = 128 * 1024 * 1024;
 
 export function copiedLedger(platform: Platform, container: Container, folder: string): LedgerAccess {

@@ -6,7 +6,7 @@ import { copiedLedger, type LedgerAccess, localLedger } from './ledgerAccess.ts'
 import type { LedgerIntake } from './ledgerIntake.ts';
 
 const LEDGER_FILE = /^([^/\\]+)[/\\]blockfile_(\d+)$/;
-/** Limits for copying what was read before. A peer that only repeats the blocks of another one can wait longer. */
+/** Rate limits for copying bytes that were read before. A peer that only repeats another peer's blocks can wait longer. */
 const BYTES_PER_MS = { useful: 8000, redundant: 500 };
 const MAX_FAILURES = 3;
 
@@ -18,7 +18,7 @@ export class PeerFiles {
   readonly #context: ContainerContext;
   readonly #channels = new Map<string, ChannelFiles>();
   #access: LedgerAccess | null | undefined;
-  /** The states of the folder at the last two looks. A channel's file appears after its folder, so each change is listed twice. */
+  /** The states of the folder at the last two checks. A channel's file appears after its folder, so each change is listed twice. */
   #listed: readonly (string | null)[] = [];
   #activity = '';
   #pausedUntil = 0;
@@ -60,7 +60,7 @@ export class PeerFiles {
     this.#activity = activity;
     try {
       if (this.#access === undefined || this.failure.count > 0) {
-        // The two ways take turns while they fail.
+        // While reads fail, alternate between local access and access through the platform.
         const local =
           this.#access?.isCopied === false ? null : await platform.localPath?.(host.container, ledger.folder);
         const copied = platform.stat === undefined ? null : copiedLedger(platform, host.container, ledger.folder);

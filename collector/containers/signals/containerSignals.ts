@@ -136,7 +136,7 @@ export class ContainerSignals {
       pipeline.addRecords([], checkpoint);
     }
     const records = [
-      // Before a pressure of the next run can begin.
+      // End the previous run's pressures before a pressure of the next run can begin.
       ...pressures.keepOnly(new Set(this.#counters.keys()), startedAt - 1),
       ...measured.flatMap(({ subject, values }) => pressures.observe(subject, at, values)),
     ];

@@ -12,7 +12,7 @@ const eventOf = (event: ContainerEvent['event'], { node, role, container }: Subj
   workload: container.workload,
 });
 
-/** The beginnings and ends of pauses and of FTL's blindness, as FTL notices them. No platform remembers their times. */
+/** Records when pauses and log outages begin and end, as FTL notices them. No platform remembers their times. */
 export class Periods {
   #open: ReadonlyMap<string, ContainerEvent>;
   #endedAt = -Infinity;

@@ -3,7 +3,7 @@ import { type ContainerEvent, type Pressure, PRESSURES } from '#trace/record/con
 import type { StoredRecord } from '#trace/record/record.ts';
 import { containerRecord, type Subject } from './containerRecords.ts';
 
-/** The shares at which a pressure begins, and below which it ends. */
+/** The shares of a resource limit at which a pressure begins, and below which it ends. */
 const LEVELS: Readonly<Record<Pressure, readonly [begins: number, ends: number]>> = {
   cpu_throttled: [0.5, 0.25],
   memory_pressure: [0.95, 0.9],
@@ -11,7 +11,7 @@ const LEVELS: Readonly<Record<Pressure, readonly [begins: number, ends: number]>
 };
 /** A shorter relief does not end a pressure, which bounds the number of records. */
 const RELIEF_MS = 120_000;
-/** Retention deletes the record of its beginning. */
+/** A lasting pressure is recorded again, because retention deletes the record of its beginning. */
 const REPEAT_MS = 6 * 3_600_000;
 
 interface Open {

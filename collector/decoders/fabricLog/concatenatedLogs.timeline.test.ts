@@ -52,7 +52,7 @@ const SHORT: Readonly<Record<string, string>> = {
 
 const namesIn = ({ records }: Decoded) => records.map((record) => SHORT[record['service.node.name'] ?? '']).join(' ');
 
-/** Whose records each line gives, and the end. */
+/** Returns the node whose records each line gives, and the same for the end of the log. */
 function told(lines: readonly string[], isResumed: boolean, then: readonly string[] = []): string[] {
   let decoder = create();
   const each = (line: string): string => {

@@ -4,10 +4,9 @@ import { type NumberedHead, numberedHead } from './consoleLine.ts';
 
 /**
  * Go Fabric's console format prints a request's text as it came, so a line break in a chaincode name starts a line that looks like an
- * entry. Fabric numbers its entries: whatever stands between two consecutive numbers is text of the first entry.
- *
- * A crash or a restart also breaks the sequence, and only later lines tell the difference. So lines are held back from such a break on.
- * In a log that was filtered, or merged from several nodes, the numbers prove nothing, and all lines count.
+ * entry. Fabric numbers its entries: whatever appears between two consecutive numbers is text of the first entry.  A crash or a restart
+ * also breaks the sequence, and only later lines tell the difference. So lines are held back from such a break on. In a log that was
+ * filtered, or merged from several nodes, the numbers prove nothing, and all lines count.
  */
 
 /** `source` is set if the line names a different node than the node whose log contains it. */
@@ -97,7 +96,7 @@ export class LineCounter {
     return true;
   }
 
-  /** @param isFinal false if more lines may follow. Then a later break that is still undecided gets its own time */
+  /** @param isFinal false if more lines may follow. Then a later break that is still undecided gets its own waiting time */
   release(isFinal: boolean): JudgedLine[] {
     const held = new HeldLines(this.#held);
     const judged: JudgedLine[] = [];
@@ -190,7 +189,7 @@ export class LineCounter {
     if (found.length === 0) {
       return undefined;
     }
-    // At its first entry, a filtered log has had no gap yet.
+    // At its first entry, a filtered log has not shown a gap yet, so look for a later gap.
     if (gaps.length === 0 && held.hasGapAfter(next)) {
       this.#unproven = STEADY_ENTRIES;
       return undefined;
@@ -256,7 +255,7 @@ class HeldLines {
     return this.heads.slice(from, next).every((head, n) => head === undefined || this.#isEarly(from + n, next));
   }
 
-  /** No other one has its number, and a neighbour in the sequence is there. */
+  /** Whether no other entry has this entry's number, and an entry with an adjacent number is present. */
   #isEarly(at: number, next: number): boolean {
     const [head, due] = [this.heads[at]!, this.heads[next]!];
     const inRun = (number: number) => this.#positions(number).filter((one) => isNear(this.heads[one]!, due));

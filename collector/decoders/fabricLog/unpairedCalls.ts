@@ -20,7 +20,7 @@ interface Call extends UnpairedCall {
   latest: number;
 }
 
-/** Above it, the IDs of proposals that are neither open nor a candidate are dropped. */
+/** Above this number, the IDs of proposals that are neither open nor a candidate are dropped. */
 const MAX_IDS = 4096;
 
 /**
@@ -183,7 +183,7 @@ export class UnpairedCalls {
     }
   }
 
-  /** The calls whose candidates are all among those of this one, if they are as many as its candidates. */
+  /** Returns the calls whose candidates are a subset of this call's, if their number equals the number of its candidates. */
   #groupOf(call: Call): Call[] | null {
     const { candidates } = call;
     if (candidates.length > this.#calls.length || !this.#changed.some((other) => mayBeWithin(other, call))) {

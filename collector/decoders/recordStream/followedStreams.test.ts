@@ -10,11 +10,11 @@ interface Written {
   readonly seq: number;
   readonly minute: number;
   readonly dropped?: number;
-  /** Whether it follows the start of the stream, all before it having been dropped. */
+  /** Whether the record directly follows the start of the stream, because all earlier records were dropped. */
   readonly isFirst?: boolean;
 }
 
-/** What is told of a record in no stream that is known further: each is written by itself. */
+/** Returns the findings for a record whose stream is otherwise unknown. Each record is written separately. */
 function check(streams: RecordStreams, { node = 'p', stream = 's', seq, minute, dropped, isFirst = false }: Written) {
   const seal = dropped === undefined ? { point: 'tx.seen' } : { point: 'seal', stage: 'dropped', dropped };
   const at = `2026-11-21T00:${String(minute).padStart(2, '0')}:00Z`;

@@ -272,7 +272,7 @@ describe('lines that are missing', () => {
   });
 });
 
-/** A stream in which records `kept` to 99 found no room. */
+/** Creates a stream in which records `kept` to 99 were dropped because the buffer was full. */
 async function withDropped(): Promise<{ readonly lines: readonly string[]; readonly kept: number }> {
   let text = '';
   const sink: LineSink = {

@@ -35,7 +35,7 @@ const NOTHING: readonly TraceRecord[] = Object.freeze([]);
 export class RecordStreams {
   /** By node and stream, in order of their last use. */
   readonly #followers = new Map<string, StreamFollower>();
-  /** The last one of them. */
+  /** The follower that was used last. */
   #lastUsed: StreamFollower | undefined;
   /** The latest stream of each node. */
   readonly #latest = new Map<string, StreamFollower>();

@@ -63,7 +63,7 @@ describe('a stream', () => {
     ['0-9, read', 'read 0-9'],
     ['5-9, read', 'read 5-9'],
     ['0-4, 8-9, read', 'missing 5-7; read 8-9'],
-    // Its end, by the next start of the node.
+    // The next start of the node reveals the end of the stream.
     ['0-5, end 5', ''],
     ['0-5, end 3', 'altered 5-5 end'],
     ['0-5, end 5 f', 'altered 5-5 end'],

@@ -34,7 +34,9 @@ export function linesInDocument(text: string): DocumentLines | undefined {
   return { form: rows.form, lines: rows.rows.map((row) => JSON.stringify(row)) };
 }
 
-/** A line in a custom format is only known by itself if its message is. The others must not be taken for the rest of a wrapped line. */
+/**
+ * A line in a custom format is only recognised if its message is known. Other lines must not be mistaken for the rest of a wrapped line.
+ */
 function entryTestOf(text: string): (line: string) => boolean {
   for (const sample of text.slice(0, MAX_SAMPLE).split(/\r?\n/, SAMPLE)) {
     const format = isEntry(sample) ? undefined : CustomFormat.learn(sample);

@@ -3,7 +3,7 @@ import type { Wrapper } from './wrapper.ts';
 
 const LEVEL = /^\[? ?([A-Z]{1,7}) *\]?(?: *[:|] *| +)(?=\d{4}-)/;
 
-/** A format that starts with the level and continues like a default one. As a mere prefix, the level would be lost. */
+/** A format that starts with the level and continues like a default one. If the level were stripped as a prefix, it would be lost. */
 export const LEVEL_FIRST: Wrapper = {
   name: 'the level before the time',
   examples: [],

@@ -151,7 +151,7 @@ export class LineUnwrapper {
     if (object !== false) {
       const isPassedOn = this.#around.length === 0;
       const opened = this.#open(object);
-      // Of an object that is only part of a message, the earlier lines have been returned already.
+      // If an object is only part of a message, its earlier lines have been returned already.
       return isPassedOn && opened?.text === object && !this.#isEntry(object) ? { ...opened, text: line } : opened;
     }
     return this.#open(line, raw);

@@ -11,7 +11,7 @@ import { FLUENT_BIT } from './objects.ts';
 import { WRAPPERS } from './table.ts';
 import { TERMINAL } from './terminal.ts';
 
-/** A record and the line that its ID hangs on; undefined where it hangs on the record alone. */
+/** A record and the line that its ID depends on; undefined if the ID depends only on the record. */
 type Told = readonly [record: TraceRecord, on: string | undefined];
 
 /** Returns all records of a log. `name` is the node's name until the log reveals it. */
@@ -81,7 +81,7 @@ const nameless = (all: readonly Told[]) =>
   });
 
 describe('a log in two wrappers', () => {
-  /** A row of a Markdown table has bars as `docker compose logs` does, and escaped HTML has other escapes' characters. */
+  /** A row of a Markdown table has bars as `docker compose logs` does, and escaped HTML contains the characters of other escapes. */
   const nested = cases.filter(({ wrapper, example }) => wrapper.writing !== 'html' && !example.startsWith('|'));
   it('gives the same records as the plain log', () => {
     assert(

@@ -32,7 +32,7 @@ function info(
   return readGossip(encodeEnvelope({ payload, signature: testSignature(signer, payload), secret: null }))!;
 }
 
-describe('what the peers of a channel tell about themselves', () => {
+describe('the state info of a peer', () => {
   let clock: VirtualClock;
   let infos: StateInfos;
   const heightOf = ({ pkiId }: KnownIdentity): number | undefined => infos.find(pkiId)?.properties.ledgerHeight;

@@ -132,7 +132,7 @@ export class Members {
   }
 
   /**
-   * Gets to know the peer at an address, with many attempts.
+   * Contacts the peer at an address, retrying many times.
    * @param mspId the organisation that it has to belong to; null for any
    */
   async connect(endpoint: string, mspId: string | null): Promise<void> {

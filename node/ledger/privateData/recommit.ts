@@ -23,7 +23,7 @@ interface Store {
 }
 
 /**
- * The operations that fit the stored private data to a block that is committed again, after a crash or a rollback. The block may differ
+ * The operations that adapt the stored private data to a block that is committed again, after a crash or a rollback. The block may differ
  * from the earlier one if the ordering service was restored from a backup.
  * @param expected all data that the block's valid transactions refer to
  */

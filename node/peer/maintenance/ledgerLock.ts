@@ -6,7 +6,7 @@ import type { LedgerFolders } from '../ledgerFolders.ts';
 import { MaintenanceError } from './maintenanceError.ts';
 
 /**
- * Takes the lock that a peer holds while it runs, and a command while it works. It is that of an empty LevelDB, because Node has no
+ * Takes the lock that a peer holds while it runs, and a command while it works. It is an empty LevelDB's lock, because Node has no
  * file locks. The system releases it when the process ends.
  * @throws MaintenanceError `in_use`, BlockStoreError `foreign_folder`, file system errors
  */

@@ -38,7 +38,7 @@ function settles(line: string, at: number, state: FabricState): boolean {
   if (method === 'Submit') {
     return state.submits.length > 0;
   }
-  // The trace shows how long a successful one waited.
+  // The trace already shows how long a successful CommitStatus call waited.
   if (method === 'CommitStatus') {
     return valueAt(line, line.indexOf(CODE, key) + CODE.length) !== 'OK';
   }

@@ -3,7 +3,7 @@ import { reportProblem } from '../nodeProblems.ts';
 import type { Rule } from '../rule.ts';
 import { eventMessage } from './eventRule.ts';
 
-/** Rules for the requests that a BFT follower holds in vain. Its complaint does not say how long it has waited. */
+/** Rules for the requests that a BFT follower holds and the leader does not order. Its complaint does not say how long it has waited. */
 
 const requestOf = ({ message }: Entry): string => /^Request \{([^}]{1,200})\}/.exec(message)?.[1] ?? '';
 

@@ -18,7 +18,7 @@ export const broadcastRules: Readonly<Record<string, LoggerRules>> = {
   'orderer.common.broadcast': {
     kind: 'orderer',
     rules: [
-      // First, because a channel name that does not exist may contain the words of the other rules, also before a line break.
+      // This rule is first, because a channel name that does not exist may contain the words of the other rules, also before a line break.
       { starts: '[channel: ', has: NO_PROCESSOR, apply: unknownChannel },
       { starts: '[channel: ', has: '] Broadcast is processing normal message from ', apply: arrived },
       { starts: '[channel: ', has: '] Broadcast is processing config update message from ', apply: updateArrived },

@@ -45,7 +45,7 @@ describe('the caller of an endorsement', () => {
 
   it('names no caller if it is ambiguous', () => {
     for (const lines of [
-      // A gateway peer without TLS has a deadline alone.
+      // A call from a gateway peer without TLS has only a deadline.
       [...ran('aaaa0001'), ...ended('ProcessProposal', 0.012, { 'grpc.request_deadline': 1795220463.5 })],
       // The call could belong to either proposal.
       [...ran('aaaa0001'), ...ran('aaaa0002'), ...ended('ProcessProposal', 0.012)],

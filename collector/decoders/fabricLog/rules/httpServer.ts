@@ -28,7 +28,7 @@ export function utcOffsetOf(line: string, time: string | undefined): number | un
 }
 
 /**
- * The line has local time without a zone. If the zone is unknown, the one counts that puts it first after the last entry.
+ * The line has local time without a zone. If the zone is unknown, use the zone that puts the line soonest after the last entry.
  * @param latest the time of the last entry
  */
 export function httpServerTime(line: string, latest: string, utcOffset: number | undefined): string {

@@ -40,7 +40,7 @@ function exited(entry: Told, state: FabricState, event: NodeEventKind, error: st
 const REPEAT_MS = 2000;
 
 /**
- * Handles the last words of a process, which have no timestamp or logger.
+ * Handles the final messages of a crashing process, which have no timestamp or logger.
  * @param time of the last entry
  */
 export function lastWords(line: string, time: string, state: FabricState): Outcome {

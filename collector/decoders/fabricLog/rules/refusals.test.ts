@@ -156,7 +156,7 @@ describe('lines from production logs', () => {
   });
 
   it('a refusal at info level states only what the log contains', () => {
-    // The second one is that the client asked itself.
+    // The second record says that the client itself made the call.
     expect(ftlOf(fieldCase('chaincode-500-sdk/peer0-kaiser.log')).map(({ point }) => point)).toEqual([
       'chaincode.invoke',
       'tx.seen',

@@ -87,7 +87,7 @@ export function waitOf(state: FabricState, txId: string, method: string): TraceR
 
 const isWait = ({ ftl }: TraceRecord): boolean => ftl.point === 'tx.seen' && ftl.duration_us !== undefined;
 
-/** A record's ID contains its position in the line, and existing stores have the line's other records. */
+/** A record's ID contains its position in the line, so wait records come last, to keep the IDs that existing stores have. */
 export const withWaitsLast = (records: TraceRecord[]): TraceRecord[] =>
   records.length > 1 && records.some(isWait)
     ? records.toSorted((a, b) => Number(isWait(a)) - Number(isWait(b)))

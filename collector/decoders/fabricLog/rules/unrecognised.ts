@@ -12,7 +12,7 @@ import { eventMessage } from './eventRule.ts';
  * a group, which gives a record for its first lines, then when its count doubles, and otherwise once a minute.
  */
 
-/** Separately for warnings and errors, so that a flood of warnings hides no error. */
+/** The limit applies separately to warnings and errors, so that a flood of warnings hides no error. */
 const MAX_GROUPS = 8;
 const REPORT_MS = 60_000;
 /** After this much silence, a group ends and makes room for another. */

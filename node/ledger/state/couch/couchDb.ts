@@ -45,7 +45,7 @@ export class CouchDb implements RemoteState {
     this.#observer = observer;
   }
 
-  /** Waits for the server for `maxRetriesOnStartup`. @throws StateError */
+  /** Waits for the server, with up to `maxRetriesOnStartup` retries. @throws StateError */
   start(): Promise<void> {
     return prepareServer(this.#client, this.#client.settings.maxRetriesOnStartup);
   }
