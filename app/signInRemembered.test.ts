@@ -41,7 +41,7 @@ type Flags = Partial<Record<OptionKey, unknown>>;
 const loaded = (flags: Flags) => loadOptions({ flags: { store, port: 0, ...flags }, environment: {} });
 const addAccount = (): void => copyFileSync(withAnn, accounts);
 
-/** Starts and stops FTL. Returns the status that somebody gets who has not signed in. */
+/** Starts and stops FTL. Returns the HTTP status of a request without sign-in. */
 async function serve(flags: Flags = {}, meanwhile = (): void => {}): Promise<number> {
   const ftl = await startService(loaded(flags).options, networksOf(loaded(flags)), SERVE, logger);
   const { status } = await fetch(`${ftl.server?.url}/api/v1/traces`);

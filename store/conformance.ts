@@ -27,9 +27,9 @@ import { writingSuite } from './conformance/writingSuite.ts';
 import type { NewStore, StoreFactory, StoreUnderTest } from './conformance/storeUnderTest.ts';
 
 export interface ConformanceOptions {
-  /** Of the generated cases, this part is tried: for a store that takes its time. */
+  /** The fraction of the generated cases to run, for a slow store. */
   readonly share?: number;
-  /** Only one half of the suites, so that two test files can run them side by side. */
+  /** Runs only one half of the suites, so that two test files can run the halves in parallel. */
   readonly part?: 'writing' | 'reading';
 }
 

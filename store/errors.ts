@@ -58,7 +58,7 @@ export const storeTrouble = (error: unknown): string | null => {
   return text && english(text);
 };
 
-/** The same as a text. */
+/** Like `storeTrouble`, but returns a `Text`. */
 export function storeTroubleText(error: unknown): Text | null {
   return error instanceof StoreError ? (TROUBLES[error.code] ?? null) : null;
 }

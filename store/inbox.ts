@@ -2,7 +2,7 @@
 export interface InboxPage {
   /** Each is an event of Filebeat or Logstash, in JSON. */
   readonly events: readonly string[];
-  /** Whether this reader also read the previous page. If not, what it remembers of the logs is out of date. */
+  /** Whether this reader also read the previous page. If not, its parser state for the logs is out of date. */
   readonly isContinued: boolean;
 }
 

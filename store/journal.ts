@@ -14,7 +14,7 @@ export interface Decided {
 export interface JournalEntry extends Decided {
   /** Position in the journal, from 1 without gaps. */
   readonly seq: number;
-  /** What was decided, such as `finding.acknowledged`. Whoever writes a kind of entry defines `subject` and `content` for it. */
+  /** What was decided, such as `finding.acknowledged`. The module that writes a kind of entry defines its `subject` and `content`. */
   readonly kind: string;
   readonly subject: string;
   readonly content: Readonly<Record<string, unknown>>;

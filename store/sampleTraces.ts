@@ -11,13 +11,13 @@ export interface Sample {
   /** Number of all matching transactions. */
   readonly total: number;
   readonly traces: readonly TraceSummary[];
-  /** Of equal length, without gaps, from the first to the last transaction. */
+  /** The slices have equal length, and cover the time from the first to the last transaction without gaps. */
   readonly slices: readonly TimeSlice[];
   /** The totals are scaled up from the sample. */
   readonly isEstimated?: true;
 }
 
-/** A sample that takes the place of counting; null if the matches are to be counted. */
+/** Returns a sample to use instead of counting, or null if the matches must be counted. */
 export type Estimator = (query: TraceConditions, most: number) => Promise<ThinSample<TraceSummary> | null>;
 
 /** Estimates only in a time range with more than `exactUpTo` transactions. */
@@ -34,14 +34,14 @@ const MAX_SLICES = 60;
 /** Round lengths of a slice, in seconds. */
 const LENGTHS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, 86_400];
 const DAY_MS = 86_400_000;
-/** The most that Elasticsearch counts. */
+/** The highest count that Elasticsearch supports. */
 const ALL = 2 ** 31 - 1;
 
 const iso = (millis: number): string => new Date(millis).toISOString();
 
 /**
- * The matching transactions whose start is known. Of more than `most`, each slice of time gives its newest ones, in proportion to how many
- * it has. The newest of all would say nothing about the beginning of a long time range.
+ * Returns the matching transactions whose start is known. If there are more than `most`, each time slice contributes its newest ones, in
+ * proportion to its size. Taking the newest overall would say nothing about the beginning of a long time range.
  */
 export async function sampleTraces(
   store: Store,
@@ -87,7 +87,7 @@ export async function sampleTraces(
 function sliced({ items, oneIn }: ThinSample<TraceSummary>, bounds: ReturnType<typeof sliceBounds>): Sample {
   const bySlice = Map.groupBy(items, (trace) => {
     const start = startOf(trace);
-    // One may have arrived meanwhile.
+    // A transaction may have arrived in the meantime.
     return bounds.find(({ to }) => start < to) ?? bounds.at(-1);
   });
   const slices = bounds.map((slice) => {

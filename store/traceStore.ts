@@ -20,7 +20,7 @@ export interface RefreshOptions {
    * Postponed transactions count in `dueInMs`, not in `remaining`.
    */
   readonly quietMs?: number;
-  /** Nothing else waits for this thread, so a store may work in longer steps, which cost less. */
+  /** Set if no other work waits for this thread. A store may then work in longer steps, which are cheaper. */
   readonly isBulk?: boolean;
 }
 
@@ -49,7 +49,7 @@ export interface StoreInfo {
   readonly bytes: number;
 }
 
-/** What a collector needs. */
+/** The part of a store that a collector needs. */
 export interface RecordWriter extends Pick<WholeReader, 'checkpoints'> {
   /**
    * Adds records and checkpoints in one atomic step. After a crash, either all of them are stored or none. Idempotent, because records with
@@ -61,7 +61,7 @@ export interface RecordWriter extends Pick<WholeReader, 'checkpoints'> {
   inbox?(): Inbox;
 }
 
-/** The decisions of people. */
+/** Stores the decisions that users make. */
 export interface JournalStore {
   /** Adds an entry at the end of the journal, which is shared by all processes that use the store. */
   addToJournal(entry: NewJournalEntry): Promise<JournalEntry>;
@@ -103,5 +103,5 @@ export interface StoreMaintenance {
  */
 export interface TraceStore extends WholeReader, RecordWriter, JournalStore, IncidentStore, StoreMaintenance {}
 
-/** What answers a user: the whole store, or the part that the user may see. */
+/** The store that answers a user's queries: the whole store, or the part that the user may see. */
 export type UserStore = TraceStore | (LimitedIncidentSource & JournalStore);

@@ -9,7 +9,7 @@ const REASONS: Readonly<Record<Complaint['reason'], string>> = {
   view_change: 'the new view did not start in time',
 };
 
-/** Who proposed and signed the block, the phases of the stage `order`, and the complaints and view changes on the way. */
+/** The block's proposer and signers, the phases of the stage `order`, and any complaints and view changes during ordering. */
 export function bftLines(bft: BftOrdering | undefined, names: ReadonlyMap<string, string>): string[] {
   if (bft === undefined) {
     return [];

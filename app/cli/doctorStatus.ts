@@ -4,10 +4,10 @@ import { openStoreToRead } from '#app/store/configuredStore.ts';
 import { terminalText } from '#base/terminalText.ts';
 import type { Check } from './check.ts';
 
-/** The checks of the installation should not wait for logs of several gigabytes. */
+/** The installation checks should not wait for logs of several gigabytes. */
 const READ_MS = 30_000;
 
-/** The verdict that leads the checks, and what it is about. Without a verdict, `source` says why. */
+/** The verdict that is printed before the checks, and its subject. Without a verdict, `source` says why. */
 export interface DoctorStatus {
   readonly status: StatusJson | null;
   readonly source: string;

@@ -3,7 +3,7 @@ import { explainFiles } from './explainFiles.ts';
 
 const FOLDER = 'test/vectors/broken-networks/concurrency-limit';
 
-test('explains the errors in a client’s output, and passes over folders and absent files', async () => {
+test('explains the errors in a client’s output, and skips folders and missing files', async () => {
   expect(await explainFiles([`${FOLDER}/client.txt`], 120)).toMatch(/client\.txt.*concurrency limit is reached/s);
   expect(await explainFiles([FOLDER, `${FOLDER}/absent.txt`], 120)).toBe('');
 });

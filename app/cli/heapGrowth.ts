@@ -3,7 +3,7 @@ import { heapFlags } from '#bin/startFlags.js';
 
 const filling = new Set<object>();
 
-/** Lets the heap grow like that of an import while any network reads its past. Following alone gains too little from the memory. */
+/** Lets the heap grow as in an import while any network is backfilling. Following live data gains too little from the memory. */
 export function adaptHeapGrowth(network: object, isFilling: boolean): void {
   if (filling.has(network) === isFilling) {
     return;

@@ -11,7 +11,7 @@ import { STORE_OPTIONS } from '#app/config/options/storeOptions.ts';
 const UNGROUPED = 'Options:';
 export const FILTER_GROUP = 'Filters:';
 
-/** They appear first, with the command's own flags. */
+/** These options appear first, with the command's own flags. */
 const COMMON: ReadonlySet<OptionKey> = new Set([
   'store',
   'logs',

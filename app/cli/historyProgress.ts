@@ -4,7 +4,7 @@ import type { CompletenessListener } from './watchCompleteness.ts';
 
 const STEP_PERCENT = 10;
 
-/** Prints from when the history is complete, at each tenth of a backfill and at its end. */
+/** Prints the time since which the history is complete, at each tenth of a backfill and at its end. */
 export function historyPrinter(print: (line: string) => void): CompletenessListener {
   let printed: string | null = null;
   return (completeness) => {

@@ -41,14 +41,14 @@ export async function importFiles(
 export const hasReadAny = ({ reports, blockReports }: ImportResult): boolean =>
   reports.some(({ isRead }) => isRead) || blockReports.length > 0;
 
-/** Names the blocks whose signatures FTL cannot check on standard error. */
+/** Lists on standard error the blocks whose signatures FTL cannot check. */
 export function reportUnchecked({ blockReports }: ImportResult): void {
   for (const line of blockReports.filter((one) => one.endsWith(SM3_NOT_CHECKED))) {
     process.stderr.write(`• ${terminalText(line)}\n`);
   }
 }
 
-/** Names the files that could not be read on standard error. @param isExplained their errors are shown all the same */
+/** Lists on standard error the files that could not be read. @param isExplained their errors are shown anyway */
 export function reportUnread(result: ImportResult, isExplained = false): void {
   const errors = result.errors.map(({ file, reason }) => terminalText(`${file}: ${reason}`));
   for (const line of [...linesOfReports(result.reports).unread, ...errors]) {

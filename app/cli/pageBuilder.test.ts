@@ -5,7 +5,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { PageBuilder } from './pageBuilder.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-/** It notes each build in the file `builds`. */
+/** This configuration logs each build to the file `builds`. */
 const CONFIG = `import { appendFileSync } from 'node:fs';
 const root = import.meta.dirname;
 const buildStart = () => appendFileSync(root + '/builds', 'x');
@@ -49,7 +49,7 @@ it('builds the page once for servers that start together, and not again', async 
   expect(readdirSync(join(folder.path, 'dist/web/assets'))).toContainEqual(expect.stringMatching(/\.js\.br$/));
 });
 
-it('says why a build failed, and leaves no half page', async () => {
+it('says why a build failed, and leaves no partly built page', async () => {
   using folder = temporaryFolder();
   checkOut(folder.path, 'import "./missing.ts";');
   expect(await build(folder.path)).toMatch(/FTL could not build the web page[^]*missing\.ts/);

@@ -14,7 +14,10 @@ import { openStoreToRead, sqliteFileOf } from '#app/store/configuredStore.ts';
 
 const LOOK_MS = 250;
 
-/** Opens the configured store, updates its summaries, says what they lack, and closes it after use. A store without write permission is opened read-only. */
+/**
+ * Opens the configured store, updates its summaries, warns if they are incomplete, and closes it after use. A store without write
+ * permission is opened read-only.
+ */
 export async function withStore<T>(options: Options, use: (store: TraceStore) => Promise<T>): Promise<T> {
   await waitForSeparation(options);
   const store = await openStoreToRead(options);
@@ -33,14 +36,14 @@ export async function withStore<T>(options: Options, use: (store: TraceStore) =>
   }
 }
 
-/** Leaves the past to a running collector, because it may take hours. */
+/** Leaves old transactions to a running collector, because summarising them may take hours. */
 async function summarise(store: TraceStore): Promise<void> {
   const heartbeats = await store.checkpoints(HEARTBEAT_PREFIX);
   const backlog = joinHeartbeats(heartbeats.values(), Date.now()) && (await store.backlog());
   await (backlog?.past === undefined ? refreshPass(store) : store.refresh({ limit: waitingOfPresent(backlog) }));
 }
 
-/** For a question without side effects. It is asked again if the store is replaced meanwhile. */
+/** Runs a query without side effects, and repeats it if the store is replaced meanwhile. */
 export async function askStore<T>(options: Options, ask: (store: TraceStore) => Promise<T>): Promise<T> {
   try {
     return await withStore(options, ask);

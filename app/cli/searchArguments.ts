@@ -36,7 +36,7 @@ export class SearchCommand extends Command {
     return this.optionsGroup('');
   }
 
-  /** `-code:VALID` is a filter, not an option. Commander calls all arguments unknown from the first such one. */
+  /** `-code:VALID` is a filter, not an option. Commander treats it and all following arguments as unknown. */
   override parseOptions(args: string[]): ParseOptionsResult {
     const { operands, unknown } = super.parseOptions(args);
     const end = unknown.includes('--') ? unknown.indexOf('--') : unknown.length;

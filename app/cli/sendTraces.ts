@@ -53,7 +53,7 @@ export async function sendTraces(
         }
         for (const { txId, error } of rejected.values()) {
           if (!isAnyAccepted) {
-            // The fault is the destination's, and not this transaction's.
+            // The destination is at fault, not this transaction.
             throw error;
           }
           warn(`error: transaction ${txId} was rejected. ${error.message}`);

@@ -172,7 +172,7 @@ function edgeLines(trace: Trace, names: ReadonlyMap<string, string>, options: Dr
   return lines;
 }
 
-/** A committer sends its blocks on a stream of its own. */
+/** A committer sends its blocks on a separate stream. */
 function stepOf({ point, method }: Edge): string {
   return method === 'committer' ? 'validated' : point;
 }
@@ -201,7 +201,7 @@ const HELD_WORDS: Readonly<Record<ForwardReason, (duration: string) => string>> 
   overdue: (duration) => `after ${duration} in the pool`,
 };
 
-/** A follower's leader is in the line of its forward. */
+/** For a follower, the leader is shown in the line of the forwarded request. */
 function consensusDetail({ to, consensus, held }: Edge): string {
   const late = held === undefined ? '' : ` ${HELD_WORDS[held.reason](formatDuration(held.durationUs))}`;
   if (consensus === undefined) {

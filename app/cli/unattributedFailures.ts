@@ -5,7 +5,7 @@ import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { english } from '#trace/texts/render.ts';
 
-/** A call can fail in these ways before any line of a log has its ID. */
+/** A call can fail in these ways before any log line contains its transaction ID. */
 const BEFORE_ANY_RECORD: ReadonlySet<NodeEventKind> = new Set(['request_refused', 'chaincode_unavailable']);
 /** Older failures are unlikely to be the one that the user is looking for. */
 const RECENT_MS = 3_600_000;

@@ -3,11 +3,11 @@ import { type HistoryReader, readCompleteness } from '#trace/history/readComplet
 
 const EVERY_MS = 5000;
 
-/** Gets null if the history is complete. */
+/** Called with null if the history is complete. */
 export type CompletenessListener = (completeness: Completeness | null) => void;
 
 /**
- * Tells the listeners every few seconds from when the history is complete.
+ * Reports to the listeners every few seconds since when the history is complete.
  * @param storeOf the network's store, which may be replaced
  * @returns a function that stops
  */

@@ -10,7 +10,7 @@ import { StoreCollector } from './storeCollector.ts';
 export interface CollectorPlan {
   readonly options: CollectorOptions;
   readonly readsInbox: boolean;
-  /** When the first collector began, if this one relieves another of the same process. */
+  /** When the first collector started, if this collector replaces another one in the same process. */
   readonly followedSince?: number;
 }
 
@@ -24,7 +24,7 @@ export interface RunModules {
   readonly onWritten?: (records: number) => void;
 }
 
-/** The time of a collector in one thread. */
+/** The period during which a collector runs in one thread. */
 export interface CollectorRun {
   metrics(): Promise<MetricValues[]>;
   /**

@@ -14,7 +14,7 @@ export interface CollectedNetwork {
   readonly name: string | null;
   /** Null while the network cannot be collected. */
   readonly network: Pick<RunningNetwork, 'store' | 'registry' | 'storeFailure' | 'warnings'> | null;
-  /** It was created again and gets a new store, which is no fault. */
+  /** The network was created again and is getting a new store, which is not a fault. */
   readonly isRenewing?: boolean;
 }
 

@@ -6,7 +6,7 @@ import { MASK_MARK_PREFIX, maskMark, unmatchedMasks } from '#trace/checkpoints/m
 import { defineTexts } from '#trace/texts/templates.ts';
 
 const TEXTS = defineTexts('maskWarnings', {
-  // Without the mask, because everybody can read `/healthz`.
+  // The text does not name the mask, because anybody can read `/healthz`.
   unmatched: [
     'A mask has not matched any field yet. If it is misspelt, the field is stored in clear text. The server log names the mask',
     '有屏蔽规则尚未匹配任何字段。如果拼写有误，该字段会以明文存储。服务器日志中列出了该规则',

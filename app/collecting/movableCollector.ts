@@ -15,9 +15,9 @@ const PATIENCE_MS = 10_000;
 
 type Modules = Omit<RunModules, 'onFailure'>;
 
-/** The collector of a network. It moves to another thread as it restarts: it stops, and its successor resumes from the checkpoints. */
+/** The collector of a network. It moves to another thread by restarting: it stops, and its successor resumes from the checkpoints. */
 export class MovableCollector {
-  /** As of the start. */
+  /** The sources that matched nothing when the collector started. */
   readonly unmatched: RunningCollector['unmatched'];
   readonly otlp: CollectorStatus['otlp'];
   /** Resolves when standard input, if it is the only source, has been read. */
@@ -73,7 +73,7 @@ export class MovableCollector {
     this.#run?.collector?.restart();
   }
 
-  /** If it rejects, `moveBack` must follow. */
+  /** If this rejects, the caller must call `moveBack`. */
   async moveTo(thread: CollectorThread, store: StoreAccess): Promise<void> {
     const { summaries, onFailure } = this.#modules;
     const logger = this.#modules.logger.child({}, { serializers: { err: (serialized: unknown) => serialized } });
@@ -87,7 +87,7 @@ export class MovableCollector {
         logger[level](details, msg);
       }
     });
-    // The collector of this thread works on until the other thread has loaded its modules.
+    // The collector of this thread keeps running until the other thread has loaded its modules.
     await thread.call('open', network, store);
     await this.#finish(PATIENCE_MS);
     this.#run = {
@@ -97,7 +97,7 @@ export class MovableCollector {
     await thread.call('start', network, this.#plan, logger.level);
   }
 
-  /** Resolves when the other thread has stopped collecting. This one retries until its collector starts. */
+  /** Resolves when the other thread has stopped collecting. This thread retries until its own collector starts. */
   async moveBack(): Promise<void> {
     if (this.#run?.collector !== undefined || this.#returning !== null) {
       return;

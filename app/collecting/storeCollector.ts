@@ -46,7 +46,7 @@ export class StoreCollector implements RunningCollector {
     for (const [name, value] of await positionsIn(modules.store)) {
       collector.#checkpoints.set(name, value);
     }
-    // A file that the relieved collector has not seen is new, and must not be skipped to its end.
+    // A file that the previous collector has not seen is new, and must not be skipped to its end.
     const running = await collector.#begin(modules.followedSince === undefined ? {} : { start: 'beginning' });
     collector.#running = running;
     collector.#unmatched = running.unmatched;

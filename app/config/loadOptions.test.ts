@@ -18,7 +18,7 @@ function file(text: string): string {
   return path;
 }
 
-test('a flag beats the environment, which beats the file, which beats the default', () => {
+test('a flag overrides the environment, which overrides the file, which overrides the default', () => {
   const configFile = file('port: 1\nhost: 10.0.0.1\nlogs: ["a.log"]\nlogLevel: error\n');
   const { options, defaulted } = loadOptions({
     flags: { port: '3' },

@@ -83,7 +83,7 @@ test('includes the unnamed network if there is a top-level source, or if its sto
   }
 });
 
-test('flags name a store for each network', () => {
+test('reads a store for each network from flags', () => {
   const flags = { networks: ['trade=sqlite:a.db', 'food=elasticsearch:https://127.0.0.1:1/food'] };
   const { hasUnnamed, named } = networksOf(loadOptions({ flags, environment: {}, configFile: '' }));
   expect(hasUnnamed).toBe(false);

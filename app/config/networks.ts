@@ -24,7 +24,7 @@ export interface ConfiguredNetworks {
   readonly named: readonly NamedNetwork[];
 }
 
-/** Options of the process. All others are about one network. */
+/** Options that apply to the whole process. All other options apply to one network. */
 export const SHARED_KEYS: ReadonlySet<string> = new Set(
   Object.keys({ ...PROCESS_OPTIONS, ...SERVER_OPTIONS, ...EVIDENCE_OPTIONS }),
 );
@@ -119,7 +119,7 @@ export function networksOf({ options, defaulted, fromFile, configFile }: LoadedO
   return { hasUnnamed, named };
 }
 
-/** Elasticsearch is not asked, so a store there counts as existing. */
+/** Elasticsearch is not queried, so a store there is assumed to exist. */
 function exists(store: string): boolean {
   const file = sqliteFile(store);
   return file === null || existsSync(file);

@@ -46,7 +46,7 @@ export function readAlertPush(options: MonitoringSettings): AlertPushSettings | 
   };
 }
 
-/** It is another service than `alertPush`, so it gets none of its credentials. */
+/** The heartbeat goes to a different service than `alertPush`, so it gets none of the credentials of `alertPush`. */
 function readHeartbeat(url: URL, { ca }: OutgoingTls): ReceiverSettings {
   const flag = `--${flagName('alertHeartbeat')}`;
   if (url.username + url.password !== '') {

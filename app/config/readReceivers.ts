@@ -49,7 +49,7 @@ function readReceiver(entry: Entry & { name: string }, place: Place, environment
   if (proxy !== undefined) {
     return { ...settings, proxy: proxy === 'none' ? undefined : proxyUrl(proxy, `${place.where}: proxy`) };
   }
-  // A proxy for the web rarely admits the ports of SMTP.
+  // A web proxy rarely allows the SMTP ports.
   return format === 'email' ? settings : { ...settings, proxy: environmentProxy(new URL(settings.url), environment) };
 }
 

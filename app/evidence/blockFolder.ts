@@ -9,7 +9,7 @@ import { type BlockProvider, headersOf } from '#evidence/export/blockProvider.ts
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { BlockFileError, readBlockFile, readBlocks } from './blockFiles.ts';
 
-/** Blocks that are asked for again soon. */
+/** The number of cached blocks, because blocks are often requested again soon. */
 const CACHED = 8;
 
 /** Files with one block each, as `peer channel fetch` writes them, and ledger files, in folders or by name. */
@@ -20,7 +20,7 @@ export class BlockFolder implements BlockProvider {
   /** The places of the blocks in the files that were read. Blocks in ledger files have an offset. */
   readonly #places = new Map<string, { readonly path: string; readonly offset: number | undefined }>();
   readonly #recent = new LRUCache<string, BlockView>({ max: CACHED });
-  /** Searches run one after the other. Otherwise one misses the block that another is just reading. */
+  /** Searches run one at a time. Otherwise, a search could miss a block that another search is still reading. */
   #lastSearch: Promise<unknown> = Promise.resolve();
 
   /** @param files files, folders and globs, or a function that lists the files when the first block is needed */

@@ -9,7 +9,7 @@ import { BlockFolder } from './blockFolder.ts';
 
 export type ImportingStore = Pick<WholeReader, 'block' | 'checkpoints'>;
 
-/** The blocks in the files, folders and archives that `ftl import` has read, as far as these still exist. */
+/** The blocks in the files, folders and archives that `ftl import` has read, if they still exist. */
 export class ImportedBlocks implements BlockProvider, AsyncDisposable {
   readonly #store: ImportingStore;
   readonly #onFailure: (error: unknown) => void;
@@ -21,7 +21,7 @@ export class ImportedBlocks implements BlockProvider, AsyncDisposable {
     this.#onFailure = onFailure;
   }
 
-  /** Only a block whose hash the store knows, because the folder may hold another network by now. */
+  /** Returns a block only if the store knows its hash, because the folder may hold another network by now. */
   async block(channel: string, number: number): Promise<BlockView | null> {
     const hashes = (await this.#store.block(channel, number))?.hashes ?? [];
     const block = hashes.length === 0 ? null : await this.#files.block(channel, number);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LogDestination } from './logDestination.ts';
 
-/** A file on a disk with so much room. */
+/** A file on a disk with limited free space. */
 class Disk {
   text = '';
   room = Number.POSITIVE_INFINITY;

@@ -1,6 +1,6 @@
 /**
- * Why nothing is sent. `rejected`: the destination rejects everything. `failed`: it does not respond, or responds with another error.
- * `store`: the store fails. `stopped`: the exporter ended with an internal error.
+ * Why the export sends nothing. `rejected`: the destination rejects everything. `failed`: it does not respond, or responds with another
+ * error. `store`: the store fails. `stopped`: the exporter ended with an internal error.
  */
 export type ExportFailure = 'rejected' | 'failed' | 'store' | 'stopped';
 

@@ -3,10 +3,10 @@ import type { Logger } from 'pino';
 import { type ExportFigures, NOTHING_SENT } from './exportFigures.ts';
 import type { OtlpExportMessage, OtlpExportWorkerData } from './otlpExportWorker.ts';
 
-/** A store that does not respond must not delay the end of FTL longer. What was not sent is sent after the next start. */
+/** An unresponsive store must not delay the shutdown longer than this. Unsent spans are sent after the next start. */
 const STOP_MS = 5000;
 
-/** Sends traces in a thread of its own, because to read and convert them takes longer than to collect them. */
+/** Sends traces in a separate thread, because reading and converting them takes longer than collecting them. */
 export class OtlpExportThread {
   readonly #worker: Worker;
   readonly #exited: Promise<void>;

@@ -35,7 +35,7 @@ export async function positionsForCopy(
   return translated;
 }
 
-/** Null if they are too many to list, or unknown. */
+/** Returns null if the unsent traces are too many to list, or unknown. */
 async function unsentTraces(store: TraceStore, position: ReadPosition): Promise<ReadPosition['pending'] | null> {
   const newest = await store.revision();
   if (position.revision > newest || !(await isSummarised(store))) {

@@ -27,7 +27,7 @@ export class Rejections {
     this.#unconfirmed.set(rejection.traceId, rejection);
   }
 
-  /** Call it when the destination has accepted spans. @returns the traces to give up */
+  /** Call it when the destination has accepted spans. @returns the traces to drop */
   confirm(): Rejection[] {
     const rejections = [...this.#unconfirmed.values()];
     this.#unconfirmed.clear();

@@ -97,7 +97,7 @@ export class TraceExporter {
         pause = (await this.step()) ? 0 : POLL_MS;
         failures = 0;
       } catch {
-        // The step has reported it.
+        // The step has already reported the error.
         pause = backoffDelay(++failures, RETRY);
       }
       await sleep(pause, signal);

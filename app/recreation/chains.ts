@@ -28,7 +28,7 @@ export function genesisBlocks({ facts }: Pick<Network, 'facts'>): Genesis[] {
   return [...byHash.values()];
 }
 
-/** The headers and commits of `count` blocks, of whichever chain, in the order of their numbers. */
+/** The headers and commits of `count` blocks, from any chain, sorted by block number. */
 export async function ledgerRecords(
   store: WholeReader,
   channel: string,

@@ -64,7 +64,7 @@ export async function applyToEarlierStores(
   for (const archive of earlierStoresOf(file)) {
     const log = logger.child({ archive });
     try {
-      // Masks do not wait.
+      // Masks apply at once, even while deletion is held back.
       const allowed = (await rules.mayDelete?.()) === false ? { masks: rules.masks, keepMs: null } : rules;
       await applyTo(archive, allowed, log, signal);
     } catch (err) {
@@ -106,7 +106,7 @@ async function applyTo(archive: string, rules: DataRules, logger: Logger, signal
   }
 }
 
-/** Retention keeps open incidents, and no record will end these. */
+/** Retention keeps open incidents, and no new record will ever end the incidents of an earlier network. */
 async function endIncidents(store: TraceStore, at: number): Promise<void> {
   const endedAt = new Date(at).toISOString();
   for await (const ids of inBatches([...(await store.incidentVersions()).keys()], ROWS_AT_ONCE)) {

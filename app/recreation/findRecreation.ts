@@ -32,8 +32,8 @@ const isStart = ({ ftl }: TraceRecord): boolean => ftl.point === 'node.start';
 const isExit = ({ ftl }: TraceRecord): boolean => ftl.event !== undefined && EXITS.has(ftl.event);
 
 /**
- * Returns the first recreation in the store. A fork is none, because it has one genesis block. Nor is a second genesis block enough: the
- * earlier chain must have ended before it, and most of its peers must have left that chain.
+ * Returns the first recreation in the store. A fork is not a recreation, because it has one genesis block. A second genesis block alone is
+ * not enough either: the earlier chain must have ended before it, and most of its peers must have left that chain.
  */
 export async function findRecreation(store: WholeReader): Promise<Recreation | null> {
   const network = await store.network();
@@ -57,7 +57,7 @@ export async function recreationSigns(store: WholeReader): Promise<number> {
   return signs;
 }
 
-/** A node's log and its own records both have each join. */
+/** Each join appears both in a node's log and in its own records. */
 const countJoins = (own: readonly TraceRecord[]): number =>
   Math.max(
     ...Map.groupBy(own, ({ ftl }) => ftl.source)
@@ -102,7 +102,7 @@ async function replacedAt(
   return boundaryOf(between, endedAt, at);
 }
 
-/** Whether its log or its container shows an exit, and neither shows a later start. */
+/** Whether the peer's log or container shows an exit, and neither shows a later start. */
 function hasExited(network: Network, peer: string): boolean {
   const { id } = network.resolve({ kind: 'peer', name: peer });
   let isDown = false;
@@ -117,7 +117,7 @@ function hasExited(network: Network, peer: string): boolean {
   return isDown;
 }
 
-/** The records around the highest block that has a matching one. */
+/** The records around the highest block that has a matching record. */
 async function aroundLast(
   store: WholeReader,
   channel: string,

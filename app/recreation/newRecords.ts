@@ -34,7 +34,7 @@ export class NewRecords {
     return false;
   }
 
-  /** A store has each identity of a block once, and a log that continues does not repeat its own. Returns those of both networks. */
+  /** Returns the facts that both networks need. A store has each identity from blocks once, and a log states its identity only once. */
   sharedFacts(): StoredRecord[] {
     return this.#earlierFacts.filter(({ record }) => {
       const { source, sender = {}, certificate } = record.ftl;

@@ -151,7 +151,7 @@ test('suspects a new network from the joins of its peers, before its genesis blo
   expect(await recreationSigns(store)).toBe(1);
 });
 
-test('holds alerts again at a later sign of a new network, but not without a break', async () => {
+test('holds alerts again at a later sign of a new network, but only after a pause', async () => {
   const first = await recordsOf(FIRST);
   const joins = first.filter(({ record: { ftl } }) => ftl.point === 'gossip.commit' && ftl.block?.number === 0);
   const store = await open(':memory:', first);
@@ -218,7 +218,7 @@ test('gives three networks their own records, the journal and sign-in, also afte
     const store = await open(path);
     const [records, own] = [await recordsIn(store), idsOf(networks[n]!)];
     expect([...own.difference(idsOf(records))]).toEqual([]);
-    // The first and the third network have consenters with the same names and addresses. These pass through the second store.
+    // The first and third networks have consenters with the same names and addresses. Their facts pass through the second store.
     const others = records
       .filter(({ id }) => !own.has(id))
       .map(({ record: { ftl } }) => `${ftl.point} ${ftl.sender?.kind}`);

@@ -12,15 +12,15 @@ import { findRecreation, recreationSigns } from './findRecreation.ts';
 import { parseSeparation, RECREATION_TEXTS, SEPARATION_MARK, type Separation } from './separation.ts';
 
 const LOOK_MS = 2000;
-/** Where FTL can only warn, there is no hurry. */
+/** The check interval if FTL can only warn and cannot separate the networks, so there is no hurry. */
 const WARN_LOOK_MS = 15_000;
-/** A store with two chains takes longer to examine, and may stay so. The pause grows to this multiple of a look's duration. */
+/** A store with two chains takes longer to check, and may stay mixed. The pause grows to this multiple of a check's duration. */
 const MAX_PAUSE_PER_LOOK = 100;
 /** Time from the first sign of a new network until all its sources are read. */
 const DECISION_MS = 60_000;
 /** A hold begins at most this often, so that a peer that keeps joining again cannot silence the alerts. */
 const REARM_MS = 2 * DECISION_MS;
-/** A new incident is checked at once, so these looks only date the signs. */
+/** A new incident is checked at once, so these periodic checks only record when the signs appeared. */
 const SIGNS_LOOK_MS = 15_000;
 const NOTICE_MS = 3_600_000;
 
@@ -37,7 +37,7 @@ export class RecreationWatch implements Succession {
   #signs = 0;
   #heldSince = -Infinity;
   #genesisBlocks = 0;
-  /** Since the last new genesis block. */
+  /** The number of checks since the last new genesis block. */
   #looks = 0;
 
   constructor(store: WholeReader, logger: Logger, canSeparate: boolean) {
@@ -120,7 +120,7 @@ export class RecreationWatch implements Succession {
       return false;
     }
     this.#isMixed = (await findRecreation(store)) !== null;
-    // The second look gives slower sources their time.
+    // Waiting for a second check gives slower sources time to catch up.
     if (this.#isMixed && wasMixed && this.#canSeparate) {
       this.#isReplaced = true;
       this.#due.resolve();

@@ -44,7 +44,7 @@ export async function separateNetworks(file: string, signal?: AbortSignal): Prom
     try {
       moveLinesBefore(linesFileOf(file), recreation.since, linesFileOf(archive));
     } catch {
-      // The lines then stay where they are, apart by their times. The collector reports a file that it cannot write.
+      // The lines then stay in their file, where their times separate the networks. The collector reports an unwritable file.
     }
     const mark: Separation = { at: Date.now(), file: basename(archive) };
     await current.append([], new Map([[SEPARATION_MARK, JSON.stringify(mark)]]));
@@ -61,7 +61,7 @@ async function distribute(
   const hashes = await chainHashes(mixed, roots);
   const checkpoints = await mixed.checkpoints();
   checkpoints.delete(SEPARATION_MARK);
-  // First, because one of them says that the store needs sign-in.
+  // The checkpoints are written first, because one of them says that the store needs sign-in.
   await earlier.append([], checkpoints);
   const newRecords = new NewRecords(since, hashes);
   let after: string | null = null;

@@ -15,7 +15,7 @@ export function parseSeparation(text: string | undefined): Separation | null {
   }
 }
 
-// They name no channel, because limited accounts read them too.
+// These texts name no channel, because limited accounts read them too.
 export const RECREATION_TEXTS = defineTexts('recreation', {
   separating: [
     'The network was created again. FTL is moving the earlier traces to a separate store.',

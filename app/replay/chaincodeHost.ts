@@ -25,17 +25,17 @@ import { NotInBlocks } from './skipReasons.ts';
 
 /** Without batches, each call arrives when the chaincode makes it. */
 const STREAM = { ...CHAINCODE_DEFAULTS, useWriteBatch: false, useGetMultipleKeys: false };
-/** How long a service that has ended may take to come back. */
+/** How long a chaincode service that has exited may take to come back. */
 const SERVICE_RETURN_MS = 10_000;
 const REGISTER_MS = { service: 5000, program: 120_000 };
-/** Each prints the port that it has chosen. */
+/** Each debugger prints the port that it has chosen. */
 const DEBUG_PORTS = {
   NODE_OPTIONS: '--inspect=127.0.0.1:0',
   JAVA_TOOL_OPTIONS: '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0',
 };
 /** At the default level, shims log each call. */
 const QUIET = { CORE_CHAINCODE_LOGGING_LEVEL: 'WARNING' };
-/** What Node's shim says about each start and each call. */
+/** The lines that Node's shim logs at each start and each call. */
 const SHIM_INFO = /^\S+ info \[c-api:(?:lib|contracts-spi)\//;
 
 export interface HostOptions {
@@ -62,7 +62,7 @@ export class ChaincodeHost implements AsyncDisposable {
   readonly #instances = new Map<string, Promise<Instance>>();
   readonly #hasRun = new Set<string>();
   #listener: GrpcServer | undefined;
-  /** One start at a time, so that the next chaincode that registers is that one. */
+  /** Chaincodes start one at a time, so that the next registration comes from the chaincode that was just started. */
   #lastStart: Promise<unknown> = Promise.resolve();
   #onReady: (stream: ShimStream) => void = () => {};
 
@@ -208,7 +208,7 @@ function buildCaches(): Readonly<Record<string, string>> {
     makeCaches(folder);
     return cacheVariables(folder);
   } catch {
-    // The build then has temporary ones.
+    // The build then uses temporary caches.
     return {};
   }
 }

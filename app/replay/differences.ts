@@ -9,9 +9,9 @@ export interface Difference {
   readonly part: Part;
   readonly chaincode?: string;
   readonly key?: string;
-  /** Of a JSON value: `Owner`, `items[2].price`. */
+  /** The field of a JSON value, such as `Owner` or `items[2].price`. */
   readonly field?: string;
-  /** In words: `is now lower case`. */
+  /** A description of the change, such as `is now lower case`. */
   readonly change: string;
   readonly before?: string;
   readonly after?: string;
@@ -23,7 +23,7 @@ export type Show = (bytes: Uint8Array) => ContentValue;
 export const MAX_VALUE_BYTES = 256 * 1024;
 export const OTHERWISE = 'differs';
 
-/** One for each changed field of a JSON value, and for each other mismatch. */
+/** Returns one difference for each changed field of a JSON value, and one for each other mismatch. */
 export function differencesOf({ before, after, ...place }: Mismatch, show: Show): Difference[] {
   const about = { ...place, ...(place.key !== undefined && { key: printable(place.key) }) };
   const presence = before === undefined ? 'is new' : after === undefined ? 'is missing' : null;

@@ -25,7 +25,7 @@ const GZIP = Buffer.of(0x1f, 0x8b);
 /** The types of packages that contain their code. */
 const LANGUAGES = /^(?:node|golang|java)$/i;
 
-/** For a flag that takes both kinds. */
+/** Parses a flag that accepts both a path and a service address. */
 export const placeOf = (text: string): ChaincodePlace => (HOST_PORT.test(text) ? { address: text } : { path: text });
 
 /** @throws ReplayError */
@@ -53,7 +53,7 @@ async function idOfPackage(path: string, bytes: Uint8Array): Promise<string> {
       `${path} is compressed, but cannot be read as a chaincode package (${textOfError(cause)}). If it contains the source, unpack it and specify the folder`,
     );
   });
-  // Its address is that of the network's own service, which a replay could crash.
+  // Such a package has the address of the network's own service, which a replay could crash.
   if (!LANGUAGES.test(metadata.type)) {
     throw new Error(
       `${path} is a package of type ${metadata.type}, which FTL cannot build. Specify the source folder, or start the chaincode yourself and use --address HOST:PORT`,

@@ -12,7 +12,7 @@ export type Outcome = ((ChaincodeResult & { readonly failure: null }) | { readon
 
 export type Part = 'failure' | 'write' | 'policy' | 'return' | 'event' | 'event_name' | 'status' | 'read' | 'range';
 
-/** One thing that an outcome has. */
+/** One part of an outcome, such as a write. */
 interface Item {
   readonly part: Part;
   readonly chaincode?: string;
@@ -62,7 +62,7 @@ function itemsOf(outcome: Outcome): ReadonlyMap<string, Item> {
       const bytes = Buffer.concat(entries.map(({ value }) => value));
       items.push({ part: 'policy', chaincode, key, bytes: bytes.length === 0 ? null : bytes });
     }
-    // Their versions come from the block.
+    // Only the keys of reads are compared, because their versions come from the block.
     for (const { key } of reads) {
       items.push({ part: 'read', chaincode, key, bytes: NOTHING });
     }

@@ -13,7 +13,7 @@ import type { Accesses, Outcome } from './outcome.ts';
 export interface Place {
   readonly versions: KeyVersions;
   readonly position: number;
-  /** That of `versions` at this transaction. */
+  /** The `completeFrom` of `versions` at this transaction. */
   readonly completeFrom: number;
   readonly isValid: boolean;
 }

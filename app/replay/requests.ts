@@ -34,16 +34,16 @@ export function addStep(steps: Step[] | null, step: Step): void {
   }
 }
 
-/** One run of a transaction, as its requests see it. */
+/** The state of one run of a transaction, which the chaincode's requests share. */
 export interface RunContext {
   readonly state: PastState;
-  /** Null if they are not wanted. */
+  /** Null if the steps are not recorded. */
   readonly steps: Step[] | null;
-  /** It has made-up transient data. Its private writes are dropped, because they explain no difference in public data. */
+  /** The run has made-up transient data. Its private writes are dropped, because they explain no difference in public data. */
   readonly isProbe: boolean;
-  /** The first request that had no answer. */
+  /** The first request that the blocks could not answer. */
   unknown: NotInBlocks | null;
-  /** Set if an answer was a guess. An outcome that equals the block's confirms it, and another one proves nothing. */
+  /** Set if an answer was a guess. An outcome that equals the block's confirms the guess, and a different outcome proves nothing. */
   guess: SkipReason | null;
   readonly call: (target: string, input: ChaincodeInvocation['input']) => Promise<ChaincodeResult>;
 }
@@ -58,7 +58,7 @@ interface Asked extends Pick<Step, 'key' | 'value'> {
 }
 
 interface Call {
-  /** As in the shims. */
+  /** The name of the call in the shims. */
   readonly name: string;
   readonly read: (payload: Uint8Array, invocation: ReplayedInvocation) => Asked;
   readonly returns?: 'value' | 'keys';
@@ -168,7 +168,7 @@ const CHANNEL = {
   ledger: { blocks: { byNumber: async () => null } },
 };
 
-/** A peer's answers to a chaincode, which also note each call, and what the blocks cannot give. */
+/** The peer's handlers for chaincode requests, extended to record each call and any data that the blocks lack. */
 export const REPLAY_MODULES = {
   requests: new Map(CALLS.map(([type, call]) => [type, requestOf(type, call)])),
   channels: { channel: () => CHANNEL },

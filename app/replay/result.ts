@@ -19,7 +19,7 @@ export interface Heading {
   readonly block: number;
   /** Its validation code. */
   readonly code: string;
-  /** Of the definition under which it was endorsed. */
+  /** The version of the chaincode definition under which the transaction was endorsed. */
   readonly version: string;
 }
 
@@ -30,11 +30,11 @@ export interface ReplayResult extends Heading {
   readonly explanation?: string;
   /** The key, collection or chaincode that the reason is about. */
   readonly subject?: string;
-  /** From the block to the replay. */
+  /** The differences between the block and the replay. */
   readonly differences?: readonly Difference[];
-  /** From the first run to the second. */
+  /** The differences between the first run and the second. */
   readonly nondeterministic?: readonly Difference[];
-  /** These three only for a single transaction. */
+  /** These three fields are set only when a single transaction is replayed. */
   readonly arguments?: readonly string[];
   readonly steps?: readonly ShownStep[];
   readonly returned?: string;
@@ -106,7 +106,7 @@ function shownStep({ value, ...step }: Step, line: (bytes: Uint8Array) => string
 const idOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');
 const plain: Show = (bytes) => contentValue(bytes, MAX_VALUE_BYTES);
 
-/** @param all a mask also hides the copies of a value in the others */
+/** @param all all values of the transaction, because a mask also hides the copies of a masked value in the other values */
 function masked(past: PastTransaction, all: readonly Uint8Array[], settings: ContentsSettings): Show {
   const { accesses } = past.outcome;
   const involved = [...settings.chaincodes, ...accesses.keys()];

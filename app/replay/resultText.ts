@@ -37,7 +37,7 @@ export function example({ part, key, before, after }: Difference, longest: numbe
   return [key, values].filter((text) => text !== undefined).join(': ');
 }
 
-/** Those from the block, after those between two runs. */
+/** The differences between two runs, followed by the differences from the block. */
 export function allDifferences({ differences = [], nondeterministic = [] }: ReplayResult): Difference[] {
   const varies = ({ part, key, field }: Difference): boolean =>
     nondeterministic.some((one) => one.part === part && one.key === key && one.field === field);

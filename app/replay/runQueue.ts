@@ -12,13 +12,13 @@ interface Job extends PromiseWithResolvers<Run> {
   readonly past: PastTransaction;
   readonly variant: Variant;
   readonly isAlone: boolean;
-  /** Counts if its service does not come back. */
+  /** The run in which the transaction crashed alone. It counts as the result if the chaincode service does not come back. */
   readonly crashedAlone?: Run | undefined;
 }
 
 /**
- * Runs many transactions at a time. A crash or an endless loop fails them all, and may even follow the answer of the one that caused it.
- * So a crash counts only if it happens to the first and only transaction of a new process.
+ * Runs many transactions at a time. A crash or an endless loop fails them all, and may even happen after the transaction that caused it has
+ * returned. So a crash counts only if it happens to the first and only transaction of a new process.
  */
 export class RunQueue {
   readonly #host: ChaincodeHost;
@@ -27,7 +27,7 @@ export class RunQueue {
   readonly #functions = new Set<string | null>();
   #running = 0;
   #isAlone = false;
-  /** Of the chaincodes' processes and connections. */
+  /** The state of the chaincodes' processes and connections. */
   #state: 'new' | 'used' | 'crashed' = 'new';
 
   constructor(host: ChaincodeHost, limits: RunLimits) {

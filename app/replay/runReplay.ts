@@ -20,7 +20,7 @@ import { Summary } from './summary.ts';
 import { TransientProbe } from './transientProbe.ts';
 
 export interface ReplayRequest extends Selection {
-  /** By name, with the replayed one. */
+  /** The chaincodes by name, including the replayed one. */
   readonly places: ReadonlyMap<string, ChaincodePlace>;
   readonly channel: string | undefined;
   readonly skip: readonly string[];
@@ -39,7 +39,7 @@ const write = promisify<string, void>(process.stdout.write.bind(process.stdout))
 const print = (lines: readonly string[]): Promise<void> => write(`${lines.map(terminalText).join('\n')}\n`);
 
 /**
- * Replays and prints. After an interruption or an error, it prints the summary of what it has.
+ * Replays and prints the results. After an interruption or an error, it summarises the results so far.
  * @returns the exit status
  * @throws ReplayError, errors of the sources, and the signal's reason
  */
@@ -92,7 +92,7 @@ async function* results(
   const { chaincode, channel, txId, places, isDebugged, isTwice, isQuiet } = request;
   const ended = new AbortController();
   const signal = AbortSignal.any([interrupted, ended.signal]);
-  // Each running transaction listens.
+  // Each running transaction adds a listener to the signal.
   setMaxListeners(0, signal);
   const given = await Promise.all(Array.from(places, ([name, place]) => packChaincode(name, place)));
   const judging = {
@@ -112,7 +112,7 @@ async function* results(
     },
     { observe: (matches) => (unmatched = (unmatched ?? options.contentsMask).filter((mask) => !matches(mask))) },
   );
-  // Lines of JSON would tear the bar.
+  // Lines of JSON would break up the progress bar.
   using progress = await showProgress(
     summary,
     isQuiet || (request.isJson && txId === undefined && process.stdout.isTTY),

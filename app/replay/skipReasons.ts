@@ -1,4 +1,4 @@
-/** Why a transaction is neither the same nor different. */
+/** The reasons why a transaction is skipped, and so counts as neither the same nor different. */
 export const SKIP_REASONS = {
   private_data: 'it uses private data, and blocks contain only its hashes',
   transient_data: "it depends on transient data or the proposal's signature, which blocks do not contain",
@@ -16,7 +16,7 @@ export const SKIP_REASONS = {
 
 export type SkipReason = keyof typeof SKIP_REASONS;
 
-/** Only given after a run that differed, so a change of the code may hide behind them. */
+/** These reasons are given only after a run that differed, so they may hide a change in the chaincode. */
 export const AFTER_DIFFERENCE: ReadonlySet<SkipReason | undefined> = new Set([
   'transient_data',
   'rich_query',

@@ -8,7 +8,7 @@ type Counts = Record<ReplayResult['result'], number>;
 
 interface Group {
   calls: number;
-  /** The first one, with the change that all of them share. */
+  /** The first difference of the group, with the change that all its differences share. */
   difference: Difference;
   readonly txId: string;
 }
@@ -88,7 +88,7 @@ export class Summary {
 const row = (calls: number, text: string): string => `${String(calls).padStart(7)}  ${text}`;
 const verb = (count: number): string => (count === 1 ? 'differs' : 'differ');
 
-/** Of a whole value, a new one and a missing one are different findings. */
+/** For a whole value, being added and being missing are different findings. */
 function groupOf(one: Difference): string {
   const isKind = one.change === VARIES || (one.field === undefined && ['is new', 'is missing'].includes(one.change));
   return `${one.part} ${headline({ ...one, change: isKind ? one.change : '' })}`;

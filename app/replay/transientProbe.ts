@@ -6,14 +6,14 @@ import type { PastTransaction } from './pastTransaction.ts';
 
 const SOURCE = /\.(?:[cm]?js|ts|go|java|kt)$/;
 const LIBRARY = /(?:^|\/)(?:vendor|tests?)\/|[._](?:test|spec)\./;
-/** The calls of all shims that return what a block lacks of a proposal. */
+/** The calls, in all shims, that return the parts of a proposal that a block lacks. */
 const READS_PROPOSAL = /[gG]et(?:Transient|SignedProposal)\(/;
 /** The head of a function, a method or an arrow function, up to its brace. */
 const DEFINITION = /\b(\w+)\s*(?:[:=]\s*(?:async\s*)?(?:function\s*)?)?\([^(){};]{0,1000}\)[^{};=]{0,200}(?:=>\s*)?\{/g;
 const QUOTED = /(?<=["'`])[\w.:-]{1,64}(?=["'`])/g;
 const WORD = /[\w-]{1,64}/g;
 const MAX_NAMES = 5000;
-/** JSON, and as long as a key of AES. */
+/** The value is valid JSON, and has the length of an AES key. */
 const VALUE = Buffer.from('{"replay":"transient data here"}');
 
 /**
@@ -25,7 +25,7 @@ export class TransientProbe {
   /** In lower case, because Go's contracts accept both. */
   readonly #readers = new Set<string>();
 
-  /** Null if all sources are there, and none reads transient data. */
+  /** Returns null if all source code is available and none of it reads transient data. */
   static async of(given: readonly GivenChaincode[]): Promise<TransientProbe | null> {
     const probe = new TransientProbe();
     let mayRead = false;
@@ -44,7 +44,7 @@ export class TransientProbe {
     return mayRead ? probe : null;
   }
 
-  /** Whether the called function itself reads them, or its error says so. */
+  /** Whether the called function itself reads transient data, or its error says so. */
   isEvident({ envelope }: PastTransaction, failure: string | null): boolean {
     const name = envelope.transaction.action.functionName?.split(':').at(-1) ?? '';
     return this.#readers.has(name.toLowerCase()) || /transient/i.test(failure ?? '');

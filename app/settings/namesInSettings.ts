@@ -21,7 +21,7 @@ const TEXTS = defineTexts('namesInSettings', {
 
 export type Networks = readonly { readonly name: string | null; readonly options: Options }[];
 
-/** Nothing for a file that cannot be read, which the part that uses it reports, or for a pipe, which only that part may read. */
+/** Returns nothing for a pipe, which only the module that uses it may read, or for an unreadable file, which that module reports. */
 function listIn<T>(value: string | readonly unknown[], read: () => readonly T[]): readonly T[] {
   try {
     return typeof value !== 'string' || statSync(value).isFile() ? read() : [];
@@ -47,7 +47,7 @@ const limitUse = (setting: Text, limits: Readonly<Record<string, unknown>> | Acc
 
 export const accountUse = (account: Account): NameUse => limitUse(TEXTS.account({ name: account.name }), account);
 
-/** Saved rules show their unknown names themselves, and a silence with one is refused. */
+/** Saved rules report their unknown names themselves, and a silence with an unknown name is refused. */
 export function nameUses(options: Options, networks: Networks): NameUse[] {
   const uses = networks.flatMap(({ name: network, options: own }) => [
     ...receiversOf(own).map(({ format, name = format, channels: channel }) => ({
@@ -58,7 +58,7 @@ export function nameUses(options: Options, networks: Networks): NameUse[] {
     { network, setting: TEXTS.contents(), names: { chaincode: own.contents.filter((name) => name !== '*') } },
   ]);
   const used = uses.filter(({ names }) => Object.values(names).flat().some(Boolean));
-  // Networks that inherit a setting may each have a part of its names.
+  // Networks that inherit a setting may each have only some of the names in it.
   const shared = Map.groupBy(used, ({ setting, names }) => JSON.stringify([setting, names])).values();
   return [
     ...Array.from(shared, (same) => ({ ...same[0]!, networks: same.map(({ network }) => network) })),

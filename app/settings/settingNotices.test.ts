@@ -113,7 +113,7 @@ test.each<[Omit<Principal, 'name'>, number]>([
   [{ role: 'reader' }, 0],
   [{ role: 'operator', visibility: { organizations: null, channels: ['other'] } }, 0],
   [{ role: 'operator', networks: [null] }, 0],
-])('shows %j so many notices in a healthy /healthz: %i', async (principal, count) => {
+])('with the settings %j, a healthy /healthz shows %i notices', async (principal, count) => {
   const accounts = [account({ channels: [MISSPELT] })];
   const notices = await noticesOf(slack({ channels: [MISSPELT] }), { '-': await storeWith(CHANNEL) }, accounts);
   const server = await testServer({ settingNotices: () => notices, authorize: () => ({ name: 'x', ...principal }) });

@@ -8,7 +8,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 /** Nobody has seen these incidents, so there is no hurry. Once a minute would cost several percent of FTL's CPU. */
 export const KEEP_EVERY_MS = 10 * 60_000;
 
-/** Stores incidents that nobody asks for, before retention or the limits of reading take their evidence. Logs the checks that fail. */
+/** Stores incidents even if nobody asks for them, before retention or read limits remove their evidence. Logs failed checks. */
 export class IncidentKeeper {
   readonly #store: TraceStore;
   readonly #logger: Logger;

@@ -3,7 +3,7 @@ import type { CollectorSettings, StorePlace } from '#app/config/options.ts';
 import { linesFileOf } from '#store/lines/linesFile.ts';
 import { sqliteFileOf, storeFolder } from './configuredStore.ts';
 
-/** Where the lines of a store are, also if no more are kept. */
+/** The path of a store's log lines, even if keeping lines is now switched off. */
 export const linesPath = (options: StorePlace): string =>
   linesFileOf(sqliteFileOf(options) ?? join(storeFolder(options), 'elasticsearch'));
 

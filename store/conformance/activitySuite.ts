@@ -103,7 +103,7 @@ export function activitySuite(newStore: NewStore): void {
         ...endorsed(1001, client, P2),
         ...endorsed(1001, client, P1),
       ]);
-      // Later ones make the buckets wide, so that one has both transactions.
+      // Later transactions widen the buckets, so that one bucket has both transactions.
       await store.append(endorsed(900_000, client, P2));
       await refreshAll(store);
       const { participants } = await store.activity({ organizations: ['Org2MSP'], channels: null, orderers: [] });

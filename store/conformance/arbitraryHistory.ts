@@ -21,7 +21,7 @@ const txId = fc.constantFrom(...HISTORY_IDS);
 const channel = fc.constantFrom('mychannel', ...HISTORY_CHANNELS);
 const maybeChannel = fc.option(channel, { freq: 3 }).map((name) => (name === null ? {} : { channel: name }));
 const ms = fc.noBias(fc.integer({ min: 0, max: HISTORY_MS }));
-/** Some are within the window of shortened IDs, and some beyond it. */
+/** Some of these times are within the window of shortened IDs, and some are beyond it. */
 const msOnAnyDay = fc.tuple(ms, fc.constantFrom(0, 0, 0, 0, 3, 7, 14)).map(([time, days]) => time + days * 86_400_000);
 const node = fc.constantFrom(P1, P2, P3);
 const key = fc.constantFrom(...HISTORY_KEYS);

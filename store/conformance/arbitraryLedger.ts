@@ -4,15 +4,15 @@ import { HISTORY_IDS, HISTORY_KEYS } from './arbitraryHistory.ts';
 import { at, client, O1, orderer, P1, P2, peer, record, txIdOf } from './exampleRecords.ts';
 
 const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
-/** The chaincode of transactions that are there only to be counted. */
+/** The chaincode of filler transactions, which exist only to be counted. */
 export const CROWD = 'crowd';
-/** SQLite stores sums only for periods with so many transactions. */
+/** SQLite stores sums only for periods with at least this many transactions. */
 const CROWD_SIZE = 200;
 const channel = 'mychannel';
 const key = fc.constantFrom(...HISTORY_KEYS);
 
 const transaction = fc.record({
-  // A new ID, one with the prefix of others, or one that may be a duplicate.
+  // A new ID, an ID that shares a prefix with others, or a possible duplicate.
   id: fc.oneof(fc.constantFrom('', 'abcd1111'), fc.constantFrom('', ...HISTORY_IDS.slice(0, 3))),
   read: key,
   isStale: fc.constantFrom(false, false, true),

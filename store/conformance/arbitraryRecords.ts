@@ -4,7 +4,7 @@ import type { TraceRecord } from '#trace/record/record.ts';
 
 const hexDigits = (length: number) =>
   fc.string({ unit: fc.constantFrom(...'0123456789abcdef'.split('')), minLength: length, maxLength: length });
-/** Any text that JSON can carry, halves of surrogate pairs and control characters among it. */
+/** Any text that JSON can carry, including unpaired surrogates and control characters. */
 const text = fc.oneof(
   fc.string({ maxLength: 20 }),
   fc.string({ unit: 'binary', maxLength: 20 }),
@@ -144,7 +144,7 @@ function defined<T extends object>(fields: T): T {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
 }
 
-/** As a line of JSON would give it: no negative zero, for one. */
+/** The value after a round trip through JSON, which removes negative zero, for example. */
 function normal<T>(value: T): T {
   return JSON.parse(JSON.stringify(value)) as T;
 }

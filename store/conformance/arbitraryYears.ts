@@ -40,7 +40,7 @@ const somePeer: fc.Arbitrary<PartialIdentity> = fc.oneof(
   address.map((one) => ({ address: one })),
   fc.constantFrom({ name: 'peer0.org1' }, { pki_id: 'aa' }),
 );
-/** On both sides of the limits in the rules. */
+/** Delays just below and above the thresholds of the rules. */
 const delay = fc.constantFrom(150, 200, 4000, 50_000, 80_000, 700_000, 4_000_000, QUARTER_MS + 100);
 const blockNumber = fc.integer({ min: 1, max: BLOCKS });
 

@@ -5,7 +5,7 @@ import { refreshAll } from './readEverything.ts';
 
 export function changesSuite(newStore: NewStore): void {
   describe('changes', () => {
-    it('reports no changes after the last revision that is asked for', async () => {
+    it('reports no changes after the highest requested revision', async () => {
       const { store } = await newStore();
       const add = async (number: number) => {
         await store.append(blockRecords({ number, txs: { [txIdOf(`${number}a`)]: 'VALID' } }));

@@ -88,7 +88,7 @@ const idsOf = (traces: readonly Searched[]) => traces.map(({ traceId }) => trace
 interface Options {
   readonly records: readonly StoredRecord[];
   readonly orderers: readonly string[];
-  /** Of the generated cases, this part is tried. */
+  /** The fraction of the generated cases to run. */
   readonly share: number;
 }
 

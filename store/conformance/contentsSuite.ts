@@ -17,14 +17,14 @@ const keyOf = (name: string) => ({ channel, txId: txIdOf(name) });
 const text = (value: string): ContentValue => ({ form: 'text', text: value, size: value.length });
 const json = (value: object): ContentValue => ({ ...text(JSON.stringify(value)), form: 'json' });
 
-/** The contents of the transaction whose ID begins with `name`, which has written `value`. */
+/** The contents of the transaction whose ID begins with `name`, and which wrote `value`. */
 export function exampleContents(name: string, value: object, more: Partial<Contents> = {}): Contents {
   const writes = [{ namespace: 'basic', key: 'item22', value: json(value) }];
   return { ...keyOf(name), block: 1, txIndex: 0, chaincode: 'basic', msp: 'Org1MSP', time: at(1000), writes, ...more };
 }
 export const storedContents = (contents: Contents) => stored(contentsRecord(contents));
 
-/** `ee` has none. */
+/** Transaction `ee` has no contents. */
 const CONTENTS = [
   exampleContents('aa', { Owner: 'Zoe', Value: 1000 }, { arguments: [text('item22'), text('250')] }),
   exampleContents(

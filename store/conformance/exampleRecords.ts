@@ -7,7 +7,7 @@ export function txIdOf(start: string): string {
   return start + createHash('sha256').update(start).digest('hex').slice(start.length);
 }
 
-/** The record with the ID that its content gives it. */
+/** Adds the ID that is derived from the record's content. */
 export function stored(made: TraceRecord): StoredRecord {
   return { id: createHash('sha256').update(JSON.stringify(made)).digest('hex').slice(0, 16), record: made };
 }
@@ -15,14 +15,14 @@ export function stored(made: TraceRecord): StoredRecord {
 export interface Given extends Omit<FtlFields, 'version'> {
   /** Milliseconds after the example's start. */
   readonly ms?: number;
-  /** Whose stream; none for a block source. */
+  /** The node whose stream has the record. Absent for a block source. */
   readonly node?: string;
 }
 
 export const START = Date.UTC(2026, 4, 1, 12);
 export const at = (ms: number) => `${new Date(START + ms).toISOString().slice(0, -1)}000Z`;
 
-/** One record, of few words. */
+/** Builds a record from a few fields. */
 export function record({ ms = 0, node, ...ftl }: Given): StoredRecord {
   return stored({
     '@timestamp': at(ms),
@@ -60,7 +60,7 @@ export interface BlockOptions {
   readonly header?: boolean;
 }
 
-/** What nodes and a block source write of a block and its transactions, from the proposal to the commits. */
+/** The records that nodes and a block source write for a block and its transactions, from the proposal to the commits. */
 export function blockRecords(options: BlockOptions): StoredRecord[] {
   const { channel = 'mychannel', number, ms = number * 1000, peers = [P1, P2], header = true } = options;
   const txs = Object.entries(options.txs).map(([id, code]) => ({ id, type: 'ENDORSER_TRANSACTION', code }));
@@ -144,7 +144,7 @@ export const IDS = {
   twoChannels: txIdOf('aa'),
 } as const;
 
-/** A bit of everything that a store has to put together; about a hundred records. */
+/** About a hundred records, with an example of everything that a store must combine. */
 export function exampleRecords(): StoredRecord[] {
   const channel = 'mychannel';
   const shortened = (id: string, more: Partial<Given> = {}) =>
@@ -169,7 +169,7 @@ export function exampleRecords(): StoredRecord[] {
     ...blockRecords({ number: 3, txs: { [IDS.twice]: 'DUPLICATE_TXID', [ALIKE[0]]: 'VALID' }, peers: [P1, P2, P3] }),
     ...blockRecords({ number: 4, txs: { [ALIKE[1]]: 'VALID', [IDS.twoChannels]: 'VALID' }, peers: [P1] }),
     ...blockRecords({ channel: 'other', number: 1, txs: { [IDS.twoChannels]: 'PHANTOM_READ_CONFLICT' }, ms: 9000 }),
-    // In a list and nowhere else.
+    // This transaction appears only in a block's list of transactions.
     record({
       channel,
       node: O1,
@@ -247,7 +247,7 @@ export function exampleRecords(): StoredRecord[] {
         rule: { n: 1, rules: [{ principal: 'Org1MSP.peer' }] },
       },
     }),
-    // Neither transaction nor block: kept, shown nowhere.
+    // A record about neither a transaction nor a block is stored but not shown.
     record({ channel, node: O1, ms: 1, point: 'config.update' }),
   ];
 }

@@ -105,7 +105,7 @@ export function factSuite(newStore: NewStore, share: number): void {
       expect(await policy()).toBe('policy 2');
     });
 
-    it('summarises a new block before the end of a change of all history, which another process continues', async () => {
+    it('summarises a new block before a recomputation of all history ends, and lets another process continue it', async () => {
       const { store, again } = await newStore({ clock });
       const COUNT = 2100;
       const old = Array.from({ length: COUNT / 100 }, (_, n) => {

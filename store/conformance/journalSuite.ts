@@ -28,7 +28,7 @@ export function journalSuite(newStore: NewStore): void {
       const first = entry('a', { at: '2026-05-02T00:00:00.123Z', by: 'Bożena 李', verified: true, content });
       expect(await store.addToJournal(first)).toEqual({ seq: 1, ...first });
       expect(await other.journal(0)).toEqual([{ seq: 1, ...first }]);
-      // The order is that of the writing, not that of the times.
+      // Entries are in the order in which they were written, regardless of their times.
       expect(await other.addToJournal(entry('b', { content: { number: 'now a text' } }))).toMatchObject({ seq: 2 });
       expect((await store.journal(0)).map(({ subject }) => subject)).toEqual(['a', 'b']);
       expect((await store.journal(1)).map(({ subject }) => subject)).toEqual(['b']);

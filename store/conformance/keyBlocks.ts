@@ -6,14 +6,14 @@ export const MVCC = 'MVCC_READ_CONFLICT';
 
 export interface GivenTx {
   readonly id: string;
-  /** VALID unless told; null where the block comes from an orderer. */
+  /** Defaults to VALID. Null if the block comes from an orderer. */
   readonly code?: string | null;
-  /** Of the creator; Org1MSP unless told. */
+  /** The creator's MSP. Defaults to Org1MSP. */
   readonly msp?: string;
   readonly sets?: readonly Partial<ReadWriteSummary>[];
 }
 
-/** A block as a block source tells it. */
+/** A block as a block source reports it. */
 export function block(number: number, txs: readonly GivenTx[], of = CHANNEL): StoredRecord[] {
   const codeOf = ({ code = 'VALID' }: GivenTx) => (code === null ? {} : { code });
   const common = { channel: of, source: 'block', ms: number * 1000, block: { number } } as const;

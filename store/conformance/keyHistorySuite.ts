@@ -14,7 +14,7 @@ import type { NewStore } from './storeUnderTest.ts';
 const K = { channel, namespace: 'basic', key: 'k' };
 const ORG1: View = { organizations: ['Org1MSP'], channels: null, orderers: [] };
 
-/** A transaction that writes `k`, after it has read that version of it. */
+/** A transaction that reads the given version of `k` and then writes it. */
 const update = (id: string, version?: string | null, more: Partial<GivenTx> = {}): GivenTx => ({
   id,
   sets: [{ ...(version !== undefined && reads('k', version)), ...writes('k') }],
@@ -54,7 +54,7 @@ export function keyHistorySuite(newStore: NewStore): void {
   }
 
   describe('the history of a key', () => {
-    it('has versions, failed attempts and their winners of one namespace and channel, in pages and at any block', async () => {
+    it('returns the versions, failed attempts and conflict winners of a key in one namespace and channel, in pages and at any block', async () => {
       const store = await storeWith(
         block(1, [
           update('create', null),
@@ -137,7 +137,7 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect((await store.keyState({ ...K, key: 'j' }, { block: 5, index: 0 })).gaps).toHaveLength(2);
     });
 
-    it('tells blocks that are unread or left out from those that were not collected', async () => {
+    it('distinguishes unread or skipped blocks from blocks that were not collected', async () => {
       const store = await storeWith(block(20, [other('between')]), block(50, [update('new')]));
       const unread: HistoryMark['unread'] = [
         { from: 1, to: 9, after: 0, before: 10, leftOut: 'since' },

@@ -10,7 +10,7 @@ const [A, B, C, D, LOSER] = ['a', 'b', 'c', 'd', 'e'].map((start) => txIdOf(`${s
   ...[string, string, string, string, string],
 ];
 
-/** What a peer's log tells of a block that it committed. */
+/** The record that a peer logs when it commits a block. */
 const commit = (number: number) =>
   (['validate.block', 'gossip.commit'] as const).map((point, n) =>
     record({ channel, node: P1, ms: number * 1000 + 400 + n * 100, point, source: 'log', block: { number } }),
@@ -36,7 +36,7 @@ async function found(store: TraceStore, text: string): Promise<string[]> {
   return (await store.traces({ text })).items.map(({ txId }) => txId).toSorted();
 }
 
-/** Whom the findings of a trace name as the one that won. */
+/** The transactions that a trace's findings name as the winners of its conflict. */
 async function winner(store: TraceStore, txId = LOSER): Promise<string[]> {
   await refreshAll(store);
   const trace = await store.trace({ channel, txId });
@@ -58,7 +58,7 @@ export function keySuite(newStore: NewStore): void {
           { id: LOSER, code: MVCC, sets: [reads('Quay-4', '1:0')] },
         ]),
       ];
-      // Whatever comes first.
+      // The order of arrival does not matter.
       for (const records of blocks.toReversed()) {
         await store.append(records);
       }
@@ -84,7 +84,7 @@ export function keySuite(newStore: NewStore): void {
         record({ channel, node: P1, point: 'validate.tx', tx_id: LOSER, block: { number: 71 }, code: MVCC, conflict }),
       ]);
       expect(await found(store, 'quay-4')).toEqual([LOSER]);
-      // The block is not known: nobody is named.
+      // The block is unknown, so no winner is named.
       expect(await winner(store)).toEqual([]);
       await store.append(block(70, [{ id: B, sets: [writes('quay-4')] }]));
       expect(await found(store, 'quay-4')).toEqual([B, LOSER]);
@@ -228,7 +228,7 @@ export function keySuite(newStore: NewStore): void {
         record(invalid(C, 2, 1)),
         record(invalid(LOSER, 3, 0)),
       ]);
-      // That B was not named invalid does not make it valid.
+      // B is not reported as invalid, but that does not make it valid.
       expect(await winner(store)).toEqual([]);
       await store.append([record({ ...invalid(B, 2, 0), code: 'VALID' })]);
       expect(await winner(store)).toEqual([B]);

@@ -40,7 +40,7 @@ export function listingSuite(newStore: NewStore): void {
           { peer: peer(P1).id, at: at(2150), commitHash: expect.any(String) as string },
           { peer: peer(P2).id, at: at(2151), commitHash: expect.any(String) as string },
         ],
-        // Not the block source's time, which is no clock's.
+        // The block source's time is not used, because it does not come from a clock.
         firstSeenAt: at(2100),
         missing: [],
         dataHashMatches: true,
@@ -281,7 +281,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it.each([
-      // Of the nearest rank: the lowest value that so many do not exceed.
+      // Nearest-rank percentiles: the lowest value that the given share of values does not exceed.
       [4, { count: 4, p50: 2000, p95: 4000, p99: 4000 }],
       [100, { count: 100, p50: 50_000, p95: 95_000, p99: 99_000 }],
     ])('gives the percentiles of %i durations', async (count, percentiles) => {
@@ -300,14 +300,14 @@ export function listingSuite(newStore: NewStore): void {
         const { items } = await store.traces({ txId: IDS.plain });
         return [items[0]?.committed, items[0]?.missing];
       };
-      // Somebody follows the network, so that a peer that says nothing has nothing to say.
+      // A collector is running, so a peer without a commit record has really not committed the block.
       const read = writeReadMark({ until: (START + 60_000) * 1000, hasLiveBlocks: false });
       const records = blockRecords({ number: 2, txs: { [IDS.plain]: 'VALID' } });
       await store.append(records, new Map([[readMarkKey('one'), read]]));
       expect(await summary()).toEqual([2, 0]);
       await store.append([commit(1)]);
       expect(await summary()).toEqual([2, 1]);
-      // It has passed the block without a word: nothing can be said.
+      // The peer has passed the block without logging its commit, so the result is unknown.
       await store.append([commit(5)]);
       expect(await summary()).toEqual([2, 0]);
       await store.append([commit(2)]);

@@ -65,7 +65,7 @@ export function occurrenceSuite(newStore: NewStore): void {
       expect(await store.trace({ channel, txId: `${PREFIX}-20260501` })).toBeNull();
     });
 
-    it("goes by the first commit if the client's clock is wrong, but not by that of a peer that joined later", async () => {
+    it("uses the time of the first commit if the client's clock is wrong, but not the commit of a peer that joined later", async () => {
       const { store } = await newStore();
       const ledger = { channel, source: 'block', block: { number: 1 }, txs: [{ id: A }] } as const;
       const header = record({ ...ledger, point: 'block.header', ms: MAY });

@@ -22,7 +22,7 @@ export function orderSuite(newStore: NewStore, share: number): void {
             let rest: readonly StoredRecord[] = shuffled;
             for (const [size, refreshes] of steps) {
               await store.append(rest.slice(0, size));
-              // Some of it again, some of it refreshed in between.
+              // Some runs repeat records, and some refresh between batches.
               if (refreshes === 1) {
                 await store.append(rest.slice(0, size >> 1));
               }

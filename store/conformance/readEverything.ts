@@ -19,7 +19,7 @@ export async function allPages<T>(page: (cursor: string | undefined) => Promise<
   return items;
 }
 
-/** Everything that a store says, whatever the order in which its records came; `changes` without revisions. */
+/** All answers of a store that do not depend on the order of its records. `changes` is returned without revisions. */
 export async function readEverything(store: TraceStore): Promise<unknown> {
   await refreshAll(store);
   const lists: Record<string, TraceSummary[]> = {};

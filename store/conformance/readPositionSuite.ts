@@ -8,12 +8,12 @@ import type { NewStore } from './storeUnderTest.ts';
 
 const refused = stored(T0, P01, { ...endorsed.record.ftl, status: 500 });
 
-/** A store whose every step is that of a new process. Times are seconds after the transaction. */
+/** A store that is reopened for every step, as by a new process. Times are seconds after the transaction. */
 async function restarting(newStore: NewStore) {
   let now = T0;
   const { store, again } = await newStore({ clock: () => now / 1000 });
   await store.append(networkFacts());
-  /** Returns the summary, which must be that of the trace. */
+  /** Returns the stored summary, which must equal the summary of the full trace. */
   return async (seconds: number, records: readonly StoredRecord[], marks?: ReadonlyMap<string, string>) => {
     now = T0 + seconds * SECOND;
     const writer = await again();

@@ -67,7 +67,7 @@ export async function compareReadingOrders(numRuns: number, newPlace: StoreFacto
         }
         await store.append(records);
         await store.refresh({ limit });
-        // What a store keeps of this answer must not outlast the next range.
+        // Anything that a store caches for this answer must be invalidated by the next range.
         await store.statistics({});
       }
       expect(await reference.countTraces({}, 1)).toBe(1);

@@ -100,7 +100,7 @@ export function resolutionSuite(newStore: NewStore): void {
       expect((await pointsOf(store, { channel, txId: IDS.plain })).length).toBe(before + ranges.length);
     });
 
-    it("keeps FTL's own question for channels without a trace, and traces another call with its mark", async () => {
+    it("stores FTL's own channel poll without a trace, and traces another call that has the same marker", async () => {
       const { store } = await newStore();
       const poll = 'f'.repeat(64);
       expect(await store.append([call(poll, 'GetChannels'), call(IDS.plain, 'JoinChain')])).toMatchObject({ added: 2 });
@@ -144,7 +144,7 @@ export function resolutionSuite(newStore: NewStore): void {
         chaincode: 'basic',
       });
       expect(await listed(store)).toEqual([`${channel} abcdef01`]);
-      // Asked by the full ID, the one shortened ID that it begins with answers.
+      // A lookup by the full ID returns the trace of the only shortened ID that matches it.
       const asked = await store.trace({ channel, txId: ALIKE[0] });
       expect(asked).toMatchObject({ txId: ALIKE[0], txIdPrefix: 'abcdef01', chaincode: 'basic' });
       expect(await store.find(ALIKE[0])).toEqual([{ channel, txId: ALIKE[0] }]);
@@ -188,10 +188,10 @@ export function resolutionSuite(newStore: NewStore): void {
       expect(await listed(store)).toEqual([`${channel} ${ALIKE[0]}`]);
       expect(await store.find(ALIKE[0])).toEqual([{ channel, txId: ALIKE[0] }]);
       expect(await store.trace({ channel, txId: ALIKE[0] })).toMatchObject({ chaincode: 'basic' });
-      // A second one without a channel makes it a guess.
+      // A second matching ID without a channel makes the match ambiguous.
       await store.append([seen(ALIKE[1])]);
       expect(await listed(store)).toEqual([` ${ALIKE[0]}`, ` ${ALIKE[1]}`]);
-      // Until one of them turns up elsewhere.
+      // The ambiguity ends when one of the IDs appears in another channel.
       await store.append(blockRecords({ channel: 'other', number: 1, txs: { [ALIKE[1]]: 'VALID' } }));
       expect(await listed(store)).toEqual([`${channel} ${ALIKE[0]}`, `other ${ALIKE[1]}`]);
     });

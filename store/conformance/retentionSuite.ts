@@ -37,13 +37,13 @@ export function retentionSuite(newStore: NewStore): void {
       const { store } = await newStore();
       await store.append(exampleRecords());
       const reference = await readEverything(store);
-      // Every trace has a record after this, or stands in a block that has.
+      // Every trace has a record after this time, or is in a block that has such a record.
       await store.dropBefore(at(1000));
       await refreshAll(store);
       expect(await readEverything(store)).toMatchObject({ blocks: (reference as { blocks: object }).blocks });
       const twice = await store.trace({ channel: 'mychannel', txId: IDS.twice });
       await store.dropBefore(at(2500));
-      // Its second block is younger: the first stays too.
+      // The trace's second block is recent, so its first block is kept too.
       expect(await store.trace({ channel: 'mychannel', txId: IDS.twice })).toEqual(twice);
     });
 
@@ -100,7 +100,7 @@ export function retentionSuite(newStore: NewStore): void {
       await store.dropBefore(at(20_000));
       await refreshAll(store);
       const { items } = await store.traces({});
-      // The ambiguous record is young and was shown to both: both live.
+      // The ambiguous record is recent and belongs to both traces, so both are kept.
       expect(items.map(({ txId }) => txId).toSorted()).toEqual([...ALIKE]);
       await store.dropBefore(at(60_000));
       expect(await store.find('abcdef01')).toEqual([]);

@@ -116,7 +116,7 @@ async function deliver(store: TraceStore, records: readonly StoredRecord[], { sa
 /** The answers by question. What depends on the order of arrival by design, such as revisions and the order of an export, is left out. */
 async function answersOf(store: TraceStore, asked: Questions): Promise<Map<string, unknown>> {
   await refreshAll(store);
-  // A list, because a question may occur twice, and each must have ended before the store is closed.
+  // A list, because a question may occur twice, and each query must finish before the store is closed.
   const answers: (readonly [question: string, answer: Promise<unknown>])[] = [];
   const add = (question: string, answer: Promise<unknown>) => answers.push([question, answer]);
   const ask = <Name extends keyof TraceStore>(
@@ -208,7 +208,7 @@ export async function compareAnswers(numRuns: number, open: OpenTested, history 
     records: history,
     deliveries: fc.tuple(delivery, delivery),
     asked: questionsAbout(historyTime),
-    // While the last transactions are in progress, or long after.
+    // Either a time at which the last transactions are in progress, or a time long after that.
     now: fc.constantFrom(START + HISTORY_MS + 1000, START + 1000 * HISTORY_MS),
     dropBefore: historyTime,
   });

@@ -27,7 +27,7 @@ async function filled(newStore: NewStore): Promise<TraceStore> {
 
 const us = (time: string | null) => (time === null ? Number.NaN : Date.parse(time));
 
-/** Of its creator, only the organisation is known. */
+/** Only the organisation of this transaction's creator is known. */
 const UNNAMED = txIdOf('bb');
 const isStartedBy =
   (mspId: string) =>
@@ -170,7 +170,7 @@ export function searchSuite(newStore: NewStore): void {
       const { items: all } = await store.traces({ limit: 1000 });
       let added = 0;
       const paged = await allPages(async (cursor) => {
-        // Newer than everything: they belong to pages that are behind.
+        // These transactions are the newest, so they belong to pages that were already read.
         await store.append(blockRecords({ number: 100 + added, txs: { [txIdOf(`e${added++}`)]: 'VALID' } }));
         await refreshAll(store);
         return store.traces({ limit: 3, ...(cursor === undefined ? { to: at(60_000) } : { cursor, to: at(60_000) }) });

@@ -36,7 +36,7 @@ export function spanSuite(newStore: NewStore): void {
         exampleSpan({ trace: traceId('b'), id: 4, ms: 4, parent: 3, txId: IDS.plain }),
         exampleSpan({ trace: traceId('c'), id: 5, ms: 5, txId: IDS.plain, channel }),
         exampleSpan({ trace: traceIdOf(channel, IDS.plain), id: 6, ms: 6 }),
-        // These belong to others.
+        // These spans belong to other transactions.
         exampleSpan({ trace: traceId('d'), id: 7, txId: IDS.plain, channel: 'other' }),
         exampleSpan({ trace: traceId('e'), id: 8, txId: IDS.invalid }),
         exampleSpan({ trace: traceId('f'), id: 9 }),

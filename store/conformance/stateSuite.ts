@@ -24,7 +24,7 @@ const channel = 'mychannel';
 const SECOND = 1000;
 const IN_NO_BLOCK = txIdOf('bb');
 
-/** Endorsed and sent off, and nothing heard of it since. */
+/** A transaction that was endorsed and submitted, and has no later records. */
 function sent(txId: string, ms: number): StoredRecord[] {
   const about = { channel, tx_id: txId, chaincode: 'basic', sender: client };
   const ask = { ...about, node: P1, receiver: peer(P1) };
@@ -37,7 +37,7 @@ function sent(txId: string, ms: number): StoredRecord[] {
   ];
 }
 
-/** A clock that stands until it is set, milliseconds after the examples' start. */
+/** A clock that moves only when it is set. Times are milliseconds after the examples' start. */
 function stoppedClock(ms: number) {
   const state = { ms };
   return { set: (to: number) => (state.ms = to), clock: () => START + state.ms };
@@ -135,7 +135,7 @@ export function stateSuite(newStore: NewStore): void {
       const { remaining, dueInMs } = await store.refresh();
       expect(remaining).toBe(0);
       const [waiting] = (await store.traces({ state: 'in_progress' })).items;
-      // The other one settles later; the next thing to do is this one, or something before it.
+      // The other transaction settles later, so the next work is due no later than this transaction's timeout.
       expect(dueInMs).toBeGreaterThan(0);
       expect(dueInMs).toBeLessThanOrEqual(Date.parse(waiting?.settlesAt ?? '') - clock());
       const revision = await listener.revision();
@@ -144,7 +144,7 @@ export function stateSuite(newStore: NewStore): void {
       set(60 * SECOND);
       expect(await store.refresh()).toMatchObject({ remaining: 0 });
       const changes = await listener.changes(revision);
-      // What has not changed but in that nothing is awaited any more is no news.
+      // A trace is not reported as changed if it has only stopped waiting for more records.
       expect(changes.traces.map(({ txId, state }) => [txId, state])).toEqual([[IDS.plain, 'unknown']]);
       expect(await store.refresh()).toEqual({ refreshed: 0, remaining: 0 });
       expect(await listener.revision()).toBe(changes.revision);

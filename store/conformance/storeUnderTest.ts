@@ -6,11 +6,11 @@ export interface HandleOptions {
   readonly clock?: () => number;
 }
 
-/** One empty place for a store to live in. */
+/** An empty location for the data of a store. */
 export interface StoreUnderTest {
-  /** A handle to the same data each time, as another process would open it. */
+  /** Each call returns a new handle to the same data, as if another process had opened it. */
   open(options?: HandleOptions): Promise<TraceStore>;
-  /** Closes what is still open and removes all of it. */
+  /** Closes all open handles and deletes the data. */
   destroy(): Promise<void>;
 }
 export type StoreFactory = () => Promise<StoreUnderTest>;

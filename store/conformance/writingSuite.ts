@@ -32,7 +32,7 @@ export function writingSuite(newStore: NewStore, share: number): void {
             ].map(stored);
             await store.append(records);
             const back = byId(await store.records({ channel: 'c1', txId }));
-            // Its block's records may be those of earlier runs too: any block number may come.
+            // Earlier runs may have added records to the same block, because block numbers are random.
             for (const one of records) {
               expect(back[one.id]).toEqual(one.record);
             }
@@ -112,7 +112,7 @@ export function writingSuite(newStore: NewStore, share: number): void {
       expect((await store.info()).records).toBe(0);
       expect(await store.find(IDS.plain)).toEqual([]);
       expect(await store.channels()).toEqual([]);
-      // And works on afterwards.
+      // The store still works after the failure.
       const reference = await newStore();
       await store.append(good, new Map([['a', '2']]));
       await reference.store.append(good);

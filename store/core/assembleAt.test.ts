@@ -25,7 +25,7 @@ function withoutLaterBlocks<T>(work: NeedingBlocks<T>): T {
 const timeOf = (stored: StoredRecord) => parseMicros(stored.record['@timestamp']);
 const textOf = (outline: Outline) => JSON.stringify({ ...outline, summary: { ...outline.summary, settlesAt: null } });
 
-/** The outlines that differ from those of the whole traces, a second after the first record or after they have settled. */
+/** The outlines that differ from the outlines of the full traces, one second after the first record or after settling. */
 function differences(all: readonly Evidence[]): unknown[] {
   expect(all).not.toHaveLength(0);
   return all.flatMap((evidence) => {

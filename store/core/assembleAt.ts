@@ -15,7 +15,7 @@ import type { BareTrace, TraceSummary } from '#trace/trace.ts';
 import { allRecords, type Evidence } from './evidence.ts';
 import { readBasisOf } from './readBasis.ts';
 
-/** What a store keeps of a trace. */
+/** The data that a store keeps for a trace. */
 export interface Outlines {
   readonly current: Outline;
   /** Time in microseconds at which `settled` replaces `current`. Null if the trace has settled. */
@@ -77,7 +77,7 @@ function* completed<T>(
   return first.wanted === null ? first : at({ ...context, laterBlocks: yield first.wanted });
 }
 
-/** A block's work lasts as long as the back end keeps its records. */
+/** Caches the work that a block's transactions share, for as long as the back end keeps the block's records. */
 const SHARED = new WeakMap<readonly StoredRecord[], BlockEvidence>();
 const NO_RECORDS: readonly StoredRecord[] = [];
 

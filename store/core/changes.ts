@@ -15,7 +15,7 @@ export function checkChangesQuery(revision: number, limit: number): void {
   }
 }
 
-/** If one list has reached its limit, the page ends at its last revision, so that the next page skips nothing of either. */
+/** If one list has reached its limit, the page ends at its last revision, so that the next page skips no item of either list. */
 export function pageOfChanges(
   newest: number,
   limit: number,

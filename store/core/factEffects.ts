@@ -6,14 +6,14 @@ import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { normalId } from './normalId.ts';
 
-/** Summaries with records between two times, or on both sides of them. Each further field narrows them (`Dependence`). */
+/** Summaries whose records lie between two times or span them. Each further field narrows the selection (`Dependence`). */
 export interface PeriodEffect {
   readonly what: 'times';
   readonly first: number;
   readonly until: number;
   readonly channel?: string;
   readonly kinds?: readonly SummaryKind[];
-  /** Any of them, as `handleKey` gives them. */
+  /** Selects summaries with any of these handles, as returned by `handleKey`. */
   readonly handles?: readonly number[];
 }
 
@@ -29,16 +29,16 @@ export interface NetworkState {
   readonly heights: Heights;
 }
 
-/** A collision only has a few more summaries computed again. */
+/** A hash collision only causes a few more summaries to be recomputed. */
 export const handleKey = (handle: string): number => crc32(handle);
 
 export const ALL_TIME = { what: 'times', first: 0, until: Number.MAX_SAFE_INTEGER } as const;
-/** Per channel and kind of summary. Each effect costs a search. */
+/** The limit applies per channel and kind of summary, because each effect costs a search. */
 const MAX_RANGES = 20;
 
 type Range = [from: number, to: number];
 
-/** Compares what two states of the network tell summaries. */
+/** Compares two states of the network, and returns the summaries that the differences may affect. */
 export function effectsOfChange(before: NetworkState, after: NetworkState, now: number): FactEffect[] {
   const channels = [
     ...new Set([before, after].flatMap(({ network, heights }) => network.channels.concat(heights.keys().toArray()))),
@@ -100,7 +100,7 @@ function meaningsOf(network: Network): ReadonlyMap<string, string> {
 const isSame = (a: Step | undefined, b: Step | undefined): boolean =>
   a !== undefined && a.from === b?.from && a.to === b.to && a.value === b.value;
 
-/** Where a value holds in only one of the two lists. */
+/** Returns the ranges in which a value holds in only one of the two lists. */
 function differences(a: readonly Step[], b: readonly Step[]): Range[] {
   let shared = 0;
   while (isSame(a[shared], b[shared])) {

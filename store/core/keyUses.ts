@@ -54,7 +54,7 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
   return uses;
 }
 
-/** Whether read-write sets from outside read or write a key. Never throws. */
+/** Whether unvalidated read-write sets read or write a key. Never throws. */
 export function usesKey(sets: unknown, name: KeyInChannel): boolean {
   const record = { ftl: { rw_sets: listOf(sets) } } as unknown as TraceRecord;
   return keyUsesOf(record).some((use) => isSameKey(use, name));
@@ -71,8 +71,8 @@ export function placementOf({ ftl: { code, block, tx_index: index } }: TraceReco
 }
 
 /**
- * The writes in a record that changed the ledger. The trace decides about the transaction, because a record from an orderer has no code,
- * and another may be about a duplicate or the other branch of a fork.
+ * The writes in a record that changed the ledger. Validity is taken from the trace, because an orderer's record has no code, and another
+ * record may be about a duplicate or the other branch of a fork.
  */
 export function appliedWrites(record: TraceRecord, trace: Placement): KeyUse[] {
   const { code, block, tx_index: index } = record.ftl;

@@ -18,7 +18,7 @@ import { load } from './task.ts';
 import { TraceAssembler } from './traceAssembler.ts';
 
 const MIN_PREFIX = 4;
-/** A transaction has one or a few traces of OpenTelemetry, unless somebody sends spans to slow down its page. */
+/** A transaction has only a few OpenTelemetry traces, unless somebody sends spans to slow down its page. */
 const MAX_SPAN_TRACES = 100;
 /** Total length of the spans that are read. A span can have 64 KiB of attributes. */
 const MAX_SPAN_CHARACTERS = 16_000_000;
@@ -90,7 +90,7 @@ export const LOOKUP_RULES: Rules<TraceLookup> = {
   },
 };
 
-/** A provisional trace also answers for a full ID that begins with its shortened one. */
+/** A provisional trace is also returned for a full ID that begins with its shortened ID. */
 function* findEvidence(rows: Rows, key: TraceKey) {
   const channel = normalId(key.channel);
   const txId = normalId(key.txId);

@@ -30,13 +30,13 @@ export function splitByTime({ channel, txId }: TraceKey, times: readonly number[
   return found;
 }
 
-/** Of the records of a shortened ID, only the occurrence's own are near it. */
+/** Whether a time is near the occurrence. Records of other occurrences of the same shortened ID never are. */
 export const isNear = ({ first, last }: Occurrence, time: number): boolean =>
   time >= first - WINDOW_US && time <= last + WINDOW_US;
 
 export const timeOfRecord = ({ record }: StoredRecord): number => approximateTime(record['@timestamp']);
 
-/** @param records all of the shortened ID */
+/** @param records all records of the shortened ID */
 export const recordsIn = (occurrence: Occurrence, records: readonly StoredRecord[]): readonly StoredRecord[] =>
   occurrence.isOnly ? records : records.filter((record) => isNear(occurrence, timeOfRecord(record)));
 

@@ -12,7 +12,7 @@ import { isFollowed, type ReadMark } from '#trace/checkpoints/readMarks.ts';
 const SUBJECTS = ['absence', 'commits'] as const;
 type Subject = (typeof SUBJECTS)[number];
 
-/** Begins the bases of the transactions that are in no block, until later blocks prove that. */
+/** The prefix of the read basis of a transaction that is in no block, until later blocks prove its absence. */
 export const ABSENCE: Subject = 'absence';
 
 const LATEST = Number.MAX_SAFE_INTEGER;
@@ -34,7 +34,7 @@ function progressOf(position: number, read: ReadMark | null, now: number): strin
   return isFollowed(read, now) ? 'reading' : 'stopped';
 }
 
-/** Without its ends. */
+/** Both ends are exclusive. */
 export type BasisRange = readonly [after: string, before: string];
 
 /** All bases that `readBasisOf` does not return now. */

@@ -6,7 +6,7 @@ import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
 /** Number of new facts after which redundant ones are set aside, because each process holds all facts in memory. */
 export const FACTS_BETWEEN_CLEANUPS = 500;
 
-/** The IDs of the facts without which the network stays the same. @param facts in any order; at least all node events */
+/** Returns the IDs of the facts that do not affect the network. @param facts in any order; at least all node events */
 export function redundantFacts(facts: readonly StoredRecord[], network: Network): string[] {
   const reports = inTimeOrder(facts.filter(({ record }) => record.ftl.point === 'node.event'));
   return redundantReports(reports, (partial) => network.resolve(partial));

@@ -24,7 +24,7 @@ export interface IdIndex {
   shortenedOf(txId: string): readonly TraceKey[];
 }
 
-/** When the IDs appear. It is asked only about shortened IDs and the full IDs that begin with them. */
+/** The times at which IDs appear. Queried only for shortened IDs and the full IDs that begin with them. */
 export interface IdTimes {
   /** The times of the records that contain exactly this ID and channel, in microseconds and in any order. */
   timesOf(kind: 'full' | 'shortened', channel: string, txId: string): readonly number[];
@@ -100,11 +100,11 @@ export class Resolution {
   }
 
   /**
-   * Returns the provisional traces that may be those of an ID without a trace: in each channel the only one of the only shortened ID that
-   * it begins with. A dated ID still finds its trace after that has become the earliest.
+   * Returns the provisional traces that may belong to an ID without a trace. In each channel, exactly one shortened ID must match, and it
+   * must have exactly one trace. A dated ID still finds its trace after that trace has become the earliest.
    */
   provisional(txId: string): Row[] {
-    // It would be their candidate if it were near them.
+    // The full ID would be a candidate of these traces if it were near them in time.
     const rows = this.hasNoChannel(txId) ? [] : this.allProvisional(txId);
     const shortened = this.#ids.shortenedOf(txId);
     return rows.filter(({ channel, occurrence }) =>

@@ -27,7 +27,7 @@ export function needsFull(trace: TraceKey, { channel, txId }: TraceKey): boolean
   return trace.txId === txId && (channel === '' || channel === trace.channel);
 }
 
-/** Whether the trace of a full ID needs the records of an occurrence, because they are or may be its own. */
+/** Whether the trace of a full ID needs the records of an occurrence, because they may belong to it. */
 export function needsShortened(resolution: Resolution, trace: TraceKey, shortened: Occurrence): boolean {
   const isInChannel = trace.channel === shortened.channel;
   const candidates = resolution.candidates(shortened);

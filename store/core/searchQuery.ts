@@ -25,7 +25,7 @@ export const SORTED_BY: Readonly<Record<TraceSort, NumberAttribute>> = {
   block: 'block',
 };
 
-/** All that a query selects by, its view included. @throws StoreError `invalid_query` */
+/** Returns the whole condition of a query, including its view. @throws StoreError `invalid_query` */
 export function conditionOf(query: TraceConditions): Condition {
   try {
     return queryCondition(query);
@@ -61,7 +61,7 @@ export function timeBounds({ from, to }: Pick<TraceQuery, 'from' | 'to'>): {
   readonly from?: number;
   readonly to?: number;
 } {
-  // Only to check the times.
+  // Called only to validate the times.
   conditionOf({ ...(from !== undefined && { from }), ...(to !== undefined && { to }) });
   return {
     ...(from !== undefined && { from: approximateTime(from) }),

@@ -1,7 +1,7 @@
 import type { Outline } from '#trace/assemble/outline.ts';
 import { BFT_POOL_US } from '#trace/assemble/settling.ts';
 
-/** The narrower rule of earlier releases, whose summaries have no read basis, and which may share the store. */
+/** The narrower rule of earlier releases. Their summaries have no read basis, and they may use the same store. */
 export const isUndecided = ({ summary: { state, block }, ownEdges }: Outline): boolean =>
   state === 'unknown' &&
   block === null &&
@@ -16,5 +16,5 @@ export const isUndecided = ({ summary: { state, block }, ownEdges }: Outline): b
  *   outage of any length.
  */
 export const LONGEST_HOLD_US = BFT_POOL_US;
-/** From the start of a transaction to the time by which it should be in a block. */
+/** The longest time from the start of a transaction until it should be in a block. */
 export const LONGEST_CALL_US = 120_000_000;

@@ -13,7 +13,7 @@ import { Watermarks, writtenWatermarks } from './watermarks.ts';
 const RECORD_ID = /^[0-9a-f]{16}$/;
 /** Number of concurrent requests. A shard processes each request in one thread. */
 const AT_ONCE = 4;
-/** Maximum length of a request in characters, and minimum length before a batch is split into several. Each makes a segment. */
+/** Maximum length of a request in characters, and minimum length before a batch is split into several. Each creates a segment. */
 const LONGEST_REQUEST = 2 << 20;
 const SHORTEST_REQUEST = 512 << 10;
 const MAX_PARTIAL_WRITES = 100_000;
@@ -153,7 +153,7 @@ export class Appender {
           refusal ??= cluster.errorOf(answer);
         }
       }
-      // Only now, so that the records which were written count as new when the batch is repeated.
+      // The error is thrown only here, so that the written records count as new when the batch is repeated.
       if (refusal !== null) {
         throw refusal;
       }

@@ -16,10 +16,10 @@ const MAX_SAMPLES = 1000;
 const COUNT_VALID_MS = 400;
 
 export interface Waiting {
-  /** The number of unread records. If all are read, the number of marks and of expired and outdated summaries. 0 if nothing waits. */
+  /** The number of unread records. If there are none, the number of marks and of expired or outdated summaries. 0 when idle. */
   readonly count: number;
   readonly heads: Positions;
-  /** Milliseconds until the next summary changes without new records. Absent if none will, or if something else waits. */
+  /** Milliseconds until the next summary changes without new records. Absent if none will, or if other work is pending. */
   readonly dueInMs?: number;
 }
 
@@ -92,7 +92,7 @@ export class BacklogReader {
     const [oldest] = this.#samples;
     const until = Math.max(...ages.values().map((age) => age.until ?? -Infinity));
     const present = Math.ceil((transactions * ages.values().reduce((sum, age) => sum + age.present, 0)) / unread.count);
-    // Summaries that wait for a rebuild count as the past, so they are not reported as a lag.
+    // Summaries that wait for a rebuild count as old data, so they are not reported as lag.
     const rebuild = await restOfRebuild(this.#parts.cluster);
     const past = (until >= 0 ? Math.max(1, transactions - present) : 0) + rebuild.count;
     return {
@@ -121,7 +121,7 @@ export class BacklogReader {
     if (present === null) {
       return new Map();
     }
-    // Credentials for monitoring may not refresh, and see the records a few seconds later.
+    // Monitoring credentials may lack the right to refresh. They then see the records a few seconds later.
     await cluster.refresh(records).catch(ignoreRefusal);
     return new Map(
       await Promise.all(

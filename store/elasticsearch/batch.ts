@@ -58,7 +58,7 @@ export class Batch {
   #publishedAt = performance.now();
   #isBegun = false;
   #isDone = false;
-  /** IDs in the shares that the leader and that other processes have done. */
+  /** The number of IDs in the finished shares: of the leader alone, and of all processes. */
   readonly #shared = { own: 0, all: 0 };
 
   constructor(parts: Parts, lease: Lease<FollowerDocument>, worker: ShareWorker, work: Workload) {
@@ -173,7 +173,7 @@ export class Batch {
     }
     const done = await this.#worker.work(free, limit, work.records);
     this.#shared.own += done.reduce((sum, { count }) => sum + count, 0);
-    // Other processes have the last shares.
+    // Other processes are still working on the last shares.
     for (let ms = LOOK_MS; done.length === 0 && ms < MAX_WAIT_MS && this.hasShares; ms *= 2) {
       await delay(ms);
       await this.#collect();

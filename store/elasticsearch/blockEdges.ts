@@ -3,7 +3,7 @@ import type { Edge } from '#trace/trace.ts';
 import type { EdgeOutcome } from '#trace/assemble/edgeOutcome.ts';
 import type { BlockEdgesDocument } from './documents.ts';
 
-/** An edge is stored as one number, made of the positions of its point in this list and of its nodes in theirs, and of whether it failed. */
+/** An edge is stored as one number. It encodes the index of its point in this list, the indices of its nodes, and whether it failed. */
 const POINTS: readonly Edge['point'][] = ['deliver', 'gossip', 'commit'];
 const UNKNOWN = -1;
 

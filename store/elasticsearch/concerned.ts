@@ -13,7 +13,7 @@ import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 const BUCKETS = 20_000;
 /** Maximum number of clauses per query. */
 const MAX_CLAUSES = 500;
-/** The IDs of many blocks are read by several searches at once, each with at least so many blocks. */
+/** The IDs of many blocks are read by several concurrent searches, each of which covers a minimum number of blocks. */
 const SEARCHES_AT_ONCE = 8;
 const MIN_BLOCKS = 50;
 
@@ -49,7 +49,7 @@ function queryOf(mark: OfSummaries): object {
 
 const dependsOnAny = (terms: readonly (string | number)[]): Clause => ({ terms: { dependence: terms.map(String) } });
 
-/** Returns the mark for the undecided transactions that new blocks concern; null if the channel has none. */
+/** Returns the mark for the undecided transactions that new blocks affect; null if the channel has none. */
 export async function undecidedMark(
   cluster: Cluster,
   channel: string,

@@ -140,7 +140,7 @@ export interface SummaryDocument {
 
 export type SummaryContent = Omit<SummaryDocument, 'digest' | 'revision' | 'until' | 'from' | 'settles' | 'readBasis'>;
 
-/** Begins the entries for endorsers in `words`. No text that somebody writes contains it. */
+/** The prefix of the endorsers' entries in `words`. It cannot occur in text that a user enters. */
 export const ENDORSER = '\u0001';
 
 export interface EdgeDocument {
@@ -306,7 +306,7 @@ export interface FollowerDocument extends LeaseDocument, Progress {
   readonly prefixLengths: readonly number[];
   /** The shares that any process may work on. */
   readonly offer?: Offer | null;
-  /** For the backlog: the IDs that the current batch has left, and the IDs per record in the last large batch. */
+  /** For the backlog: the number of IDs left in the current batch, and the IDs per record in the last large batch. */
   readonly pending?: number;
   readonly idsPerRecord?: number;
 }

@@ -58,7 +58,7 @@ export interface ElasticsearchStoreOptions {
   /** Rejects with `cannot_open` instead of creating templates and indices. */
   readonly mustExist?: boolean;
   readonly rollover?: Rollover;
-  /** In the shortest periods with sums. */
+  /** The number of traces in the shortest periods that have sums. */
   readonly tracesPerPeriod?: number;
   /** Milliseconds since 1970 (`Date.now`). */
   readonly clock?: () => number;
@@ -101,7 +101,7 @@ class ElasticsearchBackend implements Backend {
   readonly #backlog: BacklogReader;
   readonly #sums: SumWriter;
   readonly #readOnly: boolean;
-  /** False for as long as the cluster refuses to convert the store. */
+  /** False while the cluster refuses to convert the store. */
   #isPrepared: boolean;
 
   constructor(parts: Parts, options: ElasticsearchStoreOptions, isPrepared: boolean) {
@@ -179,7 +179,7 @@ class ElasticsearchBackend implements Backend {
   }
 
   async activity(view?: View): Promise<Activity> {
-    // The verdict shares the answer.
+    // The verdict uses this result too, so it is read with normal priority.
     return withNormalPriority(async () => this.#open().statistics.activity(view));
   }
 

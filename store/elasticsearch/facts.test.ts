@@ -12,7 +12,7 @@ interface Asked {
   };
 }
 
-/** As much of a cluster as holds facts. */
+/** A fake cluster that supports only the requests for facts. */
 class FakeCluster {
   readonly names = { network: 'network' };
   readonly documents: StoredRecord[] = [];

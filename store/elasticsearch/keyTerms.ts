@@ -32,7 +32,7 @@ export function nameOfTerm(term: string): KeyName {
   return nameIn(parts.slice(-3).join(SEPARATOR), parts.slice(0, -3).join(SEPARATOR));
 }
 
-/** Shows that the keys of a summary are indexed, even if it has none. */
+/** This term marks a summary whose keys are indexed, even if it has no keys. */
 export const INDEXED = 'i';
 
 /** Only the records about the transaction's own position count, not those about a duplicate. */

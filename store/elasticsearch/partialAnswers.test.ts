@@ -16,7 +16,7 @@ const FOLLOWER = {
   unclean: false,
 };
 const WHOLE = { timed_out: false, _shards: { total: 2, successful: 2, failed: 0 } };
-/** Answers 200, and says in the margin that something is missing. */
+/** Responses with status 200 whose metadata says that results are missing. */
 const PARTS = {
   'a shard away': { timed_out: false, _shards: { total: 2, successful: 1, failed: 1 } },
   'a shard that is not counted as failed': { timed_out: false, _shards: { total: 2, successful: 1, failed: 0 } },
@@ -33,10 +33,10 @@ afterEach(async () => {
 const behind = (alias: string, indices: readonly string[]) =>
   indices.map((index, n) => [index, { aliases: { [alias]: { is_write_index: n === indices.length - 1 } } }]);
 
-/** As much of Elasticsearch as a store with nothing but old records asks. */
+/** A mock of the Elasticsearch requests that a store with only old records sends. */
 class Mock {
   margin: object = WHOLE;
-  /** Behind the alias of the records; the last one is written to. */
+  /** The indices behind the alias of the records. The last one is the write index. */
   indices = ['ftl-records-000001', 'ftl-records-000002'];
   readonly deleted: string[] = [];
   longestPath = 0;
@@ -72,7 +72,7 @@ class Mock {
     return path.includes('_search') ? this.#found(0) : {};
   }
 
-  /** All of it old, as far as the shards that answer know. */
+  /** All records on the shards that respond are old. */
   #found(total: number): object {
     const aggregations = { old: { doc_count: total }, newest: { value: 1000 }, blocks: { buckets: [] } };
     return { ...this.margin, hits: { total: { value: total }, hits: [] }, aggregations };

@@ -52,7 +52,10 @@ export async function unreadByAge(
   return { until: past?.end.value ?? null, present: present?.doc_count ?? 0, first: present?.end.value ?? null };
 }
 
-/** Returns the newest ranges that contain unread recent records. Returns none if no old records wait, because the usual order then suffices. */
+/**
+ * Returns the newest ranges that contain unread recent records. Returns none if no old records are unread, because the usual order then
+ * suffices.
+ */
 export async function rangesOfPresent(
   cluster: Cluster,
   shard: string,

@@ -24,7 +24,7 @@ const BETWEEN_MS = 200;
 const PATIENCE_MS = 3000;
 /** After a batch with more IDs, the store is under load. */
 const FEW_IDS = 50;
-/** How many times `quietMs` a process leaves the next batch to the last leader. This is longer than a leader's pause (summaryLoop.ts). */
+/** How long a process leaves the next batch to the last leader, in multiples of `quietMs`. It exceeds a leader's pause (summaryLoop.ts). */
 const DEFERENCE = 5;
 
 /** One call of `refresh`, and what it has done so far. */
@@ -34,7 +34,7 @@ class Call {
   readonly #limit: number;
   readonly quietMs: number;
   readonly mayDelay: boolean;
-  /** Heads after which records are left to the next call. */
+  /** Records after these heads are left to the next call. */
   readonly enough: Positions | undefined;
 
   constructor({ limit = Infinity, quietMs = 0, isBulk = false }: RefreshOptions, enough?: Positions) {
@@ -221,7 +221,7 @@ export class Refresher {
     if (call.quietMs > 0 && lease.isTaken) {
       await help();
     } else if (await lease.take(help)) {
-      // After a wait, the heads are old. Another leader may even have read an index that they lack.
+      // After a wait, the heads are stale. Another leader may even have read an index that is not among them.
       const newest = lease.document.turn === turn + 1 ? heads : await headsOf(this.#parts.cluster);
       const work = new Workload(this.#parts, lease.document, newest, this.#pace);
       this.#batch = new Batch(this.#parts, lease, this.#worker, work);

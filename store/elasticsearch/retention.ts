@@ -56,7 +56,7 @@ export async function dropBefore(
     if (plan === null) {
       return NOTHING;
     }
-    // The traces with old records, and those that old reports of problems concern.
+    // Marks the traces that have old records, or that old problem reports affect.
     const mark = { what: 'times', first: 0, until: plan.before + REPORT_VALIDITY_US } as const;
     await writeMarks(cluster, [mark]);
     const dropper = new Dropper(cluster, plan.before, (await readFollower(cluster))?.prefixLengths ?? []);

@@ -13,7 +13,7 @@ import { allHits, bodyOf, complete, idTerms, partsOfPages, type Search } from '.
 import { gathering, type SearchTogether } from './searchTogether.ts';
 import { listedWith } from './txLists.ts';
 
-/** Maximum number of rows to read that begin with the shortened IDs of one call. With so many, further rows change nothing. */
+/** Maximum number of rows to read that begin with the shortened IDs of one call. Further rows would not change the result. */
 const MAX_PREFIX_MATCHES = 20_000;
 /** Shorter prefixes match so many IDs that the cluster must not collect them all before it applies the limit. */
 const SELECTIVE = 4;

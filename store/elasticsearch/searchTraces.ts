@@ -81,7 +81,7 @@ export async function countTraces(
   return { count, isStopped: false };
 }
 
-/** The matches in the densest sample that has at most `most`. The work depends on their share, and not on their number. */
+/** Returns the matches in the densest sample with at most `most` of them. The cost depends on the match rate, not the count. */
 export async function thinSample(
   parts: Parts,
   query: TraceQuery,
@@ -132,13 +132,13 @@ interface Search extends Walk {
 
 interface Selection {
   readonly clause: Clause;
-  /** Where a partial search ends, after these traces. */
+  /** The place at which a partial search ends, after these traces. */
   readonly stop?: Place;
 }
 
 /**
- * Selects the traces of a query, in the order of the walk. There is only one selection, unless a test is open: the contents of too many
- * transactions pass it to list them, or it is not worth reading all IDs. The summaries that may match are then tested page by page.
+ * Selects the traces of a query, in the order of the walk. There is only one selection, unless a test cannot be turned into a list of IDs,
+ * because too many contents match or reading all IDs costs too much. The summaries that may match are then tested page by page.
  */
 async function* selections(
   parts: Parts,

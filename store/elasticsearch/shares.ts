@@ -14,7 +14,7 @@ export const SHARES_AT_ONCE = 2;
 
 export type ShareState = Omit<ShareDocument, 'task'> & { readonly id: string };
 
-/** The IDs of the documents are never used again, so a process that wakes from a pause cannot change those of a later offer. */
+/** Document IDs are never reused, so a process that resumes after a pause cannot change the shares of a later offer. */
 export function shareIds({ by, turn, count }: Offer): string[] {
   return Array.from({ length: count }, (_, n) => `share-${by}-${turn}-${n}`);
 }

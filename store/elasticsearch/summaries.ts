@@ -162,7 +162,7 @@ class SummaryWriter {
   }
 
   /**
-   * Keeps the summary, but not what makes every refresh try it again: an expired document, and a read basis.
+   * Keeps the summary, but drops its expired document and its read basis, which would make every refresh retry it.
    * @returns the IDs of the documents for `dropBases`
    */
   keepFailed({ channel, txId }: Row): string[] {

@@ -21,7 +21,7 @@ const NONE = -1;
 /** Shown for traces that were never committed. */
 const NO_CODE = 'NONE';
 
-/** The transactions of a block share its records and edges, so what follows from them is computed once. */
+/** The transactions of a block share its records and edges, so values derived from them are computed once. */
 const handleKeysOf = memoised((handles: ReadonlySet<string>) => Array.from(handles, handleKey));
 const sharedBlockEdgesOf = memoised(blockEdgesOf);
 

@@ -1,6 +1,9 @@
 import { templatesOf } from './mappings.ts';
 
-/** Where they are: `component-templates/NAME.json` and `index-templates/NAME.json` are the bodies of `PUT /_component_template/NAME` and `PUT /_index_template/NAME`. */
+/**
+ * The folder of the templates. `component-templates/NAME.json` and `index-templates/NAME.json` are the bodies of `PUT
+ * /_component_template/NAME` and `PUT /_index_template/NAME`.
+ */
 export const TEMPLATE_FOLDER = 'elk/elasticsearch';
 
 /**

@@ -56,7 +56,10 @@ export async function planRetention(
   return { ...plan, before: Math.min(before, until) };
 }
 
-/** A backfill can put years of old records into a current index, which cannot be deleted whole. Each run deletes about `limit` of the oldest. */
+/**
+ * A backfill can put years of old records into a current index, which cannot be deleted whole. Each run deletes about `limit` of the oldest
+ * records.
+ */
 async function planOverdue(cluster: Cluster, overdue: number, limit: number): Promise<RetentionPlan | null> {
   const countBefore = async (time: number) =>
     (await cluster.search(cluster.names.records, { size: 0, track_total_hits: limit, query: olderThan(time) })).total;

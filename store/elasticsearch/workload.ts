@@ -78,7 +78,7 @@ export class Workload {
   readonly #applied: AppliedDocument[] = [];
   /** By `peerKey`: the heights that earlier batches have applied. */
   #heights = new Map<string, AppliedDocument>();
-  /** What is left of gradual marks, by document ID. */
+  /** The remaining parts of gradual marks, by document ID. */
   readonly #unfinished = new Map<string, MarkDocument>();
   #idsPerRecord: number | undefined;
   /** A snapshot from before the batch refreshes the indices, so that searches see the watermarks of all its records. */
@@ -97,7 +97,7 @@ export class Workload {
     this.lengths = new Set(follower.prefixLengths);
   }
 
-  /** What the follower document says after `commit`. */
+  /** The fields of the follower document after `commit`. */
   get progress(): Partial<FollowerDocument> {
     return {
       ...this.unread.progress,
@@ -305,7 +305,10 @@ export class Workload {
     }
   }
 
-  /** Reads the records of the present, and then the last stored ones. Each shard of an index has its part of every period, so all are read at the same pace. */
+  /**
+   * Reads the records with recent times, and then the most recently stored records. Each shard of an index has its part of every period, so
+   * all are read at the same pace.
+   */
   async #readNews(): Promise<News> {
     const { cluster } = this.#parts;
     const { workers } = this.#pace;
@@ -378,7 +381,7 @@ export class Workload {
     }
     await this.#writeWatermarks([], news.watermarks);
     this.add(news.ids);
-    // A shortened ID is loaded with a full ID that begins with it, and then names any others as related.
+    // A shortened ID is loaded together with a matching full ID, which then reports any other matches as related.
     this.add(await idsOfPrefixes(cluster, this.#unmatched(news.prefixes)));
     this.add(this.#unmatched(news.prefixes));
     if (news.records >= TYPICAL_RECORDS) {

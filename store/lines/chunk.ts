@@ -4,7 +4,7 @@ export const WRITER_KINDS = ['node', 'chaincode', 'couchdb', 'ca'] as const;
 
 /** The program that wrote a log. */
 export interface LineWriter {
-  /** Of a peer or orderer, as in its records. Of others, the container's. */
+  /** The name of a peer or orderer, as in its records. For other programs, the container's name. */
   readonly name: string;
   readonly kind: (typeof WRITER_KINDS)[number];
   /** The name of the chaincode, or the label of its package. */
@@ -17,7 +17,7 @@ export interface LineWriter {
 export interface Lines {
   /** Milliseconds since 1970. */
   readonly times: number[];
-  /** How many lines directly before it have the same time. It tells equal lines from one line that was read twice. */
+  /** For each line, the number of preceding lines with the same time. It distinguishes equal lines from a line read twice. */
   readonly ordinals: number[];
   /** Without line breaks. */
   readonly texts: string[];
@@ -25,7 +25,7 @@ export interface Lines {
 
 export interface Chunk extends Lines {
   writer: LineWriter;
-  /** Identifies one reading of a log. Its chunks cannot repeat each other. */
+  /** Identifies one pass over a log. Chunks of the same pass cannot overlap. */
   readonly pass: number;
   /** The earliest and the latest of the times. */
   first: number;

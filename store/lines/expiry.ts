@@ -12,7 +12,7 @@ const DELETED_AT_ONCE = 8;
 const IS_PINNED =
   'coalesce((SELECT pin.first <= chunk.last FROM pin WHERE pin.last >= chunk.first ORDER BY pin.last LIMIT 1), 0)';
 
-/** Protects the lines of these incidents, and no longer those of others. */
+/** Protects the lines of these incidents from deletion, and releases the lines of all other incidents. */
 export function pinIncidents(db: Database, incidents: readonly Pick<Incident, 'from' | 'to' | 'evidence'>[]): void {
   const moments = incidents
     .flatMap(({ from, to, evidence }) => [from, to ?? from, ...evidence.map(({ at }) => at)])

@@ -1,7 +1,7 @@
 import type { Row } from '../sqlite/database.ts';
 import { openLinesFile, withLinesFile } from './linesFile.ts';
 
-/** Moves the chunks that begin before a time to a new file. One that reaches that time is then in both. It can be repeated. */
+/** Moves the chunks that begin before a time to a new file. A chunk that spans the time is then in both files. Idempotent. */
 export function moveLinesBefore(path: string, time: number, destination: string): void {
   withLinesFile(path, 'write', (db) => {
     const other = openLinesFile(destination);

@@ -23,7 +23,7 @@ export interface LineQuery {
 export interface LinePage {
   /** The oldest first. */
   readonly lines: readonly KeptLine[];
-  /** Null at the end. Pages before it may be empty. */
+  /** Null at the end. Earlier pages may be empty. */
   readonly next: Position | null;
 }
 
@@ -44,10 +44,10 @@ export const readWriters = (db: Database): Map<number, LineWriter> =>
     db.all('SELECT id, json FROM writer').map(([id, json]) => [id as number, JSON.parse(json as string) as LineWriter]),
   );
 
-/** A starting node names itself within milliseconds. */
+/** A starting node logs its name within milliseconds. */
 const NAMING_MS = 1000;
 
-/** The writer as which a log continues at once, if this one has only its first chunk. */
+/** If this writer has only one chunk, returns the writer under which its log continues immediately afterwards. */
 export function nextWriter(db: Database, writer: number): number | undefined {
   const [only, other] = db.all('SELECT id FROM chunk INDEXED BY chunk_time WHERE writer = ? LIMIT 2', writer);
   if (only === undefined || other !== undefined) {
@@ -66,7 +66,7 @@ export function readLines(db: Database, query: LineQuery): LinePage {
   const isLater = direction === 'later';
   const sign = isLater ? 1 : -1;
   const isBeyond = (time: number, other: number) => sign * (time - other) > 0;
-  /** The nearest first. One more than the limit shows that there is a next page. */
+  /** The nearest line comes first. One line beyond the limit shows that there is a next page. */
   let found: KeptLine[] = [];
   let next: Position | null = null;
   let scanned = 0;

@@ -61,9 +61,9 @@ test('gives a block a new revision and refreshes its transactions when a record 
   const { node: _, ...commitOfNobody } = commit;
   const steps: readonly (readonly [given: Given, changedBlocks: readonly number[], lookedAt: number])[] = [
     [{ ...seen, tx_id: 'a', block: { number: 7 } }, [7], 1],
-    // A peer that turns up in the channel concerns every transaction.
+    // A new peer in the channel affects every transaction.
     [{ ...commit, ...list }, [8], 3],
-    // No block lists the first transaction, so each list of a block concerns it too.
+    // No block lists the first transaction, so every new transaction list affects it too.
     [{ ...commitOfNobody, ...list }, [8], 3],
     [{ ...commit, point: 'gossip.duplicates', block: { number: 8 } }, [], 0],
     [{ ...seen, tx_id: 'b', ms: 5 }, [], 1],

@@ -5,7 +5,7 @@ import { type RowContext, timeOf } from './recordDecoder.ts';
 interface Block {
   readonly key: number;
   readonly number: number;
-  /** Of the earliest record about the block itself, if there is one. It costs less than the block's time, and is never earlier. */
+  /** The time of the earliest record about the block itself, if any. It is cheaper to read than the block's time, and never earlier. */
   readonly roughTime: number;
 }
 

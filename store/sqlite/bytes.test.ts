@@ -20,7 +20,7 @@ function write(writer: ByteWriter, [kind, value]: Value): void {
   }
 }
 
-/** Stores are full of them: another version of this program must read the same. */
+/** Existing stores contain these encodings, so every release must read them the same way. */
 it.each<readonly [value: Value, hex: string]>([
   [['uint', 0], '00'],
   [['uint', 127], '7f'],

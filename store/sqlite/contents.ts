@@ -73,7 +73,7 @@ const within = (column: string, names: readonly string[] | null | undefined): Sq
   names ? [{ sql: `contents.${column} ${IN_LIST}`, values: [JSON.stringify(names)] }] : [];
 
 export interface ListedTest extends ContentsTest {
-  /** The keys in `tx` of all transactions that can pass, if `ContentsScan` has found them. */
+  /** The keys in `tx` of all transactions that can pass the test, if `ContentsScan` has found them. */
   readonly listed?: readonly number[];
 }
 
@@ -110,7 +110,7 @@ function matchSql(match: ContentsMatch): Sql {
   return { sql, values: [start, start, match.min, match.max] };
 }
 
-/** The function `has_number` of SQL: whether a line whose path ends like `start` has a number in the range. */
+/** The SQL function `has_number`: whether a line whose path ends like `start` has a number in the range. */
 export function hasNumber(...values: unknown[]): number {
   const [lines, start, min, max] = values as [string, string, number, number];
   for (let at = lines.indexOf(start); at !== -1; at = lines.indexOf(start, at + 1)) {

@@ -35,7 +35,7 @@ test('makes a consistent copy of a store that is being written', async () => {
   expect(readdirSync(at('backup')).filter((name) => name.includes('unfinished'))).toEqual([]);
   expect((await copy.info()).records).toBeGreaterThanOrEqual(exampleRecords().length);
   expect((await copy.info()).records).toBeLessThanOrEqual(records);
-  // Whole: it says what a store says that was given the same records.
+  // The copy is consistent: it answers like a store that was given the same records.
   const again = await openSqliteStore(':memory:');
   for (let after: string | null = null, isMore = true; isMore; isMore = after !== null) {
     const page = await copy.exportRecords(after);

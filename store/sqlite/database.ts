@@ -26,8 +26,8 @@ export type Row = (number | string | Uint8Array | null)[];
 export const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 
 /**
- * SQLite has no queue for its write lock, and a waiting connection looks at it less and less often. So that a busy writer cannot starve
- * another, one that waits looks every `POLL_MS`, and one that has written for `TURN_MS` without a gap leaves a gap of `GAP_MS`.
+ * SQLite has no queue for its write lock, and a waiting connection polls it less and less often. To prevent starvation, a waiting
+ * connection polls every `POLL_MS`, and a connection that has written for `TURN_MS` without a gap pauses for `GAP_MS`.
  */
 const POLL_MS = 3;
 const TURN_MS = 200;
@@ -124,7 +124,7 @@ export class Database {
 
   /** Runs a statement that changes `sqlite_schema`. */
   editSchema(sql: string, ...values: SQLInputValue[]): void {
-    // Newer releases of Node forbid it by default.
+    // Newer releases of Node forbid schema edits by default.
     const db = this.#db as { enableDefensive?(isOn: boolean): void };
     db.enableDefensive?.(false);
     try {
@@ -246,8 +246,8 @@ export class Database {
   }
 
   /**
-   * The log restarts only while no snapshot uses it, and the steps of a long question in another thread leave no such moment. So a writer
-   * waits for two of them to end. A longer snapshot, such as that of a backup, delays it once for each `LOG_BYTES`.
+   * The log restarts only while no snapshot uses it, and the steps of a long query in another thread leave no such moment. So a writer
+   * waits for two steps to end. A longer snapshot, such as a backup's, delays the writer once for each `LOG_BYTES`.
    */
   #limitLog(): void {
     const bytes = this.#logBytes();

@@ -19,10 +19,10 @@ const ALL = Array.from({ length: 600 }, (_, n) => n);
 /** Rows that stay between the deleted ones make SQLite move rows between pages. */
 const isKept = (n: number) => n % 5 === 0;
 
-/** The index has a number as its eight bytes. */
+/** The index stores a number as its eight bytes. */
 const amountOf = (n: number) => n + Math.PI;
 
-/** Of varying size, some longer than a page. */
+/** Returns contents of varying size. Some are longer than a page. */
 const contentsOf = (n: number, word: string) =>
   stored(
     contentsRecord({
@@ -78,7 +78,7 @@ it.each([
   },
 );
 
-it('leaves out of a backup what SQLite left in the unallocated part of a page of contents', async () => {
+it('does not copy stale data from the unallocated part of a contents page into a backup', async () => {
   const [file, backup] = [join(folder.path, 'moved.db'), join(folder.path, 'moved-backup.db')];
   const store = await openSqliteStore(file);
   await store.append([contentsOf(5, 'kept')]);
@@ -86,7 +86,7 @@ it('leaves out of a backup what SQLite left in the unallocated part of a page of
   const db = new DatabaseSync(file);
   const page = db.prepare(`SELECT pgoffset FROM dbstat WHERE name = 'contents'`).get();
   db.close();
-  // When SQLite leaves such a copy depends on its release, so the test puts one there.
+  // Whether SQLite leaves such stale data depends on its release, so the test writes the data itself.
   const bytes = readFileSync(file);
   bytes.write('secret1;', Number(page?.['pgoffset']) + 100);
   writeFileSync(file, bytes);

@@ -24,7 +24,7 @@ function widen<Key>(periods: Map<Key, Period>, key: Key, { first, last }: Period
   period.last = Math.max(period.last, last);
 }
 
-/** Requires a write transaction, like all that follows. */
+/** Requires a write transaction, like all functions below. */
 export function writeDependences(db: Database, byTx: Iterable<readonly [tx: number, Dependence]>): void {
   const periods = new RowBuffer(db, 'INSERT OR REPLACE INTO summary_period (lane, last, tx, length)');
   const bySet = new Map<ReadonlySet<string>, Period>();
@@ -64,7 +64,7 @@ export function dropDependences(db: Database, before: number, limit: number): bo
 
 type StalePeriod = readonly [lane: number, channel: number, first: number, until: number, last: number, tx: number];
 
-/** Marks the newest summaries of an effect as dirty, and leaves the others to `continuePeriods`. */
+/** Marks the newest summaries of an effect as dirty, and leaves the rest to `continuePeriods`. */
 export function markPeriod(db: Database, now: number, channel: number, effect: PeriodEffect): void {
   const { kinds = SUMMARY_KINDS, handles } = effect;
   const named = `SELECT max(min(first), ?), min(max(last), ?) FROM handle_period WHERE handle ${IN_LIST}`;

@@ -105,7 +105,7 @@ test('keeps cached rows when another connection appends, and reads them again af
   expect(await readEverything(store)).toEqual(before);
 });
 
-test('summarises the oldest, the failed and the newest transactions first when more wait than the limit', async () => {
+test('summarises the oldest, the failed and the newest transactions first when more are queued than the limit', async () => {
   for (const n of numbers(1, 20)) {
     ms++;
     await store.append([seen(n, n === 7 ? { point: 'endorse.response', status: 500 } : {})]);
@@ -126,7 +126,7 @@ test('reports how many transactions wait and when the oldest of them was first c
 
 const DAY = 86_400_000;
 
-test('summarises the past after the present, from the newest to the oldest, and does not count it as a lag', async () => {
+test('summarises old transactions after recent ones, newest first, and does not count them as lag', async () => {
   await store.append([seen(1)]);
   await store.refresh();
   await store.append([seen(2)]);
@@ -142,7 +142,7 @@ test('summarises the past after the present, from the newest to the oldest, and 
   expect(await listed()).toEqual(numbers(1, 62));
 });
 
-test('reports a waiting past after each chunk while all summaries are computed again', async () => {
+test('reports pending old transactions after each chunk while all summaries are recomputed', async () => {
   await store.append(numbers(1, STALE_STEP + 100).map((n) => seen(n, { ms: n - 2 * DAY })));
   await store.append([seen(0)]);
   await store.refresh();
@@ -153,7 +153,7 @@ test('reports a waiting past after each chunk while all summaries are computed a
   }
 });
 
-test('counts the end of an old recording as the present, also beside a transaction from the future', async () => {
+test('treats the end of an old recording as the present, even if a transaction is dated in the future', async () => {
   await store.append([seen(1, { ms: -100 * DAY }), seen(2, { ms: 100 * DAY })]);
   await store.refresh();
   await store.append([seen(3, { ms: -100 * DAY - 1000 })]);

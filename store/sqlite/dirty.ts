@@ -9,10 +9,10 @@ import { type Database, IN_LIST } from './database.ts';
  */
 export type Mark = readonly [tx: number, since: number, marked: number];
 
-/** Priority of a transaction of the past. Its `since` is its own time, so the past is summarised from the newest to the oldest. */
+/** Priority of an old transaction. Its `since` is its own time, so old transactions are summarised newest first. */
 const PAST = -2;
 const OF_PRESENT = `dirty WHERE priority > ${PAST}`;
-/** Priority of a shortened ID. Its provisional trace usually gives way to that of the full ID, whose refresh removes this mark too. */
+/** Priority of a shortened ID. The full ID's trace usually replaces its provisional trace, and that refresh removes this mark too. */
 export const PROVISIONAL = -1;
 export const NORMAL = 0;
 /** Priority of a transaction with a record of a failure. */
@@ -23,11 +23,11 @@ const FEW = 50;
 /** A transaction is postponed for at most this many quiet periods, and a shortened ID for at most this long. */
 const MAX_QUIET_PERIODS = 10;
 const MAX_PROVISIONAL_US = 60_000_000;
-/** A refresh that postpones shortened IDs says so again within this time, unless it has stopped. */
+/** A refresh that postpones shortened IDs renews its announcement within this time, unless it has stopped. */
 const HOLD_VALID_US = 10_000_000;
 /** The share of each chunk that goes to the oldest marks of each priority, so that all of them finish. */
 const OLDEST_SHARE = 1 / 8;
-/** From this many marks on, they are counted again only after a tenth of them were removed. */
+/** With at least this many marks, they are counted again only after a tenth of them were removed. */
 const MANY = 20_000;
 /** `waiting` reuses a count of many marks for this long per mark, so counting takes less than a hundredth of the time. */
 const COUNT_VALID_US = 10;
@@ -50,7 +50,7 @@ export function markSelected(
   keys: string,
   ...values: SQLInputValue[]
 ): void {
-  // Not by the clock, because the verdict about an old recording is about its end.
+  // The present is not taken from the clock, because the verdict about an old recording refers to its end.
   const present = db.number('SELECT max(started) FROM summary WHERE started <= ?', now) - PRESENT_US;
   const raise = priority === FAILED ? `, priority = iif(priority = ${PAST}, priority, ?5)` : '';
   const sql = `WITH selected (key) AS (${keys}) INSERT OR FAIL INTO dirty (tx, since, marked, priority)
@@ -59,7 +59,7 @@ export function markSelected(
   db.run(sql, values[0] ?? null, values[1] ?? null, values[2] ?? null, now, priority, present);
 }
 
-/** The queue of refresh. */
+/** The queue of transactions that refresh must summarise. */
 export class Dirty {
   readonly #db: Database;
   /** The last count, and how many marks this connection has removed since. */
@@ -67,7 +67,7 @@ export class Dirty {
   readonly #estimates = new Map<string, { readonly marks: number; readonly at: number }>();
   /** The age of the oldest shortened ID in the last chunk that resolved any. This is about as long as commits take. */
   latency = 0;
-  /** Whether the last `next` left nothing of the present that was due. */
+  /** Whether the last `next` returned all recent transactions that were due. */
   #wasExhausted = true;
   /** For how long the last `next` postponed shortened IDs, if that was longer than for other marks. */
   #hold: number | null = null;
@@ -134,7 +134,7 @@ export class Dirty {
           take(ofPriority, order, most);
         } else if (priority === PROVISIONAL) {
           take(`${ofPriority} AND since < ?`, order, most, now - wait);
-          // After the clock was set back.
+          // Marks can lie in the future after the clock was set back.
           take(`${ofPriority} AND since > ?`, order, most, now + quiet);
         } else {
           const isFinal = priority === FAILED ? 'true' : IS_COMMITTED;
@@ -148,7 +148,7 @@ export class Dirty {
     return [...marks.values()];
   }
 
-  /** Whether more marks would delay none but the past and those that are postponed anyway. */
+  /** Whether further marks would delay only old transactions and transactions that are postponed anyway. */
   get hasRoom(): boolean {
     return this.#wasExhausted || !this.#hasMoreThan(FEW, OF_PRESENT);
   }
@@ -162,7 +162,7 @@ export class Dirty {
     this.#counted.removed += this.#db.run(`DELETE FROM dirty WHERE tx ${IN_LIST}`, JSON.stringify(keys));
   }
 
-  /** Tells all connections that shortened IDs wait on purpose, so that they do not take it for a lag. */
+  /** Tells all connections that shortened IDs are postponed on purpose, so that they do not report the wait as lag. */
   announceHold(now: number): void {
     const hold = this.#hold;
     if (hold !== null && Math.abs(now - readCounter(this.#db, 'heldAt')) > HOLD_VALID_US / 10) {
@@ -173,7 +173,7 @@ export class Dirty {
     }
   }
 
-  /** Since when the oldest mark has waited, without the time for which it was postponed on purpose. Leaves out the past. */
+  /** Since when the oldest mark has waited, not counting deliberate postponement. Ignores old transactions (`PAST`). */
   oldest(now: number): number | null {
     const hold = now - readCounter(this.#db, 'heldAt') < HOLD_VALID_US ? readCounter(this.#db, 'hold') : 0;
     const sql = 'SELECT min(since) + ?2 FROM dirty WHERE priority = ?1 AND since <= ?3 - ?2';

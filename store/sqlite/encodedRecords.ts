@@ -46,7 +46,7 @@ export class EncodedRecords {
     return times;
   }
 
-  /** For each record of a row, bytes that begin with it. */
+  /** For each record of a row, returns a byte string that begins with the record. */
   bytesOf(key: number): Uint8Array[] {
     return (this.#places.get(key) ?? []).filter((_, n) => n % 2 === 1).map((at) => this.#data.subarray(at));
   }

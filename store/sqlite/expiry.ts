@@ -11,7 +11,7 @@ import { PLACED, SHORTENED, type Transaction } from './transactions.ts';
 
 interface Expired {
   readonly rows: readonly Transaction[];
-  /** Of shortened IDs whose rows are kept for another occurrence. */
+  /** Expired occurrences of shortened IDs whose rows are kept for another occurrence. */
   readonly occurrences: readonly Occurrence[];
   readonly traces: number;
 }

@@ -115,7 +115,7 @@ export class Facts {
     return this.#read('=');
   }
 
-  /** What a summary is computed from in this snapshot. */
+  /** The state from which summaries are computed in this snapshot. */
   state(): VersionedState {
     const version = readCounter(this.#db, 'facts');
     this.#used = { version, network: this.network() };
@@ -145,7 +145,7 @@ export class Facts {
     }
   }
 
-  /** Follows the writing of summaries, in the same transaction, because the applied version may not be the one that they used. */
+  /** Call this after writing summaries, in the same transaction, because they may have used a version other than the applied one. */
   reconcile(used: VersionedState): void {
     if (used.version !== readCounter(this.#db, 'appliedFacts')) {
       this.apply();
@@ -173,7 +173,7 @@ export class Facts {
     return buildNetwork(this.network().facts.filter(({ id }) => !later.has(id)));
   }
 
-  /** The current heights of the peers that a version knew. A peer that rises marks its blocks itself (watermarks.ts). */
+  /** The current heights of the peers known at a version. When a peer's height rises, watermarks.ts marks its blocks. */
   #heightsAt(version: number): NetworkState['heights'] {
     const sql = `SELECT name, node, block FROM height CROSS JOIN channel ON channel.key = height.channel
       WHERE (height.channel, node) NOT IN (SELECT channel, node FROM arrival WHERE version > ? AND node IS NOT NULL)`;
@@ -206,7 +206,7 @@ export class Facts {
     this.apply({ ...this.pendingChange(), ...(keepsSummaries && { effects: [] }) });
   }
 
-  /** Compares with the point of certificates, because the index serves no `<>`. */
+  /** Compares with the point of certificates, because SQLite cannot use the index for `<>`. */
   #read(comparison: '<' | '=' | '>'): StoredRecord[] {
     const sql = `SELECT lower(hex(id)), json FROM fact WHERE ${POINT} ${comparison} ? ORDER BY ${POINT}, time, id`;
     return this.#db.all(sql, CERTIFICATE).map(parse);

@@ -33,7 +33,7 @@ function removeStore(): void {
   }
 }
 
-/** Asks until the store answers. */
+/** Retries until the store responds. */
 async function answered(): Promise<void> {
   await expect
     .poll(() =>
@@ -85,7 +85,7 @@ describe('a store whose file is deleted or replaced', () => {
     renameSync(aside, path);
     await answered();
     await append(3);
-    // What was refused had reached the file all the same; offered again, it is known.
+    // The rejected batch had reached the file anyway, so its records count as known when they are sent again.
     expect(await blocks()).toEqual([3, 2, 1]);
   });
 

@@ -2,11 +2,11 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Database } from './database.ts';
 import type { Sql } from './shapeSql.ts';
 
-/** Fewer digits are in so many IDs that a search fills its page early. A whole ID is found by its index. */
+/** Fewer digits occur in so many IDs that a search fills its page early. A full ID is found through its index. */
 const RARE_DIGITS = /(?<!\S)[0-9a-f]{5,63}(?!\S)/;
 /** IDs per step, which takes some 10 ms. */
 const STEP = 30_000;
-/** If more IDs contain the digits, the scan is given up. */
+/** If more IDs contain the digits, the scan is abandoned. */
 const MAX_MATCHES = 3000;
 
 /** The transactions up to the key `last` whose IDs contain some digits. */
@@ -55,7 +55,7 @@ export class IdScan {
     return found.last < highest;
   }
 
-  /** After the last step; null if the search has to look at each ID itself. */
+  /** Available after the last step. Null if the search must test each ID itself. */
   get result(): FoundIds | null {
     return this.#found;
   }

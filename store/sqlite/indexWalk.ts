@@ -9,7 +9,7 @@ export type Place = readonly [value: number, tie: number];
 /** Some summaries, and the index that finds them. */
 export interface Stretch extends Sql {
   readonly index: string;
-  /** Where it ends in the order of its walk; null for the last one. */
+  /** Where the stretch ends in the order of its walk; null for the last stretch. */
   readonly end: Place | null;
 }
 
@@ -18,7 +18,7 @@ export interface Walk {
   /** The column in whose order the stretches follow each other. */
   readonly column?: NumberAttribute;
   hasAtMost(summaries: number): boolean;
-  /** @param size summaries in each; Infinity for all in one */
+  /** @param size the number of summaries per stretch; Infinity for a single stretch */
   stretches(size: number): Iterable<Stretch>;
 }
 
@@ -37,7 +37,7 @@ interface IndexPart {
   readonly shapes: Sql | null;
 }
 
-/** Each stretch has exactly one bound on each side. Of several, SQLite would seek to any one, and test the others row by row. */
+/** Each stretch has exactly one bound on each side. With several bounds, SQLite would seek to one and test the others row by row. */
 export function indexWalk(db: Database, { column, order, range, cursor, shapes }: IndexPart): Walk {
   const index = `INDEXED BY summary_${shapes === null ? column : 'shape'}`;
   const low: Place = [range?.min ?? -Infinity, -Infinity];
@@ -71,7 +71,7 @@ export function indexWalk(db: Database, { column, order, range, cursor, shapes }
 export function skippingWalk(db: Database, part: IndexPart, ranges: readonly Bounds[]): Walk {
   const { order, cursor, range: { min, max } = { min: -Infinity, max: Infinity } } = part;
   const isAscending = order === 'asc';
-  // Before all summaries of the next value, so that a search which continues there has left the range.
+  // The place just before the next value's summaries, so that a search which resumes there has left the range.
   const endOf = (range: Bounds): Place =>
     isAscending ? [range.max + 1, -1] : [range.min - 1, Number.MAX_SAFE_INTEGER];
   const ahead = (isAscending ? ranges : ranges.toReversed())

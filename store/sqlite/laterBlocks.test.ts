@@ -8,9 +8,9 @@ import { Parts } from './parts.ts';
 import { rowsOf } from './rows.ts';
 
 const STEADY = [10, 20, 30, 40, 50, 60];
-/** Block 2 was told late. */
+/** Block 2 was logged late. */
 const LATE = [10, 45, 20, 50, 60, 70];
-/** Nothing is known of the time of block 4, except that it holds a transaction. */
+/** Block 4 contains a transaction, but its time is unknown. */
 const TIMELESS = [10, 20, 30, null, 50, 60];
 
 const micros = (ms: number) => (START + ms) * 1000;

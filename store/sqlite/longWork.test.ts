@@ -16,7 +16,7 @@ afterEach(async () => {
   await store.close();
 });
 
-/** Whether anything else had its turn before the work was done. */
+/** Whether other tasks could run before the work was done. */
 async function letsOthersWork(work: () => Promise<unknown>): Promise<boolean> {
   let isOthersTurn = false;
   setImmediate(() => (isOthersTurn = true));
@@ -42,7 +42,7 @@ test('refreshes and reports more than 500 traces in chunks', async () => {
   await store.append(Array.from({ length: 501 }, (_, n) => record({ ...asked, tx_id: `t${n}` })));
   expect(await letsOthersWork(() => store.refresh())).toBe(true);
   expect((await store.changes(0)).traces).toHaveLength(500);
-  // All have settled, and none has a record to read.
+  // All traces have settled, and none has new records.
   now += 60_000;
   expect(await letsOthersWork(() => store.refresh({ limit: 1 }))).toBe(true);
 });

@@ -34,7 +34,7 @@ const shortened = (prefix: string, more: Partial<Given> = {}): Given => ({
   tx_id_prefix: prefix,
   ...more,
 });
-/** Who is listed after a refresh: channel and the first 8 characters of the ID. */
+/** The traces listed after a refresh, each as its channel and the first 8 characters of its ID. */
 function listed(): string[] {
   while (refreshChunk(parts, 500).remaining > 0) {}
   return db
@@ -75,7 +75,7 @@ test("does not attach a channel's shortened ID to a transaction without a channe
   const [third] = [txIdOf('abcdef0122')];
   append(seen(ALIKE[0], { channel }), seen(third), shortened('abcdef01'));
   expect([points(channel, ALIKE[0]), points('', third)]).toEqual([['chaincode.invoke', 'tx.seen'], ['tx.seen']]);
-  // Nor if it may belong to two transactions of its channel.
+  // It is not attached either if it may belong to two transactions of its channel.
   append(seen(ALIKE[1], { channel, ms: 1 }));
   expect([points(channel, ALIKE[1]), points('', third)]).toEqual([['chaincode.invoke', 'tx.seen'], ['tx.seen']]);
   expect(listed()).toEqual(
@@ -95,7 +95,7 @@ test('a shortened ID without a channel belongs to the one ID without a channel t
   append(seen(ALIKE[0]));
   expect(listed()).toEqual([' abcdef0100']);
   expect(recordsOf({ channel: '', txId: ALIKE[0] })).toHaveLength(2);
-  // What comes later is shown, too.
+  // Later records are shown too.
   append(shortened('abcdef01', { ...nowhere, ms: 5, node: P1 }));
   expect(db.all('SELECT tx FROM dirty')).toContainEqual([parts.transactions.rowsOf(ALIKE[0])[0]?.key]);
   expect(recordsOf({ channel: '', txId: ALIKE[0] })).toHaveLength(3);

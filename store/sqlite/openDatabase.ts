@@ -13,7 +13,7 @@ export interface StoreFileOptions extends Omit<DatabaseOptions, 'asCopy'> {
 
 const CURRENT_FORMAT = STORE_FORMAT.migrations.length;
 
-/** Processes that open an older store at the same moment are in each other's way. They try again after random pauses, for about a second. */
+/** Processes that open an older store at the same moment block each other. They retry after random pauses, for about a second. */
 const CONVERSION = { attempts: 20, maxPauseMs: 100 };
 
 /**
@@ -89,6 +89,6 @@ function prepare(db: Database): boolean {
   if (isNew) {
     migrate(db, STORE_FORMAT);
   }
-  // An older FTL checks the format only when it opens the store. If it were running, it would go on writing rows of its own format.
+  // An older FTL checks the format only when it opens the store. If it were running, it would keep writing rows of its own format.
   return isCurrent(db, STORE_FORMAT) || db.exclusively(() => migrate(db, STORE_FORMAT));
 }

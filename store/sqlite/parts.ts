@@ -65,7 +65,7 @@ export class Parts {
     return this.#clock() * 1000;
   }
 
-  /** Runs a write transaction, and keeps the caches right. */
+  /** Runs a write transaction, and keeps the caches consistent. */
   write<T>(work: () => T): T {
     try {
       return this.db.write(() => {

@@ -22,7 +22,7 @@ afterEach(() => db.close());
 
 const row = { channel: 'c1', txId: TX, block: null, base: 0 };
 
-/** The template that the record is written with; null if it stands in the row as JSON. It is read back as it was in any case. */
+/** The template that encodes the record, or null if it is stored as JSON. Checks that it decodes unchanged in both cases. */
 function templateOf(record: object, context: object = row): string | null {
   const of = { ...row, ...context };
   const data = Uint8Array.from(parts.encoder.encode(record as TraceRecord, of));
@@ -135,7 +135,7 @@ const FORMS = [
 
 describe('the template of a record', () => {
   it('encodes each record with the expected template, whatever records came before', () => {
-    // What occurs once takes no room among the templates: first the identities occur again, then the record does itself.
+    // Values that occur once get no template. First the identities must repeat, and then the record itself.
     const rounds = Array.from({ length: 4 }, () => FORMS.map(({ record }) => templateOf(record)));
     expect(rounds[0]?.[0]).toBeNull();
     for (const order of [FORMS, FORMS.toReversed(), FORMS.flatMap((one, n) => [one, FORMS[(n * 7) % FORMS.length]!])]) {

@@ -49,7 +49,7 @@ test('summarises the other traces when one cannot be assembled', () => {
 test('writes nothing when encoding a summary fails, and succeeds on the next refresh', () => {
   append(...blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } }));
   vi.spyOn(parts.summaries, 'encode').mockImplementationOnce(({ summary }) => {
-    // It has made rows that the rollback takes away.
+    // The failed refresh has created rows that the rollback removes.
     parts.shapes.keyOfEdges([]);
     throw new RangeError(`no room for ${summary.txId}`);
   });
@@ -77,7 +77,7 @@ test('leaves nothing due after refreshing a transaction whose record arrived as 
   expect([dueInMs(parts), settleChunk(parts)]).toEqual([1, 0]);
   now += 1;
   append(record({ ...asked, ms: 510, point: 'endorse.response', status: 200 }));
-  // The record comes first: it may change more.
+  // The new record is handled before settling, because it may change more.
   expect([dueInMs(parts), settleChunk(parts)]).toEqual([0, 0]);
   now += 1000;
   refreshChunk(parts, 500);

@@ -11,7 +11,7 @@ import { nextToSettle, settle } from './unsettled.ts';
 
 /** Transactions per chunk, which takes some tens of milliseconds. */
 const CHUNK = 500;
-/** A commit writes whole pages, and in an index with random keys a chunk changes about one row of each. */
+/** A commit writes whole pages, and in an index with random keys a chunk changes only about one row per page. */
 const BULK = 10 * CHUNK;
 
 /**
@@ -60,7 +60,7 @@ export function refreshChunk(
       cause: chunks.find((chunk) => chunk.failures.length > 0)?.cause,
     });
   }
-  // What has become due meanwhile waits for the next call, because small chunks cost more per trace.
+  // Transactions that became due meanwhile wait for the next call, because small chunks cost more per trace.
   const isDone = quietMs > 0 && marks.length < most;
   return { refreshed: Math.min(marks.length, limit), remaining: isDone ? 0 : countWaiting(parts) };
 }
@@ -72,7 +72,7 @@ function assembleChunks(parts: Parts, due: readonly Mark[]): Summariser[] {
     const chunk = new Summariser(parts);
     chunk.assemble(left.values().take(CHUNK).toArray());
     chunks.push(chunk);
-    // They include the marks of related IDs.
+    // The chunk's marks include those of related IDs.
     for (const [key] of chunk.marks) {
       left.delete(key);
     }

@@ -5,12 +5,12 @@ import { BESIDE, flush } from './copyFile.ts';
 import { asStoreError, Database } from './database.ts';
 import { openDatabase } from './openDatabase.ts';
 
-/** Creates an empty file, unless there is one, that nobody can read who cannot read `model`. */
+/** Creates an empty file unless it exists. Only users who can read `model` can read it. */
 export const createLike = (model: string, path: string): void => closeSync(openSync(path, 'a', statSync(model).mode));
 
 const successorOf = (path: string): string => `${path}.unfinished`;
 
-/** Whether `replaceStoreFile` is at work. A crash leaves the successor, but not the lock. */
+/** Whether `replaceStoreFile` is running. A crash leaves the new file behind, but releases the lock. */
 export function isBeingReplaced(path: string): boolean {
   if (!existsSync(path) || !existsSync(successorOf(realpathSync(path)))) {
     return false;

@@ -20,7 +20,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** What is followed does not depend on what the file contains. */
+/** Following a file does not depend on its contents. */
 function follow(how: { readonly readOnly?: boolean; readonly immutable?: boolean; readonly fails?: boolean } = {}) {
   const { readOnly = false, immutable = false, fails = false } = how;
   const calls: string[] = [];
@@ -35,7 +35,7 @@ function follow(how: { readonly readOnly?: boolean; readonly immutable?: boolean
     return { path, readOnly, immutable, exec: call('checkpoint'), close: call('close') } as unknown as Database;
   };
   const file = new FollowedFile({ open, onReopened: () => calls.push('reopened') });
-  /** What following the file leads to at each time. */
+  /** The result of following the file at each of the times. */
   const at = (...times: readonly number[]) =>
     times.map((ms) => {
       now = 5000 + ms;
@@ -48,7 +48,7 @@ function follow(how: { readonly readOnly?: boolean; readonly immutable?: boolean
   return { file, calls, at };
 }
 
-/** As another file: the first one still exists. */
+/** The replacement is a different file, because the first one still exists. */
 function replace(): void {
   renameSync(path, join(folder, 'before.db'));
   writeFileSync(path, 'another');

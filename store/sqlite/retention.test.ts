@@ -36,7 +36,7 @@ afterEach(() => {
   }
 });
 
-/** The rows of each table, but for what says when they were last looked at. */
+/** The rows of each table, without the values that record when they were last checked. */
 function rowsOf({ db }: Parts): Record<string, unknown> {
   // changed_time has a row for each step.
   const tables = db
@@ -60,7 +60,7 @@ test('deletes the same rows when it yields after every row', () => {
   const { steps, dropped } = finished(new Retention(reference, at(15_000)));
   expect(Math.min(...dropped)).toBeGreaterThan(5);
   let now = 0;
-  // The first row of each step is within its time, the second is not.
+  // The first row of each step fits into the step's time limit, and the second does not.
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 20));
   const small = finished(new Retention(parts, at(15_000)));
   expect(small.dropped).toEqual(dropped);
@@ -148,7 +148,7 @@ test('deletes all old rows when they exceed the batch size', () => {
   expect([rows('block'), rows('tx'), rows('record')]).toEqual([0, 0, 0]);
 });
 
-test('deletes an old transaction whose ID a recent one has in another channel, also in separate steps', () => {
+test('deletes an old transaction whose ID a recent transaction has in another channel, even in separate steps', () => {
   const seen = { point: 'tx.seen', tx_id: ALIKE[0] } as const;
   const both = filled([
     record({ ...seen, channel: 'c', ms: 1 }),

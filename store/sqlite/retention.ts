@@ -59,7 +59,7 @@ export class Retention {
     return retention;
   }
 
-  /** Counts the traces that it deletes. Those that wait for their summaries stay until the next retention. */
+  /** Makes retention count the traces that it deletes. Traces that are not summarised yet stay until the next run. */
   keeping(sums: KeptSums | null): this {
     this.#sums = sums;
     return this;
@@ -268,7 +268,7 @@ export class Retention {
       markStale(db, STALE_BLOCKS, channel, first, last);
     }
     this.records += db.run('DELETE FROM loose WHERE time < ?', this.#before);
-    // The traces next to these events expire next. Summarised without the deleted evidence, a lost one would count as unknown for good.
+    // The traces near these events expire next. If summarised without the deleted events, a lost transaction would stay unknown.
     this.records += this.#parts.facts.dropEvents(this.#before, this.#sums !== null);
     db.run(`DELETE FROM shape WHERE NOT EXISTS (SELECT 1 FROM summary WHERE shape = shape.key)
       AND key NOT IN (SELECT shape FROM unsettled)`);

@@ -57,7 +57,7 @@ export class SearchRun {
   readonly #begin: () => void;
   /** Tests further shapes, or scans the next part of the index. Null once the scan is complete. */
   #next: (() => void) | null = null;
-  /** Takes the place of `#found` in a count. */
+  /** Replaces `#found` when the search only counts. */
   #counted = 0;
   readonly #maxExamined: number;
   #stoppedAt: Place | null = null;
@@ -124,7 +124,7 @@ export class SearchRun {
         : find(unsettled, limit + 1, 'until');
       wheres.push({ sql: NOT_UNSETTLED, values: [now] });
       if (isCount) {
-        // They may settle between two steps.
+        // Unsettled traces may settle between two steps.
         wheres.push({
           sql: `summary.tie NOT ${IN_LIST}`,
           values: [JSON.stringify(this.#unsettled.map(([, tie]) => tie))],

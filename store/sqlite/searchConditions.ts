@@ -24,9 +24,9 @@ const ODD_IDS_WITH = `SELECT key FROM tx WHERE ${IS_ODD_ID} AND instr(lower(id),
 
 /** A condition on `summary` and `tx`. */
 export interface Where extends Sql {
-  /** Whether it selects a few transactions by their keys. */
+  /** Whether the condition selects only a few transactions by their keys. */
   readonly isNarrow?: boolean;
-  /** How many it selects by their keys, if they are more than a few. */
+  /** The number of transactions that the condition selects by their keys, if it is more than a few. */
   readonly listed?: number;
 }
 
@@ -36,7 +36,7 @@ export function listedBy(kind: Junction['kind'], wheres: readonly Where[]): numb
   return kind === 'all' ? Math.min(...counts) : counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** Leaves out the keys and IDs that no transaction has. Of most words, only a test of shapes remains, which has an index. */
+/** Drops tests for keys and IDs that no transaction has. For most words, only an indexed test of shapes remains. */
 export function withoutFutileTests({ db }: Parts, condition: Condition): Condition {
   const isUsed = (key: string) => db.get('SELECT 1 FROM key_use WHERE hash = ? LIMIT 1', textHash(key)) !== undefined;
   const mayBeInId = (word: string) => HEX.test(word) || db.get(`${ODD_IDS_WITH} LIMIT 1`, word) !== undefined;
@@ -51,7 +51,7 @@ export function withoutFutileTests({ db }: Parts, condition: Condition): Conditi
   });
 }
 
-/** Separates the parts of a condition that shapes decide, as one condition, from the others. */
+/** Splits a condition into one condition that depends only on shapes, and the remaining parts. */
 export function splitByShapes(
   kind: Junction['kind'],
   condition: Condition,
@@ -70,7 +70,7 @@ export function shapeConditionsIn(condition: Condition, kind: Junction['kind'] =
   return ofShapes === null ? inner : [ofShapes, ...inner];
 }
 
-/** Compiles a condition that shapes alone do not decide. */
+/** Compiles a condition that does not depend on shapes alone. */
 export function summarySql(parts: Parts, condition: Condition, ids: FoundIds | null): Where {
   if (!('of' in condition)) {
     const where = testSql(parts, condition, ids);
@@ -86,7 +86,7 @@ export function summarySql(parts: Parts, condition: Condition, ids: FoundIds | n
   return { ...joinSql(kind, wheres), listed: listedBy(kind, wheres) };
 }
 
-/** The columns have -1 where there is no value. The plus keeps SQLite from taking the range for the bounds of a step. */
+/** The columns have -1 for missing values. The unary plus keeps SQLite from using the range as the bounds of a step. */
 function rangeSql({ attribute, min, max }: RangeTest): Sql {
   const column = `+summary.${attribute}`;
   if (min === max || max === Infinity) {
@@ -146,7 +146,7 @@ function idsWith({ db, transactions }: Parts, word: string, ids: FoundIds | null
   if (ids?.digits !== word) {
     return digitsCondition(word);
   }
-  // Also those that were added since. The key of a deleted transaction may have been used again, so each is checked.
+  // Includes transactions added since the scan. The key of a deleted transaction may have been reused, so each key is checked.
   const sql = 'SELECT value FROM json_each(?) UNION ALL SELECT key FROM tx WHERE key > ?';
   const found = amongSql({ sql, values: [JSON.stringify(ids.keys), ids.last] });
   return { ...joinSql('all', [found, digitsCondition(word)]), isNarrow: true };

@@ -7,9 +7,9 @@ import type { Parts } from './parts.ts';
 import { FEW } from './searchConditions.ts';
 import type { Sql } from './shapeSql.ts';
 
-/** Passing this many entries of an index takes some 50 ms. */
+/** Scanning this many index entries takes about 50 ms. */
 const MAX_COMPARED = 600_000;
-/** Merging the index of several shapes costs about this many times as much for each entry as passing the index of starts. */
+/** Per entry, merging the index ranges of several shapes costs about this many times as much as scanning the index of start times. */
 const MERGE_COST = 8;
 
 export interface PlannedSearch {
@@ -18,24 +18,24 @@ export interface PlannedSearch {
   readonly cursor: Place | null;
   readonly isCount: boolean;
   readonly shapes: Sql | null;
-  /** The conditions that shapes do not decide. */
+  /** The conditions that do not depend on shapes alone. */
   readonly others: readonly Condition[];
-  /** How many transactions these list at most; Infinity if they do not. */
+  /** The maximum number of transactions that these conditions list; Infinity if they list none explicitly. */
   readonly listed: number;
   /** Summaries per step. */
   readonly window: number;
 }
 
-/** A step of another walk than before begins the search again. */
+/** If a step belongs to a different walk than the previous step, the search restarts. */
 export type SearchStep = readonly [walk: Walk, stretch: Stretch];
 
 const stepsOf = (walk: Walk, size: number) =>
   Iterator.from(walk.stretches(size)).map((stretch): SearchStep => [walk, stretch]);
 
 /**
- * The index of the sort column fills a page soonest if matches are frequent near its beginning, which only trying shows. The search leaves
- * it as soon as another index has fewer candidates than it has already passed. So the summaries outside a time range, or of other shapes,
- * add little to its cost.
+ * The index of the sort column fills a page fastest if matches are frequent near its beginning, which is not known in advance. The search
+ * switches as soon as another index has fewer candidates than the search has already scanned. So the summaries outside a time range, or of
+ * other shapes, add little to its cost.
  */
 export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Generator<SearchStep, void> {
   const { column: sorted, order, shapes, others, window } = search;
@@ -48,7 +48,7 @@ export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Gene
   const unsorted = ranges.filter(({ attribute }) => attribute !== sorted);
   const isOnlyRange = others.length === ranges.length && unsorted.length === 0;
   const hasOnlyMatches = isOnlyRange && (shapes === null || sorted === 'started');
-  // A page from the index of shapes needs some rows of each, so the first step without it may be cheaper.
+  // A page from the index of shapes needs some rows of each shape, so a first step without that index may be cheaper.
   if (hasOnlyMatches && (shapes === null || search.isCount)) {
     yield* stepsOf(walkOf(sorted, shapes), Infinity);
     return;
@@ -86,7 +86,7 @@ export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Gene
   }
 }
 
-/** Judges by the first stretch of a walk. */
+/** Estimates from the first stretch of a walk. */
 function areRare(db: Database, shapes: Sql, walk: Walk, window: number): boolean {
   const [first] = walk.stretches(window);
   const { index, sql, values, end } = first!;

@@ -10,7 +10,7 @@ const STEP = 1000;
 export class ShapeSet {
   readonly #db: Database;
   readonly #where: Sql;
-  /** Each follows a comma. May include deleted shapes. */
+  /** The keys, each preceded by a comma. May include deleted shapes. */
   #keys = '';
   #last = 0;
 
@@ -60,7 +60,7 @@ export class ShapeSets {
     return set;
   }
 
-  /** In one piece, unless the set's steps were performed before. */
+  /** Tests all shapes at once, unless the set's steps were performed before. */
   select(condition: Condition): ReturnType<ShapeSet['select']> {
     return this.of(condition).select();
   }

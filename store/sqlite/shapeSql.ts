@@ -48,7 +48,7 @@ const SOURCES: Partial<Record<ShapeAttribute, Source>> = {
   words: 'shape.search',
 };
 
-/** Compiles a condition for which `isOfShapes` holds to one on the table `shape`. */
+/** Compiles a condition that satisfies `isOfShapes` to SQL on the table `shape`. */
 export function shapeSql(condition: Condition): Sql {
   if ('of' in condition) {
     return joinSql(condition.kind, condition.of.map(shapeSql));

@@ -74,8 +74,8 @@ export class Shapes {
   }
 
   /**
-   * What statistics need of a shape. `participants` is empty if the creator is known. In a large network they are most of a shape, and
-   * parsing and keeping them for thousands of shapes takes long.
+   * The parts of a shape that statistics need. `participants` is empty if the creator is known. In a large network, participants are most
+   * of a shape, and parsing and keeping them for thousands of shapes takes long.
    */
   outline(key: number): ShapeOutline {
     const fields = `json_extract(json, '$.code', '$.state', '$.findings', '$.chaincode', '$.function', '$.creator',

@@ -122,7 +122,7 @@ describe('the SQLite file', () => {
     expect(await store.checkpoints()).toEqual(checkpoints(written));
     expect(await store.find(txIdOf(`${written + 1}-0-`))).toEqual([]);
     await store.close();
-    // With room again, it goes on where it was.
+    // Once there is space again, writing resumes where it stopped.
     const more = await openSqliteStore(path);
     expect((await more.blocks({ limit: 1 })).items[0]?.number).toBe(written);
     await more.append(blockRecords({ number: written + 1, txs: { [IDS.plain]: 'VALID' } }), checkpoints(written + 1));

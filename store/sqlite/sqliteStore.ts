@@ -56,9 +56,9 @@ import { SumWriter } from './sums/sumWriter.ts';
 
 /** A step of each kind of background work takes about as long as refreshing this many traces. */
 const TRACES_PER_STEP = { backfills: 100, contents: 500, sums: 100 };
-/** A search stops at the limit of a count. Beyond this one, sums are faster. */
+/** A search stops at the limit of a count. For higher limits, sums are faster. */
 const MAX_SEARCHED_COUNT = 50_000;
-/** So many steps of a search cost about as much as reading the sums of years. */
+/** This many search steps cost about as much as reading the sums of several years. */
 const STEPS_BEFORE_SUMS = 4;
 
 export interface SqliteStoreOptions extends StoreFileOptions {
@@ -76,7 +76,7 @@ export async function openSqliteStore(path: string, options?: SqliteStoreOptions
   const backend = new SqliteBackend(path, options);
   const store = storeOver(backend);
   const channels = store.channels.bind(store);
-  // One request asks for these several times, above all that of a limited account.
+  // One request reads these several times, especially a request of a limited account.
   return Object.assign(store, {
     nodes: backend.untilWritten(store.nodes.bind(store)),
     channels: backend.untilWritten(() => backend.prepareTotals().then(channels)),
@@ -84,7 +84,7 @@ export async function openSqliteStore(path: string, options?: SqliteStoreOptions
   });
 }
 
-/** What is recreated when the file is replaced. */
+/** The objects that are recreated when the file is replaced. */
 interface OfDatabase {
   readonly parts: Parts;
   readonly appender: Appender;
@@ -134,10 +134,10 @@ class SqliteBackend implements Backend {
     };
   }
 
-  /** Lets other work run while `TotalsScan` counts the traces. Waits only for the first count, because the verdict asks too. */
+  /** Lets other work run while `TotalsScan` counts the traces. Waits only for the first count, because the verdict also calls this. */
   async prepareTotals(): Promise<void> {
     const { counts } = this.#do(() => this.#parts);
-    // The question itself reports a store that fails.
+    // The query itself reports a failing store.
     this.#counting ??= this.#repeat(Infinity, () => !counts.isComplete() && counts.scan.step())
       .catch(() => {})
       .finally(() => (this.#counting = null));
@@ -210,7 +210,7 @@ class SqliteBackend implements Backend {
     const rows = {} as Rows;
     return runInSteps(rule(rows), (read) =>
       this.#read(() => {
-        // What the rows have cached is valid for one snapshot only.
+        // The caches of `rows` are valid for one snapshot only.
         Object.assign(rows, rowsOf(this.#parts));
         return read();
       }),

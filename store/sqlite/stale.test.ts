@@ -18,7 +18,7 @@ beforeAll(() => {
 });
 afterAll(() => db.close());
 
-/** As they stand in files: a store may have been left with them by another version. */
+/** The numbers are those stored in files, because another release may have left marks in a store. */
 it.each<
   readonly [what: string, mark: readonly [what: number, channel: number, first: number, until: number], ids: string]
 >([

@@ -9,7 +9,7 @@ import type { Database } from './database.ts';
 export const STALE_ALL = 0;
 /** Transactions in blocks `first` to `until` of the channel. */
 export const STALE_BLOCKS = 1;
-/** Undecided transactions (undecided.ts) that blocks `first` to `until` of the channel concern. */
+/** Undecided transactions (undecided.ts) that blocks `first` to `until` of the channel affect. */
 export const STALE_UNDECIDED = 5;
 
 /** A large mark is expanded by about this many transactions at a time. */
@@ -24,5 +24,5 @@ export function markStale(db: Database, what: number, channel = 0, first = 0, un
   );
 }
 
-/** About how many transactions a pass over all of them has left, once it has begun. */
+/** The approximate number of transactions that remain in a running pass over all transactions. */
 export const leftOfAll = (db: Database): number => db.number(`SELECT sum(until) FROM stale WHERE what = ${STALE_ALL}`);

@@ -18,8 +18,8 @@ import { refreshChunk, settleChunk } from './refresh.ts';
 import { Retention } from './retention.ts';
 
 /**
- * Every row of a store that was given certain records, in files beside stores of earlier versions. Those who have a store open it with the
- * next version: what is written here may grow, but what it says must stay. `vitest --update=all` writes the files anew.
+ * Snapshots of every row of a store with certain records, kept beside stores of earlier releases. Users open their store with the next
+ * release, so the snapshots may grow, but their meaning must not change. `vitest --update=all` regenerates the files.
  */
 
 let db: Database;
@@ -55,7 +55,7 @@ function contents(): string {
 const plain = (value: unknown): unknown =>
   value instanceof Uint8Array ? `0x${Buffer.from(value).toString('hex')}` : value;
 
-/** Of a network that goes on: most of it repeats, some of it is odd. */
+/** Further records of a running network. Most are repetitive, and some are unusual. */
 const more = [
   ...[6, 7, 8].flatMap((number) => blockRecords({ number, txs: { [txIdOf(`${number}a`)]: 'VALID' } })),
   record({

@@ -10,7 +10,7 @@ const HEX_ID = /^[0-9a-f]{64}$/;
 const NONE: readonly never[] = [];
 
 /**
- * The rows of `tx` that one snapshot or write transaction has asked about, for the rules in core/resolution.ts. A row is read when it is
+ * The rows of `tx` that one snapshot or write transaction has looked up, for the rules in core/resolution.ts. A row is read when it is
  * first needed. `preload` reads those of many IDs with one statement.
  */
 export class StoredIds implements IdIndex {
@@ -67,7 +67,7 @@ export class StoredIds implements IdIndex {
       );
       return read.concat(beyondHeads.flatMap((prefix) => this.related(prefix))).filter(({ key }) => !rows.has(key));
     }
-    // No row has a part in the trace of another.
+    // No row contributes to the trace of another row.
     for (const row of rows.values()) {
       this.add(row);
     }
@@ -108,7 +108,7 @@ export class StoredIds implements IdIndex {
     if (kind === SHORTENED && !this.lengths.includes(txId.length)) {
       this.#lengths?.push(txId.length);
     }
-    // An array that grows takes room for 17 elements, and nearly all of these keep one.
+    // A growing array reserves room for 17 elements, and nearly all of these arrays hold only one.
     this.#rows.set(txId, at >= 0 ? rows.with(at, tx) : rows.length === 0 ? [tx] : [...rows, tx]);
   }
 

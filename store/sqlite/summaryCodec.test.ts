@@ -53,7 +53,7 @@ it('decodes a summary and its stage and edge durations from the encoded row', ()
       expect(row.data.length).toBeLessThan(130);
 
       const sorted = trace.edges.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-      // Those of the block come last.
+      // The block's edges come last.
       const { own = [], block = [] } = Object.groupBy(sorted, ({ point }) =>
         ['deliver', 'gossip', 'commit'].includes(point) ? 'block' : 'own',
       );

@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => db.close());
 
-/** Each peer tells the same of block 1. */
+/** Each peer reports the same transaction list for block 1. */
 function tell(peers: number, txs: readonly TxRef[]): void {
   const nodes = Array.from({ length: peers }, (_, n) => `peer${n}`);
   new Appender(parts).append(
@@ -30,7 +30,7 @@ test("stores a block's transaction list compactly, and shares it between peers",
     Array.from({ length: 200 }, (_, n) => ({ id: idOf(n), type: 'ENDORSER_TRANSACTION', code: 'VALID' })),
   );
   const sizes = db.all('SELECT length(data) FROM tx_list').flat();
-  // The first peer's first entry is stored as it is, because nobody knew then that it repeats.
+  // The first peer's first entry is stored as it is, because it was not yet known to repeat.
   expect(sizes).toEqual([expect.any(Number), 402]);
 });
 

@@ -6,7 +6,7 @@ const SWEPT_SHARE = 0.1;
 /** Reading this many summaries takes about as long as deleting a row. */
 const READS_PER_ROW = 20;
 
-/** Also the edges of blocks, to which those of traces refer (`EdgeParts`). */
+/** Also marks the edges of blocks, to which the edges of traces refer (`EdgeParts`). */
 const markSeen = (summaries: string) => `WITH used AS MATERIALIZED (SELECT DISTINCT edges FROM ${summaries})
   DELETE FROM unseen_edges WHERE key IN (SELECT edges FROM used UNION ALL
     SELECT json ->> '$[0]' FROM edges WHERE key IN used AND json_type(json, '$[0]') = 'integer')`;

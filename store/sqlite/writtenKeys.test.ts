@@ -26,7 +26,7 @@ beforeEach(() => {
 });
 afterEach(() => db.close());
 
-/** A block as a block source tells it. */
+/** A block as a block source reports it. */
 function block(number: number, ...writers: readonly Writer[]): StoredRecord[] {
   const about = { channel, source: 'block', block: { number } } as const;
   return [
@@ -96,7 +96,7 @@ describe('the writer of a key after it was read', () => {
   });
 });
 
-/** Puts transactions of which nothing else is known into block 2. */
+/** Adds transactions without any records to block 2. */
 const addMembers = (first: number, until: number) =>
   db.run(
     `WITH RECURSIVE n (n) AS (SELECT ? UNION ALL SELECT n + 1 FROM n WHERE n < ?)

@@ -5,12 +5,13 @@ import { changeValues } from './hideTrace.ts';
 
 const PHANTOM = 'PHANTOM_READ_CONFLICT';
 
-/** IDs of the transactions that won a conflict: those that the viewer does not see, and those that its organisations started. */
+/** IDs of the transactions that won a conflict, split into those hidden from the viewer and those that its organisations started. */
 type Writers = Readonly<Record<'invisible' | 'own', readonly string[]>>;
 
 /**
- * An own transaction without what its read conflict tells about other organisations. The loser of an MVCC conflict has read the key itself.
- * That of a phantom read has only asked for a range, so the key is the winner's, and a peer's report may name anybody's.
+ * Removes from the viewer's own transaction what its read conflict reveals about other organisations. The loser of an MVCC conflict has
+ * read the key itself. The loser of a phantom read has only queried a range, so the key is the winner's, and a peer's report may name any
+ * key.
  */
 export function conflictSeenBy(trace: Trace, { invisible, own }: Writers): Trace {
   const { code, conflictingWrites: writes, hidden = [] } = trace;

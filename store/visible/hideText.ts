@@ -5,12 +5,12 @@ import type { Visibility } from '#trace/visibility.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { isOwn, shownClient } from '#trace/search/view.ts';
 
-/** Stands for an error's text. */
+/** Replaces the text of a hidden error. */
 export const HIDDEN_TEXT = 'hidden';
 
 /**
- * The text without what belongs to other organisations: the names of their clients and the words of their nodes' logs. Keys and quotations
- * of an unknown author may be anybody's, so they are hidden too. The caller decides whether the channel is visible.
+ * The text without what belongs to other organisations: the names of their clients and quotations from their nodes' logs. Keys and
+ * quotations of an unknown author may be anybody's, so they are hidden too. The caller decides whether the channel is visible.
  */
 export function textSeenBy(view: Pick<Visibility, 'organizations'>, text: Text): Text {
   if (view.organizations === null) {

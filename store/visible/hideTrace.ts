@@ -38,7 +38,7 @@ export function traceSeenBy(view: View, trace: Trace): Trace | null {
   return withoutOthersProblems(view, isWhole ? trace : withoutContents(view, trace));
 }
 
-/** The gaps in the records of other organisations' nodes. */
+/** Removes the gaps in the records of other organisations' nodes. */
 function withoutOthersProblems(view: View, trace: Trace): Trace {
   const isOthers = (id: string) => !isOwn(view, mspIdOf(id));
   const findings = trace.findings.map((finding): Finding => {
@@ -68,7 +68,7 @@ function withoutDetails(finding: Finding): Finding {
   return withMessage({ ...finding, text: paragraph(TITLES[finding.code](), TEXTS.detailsHidden()) });
 }
 
-/** What another organisation's client asked for, and who it is. */
+/** Removes the request and the identity of another organisation's client. */
 function withoutContents(view: View, trace: Trace): Trace {
   const clients = new Set(trace.participants.filter(({ kind }) => kind === 'client').map(({ id }) => id));
   const nameOf = (id: string): string => (clients.has(id) ? (shownClient(id)[0] ?? 'client') : id);

@@ -15,7 +15,7 @@ export interface BlockQuery {
 
 const PAGE = 1000;
 
-/** The blocks of visible channels. Their headers and commits are known to all members of a channel, their transactions are not. */
+/** The blocks of visible channels. All members of a channel may see their headers and commits, but not all their transactions. */
 export class VisibleBlocks {
   readonly #store: Pick<TraceStore, 'block' | 'blocks' | 'traces'>;
   readonly #channels: readonly string[] | null;
@@ -70,7 +70,7 @@ export class VisibleBlocks {
       return null;
     }
     const [shown] = await this.#shown([block]);
-    // The peers' own counts include the transactions of others.
+    // The peers' own counts include the transactions of other organisations.
     return shown?.hidden === undefined
       ? block
       : { ...shown, commits: shown.commits.map((commit) => Object.assign({}, commit, { outcomes: null })) };

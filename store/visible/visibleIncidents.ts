@@ -18,7 +18,7 @@ import { VisibleReports } from './visibleReports.ts';
 import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { isOwn } from '#trace/search/view.ts';
 
-/** Milliseconds for which the counts of an unchanged incident are used. Later records can make a transaction visible. */
+/** Milliseconds for which the counts of an unchanged incident are cached. Later records can make a transaction visible. */
 const COUNTS_MS = 60_000;
 
 const NOWHERE = { party: null, organization: null, nodes: [] };
@@ -26,7 +26,7 @@ const NOWHERE = { party: null, organization: null, nodes: [] };
 type Counts = Incident['transactions'];
 type Limited = Pick<TraceStore, 'countTraces' | 'nodes'>;
 
-/** Limits the incidents of the whole store, because a part of the records would give other incidents. */
+/** Filters the incidents of the whole store, because deriving them from a part of the records would give different incidents. */
 export class VisibleIncidents {
   readonly #whole: TraceStore;
   readonly #limited: Limited;
@@ -39,7 +39,7 @@ export class VisibleIncidents {
     this.#visibility = visibility;
   }
 
-  /** `affected` also lists invisible transactions, so it serves only to select among those of the limited store. */
+  /** `affected` also lists hidden transactions, so it is only used to select among the transactions of the limited store. */
   async report(): Promise<IncidentReport> {
     const [report, nodes, reports] = await Promise.all([
       shownIncidents(this.#whole),
@@ -62,7 +62,7 @@ export class VisibleIncidents {
     for (const incident of report.incidents) {
       incidents.push(...(await limit(incident, report.affected.get(incident.id) ?? [])));
     }
-    // Each by what it was itself, so that a merge reveals no notes about a hidden incident.
+    // A retired incident is judged by its own last state, so that a merge reveals no notes about a hidden incident.
     const retired = new Map<string, RetiredIncident>();
     for (const [id, one] of report.retired ?? []) {
       for (const incident of await limit(one.incident, one.affected)) {
@@ -111,11 +111,11 @@ export class VisibleIncidents {
 const quotesIn = (text: Text): string[] =>
   valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
 
-/** The node or client that a value names, or whose words it quotes. */
+/** The node or client that a value names or quotes. */
 const partyIn = (value: Exclude<TextValue, string | number>): string | undefined =>
   'node' in value ? value.node : 'client' in value ? value.client : 'quote' in value ? value.by : undefined;
 
-/** What a user sees of an incident on a visible channel, or on none. */
+/** The part of an incident that a user sees. The incident is on a visible channel, or has no channel. */
 class Sight {
   readonly #visibility: Visibility;
   readonly #nodes: ReadonlyMap<string, NodeSummary>;
@@ -159,7 +159,7 @@ class Sight {
       return false;
     }
     const reported = evidence.filter((one) => this.#isOnVisibleChannel(one));
-    // It has no channel because it is on several, and all of them are hidden.
+    // The incident has no channel because it spans several, and all of them are hidden.
     if (channel === null && nodes.length === 0 && evidence.length > 0 && reported.length === 0) {
       return false;
     }
@@ -181,7 +181,7 @@ class Sight {
     const isElsewhere = [incident.place.organization, ...incident.place.nodes].some((one) => this.#isStranger(one));
     const place = isElsewhere ? { ...incident.place, ...NOWHERE } : incident.place;
     const mayBeOfHidden = channel === null && this.#reports.hidesChannels;
-    // Causes quote parts of the reports. If some reports are hidden, only what a visible one contains is safe.
+    // Causes quote parts of the reports. If some reports are hidden, only text from a visible report is safe to show.
     const visible = evidence.filter((one) => this.#showsWordsOf(one));
     const sources = visible.length === evidence.length ? null : visible.flatMap(({ text }) => quotesIn(text));
     const limit = (text: Text) => this.#text(mayBeOfHidden ? this.#withoutCalls(incident, text) : text, sources);
@@ -228,7 +228,7 @@ class Sight {
     });
   }
 
-  /** @param sources the words that it may quote; null for any that name nothing hidden */
+  /** @param sources the messages that the text may quote; null allows any message that names nothing hidden */
   #text(text: Text, sources: readonly string[] | null): Text {
     const isShown = (words: string) =>
       this.#reports.showsWords(words) && sources?.some((source) => source.includes(words)) !== false;

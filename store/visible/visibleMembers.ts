@@ -6,7 +6,7 @@ import type { TraceStore } from '../traceStore.ts';
 
 type Histories = Pick<TraceStore, 'channelHistory'>;
 
-/** Who is on the channels that a user sees, and who is only on others. */
+/** The nodes, organisations and chaincodes of the channels that a user sees, and those that are only on hidden channels. */
 export interface Members {
   /** IDs of the peers and orderers that the user sees. */
   readonly nodes: ReadonlySet<string>;

@@ -10,10 +10,10 @@ import { isOwn, shownClient, type View } from '#trace/search/view.ts';
 import { historiesOf, membersOf } from './visibleMembers.ts';
 import { VisibleReports } from './visibleReports.ts';
 
-/** Milliseconds for which the list of participants is used. */
+/** Milliseconds for which the list of participants is cached. */
 const PARTICIPANTS_MS = 60_000;
 
-/** What Fabric's discovery service tells every member of a channel, and the rest only about the own organisations. */
+/** Shows what Fabric's discovery service tells every channel member. Other details are shown only for the user's organisations. */
 export class VisibleNetwork {
   readonly #store: TraceStore;
   readonly #visibility: Visibility;
@@ -89,7 +89,7 @@ export class VisibleNetwork {
     return this.#isSeen(channel) ? this.#store.channelHistory(channel) : null;
   }
 
-  /** Those of the own organisations. Without such a limit, those of the members of visible channels. */
+  /** The certificates of the user's organisations or, if the user has no such limit, of the members of visible channels. */
   async certificates(): Promise<readonly Certificate[]> {
     const certificates = await this.#withVisibleRevocations(await this.#store.certificates());
     const { organizations, channels } = this.#visibility;
@@ -107,7 +107,7 @@ export class VisibleNetwork {
     );
   }
 
-  /** A revocation names its channel. In place of a hidden one, it names a visible channel that has revoked the certificate too. */
+  /** A revocation names its channel. A hidden channel is replaced by a visible channel that has also revoked the certificate. */
   async #withVisibleRevocations(certificates: readonly Certificate[]): Promise<readonly Certificate[]> {
     const isHidden = ({ revoked }: Certificate) => revoked !== undefined && !this.#isSeen(revoked.channel);
     if (!certificates.some(isHidden)) {

@@ -21,7 +21,7 @@ it.each([
   'MSP Org3MSP is not defined',
   'dial tcp 10.0.0.3:7051',
   'certificate subject=CN=bob,OU=client',
-])('hides the words of a node that name a hidden channel or client: %s', (words) => {
+])("hides a node's message that names a hidden channel or client: %s", (words) => {
   expect(reports.showsWords(words)).toBe(false);
 });
 

@@ -7,7 +7,7 @@ import type { TraceStore } from '../traceStore.ts';
 import { HIDDEN_TEXT } from './hideText.ts';
 import { type Members, readMembers } from './visibleMembers.ts';
 
-/** Before the name of a client whose certificate a node refused. */
+/** Precedes the name of a client whose certificate a node refused. */
 const COMMON_NAME = 'CN=';
 
 interface Known extends Readonly<Record<'nodes' | 'hiddenChannels' | 'othersClients', readonly string[]>> {
@@ -59,7 +59,7 @@ export class VisibleReports {
       ...members.strangers,
     ];
     const any = [...new Set(names)].map((name) => RegExp.escape(name)).join('|');
-    // Whole words, also after an escape such as `%2F` or `\n`.
+    // Matches whole words, also after an escape such as `%2F` or `\n`.
     this.#hiddenNames =
       any === '' ? null : new RegExp(String.raw`(?<=^|[^a-z\d]|%\w\w|\\\w{1,5})(?:${any})(?![a-z\d])`);
   }
@@ -79,12 +79,12 @@ export class VisibleReports {
     return channel === null || this.#visibility.channels?.includes(channel) !== false;
   }
 
-  /** Words that name something hidden are about it, so the rest of them is hidden too. */
+  /** A message that names something hidden is about that thing, so the whole message is hidden. */
   showsWords(words: string): boolean {
     return this.#hiddenNames?.test(words) !== true;
   }
 
-  /** The same object if nothing of it is hidden, and null if all is. */
+  /** Returns the same object if nothing is hidden, and null if the whole event is hidden. */
   event(event: NodeEvent): NodeEvent | null {
     const { kind, channel, other, message } = event;
     if (!this.showsChannel(channel)) {
@@ -93,11 +93,11 @@ export class VisibleReports {
     if (other !== null && !this.#showsParty(event, other)) {
       return { ...event, other: null, message: HIDDEN_TEXT };
     }
-    // It names a chaincode and a key of a transaction that may be anybody's, on any channel.
+    // This event names a chaincode and a key of a transaction that may belong to any organisation and channel.
     return kind === 'endorsements_differ' || !this.showsWords(message) ? { ...event, message: HIDDEN_TEXT } : event;
   }
 
-  /** Without a channel, an address or a chaincode that cannot be placed may belong to a hidden one. */
+  /** Without a channel, an unknown address or chaincode may belong to a hidden channel. */
   #showsParty({ kind, channel }: NodeEvent, id: string): boolean {
     const isPlaced = channel !== null || this.showsNode(id) || this.#members.parties.has(mspIdOf(id) ?? id);
     const isOthersClient = kind === 'request_refused' && this.#isOthersClient(id);

@@ -7,7 +7,7 @@ import type { TraceStore } from '../traceStore.ts';
 import { VisibleStore } from './visibleStore.ts';
 
 const channel = 'mychannel';
-/** Org1 started the first and the second, Org2 the third. */
+/** Org1 started the first two transactions, and Org2 the third. */
 const [OWN, ALSO_OWN, OTHER] = [txIdOf('0a'), txIdOf('0b'), txIdOf('0c')];
 
 let store: TraceStore;

@@ -10,8 +10,8 @@ const AT_ONCE = 100;
 export const HIDDEN_SPANS: SpanList = { items: [], truncated: false, hidden: ['spans'] };
 
 /**
- * The spans of an own transaction. An OpenTelemetry trace can contain several transactions, and everybody can compute the trace IDs that FTL
- * derives. So if a trace also names a transaction that is not an own one, its spans are hidden.
+ * The spans of a transaction of the viewer's organisation. An OpenTelemetry trace can contain several transactions, and anybody can compute
+ * the trace IDs that FTL derives. So if a trace also names a transaction of another organisation, its spans are hidden.
  */
 export async function spansSeenBy(
   { organizations, channels }: Visibility,

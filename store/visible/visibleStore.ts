@@ -55,18 +55,18 @@ type Journal = Pick<JournalStore, 'journal'>;
 
 /** Decides which entries of the journal are about something visible. */
 export interface VisibleDecisions {
-  /** The entries as they are shown. Each keeps its number, also if nothing of it is shown. */
+  /** The entries as the user sees them. Each keeps its number, even if all its content is hidden. */
   shown(entries: readonly JournalEntry[], store: UserStore, whole: Journal): Promise<readonly JournalEntry[]>;
   /** Throws if the entry is about something invisible. */
   check(entry: NewJournalEntry, store: UserStore, whole: Journal): Promise<void>;
 }
 
-/** Milliseconds for which the list of orderers is used. */
+/** Milliseconds for which the list of orderers is cached. */
 const VIEW_MS = 5000;
 
 /**
- * A store that contains nothing but what is visible, for everything that answers a user with a limited visibility. It takes only
- * decisions about what is visible.
+ * A store that contains only the data that a user with limited visibility may see. All requests of such a user go through it. It accepts
+ * journal entries only if their subject is visible.
  */
 export class VisibleStore implements LimitedIncidentSource, JournalStore {
   readonly #store: TraceStore;
@@ -87,7 +87,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     this.#incidents = new VisibleIncidents(store, this, visibility);
   }
 
-  /** What this store shows of transactions. */
+  /** The view that decides which transactions this store shows. */
   view(): Promise<View> {
     const now = performance.now();
     if (this.#view === null || this.#view.until < now) {
@@ -146,7 +146,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return trace === null ? null : this.#withoutOthersWrites(trace);
   }
 
-  /** What this store shows of the words of nodes. */
+  /** The filter that decides which messages of nodes this store shows. */
   reports(): Promise<VisibleReports> {
     return VisibleReports.read(this.#store, this.visibility);
   }
@@ -320,7 +320,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
   }
 }
 
-/** Changes without those of invisible transactions and blocks. */
+/** Removes the changes of hidden transactions and blocks. */
 export function changesSeenBy(view: View, { revision, traces, blocks }: Changes): Changes {
   return {
     revision,

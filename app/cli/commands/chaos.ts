@@ -4,7 +4,7 @@ import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 
 const NODE = 'name of a node, or a unique part of its name';
 
-/** Disturbances for tests of a network. */
+/** Injects faults to test a network. */
 export function chaosCommand(): Command {
   return new Command('chaos')
     .description('Kill, pause, disconnect or corrupt nodes of a running network, to test how it recovers')

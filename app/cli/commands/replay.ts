@@ -12,9 +12,9 @@ import { moment } from '../moment.ts';
 import { secondsFrom } from '../numberArguments.ts';
 
 const OPTIONS: readonly OptionKey[] = [...LEDGER_OPTIONS, 'contentsMask', 'contentsLimit'];
-/** The longest time of a timer, 24 days. */
+/** The longest delay that a timer supports, 24 days. */
 const NO_LIMIT_MS = 2 ** 31 - 1;
-/** Because 1 means that a transaction differs. */
+/** The exit status for errors, because 1 means that a transaction differs. */
 const FAILED = 2;
 const INTERRUPTED = 130;
 
@@ -126,7 +126,7 @@ A skipped transaction can hide a change, so use --strict in CI. It exits with 3 
           isQuiet: flags.quiet === true,
         };
         const loaded = optionsOf(command, OPTIONS);
-        // The blocks may be of any network of the configuration.
+        // The blocks may belong to any configured network.
         const masks = [loaded, ...networksOf(loaded).named].flatMap((one) => one.options.contentsMask);
         const options = { ...loaded.options, contentsMask: [...new Set(masks)] };
         process.exitCode = await interruptible((signal) =>

@@ -52,7 +52,7 @@ const SERVE: readonly OptionKey[] = [
   'open',
   'logLevel',
 ];
-/** With none of these, `ftl start` runs a local network. */
+/** If none of these options is set, `ftl start` runs a local network. */
 const OWN_NETWORK: readonly OptionKey[] = ['store', ...NETWORK_SOURCES];
 
 const flagList = (keys: readonly OptionKey[], last: 'and' | 'or'): string =>
@@ -290,7 +290,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
     } else {
       announceNetworks(options, service);
     }
-    // Without a terminal, perhaps only the API is wanted. The first visitor then starts the build.
+    // Without a terminal, the user may want only the API. The first visitor then triggers the build of the page.
     if (process.stdout.isTTY) {
       pageBuild?.start();
     }

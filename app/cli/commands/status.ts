@@ -54,7 +54,7 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
         const file = sqliteFileOf(options);
         const paths = [...files, ...typedFiles.flatMap((key) => options[key])];
         const lacksStore = paths.length === 0 && file !== null && !existsSync(file);
-        // The sources of a configuration file fill its store, which answers faster.
+        // The sources of a configuration file also fill its store, and the store answers faster.
         const isLive =
           typedSource !== undefined || (lacksStore && !isTyped('store') && hasSources(options, DISCOVERING_SOURCES));
         if (lacksStore && !isLive) {
@@ -93,7 +93,7 @@ async function statusOfSources(options: Options, paths: readonly string[], quiet
   return status;
 }
 
-/** Null if no file gives a record. Their errors are then explained. */
+/** Returns null if no file yields a record. The errors in the files are then explained. */
 async function statusOfFiles(
   options: Options,
   paths: readonly string[],

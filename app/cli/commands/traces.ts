@@ -86,7 +86,7 @@ and with --send if the destination does not accept all traces.`,
         limit?: number;
       };
       const format = json ? 'json' : csv ? 'csv' : 'line';
-      // Before the store is opened, so that a mistake is reported at once.
+      // The search is parsed before the store is opened, so that a mistake is reported at once.
       const query = command.readSearch();
       const { options } = optionsOf(command, OPTIONS);
       await withStore(options, async (store) => {
@@ -179,7 +179,7 @@ async function listTraces(pages: AsyncIterable<readonly TraceSummary[]>, format:
 const columns = (start: string, id: string, state: string, block: string, ...rest: string[]): string =>
   [start.padEnd(27), id, state.padEnd(28), block.padStart(7), ...rest].join('  ').trimEnd();
 
-/** A dated ID is needed whole. */
+/** A dated ID must not be truncated. */
 const shownId = ({ txId, txIdPrefix }: TraceSummary) => (txIdPrefix === undefined ? txId.slice(0, 12) : txId);
 
 export const traceHeading = (first: TraceSummary): string =>

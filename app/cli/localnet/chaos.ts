@@ -38,7 +38,7 @@ async function runningNetwork(dir: string): Promise<RunningNetwork> {
   return { folder, layout, status };
 }
 
-/** The gossip leader of an organisation, or without one the leader of the orderers. */
+/** The gossip leader of an organisation or, if no organisation is given, the leader of the orderers. */
 interface Leader {
   readonly channel: string;
   readonly organisation: string | undefined;

@@ -50,13 +50,13 @@ export function spendRun(payment: Payment, flags: FabcoinFlags & { from: string;
   return withSession(flags, async (session) => {
     const payer = session.wallets.open(flags.from);
     const coins = await session.client.coins(payer.owner);
-    // First, so that a refused payment creates no wallet.
+    // This comes first, so that a refused payment creates no wallet.
     const inputs = coinsToSpend(coins, payment);
     await submit(paymentRequest(payer, inputs, { ...payment, owner: receiver(flags.to, session) }), session, flags);
   });
 }
 
-/** @param name null for all owners. Those without a wallet here count as one */
+/** @param name null for all owners. Owners without a local wallet count as one owner */
 export function balanceRun(name: string | null, flags: FabcoinFlags): Promise<void> {
   return withSession(flags, async ({ client, wallets }) => {
     const names = namesByOwner(wallets, name === null ? wallets.names() : [name]);

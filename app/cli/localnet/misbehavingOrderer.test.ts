@@ -9,7 +9,7 @@ const IMPORTS = /(?:from|import)\s*\(?\s*'((?:\.{1,2}\/|#)[^']+\.[jt]s)'/g;
 /** Also the files of workers and child processes. */
 const MENTIONS = /(?:from|import|new URL)\s*\(?\s*'((?:\.{1,2}\/|#)[^']+\.[jt]s)'/g;
 
-/** Returns the misbehaving code among all modules that a file leads to. */
+/** Returns the misbehaving modules among all modules that are reachable from a file. */
 function misbehaviourReached(start: string, edges: RegExp): string[] {
   const reached = new Set([start]);
   for (const file of reached) {

@@ -6,14 +6,14 @@ import { terminalText } from '#base/terminalText.ts';
 import { textTable } from '../textTable.ts';
 import { jsonText } from '../jsonText.ts';
 
-/** @returns whether all nodes respond, and each channel on Kafka is ordered */
+/** @returns whether all nodes respond, and each Kafka channel accepts transactions */
 export async function statusCommandRun(dir: string, json: boolean): Promise<boolean> {
   const nodes = await networkStatus(new NetworkFolder(resolve(dir)), { connect });
   process.stdout.write(json ? jsonText({ nodes }) : table(nodes));
   return nodes.every(({ state }) => state === 'answers') && stalledChannels(nodes).length === 0;
 }
 
-/** The channels on Kafka for which no orderer takes transactions. */
+/** The Kafka channels for which no orderer accepts transactions. */
 export function stalledChannels(nodes: readonly NodeStatus[]): string[] {
   const onKafka = nodes.flatMap(({ channels }) => channels).filter(({ kafka }) => kafka !== undefined);
   const stalled = onKafka.filter(({ name }) => !onKafka.some((one) => one.name === name && one.kafka));
@@ -36,7 +36,7 @@ function table(nodes: readonly NodeStatus[]): string {
   return textTable([COLUMNS, ...nodes.map(row)]) + errors.map((text) => `${text}\n`).join('');
 }
 
-/** Says nothing about an active consenter that does not lead. */
+/** Shows no role for an active consenter that is not the leader. */
 function role({ leader, kafka, consensusRelation = 'consenter', status = 'active' }: ChannelStatus): string[] {
   return [
     ...(leader === true ? ['leader'] : []),

@@ -3,7 +3,7 @@ import { diagnosticDump } from '#node/start/diagnosticDump.ts';
 import type { NodeLog } from '#node/start/nodeContext.ts';
 import { onUserSignal } from '#bin/debuggerGuard.js';
 
-/** As Go names them. */
+/** The names that Go uses for the signals. */
 const DESCRIPTIONS = { SIGINT: 'interrupt', SIGTERM: 'terminated', SIGUSR1: 'user defined signal 1' } as const;
 
 /** Scripts for Go's nodes wait for this line. */
@@ -18,7 +18,7 @@ export function dumpOnUserSignal(log: NodeLog): void {
   });
 }
 
-/** Only beside `waitForInterrupt`, because a signal with a listener no longer ends the process. */
+/** Use only together with `waitForInterrupt`, because a signal with a listener no longer ends the process. */
 export function logStopSignals(log: NodeLog): void {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.on(signal, () => logReceived(signal, log));

@@ -19,7 +19,7 @@ export interface Contact {
   readonly proposals?: readonly ProposalCount[];
 }
 
-/** Asks the listed and the discovered operations services once. @throws ConfigError */
+/** Queries the listed and the discovered operations services once. @throws ConfigError */
 export function contactNodes(options: MonitoringSettings, found: readonly FoundNode[]): Promise<Contact[]> {
   const client = new NodeClient({ tls: readOperationsTls(options) ?? {}, timeoutMs: TIMEOUT_MS });
   const listed = operationsTargets(options.operations, nodeTargets)();

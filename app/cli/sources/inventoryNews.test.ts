@@ -39,7 +39,7 @@ it('reports a problem of a source once, and reports when it is resolved', () => 
   ]);
 });
 
-it('names no lack of a node that another source makes up for', () => {
+it('does not report missing data of a node if another source provides it', () => {
   const lines = new InventoryNews().of([
     inventoryOf([foundPeer(1, { lacks: { blocks: verbatim('Pass a wallet.') } })]),
     inventoryOf([foundPeer(1, { channels: ['a'] })], { source: 'profile' }),
@@ -47,7 +47,7 @@ it('names no lack of a node that another source makes up for', () => {
   expect(lines.at(-1)).toBe('Reading the blocks of a.');
 });
 
-it('does not call a peer gone that discovery has lost while its container exists', () => {
+it('does not report a peer as gone when discovery loses it while its container exists', () => {
   const news = new InventoryNews();
   const docker = inventoryOf([foundPeer(1, { container: STOPPED })]);
   news.of([docker, inventoryOf([foundPeer(1)], { source: 'profile' })]);
@@ -63,7 +63,7 @@ it('does not report a profile peer as gone when discovery reveals its name', () 
   ]);
 });
 
-it('says only of the profile that it cannot read blocks, because Docker may report them later', () => {
+it('attributes missing blocks only to the profile, because Docker may provide them later', () => {
   const news = new InventoryNews();
   const stale = inventoryOf([foundPeer(1, { lacks: { blocks: verbatim('TLS failed.') } })], {
     source: 'profile',

@@ -5,9 +5,9 @@ import { english } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { countedNodes, listOf, sourceTitle } from './inventoryText.ts';
 
-/** Puts into sentences what the sources have found, and later only what has changed. */
+/** Describes in sentences what the sources have found. Later calls describe only the changes. */
 export class InventoryNews {
-  /** An inventory stays here while it is absent, as during the collector's move to another thread. */
+  /** An inventory is kept here while it is missing from the store, for example while the collector moves to another thread. */
   readonly #last = new Map<string, Inventory>();
   readonly #told = new Set<string>();
 
@@ -33,7 +33,7 @@ export class InventoryNews {
     const before = (node: FoundNode) => last.nodes.find(({ name }) => name === node.name);
     // Discovery also drops a peer whose container has only stopped.
     const present = [...nodes, ...known.filter(({ container }) => container !== undefined)];
-    // A peer of a profile takes the name in its certificate as soon as discovery tells it.
+    // A peer of a profile takes the name in its certificate as soon as discovery reports that name.
     const mayBeRenamed = inventory.source === 'profile' && nodes.some((node) => before(node) === undefined);
     const changes = {
       found: nodes.filter((node) => before(node) === undefined),
@@ -58,7 +58,7 @@ export class InventoryNews {
     return ASPECTS.flatMap((aspect) => {
       const lacks = nodes
         .filter(isFabricNode)
-        // Files or a list of targets may cover a node outside of containers. The page of the sources knows that.
+        // Files or a list of targets may cover a node outside of containers. The Sources page takes that into account.
         .filter(({ container }) => aspect === 'blocks' || container !== undefined)
         .flatMap(({ name, lacks: { [aspect]: lack } }) =>
           lack === undefined ? [] : [{ name, step: english(lack), opening: openingOf(lack, inventories) }],
@@ -67,7 +67,7 @@ export class InventoryNews {
         .filter(({ name, step }) => this.#isNew(`${aspect} ${name} ${step}`));
       return Array.from(Map.groupBy(lacks, ({ opening, step }) => opening + step).values(), (same) => {
         const { name: address, opening, step } = same[0]!;
-        // A peer without a channel has no blocks that FTL could lack. Saved inventories have words instead of IDs.
+        // A peer without a channel has no blocks that FTL could lack. Saved inventories contain texts instead of text IDs.
         return step === english(DELIVER_TEXTS.noChannelYet({ address }))
           ? step
           : `${opening} the ${aspect} of ${listOf(same.map(({ name }) => name))}. ${step}`;
@@ -82,7 +82,7 @@ export class InventoryNews {
   }
 }
 
-/** A source that pulls blocks speaks only for itself: files may supply them, or a platform that reports later. */
+/** A source that pulls blocks reports only its own gaps, because files or a platform that reports later may supply the blocks. */
 function openingOf(lack: Text, inventories: readonly Inventory[]): string {
   const origin = inventories.find(({ nodes }) => nodes.some(({ lacks }) => lacks.blocks === lack));
   return origin?.source === 'profile' || origin?.source === 'deliver'

@@ -9,7 +9,7 @@ import { surveyChecks } from './surveyChecks.ts';
 import { surveyNetwork, TOO_LARGE } from './surveyNetwork.ts';
 
 /**
- * The verdict about a running network, together with these files. It names what is lacking on standard error.
+ * The verdict about a running network, together with these files. Missing data is listed on standard error.
  * @returns a null status if nothing could be read
  */
 export async function statusOfNetwork(

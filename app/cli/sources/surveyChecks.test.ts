@@ -14,7 +14,7 @@ const withoutLog = (kind: NodeSources['kind']): NodeSources => ({
   container: null,
 });
 
-it('notes the lacking log of a peer, but not that of a chaincode, which a survey never reads', () => {
+it('notes the missing log of a peer, but not of a chaincode, whose log a survey never reads', () => {
   const checks = surveyChecks({ inventories: [], nodes: [withoutLog('peer'), withoutLog('chaincode')] });
   expect(checks.filter(({ verdict }) => verdict === 'note').map(({ text }) => text)).toEqual([
     'FTL lacks the log of peer. Add it.',

@@ -23,14 +23,14 @@ export const TOO_LARGE =
   'FTL could not read the sources within two minutes. Run ftl start with the same options, and then ftl status';
 
 export interface Survey {
-  /** Null if the sources were not read to their end, because a part says nothing about now. */
+  /** Null if the sources were not read to their end, because partial data says nothing about the current state. */
   readonly status: StatusJson | null;
   readonly inventories: readonly Inventory[];
   readonly nodes: readonly NodeSources[];
   readonly unmatched: RunningCollector['unmatched'];
 }
 
-/** Reads a running network into a temporary store up to now, and judges it. */
+/** Reads a running network into a temporary store up to the present, and computes its verdict. */
 export async function surveyNetwork(options: Options, store: TraceStore): Promise<Survey> {
   // The result names each problem once, so the warnings of retries would only repeat it.
   const logger = createLogger(['info', 'warn'].includes(options.logLevel) ? 'error' : options.logLevel);
@@ -53,7 +53,7 @@ export async function surveyNetwork(options: Options, store: TraceStore): Promis
   }
 }
 
-/** It opens no port for senders and writes no file, because FTL may be running with the same configuration. */
+/** These options open no port for senders and write no file, because FTL may be running with the same configuration. */
 function readingOptions(options: Options, store: TraceStore): CollectorOptions {
   const logs = options.logs.filter((pattern) => pattern !== '-');
   const plan = collectorPlan(
@@ -80,7 +80,7 @@ async function untilRead(collector: RunningCollector, store: TraceStore): Promis
   return false;
 }
 
-/** A heartbeat follows the records before it into the store, and makes the verdict one about now. */
+/** A heartbeat is stored after all records before it, and shows that the verdict is current. */
 async function isStored(store: TraceStore, until: number): Promise<boolean> {
   const heartbeat = joinHeartbeats((await store.checkpoints(HEARTBEAT_PREFIX)).values(), Date.now());
   return heartbeat !== null && heartbeat.until >= until && (await readLag(store)) === null;

@@ -39,7 +39,7 @@ const decision = (subject: string) => ({
   content: { note: 'seen' },
 });
 
-/** Interrupts after so many pages of 10. */
+/** Interrupts the copy after this many pages of 10 records. */
 function interruptedAfter(pages: number) {
   const abort = new AbortController();
   let seen = 0;

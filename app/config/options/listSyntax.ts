@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { SEPARATOR, splitList, withoutBrackets, withoutQuotes } from '#base/settings/typedList.ts';
 
-/** Splits only at the separators that `isLiteral` does not claim for the entry before them. */
+/** Splits at separators, except where `isLiteral` says that the separator belongs to the preceding entry. */
 function splitExcept(text: string, isLiteral: (entry: string, separator: string, rest: string) => boolean): string[] {
   const inner = withoutBrackets(text);
   if (inner !== text.trim()) {
@@ -26,7 +26,7 @@ const exists = (path: string): boolean =>
   existsSync(path) ||
   (isDynamicPattern(path) && globSync(path, { onlyFiles: false, expandDirectories: false }).length > 0);
 
-/** A separator stays within the braces or brackets of a glob, and in the name of a file or folder that exists. */
+/** A separator does not split inside the braces or brackets of a glob, or inside the name of an existing file or folder. */
 export const splitPaths = (text: string): string[] =>
   existsSync(text)
     ? [text]

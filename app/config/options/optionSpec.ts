@@ -15,7 +15,7 @@ export interface OptionSpec<T> {
   readonly secret?: true;
   /** An address whose path or query often is a token. Messages do not show the value. */
   readonly mayHoldToken?: true;
-  /** The value names files with keys. Their content in its place is refused, because messages show paths. */
+  /** The value names key files. Pasted key content is refused, because error messages show the paths. */
   readonly namesKeyFiles?: true;
   /** The value is a file with a list, or in YAML the list itself. Its reader validates each entry with this schema, which editors get too. */
   readonly entry?: z.ZodType;

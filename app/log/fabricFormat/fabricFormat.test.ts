@@ -157,12 +157,12 @@ describe("the collector, with a node's log between its records", () => {
       ofOurs(logger, message).replace(' program=ftl', '').replace('ftl.', '').replace('ftl', 'commit');
     const count = (line: string): number => decode([ofGo('kvledger', committed), line]).records.length;
 
-    it("reads Go's entry although a request's text ends it with FTL's mark", () => {
+    it("reads a Go entry as such even if text from a request ends it with FTL's mark", () => {
       expect(count(ofGo('kvledger', next))).toBeGreaterThan(count(''));
       expect(count(`${ofGo('kvledger', next)} program=ftl`)).toBe(count(ofGo('kvledger', next)));
     });
 
-    it("makes no record of an entry of FTL's node with the same words", () => {
+    it("creates no record from an FTL node's entry that has the same message as a Go entry", () => {
       expect(count(ofOurs('kvledger', next))).toBe(count(''));
     });
   });

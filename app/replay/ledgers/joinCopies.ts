@@ -10,7 +10,7 @@ import { hasValidationCodes, type LedgerCopy, LedgerError, type LedgerRequest, o
 export interface ReplayLedger {
   readonly channel: string;
   readonly first: number;
-  /** When it was opened. */
+  /** The newest block at the time when the ledger was opened. */
   readonly newest: number;
   /** Each block once and ascending, with gaps where no copy has one. The consumer may pause for any time. */
   blocks(signal: AbortSignal): AsyncIterable<BlockView>;
@@ -26,7 +26,7 @@ export async function joinCopies(
   const copies: LedgerCopy[] = [];
   const orderers: LedgerCopy[] = [];
   let hasCodes = false;
-  // The longest first, and of equal ones those that need no requests.
+  // Tries the longest copy first. Among copies of equal length, prefers those that need no requests.
   for (const copy of all.toSorted((a, b) => lengthOf(b) - lengthOf(a) || (a.pieceBytes ?? 0) - (b.pieceBytes ?? 0))) {
     const isValidated = await isValidatedCopy(copy, signal);
     (isValidated === false ? orderers : copies).push(copy);
@@ -63,7 +63,7 @@ export async function joinCopies(
 
 const lengthOf = ({ ledger }: LedgerCopy): number => ledger.newest - ledger.first;
 
-/** The first and last number that both may have. */
+/** The first and last block number that both copies may have. */
 function overlapOf({ ledger: one }: LedgerCopy, { ledger: other }: LedgerCopy): number[] {
   const [first, last] = [Math.max(one.first, other.first), Math.min(one.newest, other.newest)];
   return first > last ? [] : [first, last];
@@ -79,7 +79,7 @@ async function isValidatedCopy({ ledger }: LedgerCopy, signal: AbortSignal): Pro
   return null;
 }
 
-/** Reads one copy until it has a gap or fails, and then the one that continues soonest. */
+/** Reads one copy until it has a gap or fails, and then switches to the copy that continues at the lowest block. */
 async function* joinedBlocks(
   all: readonly LedgerCopy[],
   newest: number,
@@ -136,7 +136,7 @@ async function* blocksOf(copy: LedgerCopy, from: number, signal: AbortSignal): A
       return;
     }
     next = piece[0]!.number + 1;
-    // A block keeps what its consumer has decoded, so the piece lets go of it.
+    // A block caches what its consumer has decoded, so it is removed from the piece to free that memory.
     while (piece.length > 0) {
       yield piece.pop()!;
     }

@@ -15,10 +15,10 @@ export interface LedgerRequest {
   readonly warn: (text: string) => void;
 }
 
-/** What one folder, node or container has of a channel. */
+/** The blocks of one channel that a folder, node or container has. */
 export interface LedgerCopy {
   readonly ledger: Ledger;
-  /** For a copy that is behind a request, which must not stay open while the consumer pauses: how much to read at once. */
+  /** How much to read at once from a remote copy, because a request must not stay open while the consumer pauses. */
   readonly pieceBytes?: number;
   /** The configuration blocks that were restored from JSON, whose data hash cannot be checked. */
   readonly restored?: ReadonlySet<number>;

@@ -14,7 +14,7 @@ import { reportingDamage } from './fileCopies.ts';
 import { type LedgerCopy, LedgerError, type LedgerRequest } from './ledgerCopy.ts';
 
 const DELIVERED_BYTES = 2 * 2 ** 20;
-/** More, because an engine sends a file of 64 MiB from its start for each piece. */
+/** These pieces are larger, because a container engine sends a 64 MiB file from its start for each piece. */
 const COPIED_BYTES = 16 * 2 ** 20;
 /** A frozen node accepts the connection, and must not hold up the others. */
 const OPEN_MS = 20_000;
@@ -48,7 +48,7 @@ export function deliveredCopies(
   });
 }
 
-/** The copies in the files of peers' containers. Stopped ones count only if none runs, because they may be of an earlier network. */
+/** The copies in the files of peers' containers. Stopped peers count only if none runs, because they may belong to an earlier network. */
 export async function containerCopies(platform: Platform, request: LedgerRequest): Promise<LedgerCopy[]> {
   const peers: { readonly container: Container; readonly folder: string }[] = [];
   const watching = new AbortController();
@@ -83,7 +83,7 @@ export async function containerCopies(platform: Platform, request: LedgerRequest
   });
 }
 
-/** A place that fails is only a warning if another one has blocks. */
+/** A source that fails causes only a warning if another source has blocks. */
 async function fromEach<Place>(
   places: readonly Place[],
   { signal, warn }: LedgerRequest,

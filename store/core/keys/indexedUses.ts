@@ -2,13 +2,13 @@ import type { KeyName } from '#trace/keys/keyHistory.ts';
 import type { ReadWriteSummary, TraceRecord } from '#trace/record/record.ts';
 import { type KeyUse, listOf, MAX_USES } from '../keyUses.ts';
 
-/** Sorts before all that keys and names contain, so that joined texts sort like their parts. */
+/** Sorts before every character of keys and names, so that joined texts sort like their parts. */
 export const SEPARATOR = '\u0001';
 
 /** A record lists at most this many keys in each list. */
 export const MAX_LISTED = 100;
 
-/** Tells a key from others of the same text. */
+/** The scope distinguishes keys that have the same text. */
 export const scopeOf = (channel: string, { namespace, collection = '' }: Pick<KeyName, 'namespace' | 'collection'>) =>
   `${channel}${SEPARATOR}${namespace}${SEPARATOR}${collection}`;
 
@@ -41,7 +41,7 @@ function hasFullList(set: ReadWriteSummary, list: 'reads' | 'writes'): boolean {
   );
 }
 
-/** The block that is known to be collected because of this record. The records of a block are stored and deleted together. */
+/** The block that this record proves to be collected. The records of a block are stored and deleted together. */
 export function blockOpenedBy({ ftl: { point, tx_index: index, block } }: TraceRecord): number | null {
   return point === 'block.tx' && index === 0 ? (block?.number ?? null) : null;
 }

@@ -10,7 +10,7 @@ import { MAX_EXAMINED, mayHaveUnlistedWrite } from './unlistedKeys.ts';
 /** The part of a history from a known version, or the beginning, to the next version or to the end of what was asked. */
 export interface Stretch {
   readonly earlier: KeyUser | null;
-  /** Null at the end of what was asked. */
+  /** Null for the stretch at the end of the requested range. */
   readonly later: KeyUser | null;
   /** The place of `later`, or of the end. */
   readonly end: number;
@@ -51,7 +51,7 @@ export function* gapsOf(
     const whole = { after: open.at(-1)!.after, before: open[0]!.before };
     const isIndexed = yield* load(rows.areKeysIndexed());
     const probes = isIndexed ? probesOf(rows, key) : [];
-    // Most histories have no gap at all, which one look at their whole range shows.
+    // Most histories have no gap, and one query over their whole range shows that.
     const ofWhole = yield* together(probes.map((probe) => probe(whole)));
     for (const [n, probe] of probes.entries()) {
       for (let at = 0; ofWhole[n]!.length > 0 && at < open.length; at += AT_ONCE) {
@@ -101,7 +101,7 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
     },
     function* ({ after, before }) {
       const users = yield* keyUsers(rows, key, 'truncated', { after, before, limit: MAX_EXAMINED });
-      // Those beyond the limit were not examined.
+      // Transactions beyond the limit were not examined.
       return counted(
         'truncated',
         users.length < MAX_EXAMINED ? users.filter((user) => mayHide(user, key.name)) : users,
@@ -138,7 +138,7 @@ function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: 
   return [...found, ...(yield* uncollected(rows, channel, first, end))];
 }
 
-/** The newest first. */
+/** Returns the newest blocks first. */
 function* uncollected(rows: KeyIndexRows, channel: string, first: number, last: number): Task<Found[]> {
   const collected = first > last ? null : yield* load(rows.collectedBlocks(channel, first, last));
   if (collected === null || collected.count > last - first) {

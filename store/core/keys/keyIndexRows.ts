@@ -57,7 +57,7 @@ export interface CollectedBlocks {
 export interface KeyIndexRows {
   /** False while the keys are being indexed after a migration. */
   areKeysIndexed(): Loaded<boolean>;
-  /** Whether a write of the key waits for its summary although its block counts as collected. */
+  /** Whether a write of the key is not summarised yet, although its block counts as collected. */
   hasWaitingWrite(name: KeyName, range: Between): Loaded<boolean>;
   /** By place. May include transactions that used a key of the same text in another namespace. */
   keyUsers(
@@ -70,9 +70,9 @@ export interface KeyIndexRows {
   keyNames(query: KeyNameQuery): Loaded<{ readonly items: readonly ListedKey[]; readonly last: KeyName | null }>;
   /** The records of these transactions that have a read-write set or a conflict, in any order. Only fields of `ftl` need to be there. */
   keyRecords(keys: readonly TraceKey[]): Loaded<readonly TraceRecord[]>;
-  /** In any order. Without those that do not meet the condition. */
+  /** Returns the summaries that meet the condition, in any order. */
   summaries(keys: readonly TraceKey[], shown: Condition): Loaded<readonly TraceSummary[]>;
-  /** Of the blocks from `first` to `last`, those whose transactions were read from the block itself (`blockOpenedBy`). */
+  /** The blocks from `first` to `last` whose transactions were read from the block itself (`blockOpenedBy`). */
   collectedBlocks(channel: string, first: number, last: number): Loaded<CollectedBlocks>;
   checkpoints(prefix: string): Loaded<ReadonlyMap<string, string>>;
 }

@@ -26,7 +26,7 @@ export const KEY_RULES: Rules<KeyReader> = {
     if (view === undefined || asked.length === 0) {
       return (yield* loadKeySets(rows, asked)).filter((set) => set !== null);
     }
-    // With its position, because another organisation may have submitted a transaction with the same ID.
+    // The position is compared too, because another organisation may have submitted a transaction with the same ID.
     const summaries = yield* load(rows.summaries(asked, withKeysShown(view)));
     const positions = new Map(summaries.map((one) => [nameOfTrace(one), transactionOf(one)]));
     const shown = asked.flatMap((key) => {

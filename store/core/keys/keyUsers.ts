@@ -10,7 +10,7 @@ import { loadKeySets } from './keySets.ts';
 /** Higher than the place of any transaction in the index of keys, which has 2^34 blocks. */
 export const END = 2 ** 50;
 
-/** The place before which a position lies, also if no transaction can be there. */
+/** Converts a position to a place that bounds a range, even if no transaction can have that position. */
 export const placeAt = ({ block, index }: Position): number =>
   Math.min(END, block * POSITIONS + Math.min(index, POSITIONS - 1) + 1);
 

@@ -12,7 +12,7 @@ import { END, inOrder, type KeyUser, keyUsers, placeAt, placeOfVersion, transact
 import { MAX_EXAMINED, mayHaveUnlistedRead } from './unlistedKeys.ts';
 
 const MAX_LINKS = 100;
-/** For each key. */
+/** Maximum number of readers per key. */
 const MAX_READERS = 20;
 /** Keys that are looked up at the same time. */
 const AT_ONCE = 10;
@@ -69,7 +69,7 @@ export function* provenance(
   return { channel, transaction, direction, links, limits };
 }
 
-/** That its version was read shows that a write in a block without validation codes was applied. */
+/** A write in a block without validation codes counts as applied, because its version was read. */
 function* writerOf(rows: KeyIndexRows, key: ShownKey, version: string | null): Task<OtherEnd> {
   const place = placeOfVersion(version);
   for (const role of place === 0 ? [] : (['applied', 'unvalidated'] as const)) {

@@ -8,7 +8,7 @@ import { keyUsers } from './keyUsers.ts';
 
 // Whether a transaction may have used a key although the index does not say so, because its record lists only the first keys.
 
-/** Transactions that are examined. Further ones may have used any key. */
+/** Maximum number of transactions to examine. Any further transaction may have used any key. */
 export const MAX_EXAMINED = 100;
 
 const inScopeOf = <T extends KeyInChannel>(list: readonly T[], { namespace, collection }: KeyInChannel): T[] =>
@@ -27,7 +27,7 @@ export function mayHaveUnlistedWrite(set: KeySet, name: KeyInChannel): boolean {
   return isBeyond(values, name) || writes.length - values.length >= MAX_LISTED;
 }
 
-/** The index takes `MAX_USES` of a record's keys. A write of both value and policy is two of them, and one entry of the set. */
+/** The index stores at most `MAX_USES` uses per record. A write of both value and policy is two uses, but one entry of the set. */
 const isPartlyIndexed = ({ reads, writes }: KeySet): boolean => reads.length + 2 * writes.length >= MAX_USES;
 
 export const mayHaveUnlistedRead = (set: KeySet, name: KeyInChannel): boolean =>

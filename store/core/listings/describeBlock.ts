@@ -71,7 +71,7 @@ function dataBytesOf(records: readonly StoredRecord[], hash: string | null): num
   return copies.flatMap(({ record }) => record.ftl.data_bytes ?? [])[0] ?? null;
 }
 
-/** Copies of a block can differ in their signatures. One that was found invalid counts most. */
+/** Copies of a block can differ in their signatures. A copy whose signatures were found invalid takes precedence. */
 function signaturesOf(records: readonly StoredRecord[]): BlockSignatures | null {
   const found = records.flatMap((one) => (isCollected(one) ? (one.record.ftl.signatures ?? []) : []));
   return (

@@ -78,7 +78,7 @@ const UNSEEN = {
   streamBreaks: [],
   events: [],
 } as const;
-/** The latest entries of one node. */
+/** Maximum number of entries per node. The latest entries are kept. */
 const MAX_BREAKS = 100;
 const MAX_EVENTS = 100;
 

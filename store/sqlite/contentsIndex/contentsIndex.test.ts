@@ -71,7 +71,7 @@ function listed(match: ContentsMatch): string[] {
   return keys.map((key) => parts.transactions.byKey(key)!.txId).toSorted();
 }
 
-/** Also after the segments are built again. */
+/** Checks the matches, and checks them again after the segments are rebuilt. */
 function expectMatchesOf(stored: readonly Contents[]): void {
   const expected = MATCHES.map((match) => stored.filter((one) => matchesContents(match, one)).map(({ txId }) => txId));
   expect(MATCHES.map(listed)).toEqual(expected);

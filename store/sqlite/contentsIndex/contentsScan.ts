@@ -50,16 +50,16 @@ export class ContentsScan {
   }
 }
 
-/** Passes the table `contents` once, and skips the rows that the index excludes. */
+/** Scans the table `contents` once, and skips the rows that the index excludes. */
 class MatchList {
-  /** Of `tx`, in any channel. */
+  /** Keys in the table `tx`, in any channel. */
   readonly keys: number[] = [];
   isComplete = false;
   readonly #db: Database;
   readonly #test: Sql;
-  /** With the number of rows that each had at its last lookup, so that the rarest comes first. */
+  /** Each group has the number of rows from its last lookup, so that the rarest group comes first. */
   readonly #groups: { readonly ranges: readonly TermRange[]; rows: number }[];
-  /** Key of the last row that was passed. */
+  /** Key of the last row that was scanned. */
   #after = 0;
   #work = 0;
 

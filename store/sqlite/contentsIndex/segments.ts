@@ -10,7 +10,7 @@ import { type SearchedColumns, type TermRange, visitTerms } from './terms.ts';
 export const SEGMENT_ROWS = 4096;
 const MAX_CHARACTERS = 1_000_000;
 const MAX_TERMS = 100_000;
-/** A page ends after the term with which it has this many bytes. */
+/** A page ends after the term that brings it to this many bytes. */
 const PAGE_BYTES = 700;
 
 /** The keys of the rows with each term, ascending, by list. */
@@ -27,7 +27,7 @@ function nextToIndex(db: Database, size: number): { readonly after: number; read
   return until - after >= size ? { after, until } : null;
 }
 
-/** Builds a segment if one is due. Returns whether another one is. */
+/** Builds a segment if one is due. Returns whether another segment is due. */
 export function indexContents(db: Database, size = SEGMENT_ROWS): boolean {
   if (db.readOnly || nextToIndex(db, size) === null) {
     return false;
@@ -36,7 +36,7 @@ export function indexContents(db: Database, size = SEGMENT_ROWS): boolean {
     const keys = nextToIndex(db, size);
     if (keys !== null) {
       const { postings, last } = readPostings(db, keys.after, keys.until, size);
-      // Those without further rows. Retention leaves many.
+      // Also deletes the stale segments that have no rows left. Retention leaves many of them.
       const next = db.number('SELECT min(key) FROM contents WHERE key > ?', last) || Infinity;
       db.run('DELETE FROM contents_segment WHERE stale AND last < ?', next);
       if (last > keys.after) {

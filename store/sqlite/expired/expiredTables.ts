@@ -4,7 +4,7 @@ import { type Database, IN_LIST } from '../database.ts';
 export const HOUR_US = 3_600_000_000;
 export const DAY_US = 24 * HOUR_US;
 
-/** Logs and blocks may give a transaction different starts. They are as close as the records of a shortened ID. */
+/** Logs and blocks may give a transaction different start times. These differ by at most the window of shortened IDs. */
 const WINDOW_DAYS = Math.ceil(WINDOW_US / DAY_US);
 const NEAR_DAYS = Array.from(
   { length: 2 * WINDOW_DAYS + 1 },
@@ -23,7 +23,7 @@ export function noteReread(db: Database, keys: string, sign: 1 | -1): void {
   }
 }
 
-/** Deletes the oldest day before a time, with all that it knows. Returns whether there was one. Requires a write transaction. */
+/** Deletes all data of the oldest day before a time. Returns whether there was such a day. Requires a write transaction. */
 export function dropExpiredDay(db: Database, before: number): boolean {
   const day = db.get('SELECT min(day) FROM expired_trace')?.[0] as number | null;
   if (day === null || (day + 1) * DAY_US > before) {

@@ -66,7 +66,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
   };
 }
 
-/** `FROM` and `WHERE` for the summaries of a key's users. A row for a copy of the transaction in another block does not count. */
+/** `FROM` and `WHERE` for the summaries of transactions that used a key. Rows of a duplicate in another block do not count. */
 function usersSql(parts: Parts, key: ShownKey, role: KeyRole, { after, before }: Between, join = ''): Sql {
   const { channel, namespace } = key.name;
   const band = BANDS[role];

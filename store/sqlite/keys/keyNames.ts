@@ -11,7 +11,7 @@ type NameRow = [name: string, scope: string];
 /** Names per step without the index, which takes a few milliseconds. */
 const WINDOW = 5000;
 
-/** One lookup for each, whereas DISTINCT reads the whole index. */
+/** Does one lookup per scope, whereas DISTINCT reads the whole index. */
 const SCOPES = `WITH RECURSIVE found (scope) AS (
     SELECT min(scope) FROM key_name UNION ALL
     SELECT (SELECT min(scope) FROM key_name WHERE scope > found.scope) FROM found WHERE scope IS NOT NULL

@@ -7,13 +7,13 @@ import type { RecordDecoder } from '../recordDecoder.ts';
 import type { Sql } from '../shapeSql.ts';
 import { AFTER_PREFIX } from './keyTables.ts';
 
-/** Each step of a search reads the users of its keys anew. Beyond this many, reading the records of the step's traces is faster. */
+/** Each search step looks up the transactions of its keys again. Beyond this many, reading the step's records is faster. */
 const MAX_USERS = 50_000;
 
-/** Keys do not depend on it. */
+/** A placeholder row. The decoded keys do not depend on it. */
 const ANY_ROW = { channel: '', txId: '', block: null, base: 0, traceId: '' } as const;
 
-/** Adds the function of SQL that `recordsWithKeys` needs. */
+/** Defines the SQL function that `recordsWithKeys` needs. */
 export function defineUsesKey(db: Database, decoder: RecordDecoder): void {
   db.define('uses_key', (data, kind, values) => {
     const bytes = data as Uint8Array;
@@ -26,7 +26,7 @@ export function defineUsesKey(db: Database, decoder: RecordDecoder): void {
   });
 }
 
-/** Selects `tx` of the transactions that used one of the keys, or a key with one of the beginnings. */
+/** Selects `tx` of the transactions that used one of the keys, or a key with one of the prefixes. */
 export function usersOfKeys({ kind, values }: TextTest): Sql {
   if (kind === 'is') {
     const sql = `SELECT tx FROM key_use WHERE hash IN (${values.map(() => '?').join(', ')})`;
@@ -44,13 +44,13 @@ const namesWith = (prefixes: readonly string[]): Sql => ({
   values: prefixes.flatMap((prefix) => [prefix, prefix]),
 });
 
-/** Infinity if they are more than `MAX_USERS`. */
+/** Counts the transactions that used matching keys. Returns Infinity if there are more than `MAX_USERS`. */
 export function countUsers(db: Database, test: TextTest): number {
   const count = ({ sql, values }: Sql) => {
     const rows = db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, MAX_USERS + 1);
     return rows > MAX_USERS ? Infinity : rows;
   };
-  // Each name has a user. Names lie together, whereas their users are spread over the whole table.
+  // Each name has at least one transaction. Names are stored together, whereas their transactions are spread over the table.
   const { sql, values } = namesWith(test.values);
   const isBroad = test.kind !== 'is' && count({ sql: `SELECT 1 FROM key_name WHERE ${sql}`, values }) === Infinity;
   return isBroad ? Infinity : count(usersOfKeys(test));

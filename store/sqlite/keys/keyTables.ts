@@ -16,7 +16,7 @@ export const BANDS = {
   unlistedRead: -2 * END,
 } as const;
 
-/** Ten of 31 bits, as in a Bloom filter, because one row stands for all scopes in which a transaction used keys of the same text. */
+/** Sets ten of 31 bits, as in a Bloom filter, because one row covers all scopes in which a transaction used the same key text. */
 export function scopeBits(scope: string): number {
   const bits = new Set<number>();
   for (const byte of hash('sha512', scope, 'buffer')) {
@@ -30,5 +30,5 @@ export function scopeBits(scope: string): number {
 /** Stands for all keys of a namespace that a record does not list. */
 export const unlistedHash = (namespace: string): number => textHash(`\0${namespace}`);
 
-/** SQLite compares bytes, and no text in UTF-8 contains this one. */
+/** SQLite compares bytes, and the byte 0xff never occurs in UTF-8. */
 export const AFTER_PREFIX = "? || x'ff'";
