@@ -29,7 +29,7 @@ const TEXTS = defineTexts('app', {
 });
 
 const A_YEAR = 365 * 24 * 60 * 60;
-/** Express ignores the case of the first part. */
+/** Express ignores the case of the first path segment. */
 const LIVE = /^(\/networks\/[^/]+)?\/api\/v1\/live\/?$/i;
 
 /** Paths of the API that answer without sign-in, for all their methods. */
@@ -92,7 +92,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
       // Public operations tell visitors nothing about the network.
       const isWhole = coversEverything || (isPublic && principal === VISITOR);
       const seen = isWhole ? networks : networks.seenBy(principal);
-      // Handlers of operations about the whole server use nothing else.
+      // Handlers of server-wide operations use no other part of the context.
       return {
         ...(scope === 'server' ? (context as unknown as ApiContext) : seen.running(null).context),
         networks: seen,

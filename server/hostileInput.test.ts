@@ -60,7 +60,7 @@ it('responds to arbitrary paths and queries without an internal error or a stack
     fc.asyncProperty(path, query, async (where, what) => {
       const response = await server.get(`${where}?${what}`);
       const body = await response.text();
-      // 503 is the page that is not built, where no page was asked to be served.
+      // A 503 means that the page is not built, because this server was not asked to serve a page.
       const expected = response.headers.get('content-type')?.startsWith('text/html') ? [503] : [200, 400, 404, 409];
       expect(expected).toContain(response.status);
       expect(body).not.toMatch(/node_modules|\bat .*\.ts:\d+|SQLITE/);

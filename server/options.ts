@@ -70,7 +70,7 @@ export interface ServerOptions extends HealthOptions {
   readonly openid?: readonly OpenIdProvider[];
   /** Sign-in with client certificates. It needs `access` and `tls`. */
   readonly certificateSignIn?: CertificateSignIn;
-  /** Address of the page in browsers, which may have a path. By default, as their requests say. */
+  /** Address of the page in browsers, which may have a path. By default, it is taken from each request. */
   readonly publicUrl?: string;
   readonly limits?: Partial<ServerLimits>;
   readonly live?: Partial<LiveOptions>;

@@ -16,13 +16,13 @@ export interface BlockSummary {
   readonly txs: readonly { readonly id: string; readonly type: string | null; readonly code: string | null }[];
   readonly commits: readonly { readonly peer: string; readonly at: string; readonly commitHash: string | null }[];
   readonly firstSeenAt: string | null;
-  /** Distinct block hashes with the nodes that recorded them; without nodes if only a collected block has it. More than one: a fork. */
+  /** Distinct block hashes with the nodes that recorded them, if any did. More than one hash means a fork. */
   readonly hashes: readonly { readonly hash: string; readonly nodes: readonly string[] }[];
   /** `txs` and `txCount` contain only visible transactions, and there are others. Absent if nothing is hidden. */
   readonly hidden?: readonly 'txs'[];
 }
 
-/** The way of a block from the ordering service to the peers. Times after clock correction. */
+/** The path of a block from the ordering service to the peers. Times are after clock correction. */
 export interface BlockPath {
   /** Orderers that created (`created`, the consensus leader) and wrote (`written`) the block. */
   readonly ordering: readonly {
@@ -68,7 +68,7 @@ export interface CommitTiming {
 
 /** A row of a list of blocks. */
 export interface BlockOverview extends BlockSummary {
-  /** Size of its transactions; null if no copy was collected, or by an earlier release, or if some of them are hidden. */
+  /** Size of its transactions; null if no copy was collected, if an earlier release collected it, or if some transactions are hidden. */
   readonly dataBytes: number | null;
   /** The consensus leader that created the block; null if unknown or ambiguous. */
   readonly createdBy: string | null;
@@ -90,6 +90,9 @@ export interface BlockDetails extends BlockOverview, BlockPath {
   readonly collected: boolean;
   /** Whether the data hash was verified when the block was collected; null if no block was collected, or if it is a configuration block. */
   readonly dataHashMatches: true | null;
-  /** Whether the orderers' signatures were valid when the block was collected; null if none was collected, or by an earlier release. */
+  /**
+   * Whether the orderers' signatures were valid when the block was collected; null if no block was collected, or if an earlier release
+   * collected it.
+   */
   readonly signatures: BlockSignatures | null;
 }

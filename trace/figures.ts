@@ -54,7 +54,7 @@ export function formatShare(part: number, all = 1): string {
   return `${percent < 0.05 ? '<0.1' : percent.toFixed(1)} %`;
 }
 
-/** Failures as a share of known outcomes, so that unknown ones do not count as successes. A dash if too little supports 0 %. */
+/** Failures as a share of known outcomes, so that unknown ones do not count as successes. Shows a dash if 0 % would be unreliable. */
 export function failedShare(states: StateCounts): string {
   const [failed, decided] = [countOf('failed', states), countOf('decided', states)];
   // A Go peer does not log the error of a chaincode, so the failures are often exactly the unknown outcomes.
@@ -74,5 +74,5 @@ export const unassignedUs = (totalUs: number | null, usOf: (stage: StageName) =>
         STAGES.reduce((rest, stage) => rest - (usOf(stage) ?? 0), totalUs),
       );
 
-/** @param channelHeight the greatest height that is known now, also if an older one has decided that the node is behind */
+/** @param channelHeight the greatest height that is known now, even if the node was judged to be behind against an older height */
 export const blocksBehind = (height: number, channelHeight: number): number => Math.max(0, channelHeight - height);

@@ -5,10 +5,10 @@ import type { Lag } from './lagSchema.ts';
 
 /** Shorter delays are normal under load, because a transaction is summarised when its records are complete. */
 export const BEHIND_MS = 10_000;
-/** Counts as behind in a store that cannot tell for how long they have waited. */
+/** This many waiting transactions count as lag in a store that cannot tell how long they have waited. */
 const BEHIND_TRANSACTIONS = 10_000;
 
-/** Only these count as a lag. The past changes nothing about now. */
+/** Only recent transactions count as lag, because old ones do not affect the current state. */
 export const waitingOfPresent = ({ transactions, past }: Backlog): number => transactions - (past?.transactions ?? 0);
 
 /** Null if the store cannot tell. */
@@ -44,7 +44,7 @@ export async function readLag(
   return summarising === null && reading === null ? null : { summarising, reading };
 }
 
-/** The amounts would tell how much other organisations do. */
+/** The amounts would reveal how active other organisations are. */
 export const withoutAmounts = ({ summarising, reading }: Lag): Lag => ({
   summarising: summarising && { ...summarising, transactions: null },
   reading: reading && { ...reading, bytes: null },

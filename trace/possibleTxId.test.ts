@@ -13,7 +13,7 @@ it.each([
   'open keystore/#_sk',
   'PreviousHash=#',
   'image@sha256:#',
-])('sees no transaction in %s', (text) => {
+])('finds no transaction ID in %s', (text) => {
   expect(idsIn(text)).toBe(0);
 });
 

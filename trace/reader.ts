@@ -174,7 +174,7 @@ export interface LimitedReader extends TraceReader {
   hasMasks(): Promise<boolean>;
   /** How far FTL is behind, without numbers of transactions and bytes; null while FTL keeps up. */
   lag(): Promise<Lag | null>;
-  /** From when the visible channels are complete; null if no blocks are missing. */
+  /** Since when the visible channels are complete; null if no blocks are missing. */
   completeness(): Promise<Completeness | null>;
 }
 

@@ -16,7 +16,7 @@ const Micros = z.number().nullable();
 
 export { SEVERITIES };
 
-/** Absent in what earlier releases wrote. */
+/** Absent in data that earlier releases wrote. */
 export const Translations = z.object({ 'zh-CN': z.string() });
 
 export const Finding = z.object({
@@ -26,7 +26,7 @@ export const Finding = z.object({
   message: z.string(),
   /** The message in other languages, by language tag. */
   translations: Translations.optional(),
-  /** The message as data. Absent in what earlier releases wrote. */
+  /** The message as data. Absent in data that earlier releases wrote. */
   text: Text.optional(),
   /** IDs of the records that support the finding. */
   records: z.array(z.string()),
@@ -81,7 +81,7 @@ export const Edge = z.object({
   orderById: z.literal(true).optional(),
   /** For a `forward` that was late or not the first: why, and how long the orderer had held the transaction before `at`. */
   held: z.object({ reason: z.enum(FORWARD_REASONS), durationUs: z.number() }).optional(),
-  /** For a `forward`: the orderer had to hand the transaction over again afterwards. */
+  /** For a `forward`: the orderer had to forward the transaction again afterwards. */
   repeated: z.literal(true).optional(),
   /** The peer had the block from another node; this copy arrived later or is not known to have arrived. */
   redundant: z.literal(true).optional(),

@@ -19,7 +19,7 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
   const announced = new Map<string, number>();
   const save = (setting: string, wait: object | null) =>
     store.append([], new Map([[RETENTION_WAIT_PREFIX + setting, wait === null ? '' : JSON.stringify(wait)]]));
-  // Takes back the warning about a corrected value. The health check reports a store that fails.
+  // Withdraws the warning if the value was corrected. The health check reports a failing store.
   const corrected = readRetentionWaits(store)
     .then((waits) => waits.filter(({ setting, minutes }) => doubtfulRetention(options[setting]) !== minutes))
     .then((waits) => Promise.all(waits.map(({ setting }) => save(setting, null))))

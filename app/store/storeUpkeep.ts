@@ -20,8 +20,8 @@ interface Modules {
 }
 
 /**
- * Reading a file takes many turns of the event loop. If each waited for a step, sources would fall behind each other, and traces would be
- * summarised from a part of their records again and again.
+ * Reading a file takes many turns of the event loop. If each turn waited for a step, sources would drift apart, and traces would be
+ * summarised repeatedly from incomplete records.
  */
 const PAUSE_PER_STEP = 1 / 3;
 
@@ -58,7 +58,7 @@ export class StoreUpkeep {
         const began = performance.now();
         const result = await store.refresh(how);
         onWritten(result.refreshed);
-        // A shared store is asked over the network, which blocks nothing.
+        // A shared store is queried over the network, which does not block this thread.
         if (result.remaining > 0 && options.pollMs === undefined) {
           await sleep((performance.now() - began) * PAUSE_PER_STEP);
         }

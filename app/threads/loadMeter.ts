@@ -25,7 +25,7 @@ function currentUsage(): Usage {
   return { at: performance.now(), busyMs: millisOf(process.threadCpuUsage()), cpuMs: millisOf(process.cpuUsage()) };
 }
 
-/** Judges the load by the latest samples. */
+/** Classifies the load from the latest samples. */
 export class LoadMeter {
   readonly #samples: (Usage & { readonly written: number })[] = [];
 

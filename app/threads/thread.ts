@@ -33,7 +33,7 @@ export function restoreError({ name, message, stack, code }: CopiedError): Error
   return Object.assign(error, { name, stack }, code === undefined ? {} : { code });
 }
 
-/** As for the main thread (`bin/startFlags.js`). V8's default is several times as large, and saves little CPU time. */
+/** The same value as for the main thread (`bin/startFlags.js`). V8's default is several times as large, and saves little CPU time. */
 const YOUNG_GENERATION_MB = 24;
 
 /** A worker thread that works for any number of networks. Its module calls `serve`. */

@@ -8,7 +8,7 @@ import { Thread } from './thread.ts';
 export type CollectorThread = Thread<CollectorApi, CollectorEvent>;
 export type SummaryThread = Thread<SummaryApi>;
 
-/** Each starts when it is first asked for, and serves all networks. */
+/** Each worker starts on first use, and serves all networks. */
 export interface Workers {
   readonly collector: () => CollectorThread;
   readonly summary: () => SummaryThread;
@@ -19,7 +19,7 @@ export interface MovableWork {
   /** Returns the number of records and traces that the main thread has written since the last call. */
   takeWritten(): number;
   moveTo(workers: Workers): Promise<void>;
-  /** Does nothing unless it was moved. Never rejects, even if the threads have failed. */
+  /** Does nothing unless the work was moved. Never rejects, even if the threads have failed. */
   moveBack(): Promise<void>;
 }
 
@@ -29,7 +29,8 @@ const AFTER_FAILURE_MS = 600_000;
 
 /**
  * Moves collecting and summarising into a thread each while the main thread is overloaded, and back when the load has ended. A thread costs
- * 30 to 60 MB for its own copy of the modules, and a second connection makes SQLite reread its pages, so a moderate load is cheaper without.
+ * 30 to 60 MB for its own copy of the modules, and a second connection makes SQLite reread its pages, so a moderate load is cheaper without
+ * threads.
  */
 export class Threads {
   readonly #logger: Logger;

@@ -145,7 +145,7 @@ describe('sessions', () => {
     await expectAnswer(await ann.send('PUT', 'accounts/ben', { ...READER, isDisabled: true }), Account);
     await expectProblem(await ben.get(TRACES), 401, 'unauthenticated');
     await expectProblem(await ben.send('POST', 'session', { name: 'ben', password: PASSWORD }), 401, 'wrong_password');
-    // The connection breaks off.
+    // The server aborts the connection.
     await expect(readToEnd(stream)).rejects.toThrow('terminated');
     await expectAnswer(await ann.send('PUT', 'accounts/ben', READER), Account);
   });
@@ -310,10 +310,10 @@ it('asks for sign-in as soon as another process adds an account', async () => {
   const eve = new BrowserSession(own.url);
   await expectAnswer(await eve.send('POST', 'session', { name: 'eve', password: PASSWORD }), Session);
   expect((await eve.get(TRACES)).status).toBe(200);
-  // Deleting the file opens nothing as long as this server runs.
+  // Deleting the file does not switch sign-in off while this server runs.
   rmSync(file);
   await expectProblem(await own.get(TRACES), 401, 'unauthenticated');
-  // Neither does an empty file in its place.
+  // Replacing it with an empty file does not either.
   writeFileSync(file, '');
   await expectProblem(await own.get(TRACES), 401, 'unauthenticated');
   await own.stop();

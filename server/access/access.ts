@@ -44,10 +44,10 @@ const TEXTS = defineTexts('access', {
   noMetrics: ['The scope of this token does not allow /metrics.', '此令牌的范围不允许访问 /metrics。'],
 });
 
-/** Another way to sign in than a password. The page shows it as a link. */
+/** A sign-in method other than a password. The page shows it as a link. */
 export interface OtherSignIn {
   readonly method: Exclude<SignInMethod, 'password'>;
-  /** For people, such as the name of the OpenID provider. Null: the page has a name for this method. */
+  /** The display name, such as the name of the OpenID provider. Null if the page has its own name for this method. */
   readonly title: string | null;
   /**
    * Path of this server at which it begins. A `GET` of it must work without being signed in. The page adds the parameter `returnTo`, the page
@@ -68,7 +68,7 @@ export interface AccessOptions {
   readonly metricsTokenFile?: string;
   /** Milliseconds after which entries of the audit trail are deleted. By default, all are kept. */
   readonly trailKeptMs?: number;
-  /** It may be meant as months, so each process announces its first deletion of most entries, and waits an hour. */
+  /** The value may have been meant as months, so each process warns and waits an hour before it first deletes most entries. */
   readonly isTrailKeptInDoubt?: boolean;
   /** Milliseconds between checks that the client of an open stream is still signed in with the same rights (2,000). */
   readonly streamCheckMs?: number;
@@ -78,7 +78,7 @@ export interface AccessOptions {
   readonly now?: () => number;
 }
 
-/** As Express routes it. */
+/** Matches the path in the same way as Express does. */
 export const isMetricsPath = (path: string): boolean => path === '/metrics' || path === '/metrics/';
 
 const PER_ACCOUNT = 5;
@@ -184,14 +184,14 @@ export class Access {
   }
 
   /**
-   * Signs in with name and password. Takes as long for a name that does not exist.
+   * Signs in with name and password. Takes equally long if the name does not exist.
    * @throws ApiProblem `wrong_password`, `too_many_attempts`
    */
   async signInByPassword(response: Response, name: string, password: string): Promise<SignedIn> {
     const { req: request } = response;
     const client = request.ip ?? '';
     const key = keyOfName(name);
-    // Failures of others must not keep the owner out, who has signed in from this address before.
+    // Failed attempts by others must not lock out the owner, who has signed in from this address before.
     const from = this.accounts.isKnownClient(name, client) ? client : 'others';
     const ofAccount: AttemptLimit = { key: `account ${key} ${from}`, free: PER_ACCOUNT };
     const ofClient: AttemptLimit = { key: `client ${client}`, free: PER_CLIENT };
@@ -319,7 +319,7 @@ export class Access {
   }
 
   /**
-   * Adds to the audit trail what is about to happen. The entry is on disk when this returns.
+   * Records an action in the audit trail before it happens. The entry is on disk when this returns.
    * @throws ApiProblem `audit_trail_unavailable`
    */
   recordBefore(event: AuditEvent): void {
@@ -330,7 +330,7 @@ export class Access {
     }
   }
 
-  /** Adds to the audit trail what has happened already. An error is only logged. */
+  /** Records a completed action in the audit trail. An error is only logged. */
   record(event: AuditEvent): void {
     if (event.action === 'refused') {
       this.#refusals.add(event);

@@ -16,7 +16,7 @@ export const PROTECTED_ROOTS = ['api', 'healthz', 'livez', 'metrics', 'readyz', 
 const DATA = new RegExp(`^/(networks/[^/]+/)?(${PROTECTED_ROOTS.join('|')})(/|$)`, 'i');
 const READING = new Set(['GET', 'HEAD']);
 export interface AccessRules {
-  /** Returns the principal as long as nobody has to sign in. */
+  /** Returns the principal while sign-in is not required. */
   readonly everyone: Authorize;
   /** Paths that answer without sign-in. */
   readonly publicPaths: ReadonlySet<string>;
@@ -35,7 +35,7 @@ export function accessControl(access: Access, { everyone, publicPaths, live }: A
       if (live.test(request.path)) {
         const before = rightsAsText(access.signedInOf(request));
         const timer = setInterval(() => {
-          // The client connects again and gets what it may see by then.
+          // The client reconnects, and then gets the data that its new rights allow.
           if (rightsNow(access, request) !== before) {
             response.destroy();
           }

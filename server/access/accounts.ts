@@ -110,7 +110,7 @@ export class Accounts {
     const hash = await hashPassword(password);
     const now = this.#now();
     this.#file.write((db) => {
-      // Others may have added one in the meantime.
+      // Another process may have added an account in the meantime.
       const isFirst = db.number('SELECT EXISTS (SELECT 1 FROM account)') === 0;
       if ((mustBeFirst && !isFirst) || idOf(db, name) !== null) {
         throw new ApiProblem('account_exists', {

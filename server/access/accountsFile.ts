@@ -12,8 +12,8 @@ import { format3 } from './migrations/format3.ts';
 const ACCOUNTS_FORMAT: FileFormat = { applicationId: 0x46544c61, migrations: [format1, format2, format3] };
 
 /**
- * The times of files are exact to some milliseconds, so a second change at nearly the same time may not show. What is read this long after
- * a change can be kept until the next one.
+ * File times are precise only to a few milliseconds, so a second change at nearly the same time may go unnoticed. Data that is read this
+ * long after a change can be cached until the next change.
  */
 const CHANGE_SHOWS_AFTER_MS = 100;
 const MAX_CACHE_ENTRIES = 1000;
@@ -23,7 +23,7 @@ const BRIEF_WAIT_MS = 50;
 /** The file with accounts, sessions, tokens and the audit trail. Several processes may use it. It is created by the first change. */
 export class AccountsFile {
   readonly path: string;
-  /** Answers that hold until the file changes. */
+  /** Cached results, valid until the file changes. */
   readonly #kept = new Map<string, unknown>();
   #keptOf = '';
   #open: { readonly db: Database; readonly file: Stats; readonly id: string } | null = null;
@@ -52,7 +52,7 @@ export class AccountsFile {
   }
 
   /**
-   * Reads from the file, or repeats the answer for the same key if the file has not changed since. Every change of SQLite, by any process,
+   * Reads from the file, or returns the cached result for the key if the file has not changed since. Every SQLite write, by any process,
    * changes the time of the file, which takes far less time to read than a row.
    * @throws AccountsFileError
    */
@@ -110,7 +110,7 @@ export class AccountsFile {
     return this.#failure === null && statSync(this.path, { throwIfNoEntry: false })?.size ? null : this.probe();
   }
 
-  /** Runs a write transaction whose loss does no harm, so that a full disk or a busy file stops nobody who is signed in. */
+  /** Runs a write transaction that may safely be lost, so that a full disk or a busy file does not block signed-in users. */
   writeIfPossible(work: (db: Database) => unknown): void {
     try {
       this.write(work);
@@ -159,7 +159,7 @@ export class AccountsFile {
     }
   }
 
-  /** Waiting for a lock blocks the whole process, so only the first request waits for one that lasts. */
+  /** Waiting for a lock blocks the whole process, so if a lock persists, only the first request waits for it. */
   get #waitMs(): number {
     return this.#failure === null ? this.#busyTimeoutMs : Math.min(this.#busyTimeoutMs, BRIEF_WAIT_MS);
   }
@@ -239,7 +239,7 @@ function createPrivately(path: string): void {
       mkdirSync(dirname(path), { recursive: true });
       closeSync(openSync(path, 'a', 0o600));
       const { uid, gid } = statSync(dirname(path));
-      // `sudo ftl user add` must not take the file from the service, whose folder it is.
+      // `sudo ftl user add` must not take ownership of the file away from the service that owns the folder.
       if (process.getuid?.() === 0 && uid !== 0) {
         chownSync(path, uid, gid);
       }

@@ -61,7 +61,7 @@ it('verifies an exported audit trail, and detects a rewritten trail or a missing
   const other = trailOf('rewritten.db', 3);
   expect(await checkTrailFile(path, other.trail)).toMatchObject({ brokenAt: null, differsAt: 1 });
   writeFileSync(path, lines.join('\n').replace('ann', 'eve'));
-  // Nothing precedes the first entry in the file, so only the comparison with the trail shows it.
+  // The file has no entry before its first one, so only the comparison with the trail detects the change.
   expect(await checkTrailFile(path, trail)).toMatchObject({ brokenAt: null, differsAt: 1 });
   writeFileSync(path, [lines[0], lines[2]].join('\n'));
   expect((await checkTrailFile(path, trail)).brokenAt).toBe(3);

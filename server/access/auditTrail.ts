@@ -19,7 +19,7 @@ export interface Actor {
 
 export interface AuditEvent extends Actor {
   readonly action: AuditAction;
-  /** The account, token or address that it is about. */
+  /** The account, token or address that the entry is about. */
   readonly subject: string | null;
   readonly detail: string | null;
 }
@@ -175,7 +175,7 @@ export class AuditTrail {
 
   /** Deletes entries from before a time. The chain stays verifiable, because the hash of the last deleted entry is kept. */
   shorten(before: number, at: number, actor: Actor): number {
-    // The clock may have been set back, so the first entry to keep decides.
+    // The clock may have been set back, so the cut is made at the first entry that must be kept.
     const last = (db: Database): Row | undefined => {
       const kept = db.get('SELECT min(seq) FROM trail WHERE at >= ?', before)?.[0] ?? Number.MAX_SAFE_INTEGER;
       return db.get('SELECT seq, chain FROM trail WHERE seq < ? ORDER BY seq DESC LIMIT 1', kept);
@@ -198,7 +198,7 @@ export class AuditTrail {
   }
 }
 
-/** Reads all matching entries in pages, the oldest first, as the lines that the hashes are of. */
+/** Reads all matching entries in pages, oldest first, as the exact lines that were hashed. */
 export function* trailPages(
   trail: AuditTrail,
   query: Omit<AuditQuery, 'limit' | 'before' | 'after'>,
@@ -218,7 +218,7 @@ export function entryOf(line: string): AuditEntry {
   return JSON.parse(line) as AuditEntry;
 }
 
-/** Characters that have no place on a terminal or reverse the text after them. JSON may contain them, escaped. */
+/** Characters that are unsafe on a terminal or reverse the following text. JSON may contain them in escaped form. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 function plainJson(value: object): string {

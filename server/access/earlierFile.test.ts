@@ -34,7 +34,7 @@ it.each([
   ['writable', BYTES],
   // Permissions do not bind root. SQLite also treats a file as read-only whose write version it does not know.
   ['read-only', Buffer.from(BYTES).fill(3, 18, 19)],
-])('opens a %s accounts file of format 1 whole, and gives nobody the right to see contents', async (name, bytes) => {
+])('reads all of a %s accounts file of format 1, and gives nobody the right to see contents', async (name, bytes) => {
   const file = open(name, bytes);
   const accounts = new Accounts(file, now);
   expect(accounts.list()).toMatchObject([
@@ -80,7 +80,7 @@ it.each(['', 'raw_logs'])('converts an accounts file of format 2 that has the fu
   expect(file.read((db) => db.get(rights))).toEqual([1, Number(right !== ''), 3]);
 });
 
-it('keeps the right from the tokens of format 1 when their account gets it', () => {
+it('does not give tokens of format 1 the right to see contents when their account gets it', () => {
   const file = open('given', BYTES);
   const accounts = new Accounts(file, now);
   expect(accounts.change(ACTOR, 'ann', { ...accounts.get('ann'), contents: true }).contents).toBe(true);

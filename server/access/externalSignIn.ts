@@ -27,7 +27,7 @@ export function pageAfterSignIn({ query }: Request, basePath: string): string {
 const TITLE: Text = TEXTS.title();
 const BACK: Text = TEXTS.back();
 
-/** Tells the person why, and records it. Other errors are thrown again. */
+/** Shows the reason for a refused sign-in, and records it. Other errors are rethrown. */
 export function refuseSignIn(
   access: Access,
   method: SignInMethod,

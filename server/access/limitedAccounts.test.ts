@@ -59,7 +59,7 @@ async function expectEnd(stream: EventReader): Promise<void> {
   const readToEnd = async () => {
     while ((await stream.nextBlock()) !== null) {}
   };
-  // The connection breaks off.
+  // The server aborts the connection.
   await expect(readToEnd()).rejects.toThrow('terminated');
 }
 

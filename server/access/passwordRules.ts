@@ -12,10 +12,10 @@ const TEXTS = defineTexts('passwordRules', {
 
 export const SHORTEST_PASSWORD = 12;
 export const LONGEST_PASSWORD = 256;
-/** Fewer guesses than this find the password (decimal logarithm). */
+/** A password is too easy if it takes fewer guesses than this to find (decimal logarithm). */
 const EASY = 8;
 
-/** Words that are guessed first for this program. */
+/** Words that an attacker would try first for this product. */
 const OWN_WORDS = ['ftl', 'fabric', 'hyperledger', 'blockchain'];
 
 /** Returns why a password cannot be used, as the end of a sentence; null if it can. There are no rules about kinds of characters. */

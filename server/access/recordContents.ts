@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { type ContentsUse, contentsUses, withoutSought } from '../http/soughtContents.ts';
 import type { Access } from './access.ts';
 
-/** An open page asks again whenever something changes. The same request of the same client is recorded once in this time. */
+/** An open page repeats its request at every change. The same request of the same client is recorded once in this time. */
 const REPEATED_MS = 60_000;
 const LONGEST_DETAIL = 1000;
 const recent = new WeakMap<Access, LRUCache<string, number>>();

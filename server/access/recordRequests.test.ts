@@ -98,7 +98,7 @@ function replaceFile(bytes: Buffer): void {
 function makeReadOnly(): () => void {
   const bytes = readFileSync(file);
   replaceFile(Buffer.from(bytes).fill(3, 18, 19));
-  // In place, like a change of permissions.
+  // The file is rewritten in place, as with a change of permissions.
   return () => writeFileSync(file, bytes);
 }
 

@@ -22,7 +22,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
     beforeDownload(response, () => {
       const uses = contentsUses(response);
       const query = withoutSought(request.query, uses.has('contents_searched'));
-      // Operations that export accept no other parameters than their own, so these contain no secrets.
+      // Export operations reject unknown parameters, so the recorded parameters contain no secrets.
       const detail = detailOf(response, Object.keys(query).length === 0 ? undefined : query);
       access.recordBefore({ ...access.actorOf(request), action: 'export', subject, detail });
       if (uses.has('contents_viewed')) {

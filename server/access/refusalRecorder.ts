@@ -1,7 +1,7 @@
 import type { AuditEvent } from './auditTrail.ts';
 
 const WINDOW_MS = 60_000;
-/** Refusals of one client that are recorded one by one in each window. */
+/** The number of refusals per client and window that are recorded individually. */
 const IN_DETAIL = 10;
 const MAX_CLIENTS = 10_000;
 

@@ -52,7 +52,7 @@ export function checkMetricsReader(rights: Rights): void {
 }
 
 /**
- * Administrators manage all accounts, so a limit would not hold for them.
+ * Administrators manage all accounts, so they could lift their own limits.
  * @throws ApiProblem `invalid_request`
  */
 export function checkRights(rights: Rights): void {

@@ -7,7 +7,7 @@ const names = z.array(z.string().min(1).max(249)).max(MAX_NAMES).nullable();
 
 export const Role = z.enum(ROLES);
 export const AccountName = z.string().min(1).max(64);
-/** The rules for new passwords say why one cannot be used. */
+/** The schema is lenient, because the rules for new passwords explain why a password cannot be used. */
 export const Password = z.string().min(1).max(1024).meta({ format: 'password' });
 
 /** The part of the networks that somebody may see. */

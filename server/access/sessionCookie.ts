@@ -6,7 +6,7 @@ import type { Request, Response } from 'express';
  */
 export function sessionCookies(request: Request, id: string): string[] {
   const cookies = (request.headers.cookie ?? '').split(';').map((pair) => pair.trim().split('='));
-  // Only a secure response of this very host can set the first one.
+  // Browsers accept the first name only from a secure response of this exact host.
   const names = request.secure ? [secureName(id)] : [secureName(id), plainName(id)];
   return names.flatMap((name) => cookies.filter(([given]) => given === name).map(([, value = '']) => value));
 }
@@ -32,8 +32,8 @@ function attributes(secure: boolean) {
 }
 
 /**
- * Whether the browser uses TLS. Behind a proxy, only headers tell. They need no trust here: all that a client reaches with a false one is
- * that its own browser refuses the cookie.
+ * Whether the browser uses TLS. Behind a proxy, only headers show that. They need not be trusted, because a client that forges one only
+ * makes its own browser refuse the cookie.
  */
 export function isSecure(request: Request): boolean {
   return (

@@ -6,10 +6,10 @@ import { principalWith, RIGHTS_COLUMNS, rightsOf } from './rights.ts';
 import { hashOfSecret, newSecret } from './secret.ts';
 import type { ExternalIdentity, SignedIn, SignInMethod } from './signedIn.ts';
 
-/** An open page counts as use, because it asks for news. */
+/** An open page counts as use, because it polls for changes. */
 export const SESSION_IDLE_MS = 12 * 3_600_000;
 export const LONGEST_SESSION_MS = 7 * 24 * 3_600_000;
-/** How exactly the last use is known. */
+/** The precision with which the last use is stored. */
 export const USE_PRECISION_MS = 60_000;
 
 const FIND = `
@@ -22,7 +22,7 @@ FROM session s LEFT JOIN account a ON a.id = s.account WHERE s.expires > ? AND s
 
 export interface Session {
   readonly name: string;
-  /** Otherwise another system authenticated the person. */
+  /** False if another system authenticated the person. */
   readonly hasAccount: boolean;
   readonly method: SignInMethod;
   /** Milliseconds since 1970. */
@@ -32,10 +32,10 @@ export interface Session {
 }
 
 export interface NewSession {
-  /** ID of the account, or somebody without one. */
+  /** The ID of the account, or an external identity without an account. */
   readonly who: number | ExternalIdentity;
   readonly method: SignInMethod;
-  /** At the latest, in milliseconds since 1970. */
+  /** The latest time at which the session ends, in milliseconds since 1970. */
   readonly expires?: number | undefined;
 }
 

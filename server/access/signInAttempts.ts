@@ -18,7 +18,7 @@ interface Bucket {
 
 export interface AttemptLimit {
   readonly key: string;
-  /** Failures without a wait. */
+  /** The number of failures that cause no delay. */
   readonly free: number;
 }
 

@@ -6,7 +6,7 @@ export class SignInRefused extends Error {
   override readonly name = 'SignInRefused';
   readonly status: number;
   readonly text: Text;
-  /** Whom the other system has authenticated, for the audit trail; null if nobody. */
+  /** The person whom the other system has authenticated, for the audit trail; null if there is none. */
   readonly person: string | null;
 
   constructor(status: number, text: Text, cause?: unknown, person: string | null = null) {

@@ -13,9 +13,9 @@ export type TokenScope = (typeof TOKEN_SCOPES)[number];
 export interface ExternalIdentity extends Rights {
   /** The URL of the OpenID provider, or the distinguished name of the CA. */
   readonly issuer: string;
-  /** The name that the issuer never gives to anybody else. */
+  /** The stable ID that the issuer never assigns to anybody else. */
   readonly subject: string;
-  /** For people, decisions and the audit trail. */
+  /** The name that pages, decisions and the audit trail show. */
   readonly name: string;
 }
 

@@ -25,7 +25,7 @@ const TEXTS = defineTexts('tokens', {
   onlyMetrics: ['cannot be combined with the scope `metrics`', '不能与范围 `metrics` 同时使用'],
 });
 
-/** A recognisable beginning, by which programs find tokens that were published by mistake. */
+/** A recognisable prefix, so that secret scanners find tokens that were published by mistake. */
 export const TOKEN_PREFIX = 'ftl_';
 
 export interface Token {
@@ -34,9 +34,9 @@ export interface Token {
   readonly account: string;
   readonly label: string;
   readonly scope: TokenScope;
-  /** Whether it may see contents, as long as its account may. */
+  /** Whether the token may see contents, provided that its account may. */
   readonly contents: boolean;
-  /** The same for raw logs. */
+  /** Whether the token may read raw logs, provided that its account may. */
   readonly rawLogs?: true;
   /** Milliseconds since 1970. */
   readonly created: number;

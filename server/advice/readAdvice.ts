@@ -39,7 +39,7 @@ export interface AdviceReport {
   readonly unchecked: readonly Unchecked[];
 }
 
-/** Applies all rules to the newest transactions. Those about blocks and keys apply to each channel by itself. */
+/** Applies all rules to the newest transactions. Rules about blocks and keys apply to each channel separately. */
 export async function readAdvice(
   store: UserStore,
   contents: ContentsAccess,

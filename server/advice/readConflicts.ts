@@ -8,7 +8,7 @@ import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
 import { mapTraces } from './scope.ts';
 
-/** Each takes the assembly of a trace. */
+/** Each conflict requires assembling a trace. */
 export const MAX_CONFLICTS = 500;
 
 interface Write extends Omit<WinningWrite, 'by'> {

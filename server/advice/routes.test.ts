@@ -16,7 +16,7 @@ interface Noted {
   readonly args: readonly string[];
   readonly code?: string;
 }
-/** From the notes of the clients, without FTL. */
+/** The expected values come from the clients' own records, not from FTL. */
 const { transactions } = JSON.parse(readFileSync(`${RECORDING}/expected.json`, 'utf8')) as { transactions: Noted[] };
 const FAILED = transactions.filter(({ code }) => code?.endsWith('_READ_CONFLICT'));
 const HOT = FAILED.filter(({ args }) => args[0] === 'hot');

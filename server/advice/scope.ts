@@ -22,7 +22,7 @@ export function scopeOf(store: UserStore, { from, to, channel }: z.output<typeof
 
 const AT_ONCE = 16;
 
-/** Assembles traces a few at a time, and lets other requests run in between. Those that retention has just deleted are left out. */
+/** Assembles traces a few at a time, and lets other requests run in between. Traces that retention has just deleted are left out. */
 export async function mapTraces<T>(
   store: UserStore,
   keys: readonly TraceKey[],

@@ -5,7 +5,7 @@ import type { KeyReader } from '#trace/keys/keyReader.ts';
 import { DIRECTIONS } from '#trace/keys/provenance.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 
-/** Each takes two questions to the store. */
+/** Following a transaction takes two store queries. */
 export const MAX_FOLLOWED = 40;
 const AT_ONCE = 5;
 
@@ -18,7 +18,7 @@ export const Counterparts = ranking(
 ).extend({ transactions: z.int().describe('Number of the newest valid transactions that were followed') });
 type Counterparts = z.infer<typeof Counterparts>;
 
-/** The others who wrote what these transactions read, or read what they wrote. */
+/** The other clients that wrote keys which these transactions read, or read keys which they wrote. */
 export async function counterpartsOf(
   store: Pick<KeyReader, 'provenance'>,
   keys: readonly TraceKey[],

@@ -56,7 +56,7 @@ it('reads only the newest slice again when transactions arrive, and answers like
   expect(profiled).toEqual(await anew());
 });
 
-it('takes back a first call when an earlier one is imported later', async () => {
+it('withdraws a reported first call when an earlier call is imported later', async () => {
   const profiles = new Profiles(SMALL);
   await add(ALL);
   await profiles.read(source);
@@ -64,7 +64,7 @@ it('takes back a first call when an earlier one is imported later', async () => 
   expect(kindsOf(await profiles.read(source))).toEqual(['first_call', 'odd_hour', 'value']);
 });
 
-it('says nothing until further requests have read the whole history', async () => {
+it('reports nothing until further requests have read the whole history', async () => {
   await add(ALL);
   const profiles = new Profiles({ ...SMALL, request: 30 });
   expect(await profiles.read(source)).toMatchObject({ transactions: 30, identities: null });

@@ -13,10 +13,10 @@ export const PROFILE_LIMITS = {
   slice: 4500,
   /** Transactions that one request reads. */
   request: 45_000,
-  /** The history ends where both of these are reached, so that a busy network too has days that can be judged. */
+  /** The history is cut off only when both limits are reached, so that even a busy network has enough days to judge. */
   transactions: 5_000_000,
   days: 2 * THRESHOLDS.history.days,
-  /** It also ends here, to limit memory. */
+  /** The history is also cut off at this limit, to bound memory. */
   entries: 400_000,
 };
 
@@ -26,7 +26,7 @@ export interface Profiled {
   readonly from: string | null;
   /** Older transactions exist, but are beyond the limits. */
   readonly isCut: boolean;
-  /** Null while the history is not read to its end. Against a part of it, old habits would look new. */
+  /** Null until the whole history has been read. Compared with a partial history, old habits would look new. */
   readonly identities: readonly Observed[] | null;
 }
 
@@ -43,7 +43,7 @@ const isJoinable = ({ to, stamp }: Slice): boolean => to < Infinity && stamp ===
  */
 export class Profiles {
   readonly #limits: typeof PROFILE_LIMITS;
-  /** By their end. */
+  /** The slices by their end time. */
   readonly #slices = new Map<number, Slice>();
   readonly #turn = pLimit(1);
   /** The hours that changed last. Their slices stay small, because they will probably be read again. */
@@ -55,7 +55,7 @@ export class Profiles {
     this.#limits = limits;
   }
 
-  /** @param source always of the same store */
+  /** @param source must always belong to the same store */
   read(source: Source): Promise<Profiled> {
     return this.#turn(async () => {
       const periods = (await source.store.behaviourPeriods?.()) ?? [];
@@ -76,7 +76,7 @@ export class Profiles {
   async #dropChanged(source: Source, periods: readonly SummedPeriod[]): Promise<boolean> {
     const { store } = source;
     const newest = await store.revision();
-    // The store was replaced, or its sums are read faster than its changes.
+    // The store was replaced, or reading its sums is faster than reading its changes.
     if (newest < this.#revision || (periods.length > 0 && newest - this.#revision > this.#limits.request)) {
       this.#slices.clear();
     }
@@ -88,7 +88,7 @@ export class Profiles {
       }
       const { revision, traces } = await store.changes(this.#revision, { limit });
       const spans = traces.map(({ startedAt, durationUs }) => {
-        // A record that arrives late moves the start, so the transaction may have been counted in a neighbour.
+        // A late record moves the start time, so the transaction may have been counted in a neighbouring slice.
         const at = Date.parse(startedAt ?? '');
         return { begin: at - MINUTE_MS, end: at + (durationUs ?? 0) / 1000 + MINUTE_MS };
       });
@@ -187,7 +187,7 @@ export class Profiles {
       slices.flatMap(({ hours }) => hours),
       ({ identity }) => identity,
     );
-    // The latest first, however the slices are cut, because only so many callers of a function are compared.
+    // The latest come first, regardless of slice boundaries, because only a limited number of a function's callers are compared.
     const histories = (await mapInTurns([...parts.values()], inOrder)).toSorted(
       (a, b) => b.at(-1)!.lastAt - a.at(-1)!.lastAt,
     );

@@ -21,10 +21,10 @@ export interface Source {
 export interface Slice extends BehaviourSums {
   readonly from: number;
   readonly to: number;
-  /** That of its period, if the sums are the store's. */
+  /** The stamp of the slice's period, if the sums come from the store. */
   readonly stamp?: number;
   readonly entries: number;
-  /** Contents come and go without a new revision. These transactions, with the numbers that they had, tell when that has happened. */
+  /** Contents are added and deleted without a new revision. These sample transactions and their earlier numbers reveal such changes. */
   readonly probes: readonly Probe[];
 }
 
@@ -123,7 +123,7 @@ function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Pro
   );
 }
 
-/** Retention deletes the oldest contents first, and reading blocks again reaches both ends of the slice. Both go by chaincode. */
+/** Retention deletes the oldest contents first, and rereading blocks reaches both ends of the slice. Both work per chaincode. */
 function outermost(newestFirst: readonly Probe[]): Probe[] {
   const chosen = new Set(
     [...Map.groupBy(newestFirst, ({ group }) => group).values()].flatMap((same) => {

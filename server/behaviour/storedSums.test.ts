@@ -48,7 +48,7 @@ async function filled(path?: string) {
   return store;
 }
 
-/** Compares the answer with that from the transactions alone. `loaded` is the number of those that it needed. */
+/** Compares the result with one computed from the transactions alone. `loaded` is the number of transactions that were read. */
 async function read(store: TraceReader, { profiles = new Profiles(), withValues = true } = {}) {
   let loaded = 0;
   const contents = withValues ? store.contents.bind(store) : null;

@@ -10,8 +10,8 @@ import { Profiles } from './profiles.ts';
 import { UnusualList, UnusualQuery } from './schemas.ts';
 
 /**
- * Each visibility has a store of its own, and so its own profiles. Those with values are apart, so that nothing in the answer to a user
- * without the right depends on contents.
+ * Each visibility has its own store, and so its own profiles. Profiles with values are kept separately, so that the response to a user
+ * without the right never depends on contents.
  */
 const PROFILES = new WeakMap<object, { readonly plain: Profiles; readonly withValues: Profiles }>();
 

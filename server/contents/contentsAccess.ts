@@ -17,8 +17,8 @@ export interface ContentsContext {
 }
 
 /**
- * The only way from a request to the contents of transactions. It checks the right, and writes the audit trail before it hands anything
- * out. The store of the request limits the contents to the user's channels and organisations.
+ * The only path by which a request can reach the contents of transactions. It checks the right, and writes the audit trail before it hands
+ * anything out. The store of the request limits the contents to the user's channels and organisations.
  */
 export class ContentsAccess {
   /** Whether the user has the right to see contents. */
@@ -99,7 +99,7 @@ export class ContentsAccess {
   }
 
   /**
-   * Admits a request for whole blocks, which would bypass the right. While no contents are stored, nobody has asked for that protection.
+   * Admits a request for whole blocks, which would bypass the right. The right is not required while no contents are stored.
    * A download is recorded as an export of contents.
    * @throws ApiProblem `forbidden`
    */

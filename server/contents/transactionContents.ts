@@ -9,7 +9,7 @@ import { type EarlierValue, MAX_EARLIER_VALUES, type TransactionContents } from 
 
 type ReadContents = (keys: readonly TraceKey[]) => Promise<readonly Contents[]>;
 type Unknown = NonNullable<EarlierValue['unknown']>;
-/** The write that a transaction followed; null if the key had no value, or why that is unknown. */
+/** The write that preceded a transaction; null if the key had no value, or the reason why it is unknown. */
 type Previous = KeyEntry | null | Unknown;
 
 /** What a transaction did, with the value that each written key had before. */
@@ -55,7 +55,7 @@ export async function transactionContents(
   return { channel, txId, contents };
 }
 
-/** The value before a write is the one that the transaction read. If it did not read the key, it is the ledger's at its position. */
+/** The value before a write is the value that the transaction read. For a blind write, it is the ledger's value at that position. */
 function previousWrites(store: Pick<KeyReader, 'keyState'>, trace: Trace, own: Contents): Promise<Previous[]> {
   const reads = readsOf(trace.readWriteSets);
   // Other transactions may lack endorsements, and so claim a version that never existed.

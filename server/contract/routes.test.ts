@@ -45,7 +45,7 @@ describe('the OpenAPI contract', () => {
     for (const path of readable()) {
       const abort = new AbortController();
       const response = await fetch(server.url + filled(path), { signal: abort.signal });
-      // The example's transaction is not in this store: that it is missed by its own name shows that the path is served.
+      // The example's transaction is not in this store. A not-found error that names the transaction shows that the path is served.
       const type = response.headers.get('content-type') ?? '';
       const code = type.includes('problem') ? ((await response.json()) as { code: string }).code : 'ok';
       expect([path, code]).not.toEqual([path, 'not_found']);

@@ -157,7 +157,7 @@ export const addAcknowledgement = jsonOperation({
   },
 });
 
-/** Not later than the last transaction in the store, but to the end of its millisecond, because searches have no shorter times. */
+/** Not later than the last transaction in the store, but rounded to the end of its millisecond, which is the precision of searches. */
 async function lastCovered(
   store: UserStore,
   finding: Extract<FindingSubject, { type: 'finding_kind' }>['code'],

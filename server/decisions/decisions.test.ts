@@ -75,7 +75,7 @@ describe('acknowledgements', () => {
     await server.add(conflict(4));
     expect(await open()).toBe(1);
     expect(await open('?channel=other')).toBeUndefined();
-    // Taken back one by one.
+    // Acknowledgements are withdrawn one by one.
     expect((await post('acknowledgements', { subject: KIND, acknowledged: false, by: 'Bob' })).status).toBe(200);
     expect(await open()).toBe(3);
     expect((await post('acknowledgements', { subject: finding(2), acknowledged: false, by: 'Ann' })).status).toBe(200);
@@ -157,7 +157,7 @@ describe('the follow-up list', () => {
     const lines = (await csv.text()).trim().split('\r\n');
     expect(lines).toHaveLength(5);
     expect(lines.filter((line) => line.includes(",'=1+1,Ann,no"))).toHaveLength(1);
-    // Retention deletes the transaction, and leaves the list.
+    // Retention deletes the transaction, but keeps the list of follow-ups.
     await server.store.dropBefore('2999-01-01T00:00:00Z');
     expect((await post('follow-ups', { subject, state: 'closed', by: 'Bob' })).status).toBe(200);
   });

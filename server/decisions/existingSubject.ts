@@ -24,7 +24,7 @@ export type DecisionContext = JournalContext & RulesContext;
 const noRuleFinding = () => new ApiProblem('finding_not_found', { detail: TEXTS.noRuleFinding() });
 
 /**
- * Protects the findings of rules, and the notes about them. It comes before all that looks at earlier decisions.
+ * Protects the findings of rules, and the notes about them. Call it before anything that reads earlier decisions.
  * @throws ApiProblem `finding_not_found` for a finding of a rule that is hidden
  */
 export async function requireShown(
@@ -33,7 +33,7 @@ export async function requireShown(
   subject: Subject,
 ): Promise<void> {
   if (subject.type === 'rule_finding') {
-    // The ID is a hash of the transaction's, so it would tell administrators without the right which one has matched.
+    // The ID is a hash of the transaction ID, so it would tell administrators without the right which transaction has matched.
     const usesContents = !(await rules.shownSubjects({ contents: false }))(subject);
     omitFromTrail(request, 'note', ...(usesContents ? ['subject'] : []));
   }

@@ -4,7 +4,7 @@ import type { FindingCode } from '#trace/findings/codes.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { filterIncidents } from '../incidents/findIncidents.ts';
 
-/** An incident explains these only for the transactions that it counts as its cost. */
+/** An incident explains these findings only for the transactions that it counts as its cost. */
 const FAILURES: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'endorsement_failed',
   'endorsements_differ',
@@ -14,7 +14,7 @@ const FAILURES: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'invalid_transaction',
   'rejected_by_orderer',
 ]);
-/** It explains these also for the transactions that only point to it. */
+/** An incident explains these findings also for transactions that are only linked to it. */
 const WAITS: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'never_ordered',
   'outcome_unknown',
@@ -24,7 +24,7 @@ const WAITS: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'slow_stage',
 ]);
 
-/** Returns how to count the transactions whose finding an incident explains. No outage explains others, such as altered records. */
+/** Returns a counter of the transactions whose finding an incident explains. No outage explains findings such as altered records. */
 export async function explainedCounter(
   store: UserStore,
   range: Pick<TraceQuery, 'from' | 'to' | 'channel'>,

@@ -18,7 +18,7 @@ import { explainedCounter } from './explainedFindings.ts';
 
 const LATEST = 3;
 const ID_LENGTH = 64;
-/** Larger numbers are reported as this one. */
+/** Larger counts are reported as this number. */
 const MAX_COUNTED = 100_000;
 
 const OpenFinding = z.object({
@@ -159,14 +159,14 @@ async function countOpen(
   const counts = await Promise.all(
     ofChannel.map(({ channel, txId }) => store.countTraces({ ...rest, finding: code, channel, txId }, 1)),
   );
-  // The user's store has found these, so the search names no hidden transaction.
+  // The user's own store has found these transactions, so the search names no hidden transaction.
   const excluded = ofChannel.filter((_, index) => counts[index] === 1);
   const open = count - excluded.length;
   const search = open > 0 && count < MAX_COUNTED ? searchWithout(excluded, code, rest) : null;
   return { open, ...(search !== null && { search }) };
 }
 
-/** Null if the search language cannot exclude exactly these. */
+/** Null if the search language cannot exclude exactly these findings. */
 function searchWithout(excluded: readonly OneFinding[], finding: FindingCode, range: Range): string | null {
   const named = (channel: Range['channel']) => (channel === '' ? '-' : channel);
   const search = [
@@ -176,7 +176,7 @@ function searchWithout(excluded: readonly OneFinding[], finding: FindingCode, ra
       ([channel, own]) => `NOT (${searchOf('total', { channel: named(channel), tx: own.map(({ txId }) => txId) })})`,
     ),
   ].join(' ');
-  // `tx:` matches beginnings, so a shorter ID could exclude other transactions too.
+  // `tx:` matches prefixes, so a shorter ID could exclude other transactions too.
   const hasWholeIds = excluded.every(({ txId }) => txId.length === ID_LENGTH);
   return hasWholeIds && parseSearch(search, { timeZone: 'UTC' }).problems.length === 0 ? search : null;
 }

@@ -28,7 +28,7 @@ const counted = ({ total, traces, isEstimated }: Omit<Sample, 'slices'>) => ({
 
 type Context = RequestContext & ContentsContext;
 
-/** Without these, an empty heat map of a misspelt name would read as a network without transactions. */
+/** Without these notices, an empty heat map for a misspelt name would look like a network without transactions. */
 async function noticesFor({ store, contents }: Context, search: TraceQuery, isEmpty: boolean, strict?: boolean) {
   const { notices = [] } = noticesOf(await unknownNamesOfSearch(store, search, isEmpty), strict);
   const ofContents = await contentsNotices(store, search, { contents, isEmpty });

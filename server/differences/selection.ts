@@ -18,7 +18,7 @@ export type Area = Pick<TraceConditions, 'from' | 'to' | 'minDurationUs' | 'maxD
 export interface Selection extends Groups<Pick<Sample, 'total' | 'traces' | 'isEstimated'>> {
   /** Null if a whole search is selected. */
   readonly area: Area | null;
-  /** The search selects by these, so a difference in them says nothing. */
+  /** The search filters by these dimensions, so a difference in them means nothing. */
   readonly selectedBy: readonly Dimension[];
 }
 
@@ -80,7 +80,7 @@ function within(a: Area, b: Area): Area {
   return Object.fromEntries(Object.entries(edges).filter(([, value]) => value !== undefined));
 }
 
-/** The selected ones get a sample of their own, because that of all may have none of them. */
+/** The selected transactions get their own sample, because a sample of all transactions may contain none of them. */
 async function split(
   store: TraceSearch,
   query: TraceConditions,

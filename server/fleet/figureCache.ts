@@ -11,7 +11,7 @@ interface Cached {
   reading: Promise<void> | null;
 }
 
-/** Figures as old as this are read again. */
+/** Figures of this age are read again. */
 const FRESH_MS = 5000;
 /** Figures of a slow store are read less often, so that it has time for other requests. */
 const EASE = 20;
@@ -28,7 +28,7 @@ export class FigureCache {
   readonly #logger: Logger;
   readonly #ranges = new Map<RangeName, Cached>();
 
-  /** @param turns shared with the other networks, so that the first figures are there before the last are read */
+  /** @param turns shared with the other networks, so that some figures are ready before all networks are read */
   constructor(read: (range: RangeName) => Promise<NetworkFigures>, turns: LimitFunction, logger: Logger) {
     this.#read = read;
     this.#turns = turns;

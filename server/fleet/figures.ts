@@ -41,7 +41,7 @@ export interface NetworkFigures {
   readonly unknown: number;
   /** Time of the newest record, in whatever time range; null if there are none. */
   readonly newestAt: string | null;
-  /** The gravest state of the channels' ledgers, with the channels that have it; null if no blocks were collected. */
+  /** The most severe state of the channels' ledgers, with the channels that have it; null if no blocks were collected. */
   readonly ledgers: { readonly state: LedgerComparison['state']; readonly channels: readonly string[] } | null;
   /** Peers that are known to lack blocks of any channel. */
   readonly peersBehind: number;
@@ -61,7 +61,7 @@ export async function readFigures(
   const now = Date.now();
   const ms = RANGES[range];
   const from = ms === null ? null : new Date(now - ms).toISOString();
-  // First, so that the counts are at least as complete as it says.
+  // The status is read first, so that the counts are at least as complete as the status says.
   const status = await readStatus({ store, journal, monitoring });
   const [states, newestAt, ledgers, alerts, findings] = await Promise.all([
     store.countStates(from === null ? {} : { from }),

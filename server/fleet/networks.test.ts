@@ -71,7 +71,7 @@ test('answers about keys, contents, rules and advice of each network like a serv
   const both = new NetworksServer({ port: 0, version: '1' }, owners, logger);
   const alone = new Map<string, string>();
   for (const { name, msp, Owner, AppraisedValue } of owners) {
-    // Both have the same channel, key and transaction IDs, so a cache that they share would mix them up.
+    // Both networks have the same channel, key and transaction IDs, so a shared cache would mix them up.
     const update = { msp, reads: { asset1: '1:0' }, writes: { asset1: { Owner, AppraisedValue } } };
     const ledger = ledgerWithContents([{ ...update, reads: {} }, update, { ...update, code: 'MVCC_READ_CONFLICT' }]);
     const single = stack.adopt(await testServer({}, ledger), (one) => one.stop());
@@ -92,7 +92,7 @@ test('lists the known networks in the 404 for an unknown network', async () => {
     expect(detail).toContain('/networks/trade, /networks/food, /networks/gone');
   }
   await expectProblem(await get('/networks/trade/api/v1/nothing'), 404, 'not_found');
-  // About the whole server.
+  // This operation is server-wide, so it does not exist under a network's path.
   await expectProblem(await get('/networks/trade/api/v1/networks'), 404, 'not_found');
 });
 

@@ -163,7 +163,7 @@ async function describe(
   };
 }
 
-/** Milliseconds after which the others are shown without a slow network. */
+/** Milliseconds after which the response leaves out a slow network. */
 const PATIENCE_MS = 5000;
 
 export const searchNetworks = jsonOperation({

@@ -21,7 +21,7 @@ const TEXTS = defineTexts('servedNetworks', {
 export interface NetworkName {
   /** Lower-case letters, digits and hyphens; null for the unnamed network. */
   readonly name: string | null;
-  /** For people; null for the unnamed network. */
+  /** The display name; null for the unnamed network. */
   readonly title: string | null;
 }
 
@@ -31,7 +31,7 @@ export interface ServedNetwork<Api extends SeenNetwork = SeenNetwork> extends Ne
   readonly api: Api | null;
   /** Why it has not started; null if it has, or while the first attempt is running. */
   readonly problem: Text | null;
-  /** It has no API because it was created again and gets a new store, which is no fault. */
+  /** The network has no API because it was created again and is getting a new store, which is not a fault. */
   readonly isRenewing?: boolean;
 }
 
@@ -40,7 +40,7 @@ export const STARTING = TEXTS.starting();
 /** The address of a network's pages and API, without a slash at the end. */
 export const addressOf = ({ name }: Pick<NetworkName, 'name'>): string => (name === null ? '' : `/networks/${name}`);
 
-/** The networks that somebody may see. Others do not exist for them. */
+/** The networks that a user may see. Other networks appear not to exist. */
 export interface NetworkList {
   readonly all: readonly ServedNetwork[];
   /** The registries of all networks and of their collectors; none for users who see only a part. */

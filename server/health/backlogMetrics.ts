@@ -4,7 +4,7 @@ import { orTimeout } from '#base/race.ts';
 import { waitedMs, waitingOfPresent } from '#trace/lag.ts';
 import { type HistoryReader, readCompleteness } from '#trace/history/readCompleteness.ts';
 
-/** A store that hangs must not cost the scrape its other metrics. */
+/** A hanging store must not keep the scrape from returning the other metrics. */
 const TIMEOUT_MS = 1000;
 
 /** Returns a function that declares gauges which share one answer of the store. */
@@ -36,7 +36,7 @@ function gaugesOf<T>(registry: Registry, ask: () => Promise<T>) {
     });
 }
 
-/** How far the summaries and the backfill are behind. A value that the store does not tell is absent, and never 0. */
+/** Gauges of how far the summaries and the backfill are behind. A value that the store does not report is absent, never 0. */
 export function createBacklogMetrics(registry: Registry, store: HistoryReader): void {
   const declare = gaugesOf(registry, () => store.backlog());
   declare(

@@ -23,7 +23,7 @@ export async function completenessFor(
   }
   let known = RESULTS.get(store);
   if (known === undefined || performance.now() - known.at >= FRESH_MS) {
-    // The operation reports a store that fails, if it needs the store.
+    // If the operation needs the store, it reports the store's failure itself.
     known = { at: performance.now(), result: completenessOf(store).catch(() => null) };
     RESULTS.set(store, known);
   }

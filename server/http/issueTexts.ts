@@ -3,7 +3,7 @@ import { verbatim } from '#trace/texts/phrases.ts';
 import { render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 
-/** The Chinese of messages that schemas contain, by the English, because a schema has room for only one language. */
+/** Chinese translations of the schemas' messages, keyed by the English text, because a schema holds only one language. */
 const OWN_MESSAGES = new Map<string, string>();
 
 /** A message for a schema, such as `.refine(isWellFormed, issueMessage(TEXTS.unicode()))`. */

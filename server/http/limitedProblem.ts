@@ -26,7 +26,7 @@ const ABSENCES: Partial<Readonly<Record<ProblemCode, Text>>> = {
   node_not_monitored: TEXTS.notMonitored(),
 };
 
-/** The error as the user may know it: the same for what is hidden and for what does not exist. */
+/** The error as the user may see it. Hidden and nonexistent things give the same error. */
 export function errorSeenBy({ visibility }: Pick<Principal, 'visibility'>, error: unknown): unknown {
   if (!(error instanceof ApiProblem) || !isBound(visibility) || error.details.isAboutVisibility === true) {
     return error;

@@ -7,7 +7,7 @@ import type { ProblemCode } from './problems.ts';
 
 /** The context of every handler of a network. A handler that needs more declares it in the type of its second parameter. */
 export interface RequestContext {
-  /** It contains nothing but what the user of the request may see. */
+  /** The store contains only data that the user of the request may see. */
   readonly store: UserStore;
   readonly logger: Logger;
 }
@@ -58,7 +58,7 @@ interface Described {
    * has it.
    */
   readonly scope?: 'server';
-  /** The handler gets all networks whole, and has to limit by itself what it tells users who may see only a part. */
+  /** The handler gets all networks unfiltered, and must itself limit what it returns to users with limited visibility. */
   readonly coversEverything?: true;
   /** Answers without sign-in. The principal is then `VISITOR`. Only for paths without parameters. */
   readonly isPublic?: true;

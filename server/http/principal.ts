@@ -26,7 +26,7 @@ export interface Principal {
    * `reader`.
    */
   readonly role?: Role;
-  /** `name` names nobody, because there is no login. Decisions are then recorded under the name that the person types. */
+  /** `name` identifies nobody, because there is no sign-in. Decisions are then recorded under the name that the person types. */
   readonly isAnonymous?: boolean;
   /** What the user may see of each network. Defaults to everything. */
   readonly visibility?: Visibility;
@@ -55,7 +55,7 @@ export function everybody(loopback: boolean): Authorize {
   return () => principal;
 }
 
-/** Somebody who has to sign in first. */
+/** The principal of a client that has not signed in yet. */
 export const VISITOR: Principal = {
   name: 'visitor',
   role: 'reader',

@@ -1,7 +1,7 @@
 import { parse, type ParsedUrlQueryInput, stringify } from 'node:querystring';
 import type { Request, Response } from 'express';
 
-/** Raw logs can hold contents, so they are recorded alike. */
+/** Raw logs can hold contents, so their use is recorded in the same way. */
 export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_exported' | 'logs_viewed';
 
 /** Parameters that can hold a condition on contents. `q` and `search` are whole searches, as people type them. */
@@ -32,7 +32,7 @@ export function withoutSought(parameters: object, isTextSought: boolean): Record
   );
 }
 
-/** The same for the query of an address. One that seeks nothing stays as it was sent. */
+/** Like `withoutSought`, for the query string of a URL. A query without search values is returned unchanged. */
 export function queryWithoutSought(query: string, isTextSought: boolean): string {
   const parameters = parse(query, '&', '=', { maxKeys: 0 });
   const kept = stringify(withoutSought(parameters, isTextSought) as ParsedUrlQueryInput);

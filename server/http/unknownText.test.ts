@@ -11,7 +11,7 @@ const TEXTS = defineTexts('unknownTextTest', {
   unknown: ['is unknown', '未知'],
 });
 
-// One letter of three may be wrong, two at most.
+// One letter in three may be wrong, and at most two letters in total.
 it.each([
   ['channel', 'channel'],
   ['chanel', 'channel'],
@@ -71,7 +71,7 @@ it('reports at most 20 validation errors, and truncates long names and values', 
   expect([long?.path.length, long?.message]).toEqual([128, 'is unknown. Known: count, of, list']);
   const [value] = issuesOf({ count: '1', of: 'z'.repeat(100) });
   expect(value?.message).toBe(`“${'z'.repeat(64)}” is unknown. Known: a, b`);
-  // An empty text is no number, and told of once.
+  // An empty text is not a number, and is reported only once.
   expect(issuesOf({ count: '' })).toMatchObject([{ path: 'count', message: 'must not be empty' }]);
   expect(issuesOf({})).toHaveLength(1);
 });

@@ -29,7 +29,7 @@ export class Warnings {
   }
 }
 
-/** A setting that may not do what was meant. Its text can have names and amounts of the whole network. */
+/** A setting that may not do what was intended. Its text can contain names and counts from the whole network. */
 export interface SettingNotice {
   readonly component: 'retention' | 'configuration';
   readonly text: Text;

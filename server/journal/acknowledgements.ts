@@ -7,7 +7,7 @@ export const ACKNOWLEDGEMENT = 'acknowledgement';
 
 /** The content of a journal entry. Releases add fields, and never change the meaning of existing ones. */
 const Content = z.object({
-  /** False takes back the latest acknowledgement that still holds. */
+  /** False withdraws the latest acknowledgement that is still in force. */
   acknowledged: z.boolean(),
   /** For a kind of finding: start of the last transaction that it covers. */
   until: z.string().optional(),
@@ -19,7 +19,7 @@ export interface AcknowledgementEntry extends AcknowledgementContent, Decided {}
 
 export interface Acknowledged {
   readonly subject: FindingSubject;
-  /** The acknowledgements that hold, the latest last. */
+  /** The acknowledgements in force, the latest last. */
   readonly valid: AcknowledgementEntry[];
   /** All entries, the latest last. */
   readonly history: AcknowledgementEntry[];

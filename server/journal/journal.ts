@@ -22,7 +22,7 @@ export interface Projection<S> {
   readonly begin: () => S;
   /** Updates the state. Gets every entry once, oldest first, and ignores the kinds that it does not handle. */
   readonly apply: (state: S, entry: JournalEntry) => void;
-  /** It gets the entries about a merged incident as entries about its successor. */
+  /** The projection gets the entries about a merged incident as entries about its successor. */
   readonly followsMerges?: true;
 }
 
@@ -43,7 +43,7 @@ interface Folded {
   readonly successors: Successors;
 }
 
-/** By the subject of a merged incident, that of its successor. */
+/** Maps the subject of a merged incident to the subject of its successor. */
 type Successors = ReadonlyMap<string, string>;
 type JournalSource = UserStore | Pick<UserStore, 'journal' | 'addToJournal'>;
 

@@ -124,7 +124,7 @@ export async function keyHistoryPage(
 ): Promise<z.output<typeof KeyHistoryPage>> {
   const { block, only, limit, cursor } = query;
   const names = await possibleNames(store, query);
-  // The page itself usually shows that the key exists, and its state. Each further question is several round trips to Elasticsearch.
+  // The page itself usually shows that the key exists, and its state. Each further query takes several round trips to Elasticsearch.
   const name = names.length === 1 ? names[0]! : await chooseName(store, names);
   const [page, counted] = await Promise.all([
     store.keyHistory({ ...name, before: endOf(block), only, limit, cursor }),

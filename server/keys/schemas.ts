@@ -62,7 +62,7 @@ export const KeyChangeEntry = KeyEntry.extend({
 });
 export type KeyChangeEntry = z.infer<typeof KeyChangeEntry>;
 
-/** A gap with a sentence that says what is missing and what would tell. */
+/** A gap with a sentence that says which data is missing and how to get it. */
 export const DescribedGap = KeyGap.extend({ message: z.string(), translations: Translations });
 
 export const KeyValue = KeyName.extend({
@@ -89,6 +89,6 @@ export const KeyHistoryPage = KeyValue.extend({
 });
 
 export const ProvenanceStep = Provenance.extend({
-  /** `value` is that of the version. */
+  /** `value` is the value of that version. */
   links: z.array(ProvenanceLink.extend({ value: ContentValue.optional() })),
 });

@@ -11,7 +11,7 @@ import { type TraceConditions, TraceFilter } from './traceFilter.ts';
 export interface Subject {
   readonly traces: boolean;
   readonly blocks: boolean;
-  /** Without any condition all traces fit. */
+  /** Without any condition, all traces match. */
   readonly conditions: TraceConditions;
   /** The store with what these listeners may see; undefined for everything. */
   readonly visible?: VisibleStore | undefined;
@@ -25,7 +25,7 @@ const MAX_SENT_TRACES = 10_000;
 /** The clocks of the network's nodes may be ahead of this one. */
 const SKEW_US = 5_000_000;
 
-/** All listeners that asked for the same: what goes to them is selected and written once. */
+/** All listeners with the same subscription. Their events are selected and serialised once. */
 export class Audience {
   readonly listeners = new Set<LiveListener>();
   readonly #subject: Subject;
@@ -71,7 +71,7 @@ export class Audience {
     });
   }
 
-  /** @returns whether a reader may have held it for fitting until now */
+  /** @returns whether a client may have considered the trace a match until now */
   #remember({ traceId, startedAt }: TraceSummary, isFitting: boolean): boolean {
     const started = startedAt === null ? 0 : approximateTime(startedAt);
     const mayBeKnown = this.#told.delete(traceId) || started < this.#toldSince;

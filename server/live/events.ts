@@ -28,8 +28,8 @@ export class BatchEvents {
   }
 
   /**
-   * Only the last event carries the `id`: a listener that loses the stream amid the batch resumes at the batch's begin, so it sees some
-   * again and misses none.
+   * Only the last event carries the `id`. A listener that loses the stream within a batch resumes at the start of the batch, so it sees
+   * some events twice and misses none.
    */
   write({ blocks, traces }: Selection): Buffer {
     const events: (readonly [string, string])[] = [

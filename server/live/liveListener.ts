@@ -4,13 +4,13 @@ import { type Notice } from './eventNames.ts';
 import { type GapReason, gapEvent, greeting, heartbeat, noticeEvent } from './events.ts';
 
 /**
- * One open stream. What is not yet sent stays below `maxBufferedBytes` and one batch: beyond that the reader counts as slow,
- * nothing more is written until all of it has gone out, and then it jumps to the latest revision with an event `gap`.
+ * One open stream. Unsent data stays below `maxBufferedBytes` plus one batch. Beyond that, the reader counts as slow. Nothing more is
+ * written until the buffer has drained, and the reader then skips to the latest revision with a `gap` event.
  */
 export class LiveListener {
-  /** Up to where it was served. */
+  /** The revision up to which events were sent. */
   revision: number;
-  /** Gets the shared batches; until then it is being brought up to date from where it resumed. */
+  /** Whether the listener gets the shared batches. Until then, it is catching up from the revision at which it resumed. */
   live = false;
   readonly #response: ServerResponse;
   readonly #maxBufferedBytes: number;
@@ -38,7 +38,7 @@ export class LiveListener {
   /**
    * Hands over what changed up to `revision`; does nothing if that is behind the listener.
    *
-   * @param latest where a slow reader is to continue, asked once it has caught its breath
+   * @param latest where a slow reader is to continue, called once its buffer has drained
    */
   push(batch: Buffer, revision: number, latest: () => number): void {
     if (!this.open || this.#waiting || revision <= this.revision) {
@@ -79,7 +79,7 @@ export class LiveListener {
     }
   }
 
-  /** Resolves when all has gone out, or the stream has ended. */
+  /** Resolves when all buffered data has been sent, or the stream has ended. */
   async drained(): Promise<void> {
     if (!this.open || !this.#response.writableNeedDrain) {
       return;

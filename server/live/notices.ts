@@ -10,14 +10,14 @@ interface Reader {
 }
 
 /**
- * Looks now and then whether answers of the API have changed, once for all who want to know, and only while somebody does. Who joins
- * is told of each answer after the next look: it may have been read before.
+ * Polls API responses for changes, once for all subscribers, and only while there are any. A new subscriber is notified of each response
+ * after the next poll, because the response may have changed since the subscriber read it.
  */
 export class Notices {
   readonly #everyMs: number;
   readonly #looks: Readonly<Record<Notice, Look>>;
   readonly #seen = new Map<Notice, string>();
-  /** Whether they have received anything yet. */
+  /** For each reader, whether it has received anything yet. */
   readonly #readers = new Map<Reader, boolean>();
   readonly #stop = new AbortController();
   #isRunning = false;

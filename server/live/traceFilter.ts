@@ -9,20 +9,20 @@ import type { TraceSummary } from '#trace/trace.ts';
 
 export type { TraceConditions };
 
-/** Traces that began within so many microseconds of each other are searched together. */
+/** Traces that began within this many microseconds of each other are searched together. */
 const STRETCH_US = 10_000_000;
 const PAGE = 1000;
 
 const isInSummary = ({ attribute }: Test): boolean => attribute !== 'keys' && attribute !== 'contents';
 
-/** Decides like the store's search which traces fit, by their summaries. */
+/** Decides from summaries which traces match, in the same way as the store's search. */
 export class TraceFilter {
   readonly #query: TraceConditions;
   readonly #fits: (trace: TraceSummary) => boolean;
   readonly #mayFitByKeys: (trace: TraceSummary) => boolean;
-  /** Whether a trace may fit at some time: its channel and ID do not change. */
+  /** Whether a trace can ever match. This depends on its channel and ID, which do not change. */
   readonly mayFit: (trace: TraceSummary) => boolean;
-  /** Whether the search includes a channel, which the blocks of a stream are selected by as well. */
+  /** Whether the search includes a channel. This also selects the blocks of a stream. */
   readonly isOnChannel: (block: { readonly channel: string }) => boolean;
 
   /** @throws StoreError `invalid_query` */
@@ -54,7 +54,7 @@ export class TraceFilter {
     return selected;
   }
 
-  /** IDs of the traces that the store finds in the time of these. */
+  /** IDs of the matching traces that the store finds in the time range of the given traces. */
   async #search(traces: readonly TraceSummary[], store: Pick<TraceStore, 'traces'>): Promise<Set<string>> {
     const starts = traces.flatMap(({ startedAt }) => (startedAt === null ? [] : [approximateTime(startedAt)]));
     const narrowed: TraceQuery =

@@ -13,7 +13,7 @@ const OUTPUT_MARGIN_MS = 100;
 const EXECUTE_TIMEOUT_MS = 30_000;
 const END_OF_TIME = 999_999_999_999_999;
 
-/** The logger with which Go's peer passes on a container's output. */
+/** The logger with which Go's peer forwards a container's output. */
 const PASSED_ON = /^.{0,100}?(?: \[|"name":"| name=)peer\.chaincode\.([\w.-]+?)(?:-[\da-f]{64})?[\]" ]/;
 
 function chaincodeOf({ kind, chaincode, name }: LineWriter, text: string): string | undefined {
@@ -21,7 +21,7 @@ function chaincodeOf({ kind, chaincode, name }: LineWriter, text: string): strin
   return kind === 'chaincode' ? (chaincode ?? name) : passed?.[1];
 }
 
-/** Fabric and the libraries of chaincodes log the first 8 characters. Far from its time, these are another transaction's. */
+/** Fabric and chaincode libraries log the first 8 characters of an ID. Far from the transaction's time, they mean another one. */
 function namesTransaction(text: string, time: number, { txId, startedAt, endedAt, edges }: Trace): boolean {
   const short = txId.slice(0, 8);
   if (!text.includes(short)) {
@@ -30,7 +30,7 @@ function namesTransaction(text: string, time: number, { txId, startedAt, endedAt
   if (txId !== short && text.includes(txId)) {
     return true;
   }
-  // A peer that joins later commits it then, so the end counts only if nothing else is known.
+  // A peer that joins later commits the transaction late, so the end time is used only if no other time is known.
   const endorsed = edges.filter(({ point }) => point === 'endorse').map(({ at, rawAt }) => rawAt ?? at);
   const isNear = millis([startedAt ?? endedAt, ...endorsed]).some(
     (own) => Math.abs(time - own) <= SHORTENED_ID_WINDOW_MS,
@@ -41,7 +41,7 @@ function namesTransaction(text: string, time: number, { txId, startedAt, endedAt
 const millis = (times: readonly (string | null | undefined)[]) =>
   times.flatMap((time) => (time ? [Date.parse(time)] : []));
 
-/** By the endorsers' own clocks, like the lines. Empty if no time is known. */
+/** The times come from the endorsers' own clocks, like those of the lines. Empty if no time is known. */
 function endorsementOf({ edges }: Trace): { from: number; to: number } {
   const times = edges
     .filter(({ point }) => point === 'endorse')
@@ -73,7 +73,7 @@ export function logPage(
   const writers = readWriters(db);
   const idOf = (name: string) => network.resolve({ name }).id;
   const nodes = new Map([...writers].map(([id, { kind, name }]) => [id, kind === 'node' ? idOf(name) : name]));
-  // The lines from before a node names itself have the name of its file.
+  // Lines written before a node logs its name carry the name of its log file.
   for (const [id, { kind }] of writers) {
     if (kind === 'node' && !known.has(nodes.get(id)!)) {
       nodes.set(id, nodes.get(nextWriter(db, id) ?? id)!);

@@ -138,7 +138,7 @@ it.each([
   expect(await (await other.get('/api/v1/logs')).json()).toMatchObject({ status: 403, code: 'forbidden' });
 });
 
-// It takes the right from Ben, so it comes last.
+// This test takes the right away from Ben, so it comes last.
 it('lets a token read only if it was given the right, and only as long as its account has it', async () => {
   const tokens: Record<string, string>[] = [];
   for (const isGiven of [false, true]) {

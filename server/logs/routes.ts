@@ -40,7 +40,7 @@ const EXAMPLE: LogPage = {
   nodes: [PEER],
 };
 
-/** A node that names itself changes the network, so the pages in between share the list. */
+/** The list of nodes changes only when the network does, so all pages read in between share it. */
 const KNOWN_NODES = new WeakMap<Network, ReadonlySet<string>>();
 
 export const listLogLines = jsonOperation({

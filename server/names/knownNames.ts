@@ -37,7 +37,7 @@ type Names = Partial<Readonly<Record<Name, AnyOf<string> | undefined>>>;
 export type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
 
 const MAX_NAMES = 20;
-/** Each takes a search of the store. */
+/** Each issue takes a search of the store. */
 const MAX_ISSUES = 20;
 /** The chaincodes and functions of the newest transactions are suggested. */
 const NEWEST = 1000;
@@ -196,7 +196,7 @@ function organizationsOf(nodes: readonly { readonly msp: string | null }[]): str
   return [...new Set(nodes.flatMap(({ msp }) => msp ?? []))].toSorted();
 }
 
-/** @param given its nearest name is among them, so that it can be suggested */
+/** @param given the name nearest to it is included, so that it can be suggested */
 function few(names: readonly string[], given = ''): readonly TextValue[] {
   const more = names.length - MAX_NAMES;
   const shown = () => [...new Set([nearest(given, names) ?? [], names].flat())].slice(0, MAX_NAMES);

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-/** What is said of the one parameter that is wrong. */
+/** Returns the error message about the one invalid parameter. */
 async function refused(path: string, parameter: string): Promise<string> {
   const problem = await expectProblem(await server.get(`/api/v1/${path}`), 400, 'invalid_request');
   expect(problem.issues?.map((issue) => issue.path)).toEqual([parameter]);

@@ -30,7 +30,7 @@ const registerOf = (...changes: readonly (readonly [kind: string, at: number, it
   return register;
 };
 
-/** What took part in transactions, from one day to another. */
+/** Builds the activity of participants over a range of days. */
 const active = (...names: readonly string[]): Activity => ({
   participants: names.map((id) => ({ id, count: 3, firstAt: day(5), lastAt: day(20) })),
   functions: [],

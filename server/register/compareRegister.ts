@@ -6,12 +6,12 @@ export interface Unregistered {
   readonly seen: Seen;
   /** The latest removal of the item; null if it was never registered. */
   readonly removed: Removed | null;
-  /** Whether it is a finding. As long as nothing of its kind is registered, nothing is unexpected. */
+  /** Whether the item is a finding. While no item of its kind is registered, no item is unexpected. */
   readonly isUnexpected: boolean;
 }
 
 export interface RegisterComparison {
-  /** `seen` is null if nothing shows the item. */
+  /** `seen` is null if no record or block shows the item. */
   readonly registered: readonly { readonly item: Registered; readonly seen: Seen | null }[];
   readonly unregistered: readonly Unregistered[];
 }
@@ -55,12 +55,12 @@ const merge = (a: Seen | undefined, b: Seen): Seen =>
       };
 
 /**
- * Finds the registered item that something seen is. Logs can shorten the names of nodes, such as `peer0` or `peer0.org1` for
- * `peer0.org1.example.com`, so names that no certificate proves fit longer and shorter ones of the same organisation.
+ * Finds the registered item that matches a seen item. Logs can shorten the names of nodes, such as `peer0` or `peer0.org1` for
+ * `peer0.org1.example.com`, so a name without a certificate matches longer and shorter names of the same organisation.
  */
 class ShortNames {
   readonly #registered: ReadonlyMap<string, Registered>;
-  /** Registered identities by each beginning of their names. */
+  /** Registered identities by each prefix of their names. */
   readonly #byBeginning = new Map<string, string>();
   readonly #certified: ReadonlySet<string>;
 
@@ -88,14 +88,14 @@ class ShortNames {
   }
 }
 
-/** Keys of the names that an identity's name may have been shortened to: parts of a host name from its beginning. */
+/** Keys of the names that an identity's name may have been shortened to, which are the leading labels of its host name. */
 function beginningsOf({ kind, name }: RegisterItem): string[] {
   const msp = mspIdOf(name);
   if (kind !== 'identity' || msp === null) {
     return [];
   }
   const parts = name.slice(msp.length + 1).split('.');
-  // Longer names are no host names.
+  // Longer names are not host names.
   return parts.length > 20
     ? []
     : parts.slice(1).map((_, n) => registerKey({ kind, name: `${msp}/${parts.slice(0, n + 1).join('.')}` }));

@@ -17,7 +17,7 @@ export interface Registered extends RegisterItem, Decided {
 
 export interface Removed extends RegisterItem, Decided {
   readonly reason: string;
-  /** Whether it was expected until the removal, so that only what it does afterwards is a finding. */
+  /** Whether the item was expected until the removal, so that only its later activity is a finding. */
   readonly wasExpected: boolean;
 }
 

@@ -4,7 +4,7 @@ import type { Activity } from '#trace/statistics.ts';
 import type { ChannelHistory, NodeSummary } from '#trace/topology/summaries.ts';
 import type { RegisterItem } from './register.ts';
 
-/** Something that could be registered and that records or blocks contain. */
+/** An item that could be registered and that appears in records or blocks. */
 export interface Seen extends RegisterItem {
   /** The role of an identity, if it is known. */
   readonly role: Certificate['role'] | null;
@@ -29,7 +29,7 @@ export interface AllSeen {
   readonly unidentified: number;
 }
 
-/** They are parts of Fabric. */
+/** These chaincodes are part of Fabric. */
 const SYSTEM_CHAINCODES = new Set(['_lifecycle', 'cscc', 'escc', 'lscc', 'qscc', 'vscc']);
 
 export function allSeen({ activity, certificates, nodes, channels }: SeenEvidence): AllSeen {

@@ -15,7 +15,7 @@ import { selectedBy } from '../rules/schemas.ts';
 import type { ReportRequest } from './reportQuery.ts';
 import { conditionsOf, isDuring, sentenceOf } from './selection.ts';
 
-/** Each shows only what the user may see. */
+/** Each source shows only what the user may see. */
 export interface AppendixSources {
   readonly store: UserStore;
   readonly journal: Journal;

@@ -28,7 +28,7 @@ export async function readBasis(store: UserStore): Promise<Basis> {
     nodes,
     readFrom: completeness === null ? -Infinity : Date.parse(completeness.from),
     keptFrom: await (isLimited(store) ? store.retentionMark() : readRetentionMark(store)),
-    // When the logs of others began is hidden. That time is unseen all the same, because nothing was logged in it.
+    // The start of other organisations' logs is hidden. The time before it still counts as unseen, because nothing was logged then.
     firstLogAt: isLimited(store) || starts.length === 0 ? -Infinity : Math.min(...starts),
   };
 }
@@ -46,7 +46,7 @@ export async function readPeriod(store: UserStore, basis: Basis, request: Report
     ...given({ channel }),
     by: ['organization', 'finding'],
   });
-  // Transactions just outside the period vouch for its edges.
+  // Transactions just outside the period show whether logs cover its start and its end.
   const around = inIso({ from: Math.max(0, period.from - MAX_PAUSE_MS), to: period.to + MAX_PAUSE_MS });
   const logged = await store.loggedPeriods({ ...around, ...given({ channel }), maxPauseUs: MAX_PAUSE_MS * 1000 });
   const timeline = timelineOf(period, {

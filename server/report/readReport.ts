@@ -83,7 +83,7 @@ const unseenOf = (timeline: Timeline): PeriodReport['unseen'] =>
     return { reason, ms: lengthOf(periods), count: periods.length, longest };
   }).filter(({ count }) => count > 0);
 
-/** A member that started nothing has a row too, unless the account may not see what it started. */
+/** A member that started no transaction has a row too, unless the account may not see that member's transactions. */
 async function organizationsOf(store: UserStore, { diagnosis }: Basis, statistics: Statistics, request: ReportRequest) {
   const groups = new Map(statistics.breakdown?.organization?.map((one) => [one.msp, one]));
   const { organization } = request;
@@ -102,7 +102,7 @@ async function organizationsOf(store: UserStore, { diagnosis }: Basis, statistic
     .toSorted((a, b) => countOf('decided', b.states) - countOf('decided', a.states));
 }
 
-/** At any time of the period. */
+/** Returns the organisations that were members at any time of the period. */
 async function membersOf(store: UserStore, request: ReportRequest): Promise<string[]> {
   const channels =
     request.channel === undefined ? (await store.channels()).map((one) => one.channel) : [request.channel];

@@ -5,7 +5,7 @@ import { REPORT_STYLE } from '#diagnosis/report/style.ts';
 import { fileNameOf } from '#diagnosis/report/wording.ts';
 import { escapeHtml, plainPage } from '../http/html.ts';
 
-/** A file that needs nothing else. It has no links, because its reader may have no access to FTL. */
+/** A self-contained file. It has no links, because its reader may have no access to FTL. */
 export const reportHtml = (report: PeriodReport): string =>
   plainPage(fileNameOf(report), htmlOf(documentOf(report)), report.language === 'zh' ? 'zh-CN' : 'en', REPORT_STYLE);
 

@@ -59,7 +59,7 @@ export type ReportQuery = z.output<typeof ReportQuery>;
 
 export type ReportRequest = Awaited<ReturnType<typeof resolveQuery>>;
 
-/** @throws ApiProblem `invalid_request`, also for an unknown name, whose report would read as one without faults */
+/** @throws ApiProblem `invalid_request`, also for an unknown name, because its report would look like a report without faults */
 export async function resolveQuery(store: UserStore, query: ReportQuery, now: number) {
   const { channel, organization, timeZone: named = 'UTC', language = 'en', target = DEFAULT_TARGET } = query;
   // The report names its zone, and `CST` would not show that it is Chicago.

@@ -15,7 +15,7 @@ import { reportHtml } from './reportHtml.ts';
 
 const minute = (n: number) => at(n * MINUTE_MS);
 const HALF_HOUR = { from: minute(0), to: minute(30) };
-/** Of the minutes 12 and 16, there are only blocks. */
+/** For minutes 12 and 16, there are only blocks and no logs. */
 const RECORDS = [0, 4, 8, 12, 16, 20, 24, 28, 32].flatMap((n) =>
   (n === 12 || n === 16 ? unloggedBlock : blockRecords)({
     number: n / 4 + 1,

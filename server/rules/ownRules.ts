@@ -16,11 +16,11 @@ import { alertOfRule } from './ruleAlert.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
 
-/** Deleted transactions and contents that were read again are no changes of summaries, so only a whole search notices them. */
+/** Deleted transactions and reread contents do not appear as changed summaries, so only a full search notices them. */
 const WHOLE_SEARCH_MS = 15 * 60_000;
-/** Alerts use results of this age. */
+/** Alerts reuse results up to this age. */
 const FRESH_MS = 5000;
-/** The list of alerts waits no longer for the rules. */
+/** The list of alerts waits at most this long for the rules. */
 const PATIENCE_MS = 1000;
 const CHANGES_AT_ONCE = 1000;
 
@@ -47,7 +47,7 @@ export interface RulesContext {
   readonly rules: OwnRules;
 }
 
-/** The rules that users have written for one network. It works only when it is asked, and every answer is limited to a viewer. */
+/** The custom rules of one network. They are evaluated only on request, and every result is limited to what the viewer may see. */
 export class OwnRules {
   readonly journal: Journal;
   readonly storeFor: Modules['storeFor'];
@@ -58,7 +58,7 @@ export class OwnRules {
   readonly #watches = new Map<string, { readonly watch: RuleWatch; wholeAt: number }>();
   #states: readonly RuleState[] = [];
   #revision: number | null = null;
-  /** From the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
+  /** The earliest change of the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
   #changedBefore = Infinity;
   #updatedAt = -Infinity;
   #isEvaluated = false;
@@ -74,7 +74,7 @@ export class OwnRules {
     this.storeFor = modules.storeFor;
   }
 
-  /** Without a search. */
+  /** Returns the rules without running their searches. */
   async rules(viewer: RuleViewer): Promise<Rule[]> {
     return (await this.#current()).filter((rule) => maySeeRule(viewer, rule));
   }
@@ -91,11 +91,11 @@ export class OwnRules {
     return (subject) => subject.type !== 'rule_finding' || isShown(ruleIdOf(subject.id));
   }
 
-  /** The same by the ID of a rule, which may have been removed. */
+  /** Like `shownSubjects`, by the ID of a rule, which may have been removed. */
   async shownRules(viewer: RuleViewer): Promise<(id: string) => boolean> {
     const saved = await this.journal.state(SAVED_RULES);
     const ruleOf = (id: string) => saved.get(id)?.rule ?? this.#ofFile.find((rule) => rule.id === id);
-    // Nothing is known of a rule that was taken out of the file.
+    // Nothing is known about a rule that was removed from the file.
     return (id) => maySeeRule(viewer, ruleOf(id) ?? { scope: EVERYTHING, usesContents: true });
   }
 
@@ -204,7 +204,7 @@ export class OwnRules {
     const { store } = this.#modules;
     const isFilled = await this.#backfill.takeEnd();
     const newest = await store.revision();
-    // After a long pause, a whole search is cheaper. A lower revision is that of another store.
+    // After a long pause, a full search is cheaper. A lower revision means that the store was replaced.
     const isFar =
       isFilled || this.#revision === null || newest < this.#revision || newest - this.#revision > 100 * CHANGES_AT_ONCE;
     let earliest = isFar && this.#watches.size > 0 ? 0 : Infinity;

@@ -151,7 +151,7 @@ export const addRule = jsonOperation({
   answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
   problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
   async handle({ body: { by, includesPast, replaces, ...definition }, principal, request }, context: Context) {
-    // Omit them even if the rule is refused. Saved rules are in the journal.
+    // Omit the name and the search even if the rule is refused. Saved rules are in the journal.
     omitFromTrail(request, 'name', 'search');
     requireOperator(principal, TEXTS.changeRules());
     const { rules } = context;
@@ -243,7 +243,7 @@ async function noticesOf(
   const query = await ruleQuery(store, rule, rule.usesContents);
   const notices = [
     ...punctuationNotices(rule.search),
-    // Earlier versions took `Owner!=Zoe` for a word.
+    // Earlier versions read `Owner!=Zoe` as a plain word.
     ...(!rule.usesContents && needsContents(readRuleSearch(rule))
       ? [{ path: 'search', ...messageOf(TEXTS.withoutContents()) }]
       : []),

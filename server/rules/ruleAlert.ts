@@ -7,7 +7,7 @@ const FIRING_MS = 3_600_000;
 
 /**
  * One alert for all recent findings of a rule that nobody has acknowledged; null if there are none. Its receivers have no right to see
- * contents, so it names no search, client or transaction, and of a rule on contents not even the name or a number.
+ * contents, so it names no search, client or transaction, and for a rule on contents not even the rule's name or a count.
  * @param open the latest first
  */
 export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: number): RuleAlert | null {

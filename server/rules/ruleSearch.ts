@@ -83,7 +83,7 @@ export function readRuleSearch({ search, threshold }: Searching, organizations: 
   return parsed.data;
 }
 
-/** Whether a search cannot mean what it says without contents. */
+/** Whether a search needs access to contents to work as written. */
 export function needsContents(parameters: Parameters): boolean {
   const query = traceQueryOf(parameters);
   return contentsParameters(query).length > 0 || searchTexts(query).flatMap(fieldWordsOf).length > 0;

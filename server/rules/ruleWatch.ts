@@ -6,20 +6,20 @@ import { findingsOf, matchOf, type RuleFinding, type RuleMatch, windowOf } from 
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { ruleQuery } from './ruleSearch.ts';
 
-/** A rule keeps its newest matches in memory. It is twice the highest threshold. */
+/** A rule keeps its newest matches in memory. The limit is twice the highest threshold. */
 export const MAX_MATCHES = 20_000;
 
 export interface RuleResult {
   /** The oldest first. */
   readonly matches: readonly RuleMatch[];
-  /** False if there are older ones, which were not examined. */
+  /** False if there are older matches, which were not examined. */
   readonly isComplete: boolean;
   /** The latest first. */
   readonly findings: readonly RuleFinding[];
   readonly unattributed: number;
 }
 
-/** The matches and findings of one rule. Nothing of it is stored, because it follows from the transactions. */
+/** The matches and findings of one rule. They are not stored, because they can be derived from the transactions. */
 export class RuleWatch {
   readonly rule: Pick<Rule, 'id' | 'search' | 'threshold' | 'from' | 'usesContents'>;
   readonly #store: UserStore;
@@ -36,7 +36,7 @@ export class RuleWatch {
   async update(changedFrom = 0): Promise<RuleResult> {
     const { rule, result: before } = this;
     const earliest = rule.from === null ? 0 : Math.max(0, approximateTime(rule.from) - windowOf(rule.threshold));
-    // Searches have no times shorter than milliseconds.
+    // Searches have a precision of milliseconds.
     const from = Math.floor(Math.max(earliest, before === null ? 0 : changedFrom) / 1000) * 1000;
     const query = await ruleQuery(this.#store, rule, rule.usesContents);
     const found: RuleMatch[] = [];

@@ -14,7 +14,7 @@ const Content = z.object({
   from: z.string().nullable(),
   scope: z.object({ organizations: Names, channels: Names }),
   usesContents: z.boolean(),
-  /** The rule that was edited. One entry does both, so that a failure leaves neither two rules nor none. */
+  /** The rule that this one replaces. One entry adds and removes, so that a failure leaves neither two rules nor none. */
   replaces: z.string().optional(),
 });
 
@@ -43,7 +43,7 @@ export async function currentRules(ofFile: readonly Rule[], journal: Journal): P
 export const FileRule = RuleDefinition.extend({ from: z.iso.datetime({ offset: true }).or(z.iso.date()).optional() });
 export type FileRule = z.infer<typeof FileRule>;
 
-/** With another search or threshold it is another rule, whose findings nobody has acknowledged. */
+/** A changed search or threshold makes it a different rule, whose findings nobody has acknowledged. */
 export function ruleOfFile({ from, ...definition }: FileRule): Rule {
   const { name, search, threshold: { moreThan, within, per } = {} } = definition;
   return {

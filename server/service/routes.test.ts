@@ -97,7 +97,7 @@ describe('/metrics', () => {
   });
 });
 
-/** Without the collector's durations: they come into being whenever it first runs, which may be between two answers. */
+/** Leaves out the garbage collector's durations. They appear at its first run, which may be between two responses. */
 const namesOf = ({ text }: { readonly text: string }) =>
   new Set([...text.matchAll(/^(?!nodejs_gc_)([a-z_]\w*)[{ ]/gm)].map((match) => match[1]));
 

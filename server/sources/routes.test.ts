@@ -55,7 +55,7 @@ it('shows a limited account its own nodes, without other channels and the texts 
   expect(JSON.stringify(await sourcesOf(server))).not.toMatch(/secret|Org2MSP/);
 });
 
-it('shows nothing as read of a node whose container is gone, unless the node has written since', async () => {
+it('shows no coverage for a node whose container is gone, unless the node has written records since', async () => {
   await using servers = new MonitoredServers();
   const server = await servers.serve({});
   const peer = async () => (await sourcesOf(server)).nodes.find(({ name }) => name === NODE)!;

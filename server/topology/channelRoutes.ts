@@ -197,7 +197,7 @@ function chaincodesOf(definitions: readonly FromBlock<ChaincodeDefinition>[]): D
       for (const { block, at, value } of own) {
         const { sequence, version = null, expression } = value;
         const before = written[0];
-        // `unchanged`: the policy is that of the definition before, if this one was collected.
+        // `unchanged` means that the policy is that of the previous definition, if that definition was collected.
         const inherited = before?.sequence === sequence - 1 ? before.endorsementPolicy : null;
         const endorsementPolicy = expression === 'unchanged' ? inherited : expression;
         if (before?.block !== block || before.sequence !== sequence) {

@@ -44,7 +44,7 @@ export class CountedTraces {
     }
   }
 
-  /** Notes that traces up to this start existed, but got no entry. */
+  /** Notes that traces up to this start time existed, but got no entry. */
   forgetUntil(startedAt: string): void {
     this.#forgotten = startedAt;
   }

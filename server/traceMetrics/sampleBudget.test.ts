@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SampleBudget } from './sampleBudget.ts';
 
-/** The traces read in each of 1,000 seconds, if 50 are due every second. */
+/** The number of traces read in each of 1,000 seconds, if 50 are due every second. */
 function reads(edges: number): number[] {
   const budget = new SampleBudget();
   return Array.from({ length: 1000 }, (_, second) => {

@@ -22,7 +22,7 @@ interface Watched {
   readonly read: (name: string) => Promise<Record<string, number>>;
 }
 
-/** Metrics over a store that tells of just these changes. */
+/** Creates metrics over a fake store that reports only the given changes. */
 function watched(): Watched {
   let revision = 0;
   const store = {

@@ -187,7 +187,7 @@ export class TraceMetrics {
         break;
       }
       revision = changes.revision;
-      // Not before the first page: it lets other work run, and a trace that changes before its page is read passes for a new one.
+      // This must not come before the first page, because it lets other work run. A trace that changes before its page is read looks new.
       await this.#readNodes();
       this.#heights.see(changes.blocks);
       for (const summary of changes.traces) {

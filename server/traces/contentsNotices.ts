@@ -67,7 +67,7 @@ export async function contentsNotices(store: UserStore, query: TraceQuery, searc
   return doubt === undefined ? notices : [{ path: 'text', ...messageOf(doubt) }, ...notices];
 }
 
-/** A misspelt filter gets none, because it has its own correction. */
+/** A misspelt filter gets no notice here, because it has its own correction. */
 async function noticesOfFields(store: UserStore, query: TraceQuery, { contents, isEmpty }: Searched) {
   const text = searchTexts(query).join(' ');
   // Below OR or NOT, a condition that cannot match does not make the list empty.

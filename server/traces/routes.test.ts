@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-/** ID and state of each that is found. */
+/** The ID and state of each trace that is found. */
 async function found(query: string): Promise<string[]> {
   const { items } = await expectAnswer(await server.get(`/api/v1/traces?${query}`), TraceList);
   return items.map(({ txId, state }) => `${txId} ${state}`).toSorted();
@@ -62,7 +62,7 @@ describe('GET /api/v1/traces', () => {
     expect((await ask('&partial=true&cursor=rest')).total).toEqual({ count: 2, isExact: false });
   });
 
-  it('takes eight digits for the beginning of an ID if one begins so, and otherwise finds them anywhere', async () => {
+  it('treats eight digits as an ID prefix if an ID begins with them, and otherwise matches them anywhere', async () => {
     const ids = ['12345678a', 'ff12345678a'].map((start) => start.padEnd(64, '0'));
     const own = await testServer(
       {},

@@ -63,7 +63,9 @@ export const RecordList = z.object({
 
 /** Increases when a page that reads such files can no longer understand them. */
 export const TRACE_FILE_FORMAT = 1;
-/** With `records=true`, the trace is a file that explains itself: it has its records, the spans if there are any, and the number of its format. */
+/**
+ * With `records=true`, the trace is a self-contained file: it has its records, the spans if there are any, and the number of its format.
+ */
 export const TraceFile = Trace.extend({
   format: z.int().optional(),
   records: RecordList.shape.items.optional(),

@@ -13,7 +13,7 @@ const Term = z.strictObject(FIELD_SCHEMAS);
 export const searchProblemText = (problem: SearchProblem) =>
   verbatim({ en: problemText(problem, 'en'), zh: problemText(problem, 'zh') });
 
-/** Validates what the search language has read like the parameters of a request. */
+/** Validates the parameters parsed from the search language in the same way as the parameters of a request. */
 export function checkParameters(parameters: FieldParameters) {
   const written = Object.entries(parameters).map(([name, one]) => [name, Array.isArray(one) ? one : String(one)]);
   return parseInput(Term, Object.fromEntries(written) as object);

@@ -27,11 +27,11 @@ const TEXTS = defineTexts('unknownFields', {
   ],
 });
 
-/** Each takes a search of the store. */
+/** Checking a field takes a search of the store. */
 const MAX_CHECKED = 8;
 /** The fields of the newest transactions with contents are suggested. */
 const NEWEST = 200;
-/** Clients choose the number of fields. */
+/** The limit is needed because clients can create any number of fields. */
 const MAX_COMPARED = 5000;
 
 export type ContentsReader = Pick<ContentsAccess, 'isAllowed' | 'read'>;

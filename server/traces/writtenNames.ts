@@ -5,7 +5,7 @@ import type { UserStore } from '#store/traceStore.ts';
 
 type Store = Pick<UserStore, 'nodes' | 'traces'>;
 
-/** Clients are in no list. Those of the newest transactions are known. */
+/** No list contains all clients, so they are taken from the newest transactions. */
 const NEWEST = 1000;
 const ID_STARTS = /(?<!\S)[0-9a-f]{8,63}(?!\S)/g;
 const CALLED = /^([^.\s]+)\.([^\s]+)$/;
@@ -39,12 +39,12 @@ export async function withIdStarts(store: Store, query: TraceQuery): Promise<Tra
   return idStarts.length === 0 ? query : { ...query, idStarts };
 }
 
-/** The MSP IDs whose beginnings a search may use. */
+/** The MSP IDs that a search may abbreviate. */
 export const knownOrganizations = async (store: Pick<Store, 'nodes'>): Promise<string[]> => [
   ...new Set((await store.nodes()).flatMap(({ msp }) => msp ?? [])),
 ];
 
-/** The text covers chaincode and function only one by one. */
+/** The text search covers chaincode and function only separately. */
 async function withCalled(store: Store, query: TraceQuery): Promise<TraceQuery> {
   const { text, ...others } = query;
   if (query.chaincode !== undefined || query.function !== undefined) {

@@ -22,7 +22,7 @@ beforeAll(async () => {
   const sender = { kind: 'client', id: 'Org2MSP/Bob', msp: 'Org2MSP', name: 'Bob' } as const;
   server = await testServer({ authorize: ({ headers }) => USERS[String(headers['x-user'])]! }, [
     ...blockRecords({ number: 4, txs: { [txIdOf('0a-')]: 'MVCC_READ_CONFLICT' } }),
-    // Only Org2 knows this one, which started later.
+    // Only Org2 knows this transaction, which started later.
     record({ ...about, sender, ms: 7000, node: P2, point: 'endorse.request', receiver: peer(P2) }),
     record({
       ...about,

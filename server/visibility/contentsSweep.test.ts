@@ -56,7 +56,7 @@ it('gets different responses from the two servers for a user with the right to s
   );
 });
 
-/** One with the most routes, and one with a limited store. The others repeat the calls that revealed contents or rules to the holder. */
+/** The user with the most routes, and one with a limited store. The others repeat the calls that revealed contents or rules. */
 const IN_FULL = new Set(['administrator', 'otherOrganisation']);
 const OF_DECISIONS = new Set(['listAcknowledgements', 'listFollowUps', 'listAlerts', 'removeRule']);
 const nameOf = ({ method, path }: Call) =>

@@ -82,7 +82,7 @@ const RECORDS = [
   ...blockRecords({ number: 901, txs: { [OWN]: 'MVCC_READ_CONFLICT' } }),
   exampleSpan({ trace: traceIdOf(CHANNEL, SHARED), id: 1, txId: SHARED, name: 'secret-span' }),
   exampleSpan({ trace: traceIdOf(CHANNEL, PRIVATE), id: 2, txId: PRIVATE, name: 'secret-span' }),
-  // Somebody sent this one to see the first together with an own transaction.
+  // This span tries to link the first transaction to one of the sender's own.
   exampleSpan({ trace: traceIdOf(CHANNEL, SHARED), id: 3, txId: OWN }),
 ];
 
@@ -93,7 +93,7 @@ interface Call {
 
 interface Expected {
   readonly calls: readonly Call[];
-  /** The first role that may call it; lower ones get 403. Defaults to `reader`. */
+  /** The lowest role that may call the operation; lower roles get 403. Defaults to `reader`. */
   readonly needs?: Role;
   /** Users with a limited visibility get 403. */
   readonly isForWholeViews?: true;
@@ -347,7 +347,7 @@ beforeAll(async () => {
   server = await servers.serve({ targets: () => targets }, { authorize });
   await server.add(RECORDS);
 
-  // What others decided about what is hidden.
+  // Decisions of other users about hidden subjects.
   const note = 'secret-note';
   const answers = [
     await post('/follow-ups', { subject: subject(PRIVATE), note }),

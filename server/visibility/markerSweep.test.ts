@@ -30,7 +30,7 @@ const WITHOUT_CONTENTS = { ...UNLIMITED, contents: false };
 const WORDS = { ...MARKERS, ...STRANGER_MARKERS };
 const ALL = Object.keys(MARKERS) as Marker[];
 const OF_OTHER_ORGANISATION: Marker[] = ['nodeLog', 'client', 'function', 'key', 'error', 'query', 'span', 'value'];
-/** Each with the markers that it must not see. */
+/** Each account with the markers that it must not see. */
 const ACCOUNTS: [string, Principal, Marker[]][] = [
   ['of another organisation', ORG1, OF_OTHER_ORGANISATION],
   ['of the orderers', limited(['OrdererMSP'], null), [...OF_OTHER_ORGANISATION, 'org1Value']],
@@ -159,7 +159,7 @@ const isRead = ({ method }: Call) => method === 'GET';
 /** It ends the findings about unexpected participants. */
 const isLast = ({ operation }: Call) => operation === 'registerSeen';
 
-/** One place for each operation and marker. An answer may repeat what was asked. */
+/** Returns one location for each operation and marker. A response may repeat values from the request. */
 function placesOf(answers: readonly Answer[], markers: readonly (keyof typeof WORDS)[]): Record<string, string> {
   return Object.fromEntries(
     answers.flatMap(({ call, text }) =>
@@ -185,7 +185,7 @@ async function serve(network: typeof NETWORK): Promise<void> {
 
 beforeAll(async () => {
   await serve(NETWORK);
-  // First, so that limited accounts meet the decisions and caches that this leaves.
+  // The unlimited account goes first, so that limited accounts meet the decisions and caches that its calls leave behind.
   unlimited = [
     ...(await sweep(UNLIMITED, (call) => !isRead(call) && !isLast(call))),
     ...(await sweep(UNLIMITED, isRead)),
@@ -270,7 +270,7 @@ describe('with an organisation that is only on hidden channels', () => {
   beforeAll(async () => {
     await server[Symbol.asyncDispose]();
     await serve(network);
-    // The sweeps above show that nothing on a hidden channel is answered. What belongs to no channel is left.
+    // The sweeps above show that nothing on a hidden channel is revealed. These tests cover data that belongs to no channel.
     const { incidents } = await readIncidents(server.store);
     const ids = incidents.flatMap(({ id, channel }) => (channel === null ? id : []));
     const byOperation = Map.groupBy(calls.filter(isRead), ({ operation }) => operation);

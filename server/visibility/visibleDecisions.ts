@@ -80,7 +80,7 @@ export function visibleDecisions(visibility: Visibility): VisibleDecisions {
   };
 }
 
-/** Takes the place of an entry, because the numbers of entries have no gaps. */
+/** Replaces a hidden entry, because entry numbers must have no gaps. */
 const HIDDEN = { at: new Date(0).toISOString(), by: '', verified: false, kind: 'hidden', subject: '', content: {} };
 
 const withContent = (entry: JournalEntry, content: Content | null): JournalEntry =>
@@ -102,7 +102,7 @@ async function seenTransactions(store: UserStore, keys: readonly Key[]): Promise
   return found;
 }
 
-/** Reads what it needs once. */
+/** Reads the data that it needs only once. */
 class SeenSubjects {
   readonly #visibility: Visibility;
   readonly #store: UserStore;
@@ -146,7 +146,7 @@ class SeenSubjects {
       return content;
     }
     const [covered] = await this.#startsOf(code, { order: 'desc', to: formatTime(approximateTime(until) + 1) });
-    // Searches have no times shorter than milliseconds.
+    // Searches have a precision of milliseconds.
     const last = covered === undefined ? Date.parse(oldest) - 1 : Date.parse(covered);
     return { ...content, until: new Date(last).toISOString().replace('Z', '999Z') };
   }
@@ -209,7 +209,7 @@ class SeenSubjects {
   }
 
   async #readFindings(): Promise<ReadonlySet<string>> {
-    // Findings depend on the register, and no other entries.
+    // Findings depend on the register's entries, and on no other journal entries.
     const journal: UserStore['journal'] = async (after, options) =>
       Promise.all(
         (await this.#whole.journal(after, options)).map(async (entry) =>

@@ -7,7 +7,7 @@ import type { Sql } from './shapeSql.ts';
 
 /**
  * Reads only the index of shapes. Rare summaries lie on a page each, so reading them takes some thirty times as long.
- * @param condition one that shapes decide
+ * @param condition must depend only on shapes
  */
 export function* readOutcomes(
   { db, shapeSets, meanings }: Parts,

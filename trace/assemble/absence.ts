@@ -7,11 +7,11 @@ import { parseMicros } from './time.ts';
 export interface Absence {
   /** The evidence proves that no block contains the transaction, and that none will. */
   readonly isProved: boolean;
-  /** Time in microseconds until which it may still come into a block, if that is known. */
+  /** Time in microseconds until which the transaction may still be included in a block, if that is known. */
   readonly until: number;
-  /** Blocks before the first of `laterBlocks` that follow each other may contain the transaction. */
+  /** The transaction may be in a block before the first consecutive run of `laterBlocks`. */
   readonly lacksStart?: true;
-  /** The blocks alone prove it, however far the collectors have read. */
+  /** The blocks alone prove the absence, regardless of how far the collectors have read. */
   readonly isProvedByBlocks?: boolean;
 }
 

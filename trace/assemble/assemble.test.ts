@@ -171,7 +171,7 @@ describe('assemble', () => {
     expect(trace).toMatchObject({ creator: null, edges: [{ from: 'client', to: P01.id, status: 500 }] });
     expect(trace.participants.map(({ id }) => id)).not.toContain(USER);
     expect(trace.findings[0]!.message).toContain('The transaction names User1@org1.example.com as its creator');
-    // Known, but without the right.
+    // The creator is known, but lacks the permission.
     const denied = again(900, 'endorse.response', {
       sender,
       status: 500,

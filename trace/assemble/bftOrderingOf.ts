@@ -14,7 +14,7 @@ interface Period {
   readonly to: number;
 }
 
-/** Returns the proposer, the signers and the waits of the transaction's block. Null unless BFT orderers are known to have had it. */
+/** Returns the proposer, the signers and the waits of the transaction's block. Null unless BFT orderers are known to have handled it. */
 export function bftOrderingOf(draft: TraceDraft): BftOrdering | null {
   const { block, evidence, clocks, zones } = draft;
   const { network, channel } = evidence;
@@ -61,7 +61,7 @@ function complaintsOf(
   waited: Period | null,
 ): Complaint[] {
   const own = tx.filter(({ point, ftl }) => point === 'order.forward' && ftl.stage === 'complained');
-  // An orderer that was frozen joins, when it wakes up, a view change that has long ended.
+  // When a frozen orderer resumes, it joins a view change that ended long ago.
   const isStale = ({ view = 0, at }: LeaderReport) =>
     reports.some((other) => other.viewChangeUs !== undefined && other.view! > view && other.at < at);
   return reports
@@ -111,7 +111,7 @@ function waitingMarks({ calls }: TraceDraft, proposedAt = -Infinity): Mark[] {
     .filter(({ phase }, n) => n === 0 || phase === 'forwarded');
 }
 
-/** A view change interrupts any phase. What was forwarded to the former leader waits in the pool again. */
+/** A view change interrupts any phase. A request that was forwarded to the former leader waits in the pool again. */
 function withViewChanges(marks: readonly Mark[], viewChanges: readonly ViewChange[]): readonly Mark[] {
   return viewChanges.reduce((before, { at, durationUs }) => {
     const from = Math.max(parseMicros(at) - durationUs, before[0]?.at ?? Infinity);

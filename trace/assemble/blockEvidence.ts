@@ -7,7 +7,7 @@ import { TxLists } from './txLists.ts';
 
 /**
  * The records about a channel's blocks, and all that follows from them alone. The transactions of a block can share one instance, so that
- * this work is done once. No result depends on what it was asked before.
+ * this work is done once. Results do not depend on earlier calls.
  */
 export class BlockEvidence implements Scope {
   readonly channel: string;

@@ -69,7 +69,7 @@ export class BlockWindow {
     this.#wanted = wanted;
   }
 
-  /** @returns whether later blocks are of no use */
+  /** @returns whether later blocks are no longer needed */
   add(block: BlockSummary): boolean {
     const { from, until, hold } = this.#wanted;
     if (isBefore(block, from)) {
@@ -96,7 +96,7 @@ export class BlockWindow {
     return this.isWhole || this.hasGap;
   }
 
-  /** The blocks, unless all are older than the transaction. Stores find blocks by time only roughly, and must agree. */
+  /** The blocks, unless all are older than the transaction. Stores find blocks by time only roughly, yet must give equal results. */
   get found(): BlockSummary[] {
     return this.blocks.every((block) => isBefore(block, this.#wanted.from)) ? [] : this.blocks;
   }

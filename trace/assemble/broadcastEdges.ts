@@ -33,7 +33,7 @@ export const statusOf = ({ response, failure, isAccepted }: Broadcast): number |
 
 export function findBroadcasts(evidence: Evidence): Broadcast[] {
   const found: Broadcast[] = [];
-  /** @param first the first record of an attempt. Another one after a response begins a new attempt. */
+  /** @param first the first record of an attempt. Another such record after a response begins a new attempt. */
   const of = (orderer: Identity, first?: 'submit' | 'request'): Broadcast => {
     const last = found.findLast((one) => one.orderer.id === orderer.id);
     const isAgain = first !== undefined && last?.[first] != null && !isWaiting(last);

@@ -66,7 +66,7 @@ export function absentPeersOf(
       heights.set(id, height);
     }
   };
-  // The first of several with one name.
+  // If several commits have the same name, the first one counts.
   const byName = new Map(commits.toReversed().map(({ peer: { id } }) => [id.slice(id.indexOf('/') + 1), id]));
   for (const [name, height] of reported ?? []) {
     const { id } = network.resolve({ kind: 'peer', name });
@@ -129,7 +129,7 @@ export function completenessOf(
   return { missing, unobserved: unobserved.length > absent.unobserved.length ? unobserved.toSorted() : unobserved };
 }
 
-/** The read position from which the peers that are behind lack the block; null if there are none. */
+/** The read position from which the block counts as missing on the peers that are behind; null if there are none. */
 export const readNeededFor = ({ behind, at }: AbsentPeers): number | null =>
   behind.length === 0 ? null : at + USUAL_COMMIT_TIME_US;
 

@@ -1,7 +1,7 @@
 import type { Item } from './evidence.ts';
 import type { Mention } from './txLists.ts';
 
-/** A node's list of a block's transactions that lacks one which the block contains. */
+/** A node's list of a block's transactions that omits a transaction which the block contains. */
 export interface Denial {
   readonly node: string;
   readonly record: string;

@@ -27,7 +27,7 @@ const as = (one: ExampleNode | null): Identity | null => one && { id: one.id, ki
 
 type Parties = Partial<Record<'sender' | 'receiver' | 'clock', ExampleNode | null>>;
 
-/** `id` is the record's place in time, too. */
+/** `id` also determines the record's time. */
 function item(id: number, point: Item['point'], parties: Parties, stage?: FtlFields['stage']): Item {
   const { sender = null, receiver = null, clock = null } = parties;
   const ftl = { version: 1, ...(stage !== undefined && { stage }), ...(receiver && { receiver: receiver.full }) };
@@ -183,7 +183,7 @@ test('does not take a later push for the start of a state transfer', () => {
   ]);
 });
 
-/** How the block came to P11, which says no more than that it committed it. */
+/** How the block reached P11, whose records only say that it committed the block. */
 function derived(commit: Item, before: readonly Item[] = [], pulledFrom: ExampleNode | null = null): string | null {
   const evidence = { network, channel: CHANNEL } as Evidence;
   const drafts = disseminationEdges(evidence, before, BLOCK);

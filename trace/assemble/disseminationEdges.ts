@@ -84,7 +84,7 @@ export function disseminationEdges(scope: Scope, items: readonly Item[], block: 
 
 /**
  * Whether the send is a repetition after the sender's restart, and the receipt belongs to an earlier send whose record was lost with the
- * process. Without a record of the start, it shows in the block being delivered to the sender again.
+ * process. Without a record of the start, a second delivery to the sender shows the restart.
  */
 function isSentAgain({ network }: Scope, { from, start, end }: EdgeDraft, items: readonly Item[]): boolean {
   if (from === null || start === null || end === null || start.at <= end.at || start.clock?.id !== from.id) {

@@ -15,7 +15,7 @@ export interface Endorsement {
   result: Item | null;
   request: Item | null;
   response: Item | null;
-  /** The end and the duration of a slow call in a Go peer's access log. That of a gateway includes the other endorsers. */
+  /** The end and the duration of a slow call in a Go peer's access log. A gateway's duration includes the other endorsers. */
   slowCall: Item | null;
   firstInvoke: Item | null;
   lastInvoke: Item | null;

@@ -45,7 +45,7 @@ const handedOver = (stage: string, leader: number, more: object = {}) =>
 const committed = (second: number, number: number, code: string) =>
   record(second, 'p', { point: 'gossip.commit', receiver: PEER, block: { number }, txs: [{ id: TX, code }] });
 
-/** Without `now`, the records are all that there is, so they prove that no block has the transaction. */
+/** Without `now`, the records count as complete, so they prove that no block has the transaction. */
 const traceOf = (...records: StoredRecord[]) => assemble([...ELECTED, ...records], { channel: 'c', txId: TX });
 
 const forwardsOf = (...records: StoredRecord[]) =>
@@ -96,7 +96,7 @@ test('leaves forwards out of the calls that stores count', () => {
   expect(outlineOf(traceOf(accepted(2))).ownEdges.map(({ point }) => point)).toEqual(['broadcast']);
 });
 
-test('does not call a transaction lost that an orderer keeps, also if only the gateway recorded the response', () => {
+test('does not report a transaction as lost while an orderer keeps it, even if only the gateway recorded the response', () => {
   const submitted = { point: 'gateway.submit', tx_id: TX, sender: PEER, receiver: orderer(1) } as const;
   for (const one of [accepted(2), record(1, 'p', { ...submitted, stage: 'response', status: 200 })]) {
     const { state, findings } = traceOf(one);
@@ -107,13 +107,13 @@ test('does not call a transaction lost that an orderer keeps, also if only the g
   }
 });
 
-test('calls a transaction lost that its orderer gave up, with the reason', () => {
+test('reports a transaction as lost, with the reason, if its orderer dropped it', () => {
   const { state, findings } = traceOf(accepted(2), handedOver('dropped', 2, { error: 'too large now' }));
   expect(state).toBe('lost');
   expect(findings).toMatchObject([{ code: 'never_ordered', message: expect.stringContaining('“too large now”') }]);
 });
 
-test('calls a transaction lost whose orderer is no longer a consenter', () => {
+test('reports a transaction as lost if its orderer is no longer a consenter', () => {
   const consenters = [2, 3].map((node) => ({ node, address: `o${node}:7050` }));
   const config = { sequence: 1, organizations: [], consenters };
   expect(traceOf(accepted(2), record(9, 'p', { point: 'channel.config', block: { number: 4 }, config })).state).toBe(
@@ -121,7 +121,7 @@ test('calls a transaction lost whose orderer is no longer a consenter', () => {
   );
 });
 
-test('explains a duplicate by the hand-over that made it, and warns of one without a hand-over', () => {
+test('explains a duplicate by the forward that caused it, and warns of a duplicate without a forward', () => {
   const twice = [accepted(2), committed(8.5, 5, 'VALID'), committed(9, 6, 'DUPLICATE_TXID')];
   const findingOf = (...more: StoredRecord[]) =>
     traceOf(...twice, ...more).findings.find(({ code }) => code === 'duplicate_txid');

@@ -16,7 +16,7 @@ const reasonOf = ({ point, ftl }: Item): ForwardReason | undefined =>
 
 const isDrop = ({ point, ftl }: Item): boolean => point === 'order.forward' && ftl.stage === 'dropped';
 
-/** Edges from each orderer that accepted the transaction to the leaders that it gave it to. One that became leader gives it to itself. */
+/** Edges from each orderer that accepted the transaction to the leaders that it forwarded it to. A new leader forwards to itself. */
 export function forwardEdges(evidence: Evidence): EdgeDraft[] {
   const { network, channel, tx } = evidence;
   const drafts: EdgeDraft[] = [];
@@ -39,7 +39,7 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
     }
     const to = leader === node ? orderer : network.consenter(channel, leader);
     const before = drafts.findLast(({ from }) => from?.id === orderer.id);
-    // An orderer tries a leader that is down at every tick.
+    // An orderer retries an unreachable leader at every tick.
     if (reason === 'retry' && before?.held?.reason === 'retry' && before.consensus?.term === term) {
       before.records.push(item.id);
       continue;
@@ -65,7 +65,7 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
   return drafts;
 }
 
-/** A BFT orderer forwards only what has not reached a block in time. Each view starts its timer again, so it may have waited longer. */
+/** A BFT orderer forwards only requests that reach no block in time. Each view restarts the timer, so the wait may have been longer. */
 function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft {
   // A refusal puts nothing into the pool, and an orderer accepts a transaction again only if its pool has lost it.
   const accepted = tx.findLast(
@@ -79,7 +79,7 @@ function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft 
   return draft;
 }
 
-/** An orderer that knows a new leader still waits until it is sure of what the former one has committed. */
+/** An orderer that knows a new leader still waits until it knows what the former leader has committed. */
 const isForwardedAtOnce = ({ point, ftl, clock }: Item, all: readonly Item[]): boolean =>
   point === 'broadcast.response' &&
   ftl.status === 200 &&
@@ -89,7 +89,7 @@ const isForwardedAtOnce = ({ point, ftl, clock }: Item, all: readonly Item[]): b
 export const dropsOf = ({ tx }: Evidence): Reason[] =>
   tx.filter(isDrop).map(({ id, ftl, clock }) => ({ peer: clock?.id ?? null, text: ftl.error ?? '', record: id }));
 
-/** The orderers that can still hand the transaction to a leader, if no block contains it. Their being down changes nothing. */
+/** The orderers that can still forward the transaction to a leader, if no block contains it. They count even while they are down. */
 export function keepersOf({ network, channel, tx }: Evidence, broadcasts: readonly Broadcast[]): string[] {
   const accepted = broadcasts.filter((one) => statusOf(one) === 200).map(({ orderer }) => orderer.id);
   return [...new Set(accepted)].filter(

@@ -6,7 +6,7 @@ import { parseMicros } from './time.ts';
 import type { TimedBlock } from './timedBlock.ts';
 import { correctedTime } from './writeEdges.ts';
 
-/** A client asks its gateway peer for the commit, however far that peer is behind the others. */
+/** A client asks its gateway peer for the commit status, however far that peer is behind the others. */
 export interface GatewayWait {
   /** The gateway peer, if the process that took the transaction committed it. */
   readonly peer?: string;

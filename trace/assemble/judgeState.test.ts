@@ -48,7 +48,10 @@ const noEndorsement = of(60_000, P01, {
 const ok = endorsed(P01, 200);
 const REFUSED = 'connection error: desc = "transport: error while dialing: dial tcp: connection refused"';
 
-/** Long after, with nothing read since: no block proves that it was not ordered. With `proved`, all was read until then, but no block was made (absence.test.ts). */
+/**
+ * The state long afterwards, with nothing read since, so no block proves that the transaction was not ordered. With `proved`, everything
+ * was read until then, but no block was created (absence.test.ts).
+ */
 const stateOf = (records: readonly StoredRecord[], proved: boolean): TxState =>
   assemble(records, {
     channel: CHANNEL,
@@ -87,7 +90,7 @@ test.for<[string, StoredRecord[], TxState, TxState]>([
   ['is on the ledger of an endorser', [endorsed(P01, 500, 'duplicate transaction found')], 'unknown', 'unknown'],
   ['found too few endorsers', [ok, noEndorsement], 'rejected', 'rejected'],
   ['was endorsed', [ok], 'unknown', 'unknown'],
-  // Chaincode refuses from 400 on.
+  // A chaincode status of 400 or more is an error.
   ['was endorsed with status 399', [endorsed(P01, 399)], 'unknown', 'unknown'],
   ['was refused by one endorser', [ok, endorsed(P02, 400, 'no')], 'unknown', 'rejected'],
   ['was sent though one endorser refused', [ok, endorsed(P02, 400, 'no'), sent(O1, 30_000)], 'unknown', 'unknown'],

@@ -69,7 +69,7 @@ function withoutCovered(terms: readonly LeaderTerm[]): LeaderTerm[] {
   return kept;
 }
 
-/** Whether a node led all the time in which another one led too. Two peers can both be elected, until one of them steps down. */
+/** Whether one leader's term covers the whole term of another. Two peers can both be elected, until one of them steps down. */
 function covers(term: LeaderTerm, other: LeaderTerm): boolean {
   return (
     term !== other &&

@@ -33,7 +33,7 @@ const facts = buildNetwork(networkFacts());
 const at = (us: number) => formatTime(T0 + us);
 const own = (fields: Partial<Network>): Network => Object.assign(Object.create(facts) as Network, fields);
 
-/** On its way from 0 to 1 s. */
+/** A transaction that is in progress from 0 to 1 s. */
 const known = {
   channel: CHANNEL,
   startedAt: at(0),

@@ -37,7 +37,7 @@ test.for<[ExampleNode, number, ExampleNode | null]>([
   [P01, 19, O1],
   [P01, 20, O2],
   [P01, 29, O2],
-  // It leads no longer, until it is elected again.
+  // The peer is no longer leader until it is elected again.
   [P01, 30, null],
   [P01, 40, null],
   [P01, 41, O1],

@@ -179,7 +179,7 @@ function followPresences(changes: readonly MemberChange[], before?: Presences): 
   for (const { peer, observer, at, isOnline } of changes) {
     if (!isOnline) {
       latest.get(peer)?.delete(observer);
-      // What a peer saw before it went offline says nothing about the time after it.
+      // A peer's observations from before it went offline say nothing about the time afterwards.
       for (const seen of latest.values()) {
         seen.delete(peer);
       }

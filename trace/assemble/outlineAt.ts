@@ -49,7 +49,7 @@ function endOf(blocks: TraceWithoutFindings['laterBlocks']): number {
   return Math.max(0, ...times.map(parseMicros));
 }
 
-/** True of nearly every transaction of a healthy network, which spares it a second look for findings. */
+/** This holds for nearly every transaction of a healthy network, and avoids a second search for findings. */
 const hasOnlySettled = (before: TraceWithoutFindings, now: TraceWithoutFindings): boolean =>
   before.settlesAt !== null &&
   now.settlesAt === null &&

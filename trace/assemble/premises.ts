@@ -30,9 +30,9 @@ export interface Step {
 }
 
 /**
- * Something that summaries take from the network, and its values over time. Where two networks agree on all premises and handles, they
- * give the same summaries. A rule that asks the network something new for a summary needs a premise here. Chaincode definitions have
- * none, because only the messages of whole traces use them.
+ * A property of the network that summaries depend on, and its values over time. Where two networks agree on all premises and handles, they
+ * give the same summaries. A rule that asks the network something new for a summary needs a premise here. Chaincode definitions have none,
+ * because only the messages of whole traces use them.
  */
 export interface Premise {
   /** Unique in its channel. */
@@ -43,7 +43,7 @@ export interface Premise {
   readonly of: readonly SummaryKind[] | 'blocks';
   /** Ascending, without overlaps. */
   readonly steps: readonly Step[];
-  /** How far from its records a summary may ask for the value. */
+  /** How far from the times of its records a summary may depend on the value. */
   readonly reach?: number;
 }
 
@@ -74,7 +74,7 @@ const unshared = <T>(own: readonly T[], others: readonly T[] = []): readonly T[]
   own.slice(Math.max(0, sharedLength(own, others) - 1));
 
 /**
- * @param other the network that it is compared with. Steps that both have may be left out
+ * @param other the network that it is compared with. Steps that both networks have may be left out
  * @param channels those of both networks
  */
 export function* premisesOf(

@@ -14,7 +14,7 @@ export interface Proposals {
   readonly discarded: readonly Item[];
 }
 
-/** The record of a block may be a little older than that of its creation, because clocks differ. */
+/** A block's record may be a little older than the record of its creation, because clocks differ. */
 const SKEW_US = 1_000_000;
 
 export const isCreation = ({ point, ftl }: Item): boolean => point === 'order.block' && ftl.stage === 'created';
@@ -103,7 +103,7 @@ export function proposerOf(network: Network, channel: string, items: readonly It
         ? network.consenter(channel, consensus.leader).id
         : [],
     );
-  // A quorum has signed the metadata of a BFT block, whereas a record may come from a liar.
+  // A quorum has signed the metadata of a BFT block, whereas a record may come from a dishonest orderer.
   const named = leadersIn('block.header');
   if (named.length > 0) {
     return sole(named, 'block');
@@ -120,7 +120,7 @@ export function proposerOf(network: Network, channel: string, items: readonly It
     const view = isWrite ? leaderSeenBy(network, channel, clock.id, at) : null;
     return view === null ? [] : [{ ...view, at }];
   });
-  // A BFT node logs only the blocks on which it has voted. Of Raft's, the first to write it was not catching up if any was not.
+  // A BFT node logs only blocks on which it voted. With Raft, the first orderer to write a block is up to date if any orderer is.
   const [first] = views;
   const certain = first === undefined || first.isBft ? views : first.at - first.since >= CATCH_UP_US ? [first] : [];
   return sole(

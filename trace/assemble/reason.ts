@@ -1,4 +1,4 @@
-/** A peer's words about a transaction, such as why it is invalid. */
+/** A peer's message about a transaction, such as why it is invalid. */
 export interface Reason {
   readonly peer: string | null;
   readonly text: string;

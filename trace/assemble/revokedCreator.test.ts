@@ -48,7 +48,7 @@ test('an orderer’s refusal of a revoked certificate is not given as the reason
 const refusedWith = (error: string) =>
   messageOf([stored(T0, P01, { point: 'endorse.response', ...tx, receiver: P01.full, status: 500, error })]);
 
-test("reports a revoked creator from the endorser's error, but not from the same words of a chaincode", () => {
+test("reports a revoked creator from the endorser's error, but not from the same message returned by a chaincode", () => {
   const denied = 'error validating proposal: access denied: channel [mychannel] creator org [Org1MSP]';
   expect(refusedWith(`${denied} (the certificate has been revoked)`)).toContain(
     'The certificate of the creator has been revoked.',
@@ -56,7 +56,7 @@ test("reports a revoked creator from the endorser's error, but not from the same
   expect(refusedWith('asset 7: the certificate has been revoked')).not.toContain('of the creator');
 });
 
-test("finds the incident of a revoked certificate in the words of FTL's own peer", () => {
+test("finds the incident of a revoked certificate in the error message of FTL's own peer", () => {
   const error =
     'access denied: channel [mychannel] creator org [Org1MSP] (MSP Org1MSP: the certificate has been revoked)';
   expect(causeOf(error)?.incident).toBe('certificate_revoked');

@@ -16,9 +16,9 @@ export interface RevokedCreator {
   readonly refused?: { readonly orderer: string; readonly at: string };
 }
 
-/** The words of Go Fabric's endorser and of FTL's own. */
+/** The error messages of Go Fabric's endorser and of FTL's own endorser. */
 const REVOKED = /^(?:error validating proposal: )?access denied.*certificate has been revoked/;
-/** By which the clocks of a gateway and an orderer may differ. */
+/** The maximum difference between the clocks of a gateway and an orderer. */
 const SKEW_US = 1_000_000;
 
 /** Detects a revoked creator from the nodes' logs, which have the reason or the certificate. A client sees only "access denied". */

@@ -158,7 +158,7 @@ const commitOfP12 = (us: number) =>
 test('leaves the only known commit out of the duration when it comes 10 s or more after the submit', () => {
   const asked = infoRecords().filter(({ record }) => /invoke|submit/.test(record.ftl.point));
   const endedAt = (us: number) => after(trace([...blockRecords(), ...asked, commitOfP12(us)]).endedAt);
-  // The gateway peer sent it on at 70,000.
+  // The gateway peer submitted the transaction at 70,000.
   expect(endedAt(10_069_999)).toBe(10_069_999);
   expect(endedAt(10_070_000)).toBe(70_000);
 });

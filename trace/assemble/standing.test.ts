@@ -60,7 +60,7 @@ test('reports findings only after the transaction is no longer in progress', () 
   const records = [endorsed(P01), endorsed(P02, 500)];
   const early = at(T0 + 2 * SECOND, records);
   expect(early).toMatchObject({ state: 'in_progress', findings: [] });
-  // The last sign, the batch timeout and the margin.
+  // The trace settles after its last record, plus the batch timeout and the margin.
   expect(early.settlesAt).toBe(formatTime(T0 + 10_000 + 7 * SECOND));
   const late = at(T0 + 8 * SECOND, records);
   expect(late.settlesAt).toBeNull();

@@ -14,9 +14,9 @@ export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
   readonly isAbsenceProved: boolean;
   /** The blocks from the start of the transaction are missing. */
   readonly lacksFirstBlocks: boolean;
-  /** The orderers that can still hand it to a leader. Empty if a block contains it. */
+  /** The orderers that can still forward the transaction to a leader. Empty if a block contains it. */
   readonly keepers: readonly string[];
-  /** An orderer keeps it, and the channel has gone on without it. */
+  /** An orderer still holds the transaction, and the channel has created further blocks without it. */
   readonly isHeldBack: boolean;
   /** The read position that a proof of its absence needs; null if the outcome does not depend on one. */
   readonly readNeeded: number | null;

@@ -27,7 +27,7 @@ export interface WrittenBlock {
   readonly edges: () => WrittenEdges;
 }
 
-/** The path of a block after clock correction. Its methods take what differs between transactions, and return shared results. */
+/** The path of a block after clock correction. Its methods take the values that differ between transactions, and cache their results. */
 export class TimedBlock {
   /** In the order of the drafts. */
   readonly edges: readonly TimedEdge[];

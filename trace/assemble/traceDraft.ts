@@ -61,7 +61,7 @@ export interface TraceDraft {
   readonly witnesses: Witnesses;
 }
 
-/** @param own the transaction's records that `blocks` was not made of */
+/** @param own the transaction's records, other than those from which `blocks` was built */
 export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, context: AssembleContext): TraceDraft {
   const evidence = collectEvidence(own.concat(blocks.others), context, blocks.network, blocks.lists);
 
@@ -138,7 +138,7 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
   };
 }
 
-/** Null if only one moment is known, because a transaction takes longer than none. */
+/** Null if only one moment is known, because no transaction takes zero time. */
 function lengthOf({ from, to }: Span): number | null {
   return from === null || to === null || to <= from ? null : to - from;
 }

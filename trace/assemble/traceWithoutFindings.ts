@@ -59,9 +59,9 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly isAbsenceProved: boolean;
   /** True if the transaction is in no block, and nothing shows that the client wanted it to be ordered. */
   readonly mayBeQuery?: boolean;
-  /** The orderers that can still hand it to a leader. */
+  /** The orderers that can still forward the transaction to a leader. */
   readonly keepers?: readonly string[];
-  /** An orderer keeps it, and the channel has gone on without it. */
+  /** An orderer still holds the transaction, and the channel has created further blocks without it. */
   readonly isHeldBack?: boolean;
   /** The collectors' read position at which the trace may change, in microseconds; null if it does not depend on one. */
   readonly readNeeded?: number | null;

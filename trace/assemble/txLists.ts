@@ -83,7 +83,7 @@ const positionsIn = (txs: List): Positions =>
     (_, index) => index,
   );
 
-/** Groups a list in which nearly all groups have one member. `Map.groupBy` would reserve room for 17 in each. */
+/** Groups a list in which nearly all groups have one member. `Map.groupBy` would reserve room for 17 elements in each. */
 function groupedBy<T, V>(
   list: readonly T[],
   keyOf: (one: T) => string,

@@ -26,7 +26,7 @@ const committed = (one: ExampleNode, hash = 'a') =>
 const refused = (one: ExampleNode, code: string | undefined = 'MVCC_READ_CONFLICT') =>
   log(5000, one, { point: 'validate.tx', tx_id: TX_ID, block, ...(code === '' ? { error: 'no' } : { code }) });
 
-/** The block as an orderer hands it out. */
+/** The block as an orderer delivers it. */
 const withoutCodes = blockRecords().map(({ id, record }): StoredRecord => {
   const { code: _code, ...ftl } = record.ftl;
   const txs = ftl.txs?.map(({ id: txId, type }) => ({ id: txId, ...(type !== undefined && { type }) }));

@@ -37,7 +37,7 @@ export function validationCodesOf(
   const told = codeOf(occurrence);
   const isDisputed = told !== null && told !== 'VALID';
   const dissenters: CodeWitness[] = [];
-  /** Whether the commit hash differs from those with known codes. */
+  /** Whether the commit hash differs from all commit hashes whose codes are known. */
   const isOther = (hash: string | undefined) => hash !== undefined && byHash.size > 0 && !byHash.has(hash);
   for (const { peer, hash, item } of commits) {
     if (byPeer.has(peer.id)) {

@@ -6,7 +6,7 @@ import { isFailed, TX_STATES } from '../states.ts';
 import type { TraceSummary } from '../trace.ts';
 import { clientOf } from './acts.ts';
 
-/** Length of each list. */
+/** The maximum length of each list. */
 export const MAX_LISTED = 10;
 const MAX_FUNCTIONS = 50;
 const MAX_BUCKETS = 60;

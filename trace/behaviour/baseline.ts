@@ -15,7 +15,7 @@ export class Baseline {
   /** Hours, and days of UTC, with a transaction. */
   activeHours = 0;
   activeDays = 0;
-  /** The most in one hour. */
+  /** The highest counts in one hour. */
   readonly most = { transactions: 0, failed: 0, deletions: 0 };
   /** The longest time without a transaction, in milliseconds. Pauses within an hour do not count. */
   longestPauseMs = 0;

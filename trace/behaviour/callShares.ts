@@ -5,10 +5,10 @@ export type CallShares = (call: string, day: number) => readonly number[];
 
 /** A function becomes a habit only after this many days, because the calls of a single day may themselves be unusual. */
 const HABIT_DAYS = 2;
-/** More would not change the estimate. */
+/** More callers would not change the estimate. */
 const MAX_CALLERS = 100;
 
-/** Calls up to the end of each day that had one. */
+/** The running total of calls at the end of each day with a call. */
 type RunningTotal = { readonly day: number; calls: number }[];
 
 function add(total: RunningTotal, day: number, calls: number): void {

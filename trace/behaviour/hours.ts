@@ -133,7 +133,7 @@ function addCalls({ calls }: Hour, call: string, count: number, first: Moment): 
 
 export const rangeName = ({ call, field }: ValueRange): string => `${call}\n${field}`;
 
-/** Widens the range of the same field in `to`, or adds a copy. Of equal extremes, the latest is named. */
+/** Widens the range of the same field in `to`, or adds a copy. If extremes are equal, the latest one is kept. */
 export function addValues(to: Pick<Hour, 'values'>, range: ValueRange): void {
   to.values ??= new Map();
   const name = rangeName(range);

@@ -101,15 +101,15 @@ describe('reports each kind of unusual behaviour with its numbers', () => {
 });
 
 describe('behaviour that is not unusual', () => {
-  it('says nothing about an identity that is younger than 14 days', () => {
+  it('reports nothing about an identity that is younger than 14 days', () => {
     expect(observationsOf([...habit(13), ...wild(13)])).toEqual([]);
   });
 
-  it('says nothing about an old identity with few transactions', () => {
+  it('reports nothing about an old identity with few transactions', () => {
     expect(observationsOf([...habit(7), ...wild(19)])).toEqual([]);
   });
 
-  it('does not call a function new if the earlier functions are unknown', () => {
+  it('does not report a function as new if the earlier functions are unknown', () => {
     const unknown = habit(20).map((act) => Object.assign(act, { call: null }));
     expect(observationsOf([...unknown, ...acts(1, 21, 9)])).toEqual([]);
   });
@@ -119,7 +119,7 @@ describe('behaviour that is not unusual', () => {
     expect(observationsOf([...unknown, ...acts(1, 21, 9, { deletions: 60 })])).toEqual([]);
   });
 
-  it('does not call a gap in all records a dormant identity', () => {
+  it('does not report an identity as dormant during a gap in all records', () => {
     expect(after(acts(1, 40, 15))).toEqual([]);
   });
 

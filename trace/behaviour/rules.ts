@@ -6,7 +6,7 @@ import type { Surroundings } from './surroundings.ts';
 
 /**
  * Counts of transactions vary far more than a Poisson law allows, and amounts have heavy tails. So the rules assume no distribution. They
- * compare with the most that the identity ever did, which a reader can also check. One earlier extreme would hide much, so a smaller
+ * compare with the identity's highest earlier value, which a reader can also check. One earlier extreme would hide much, so a smaller
  * excess (`near`) is enough where the identity's average confirms it. docs/audit/unusual.md repeats the main numbers.
  */
 export const THRESHOLDS = {
@@ -35,13 +35,13 @@ export interface Match {
 
 export type Rule = (hour: Hour, before: Baseline, around: Surroundings) => Match[];
 
-/** A young identity has not shown its weekly rhythm, and one with few transactions not its functions. */
+/** A young identity has not shown its weekly rhythm yet, and an identity with few transactions has not shown all its functions. */
 export const isEnough = ({ firstAt, transactions }: Baseline, at: number): boolean =>
   at - firstAt >= THRESHOLDS.history.days * DAY_MS && transactions >= THRESHOLDS.history.transactions;
 
 /**
- * Whether a history of this length could well lack the function by chance, if the identity needs it as seldom as the others that use it.
- * A function that others call often, or that hardly anybody calls, is never explained away.
+ * Whether a history of this length could lack the function by chance, if the identity calls it as rarely as its other callers do. This
+ * never excuses a function that others call often, or that hardly anybody calls.
  */
 function isOccasional(shares: readonly number[], earlierCalls: number): boolean {
   const { others, chance } = THRESHOLDS.firstCall;
@@ -73,7 +73,7 @@ export const burst: Rule = ({ transactions: count, first }, before) => {
     : [{ facts: { kind: 'burst', count, most, mean }, moment: first, strength: count }];
 };
 
-/** The margins allow for daylight saving time, and the one after its usual hours also for overtime. */
+/** The margins allow for daylight saving time. The margin after the usual hours also allows for overtime. */
 export const oddHour: Rule = ({ hour, transactions: count, first }, before) => {
   const { activeDays, activeHours, manyHours, hoursAfter, hoursBefore } = THRESHOLDS.oddHour;
   const isQuiet = (other: number) => before.byHourOfDay[hourOfDay(other)] === 0;
@@ -126,7 +126,7 @@ export const deletions: Rule = ({ deletions: count, withKeys, first }, before) =
       ];
 };
 
-/** Far outside: many widths of the range away from it, or negative where no value was. */
+/** A value is far outside if it is many range widths away from the range, or negative where no earlier value was. */
 export const farValue: Rule = ({ values }, before) =>
   values === null
     ? []
@@ -136,7 +136,7 @@ export const farValue: Rule = ({ values }, before) =>
           return [];
         }
         const { call, field, min, max, count: earlierValues } = known;
-        // A field that hardly varied would make every other value far.
+        // Without a minimum width, any new value of a field that hardly varied would count as far outside.
         const width = Math.max(max - min, Math.abs(max) / 10) || 1;
         const [above, below] = [(now.max - max) / width, (min - now.min) / width];
         const isHigh = above >= THRESHOLDS.value.widths;

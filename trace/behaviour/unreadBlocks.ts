@@ -1,7 +1,7 @@
 import type { Completeness } from '../history/completeness.ts';
 import type { Observation } from './observation.ts';
 
-/** Whether an observation says that something did not happen, in a time whose blocks may yet show it. */
+/** Whether an observation claims that something did not happen in a period whose blocks have not all been read. */
 export function restsOnUnread(
   { kind, history }: Pick<Observation, 'kind' | 'history'>,
   completeness: Completeness | null,

@@ -124,7 +124,7 @@ const CONSENTERS = /^\/Channel\/Orderer\/(ConsensusType|Orderers)$/;
 /** The type and state of the consensus, without the addresses of its consenters. */
 const consensusOf = (text = ''): string => text.replaceAll(/, [^,]+:\d+/g, '');
 
-/** Whether the comparison has said it already, in better words. */
+/** Whether the comparison of the configurations already describes this change, and does so better. */
 function isAmong(compared: readonly RuleChange[], { path, kind, change, before, after }: ConfigChange): boolean {
   const has = (wanted: RuleChange['kind']) => compared.some((one) => one.kind === wanted);
   return kind === 'group'

@@ -2,8 +2,9 @@ import type { PolicyRule } from '../record/recordedNetwork.ts';
 import { principalsOf, roleOf } from '../topology/principals.ts';
 
 /**
- * `weakened`: fewer organisations are needed, or all signers that sufficed still do and others too. `strengthened`: signers that sufficed
- * no longer do, and no others have come. `different`: neither. `unknown`: a policy is not known, or too large to compare.
+ * `weakened`: fewer organisations are needed, or every set of signers that sufficed still does, and further sets do too. `strengthened`:
+ * some sets that sufficed no longer do, and no new set does. `different`: neither applies. `unknown`: a policy is not known, or too large
+ * to compare.
  */
 export const STRENGTHS = ['weakened', 'strengthened', 'same', 'different', 'unknown'] as const;
 export type Strength = (typeof STRENGTHS)[number];
@@ -17,7 +18,7 @@ export interface PolicyComparison {
 
 /** Each quorum lists signers that together satisfy a rule. A principal appears twice if two of its identities must sign. */
 type Quorums = readonly (readonly string[])[];
-/** A majority of 20 organisations has 167,960. */
+/** The limit is needed because a majority of 20 organisations has 167,960 quorums. */
 const MAX_QUORUMS = 500;
 
 export function comparePolicies(old: PolicyRule | null, now: PolicyRule | null): PolicyComparison {

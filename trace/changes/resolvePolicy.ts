@@ -31,7 +31,7 @@ export function resolvePolicy(expression: string, path: string, config: ChannelC
 
 const TOKEN = /(AND|OR)\(|OutOf\((\d+)|'([^']*)'|([,)])/gy;
 
-/** The inverse of `ruleText`; null for other text, and for one that was cut. */
+/** The inverse of `ruleText`; null for any other text, and for a truncated rule. */
 function parseRule(expression: string): PolicyRule | null {
   const whole: PolicyRule[] = [];
   const open: { readonly needs: string; readonly rules: PolicyRule[] }[] = [];

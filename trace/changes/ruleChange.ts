@@ -1,7 +1,7 @@
 import type { Text } from '../texts/text.ts';
 import type { Strength } from './policyStrength.ts';
 
-/** `unknown` says what the evidence lacks. */
+/** A change of the kind `unknown` says which evidence is missing. */
 export const CHANGE_KINDS = [
   'policy',
   'chaincode',

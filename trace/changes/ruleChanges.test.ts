@@ -81,7 +81,7 @@ describe('a configuration update', () => {
     ]);
   });
 
-  it('lists changed settings without its transaction, except those that only one record tells', () => {
+  it("lists changed settings without the update's transaction, except settings that only one record has", () => {
     const organizations = [{ ...member('A'), anchor_peers: ['p:7051'] }, member('B'), member('C')];
     const now = config(1, { organizations, batch_timeout_us: 1e6, max_message_count: 10 });
     expect(updated(now, null, config(0, { batch_timeout_us: 2e6 }))).toEqual([
@@ -144,7 +144,7 @@ describe('a chaincode definition', () => {
     expect(redefined(own, own)).toEqual([]);
   });
 
-  it('marks a collection as weakened if more roles are members, or if others than members may read it', () => {
+  it('marks a collection as weakened if more roles are members, or if non-members may read it', () => {
     const peers = { ...MEMBERS_ONLY, members: { principal: 'A.peer' } };
     expect(redefined(peers, { ...peers, members: { principal: 'A.member' }, member_only_read: false })).toEqual([
       expect.stringMatching(/^weakened: The member policy of the collection prices/),

@@ -6,7 +6,7 @@ export const CONTENTS_MARK_PREFIX = 'contents:';
 const ContentsMark = z.object({
   /** Fingerprint of chaincodes, masks and limit. */
   settings: z.string(),
-  /** How much of what the source had delivered before these settings has been read again, in blocks or in bytes of files. */
+  /** How much earlier data has been read again since these settings began to apply, in blocks or in bytes of files. */
   read: z.number(),
   total: z.number(),
   /** Where reading continues: a file and the position in it. */

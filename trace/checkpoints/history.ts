@@ -25,7 +25,7 @@ export const HistoryMark = z.object({
   last: z.int(),
   /** Oldest first. */
   unread: z.array(UnreadRange),
-  /** The blocks that it has filled in since none were pending. */
+  /** The number of blocks that the source has backfilled since it last had none pending. */
   filled: z.int(),
   /** Absent until it is measured. */
   blocksPerSecond: z.number().optional(),
@@ -55,7 +55,7 @@ export interface ChannelHistory {
   } | null;
 }
 
-/** The source of a mark of this age is not reading. */
+/** A source whose mark is this old has stopped reading. */
 const STALLED_MS = 120_000;
 const isStalled = ({ at }: HistoryMark, now: number): boolean => now - at >= STALLED_MS;
 

@@ -24,10 +24,10 @@ const TEXTS = defineTexts('retentionWaits', {
   auditTrailRetention: ['all older entries', '所有更早的条目'],
 });
 
-/** Checkpoints by setting. Empty if it does not wait. */
+/** One checkpoint per setting. It is empty if retention is not waiting for that setting. */
 export const RETENTION_WAIT_PREFIX = 'retention:wait:';
 
-/** A deletion that was announced, because its setting in minutes may be meant as months, or 0 as no limit. */
+/** An announced deletion. Retention waits, because a setting in minutes may have been meant as months, or 0 as no limit. */
 const RetentionWait = z.object({
   setting: z.enum(['retention', 'contentsRetention', 'sumsRetention', 'auditTrailRetention']),
   minutes: z.number(),

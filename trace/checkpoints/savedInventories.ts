@@ -7,7 +7,7 @@ import { STOPPED_AFTER_MS } from './heartbeats.ts';
 import type { FoundNode, Inventory } from './inventory.ts';
 
 export const INVENTORY_PREFIX = 'inventory:';
-/** A collector saves an unchanged inventory again this often, so that the one of a killed collector expires. */
+/** A collector saves an unchanged inventory again this often, so that the inventory of a killed collector expires. */
 export const INVENTORY_RENEWAL_MS = 5000;
 /** An engine or a kubelet that takes longer to respond may also delay probes. */
 export const SLOW_PING_MS = 3000;

@@ -45,7 +45,7 @@ export function downsample(samples: readonly UsageSample[], column: UsageColumn)
   return COLUMNS[column] === 'max' ? Math.max(...values) : values.reduce((a, b) => a + b) / values.length;
 }
 
-/** The checkpoints that add a sample to each series. They start from the store, so what retention has deleted stays deleted. */
+/** Returns checkpoints that add a sample to each series. They build on the stored values, so deleted samples stay deleted. */
 export async function withSamples(
   store: Store,
   samples: ReadonlyMap<string, UsageSample>,

@@ -46,6 +46,6 @@ it('marks only the masked side of a field whose mask was added later', () => {
   ]);
 });
 
-it('calls no field added when the earlier value is unknown', () => {
+it('does not report a field as added when the earlier value is unknown', () => {
   expect(fieldChanges(undefined, json('{"a":1}'))).toBeNull();
 });

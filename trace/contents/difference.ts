@@ -50,7 +50,7 @@ function changeOf(place: string, before: Field | undefined, after: Field | undef
   return { ...about, kind, before: shown(before), after: shown(after) };
 }
 
-/** Whether two values are known to be equal. What is cut or masked may differ. */
+/** Whether two values are known to be equal. Truncated or masked values may differ. */
 export function isUnchanged(before: Side, after: Side): boolean {
   return isWhole(before) && isWhole(after) && before.form === after.form && before.text === after.text;
 }
@@ -82,7 +82,7 @@ export function changeLine(before: Side, after: Side): string {
 
 export const isChange = ({ kind }: FieldChange): boolean => kind !== 'same' && kind !== 'masked';
 
-/** A value with what is missing of it. The caller escapes it. */
+/** A value with a note on the part that is missing. The caller escapes it. */
 export function valueLine({ form, text, size, cut }: ContentValue): string {
   const bytes = `${size} ${size === 1 ? 'byte' : 'bytes'}`;
   if (form === 'masked') {

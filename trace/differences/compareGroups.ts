@@ -23,7 +23,7 @@ export interface Groups<T = readonly Compared[]> {
 
 /** At most this share of comparisons reports any difference between groups that have none. */
 export const FALSE_ALARM_RATE = 0.05;
-/** With thousands of transactions, even less is beyond chance, but explains nothing. */
+/** With thousands of transactions, even smaller differences are significant, but they explain nothing. */
 export const MIN_DIFFERENCE = 0.05;
 export const MAX_VALUES = 6;
 /** A value in fewer blocks is not tested, so that thousands of rare values do not raise the bar for the others. */
@@ -63,7 +63,7 @@ export async function compareGroups(groups: Groups, dimensions: readonly Dimensi
 const mapInTurns = <T, R>(items: readonly T[], map: (item: T) => R): Promise<R[]> =>
   Array.fromAsync(inBatches(items, 1), ([item]) => map(item!));
 
-/** So few blocks prove nothing about their clients or nodes, but each has a page that shows what happened to it. */
+/** So few blocks prove nothing about their clients or nodes, but each block has a page that shows what happened to it. */
 function fewBlocksOf(group: readonly Compared[]): Comparison['blocks'] {
   const blocks = [...Map.groupBy(group, blockOf).values()];
   if (blocks.length > FEW_BLOCKS || group.some(({ trace }) => trace.block === null)) {
@@ -133,7 +133,7 @@ const tallyBoth = ({ selected, rest }: Groups, valuesOf: ValuesOf): Groups<Tally
 
 /**
  * The transactions of a block wait for the same orderer and the same commit, so one slow block is one observation, however many it
- * contains. Each has its part of the block's weight.
+ * contains. Each transaction gets a part of the block's weight.
  */
 function tally(group: readonly Compared[], valuesOf: ValuesOf): Tally {
   const known = group.filter((one) => valuesOf(one) !== undefined);
@@ -158,13 +158,13 @@ const blocksWith = (value: string, { values }: Tally): number => values.get(valu
 /** Sums of fractions are not exact. */
 const ROUNDING = 1e-6;
 
-/** A value that all have is not tested either. */
+/** A value that all transactions have is not tested either. */
 function isTested({ selected, rest }: Groups<Tally>, value: string): boolean {
   const having = blocksWith(value, selected) + blocksWith(value, rest);
   return Math.min(having, selected.blocks + rest.blocks - having) + ROUNDING >= MIN_BLOCKS;
 }
 
-/** Parts of blocks are rounded against the difference. */
+/** Fractions of blocks are rounded so that the difference gets smaller. */
 function chanceOfMore(value: string, more: Tally, fewer: Tally): number {
   const first: Proportion = { count: Math.floor(blocksWith(value, more) + ROUNDING), of: more.blocks };
   const second: Proportion = { count: Math.abs(Math.ceil(blocksWith(value, fewer) - ROUNDING)), of: fewer.blocks };

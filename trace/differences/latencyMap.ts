@@ -19,7 +19,7 @@ const SCALES = [
   [1, 2, 5],
   [1],
 ] as const;
-/** The first row takes all that is faster. */
+/** The first row includes all shorter durations. */
 const SHORTEST_US = 100;
 
 /** Counts transactions by the time of their start and their duration. A sample is scaled up to the total of its slice. */

@@ -40,7 +40,7 @@ const diverging = memoised((all: readonly HashWitness[]): readonly (readonly Has
 
 const hashesIn = (some: readonly HashWitness[]) => new Set(some.map(({ hash }) => hash)).size;
 
-/** Whether most peers have had each of the hashes. In a fork, each side has had only one. */
+/** Whether most peers have committed each of the hashes. In a fork, each side has committed only one. */
 const isCommittedAgain = memoised((witnesses: readonly HashWitness[]): boolean => {
   const all = hashesIn(witnesses);
   const peers = [...Map.groupBy(witnesses, ({ peer }) => peer).values()].filter((own) => own[0]!.peer !== null);

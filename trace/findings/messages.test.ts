@@ -220,7 +220,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'outcome_unknown',
     {
       ...open(endorsed(A), edge('gateway', B)),
-      // Neither had its block before it ran the transaction: one had it at that moment, and the other did not run it.
+      // Neither peer had its block before it ran the transaction. One committed it at that moment, and the other did not run it.
       laterBlocks: [later(5, { commits: [told(A, time(10)), told(B, time(9))] })],
     },
     'a.example endorsed it, but no collected block contains it. To see its outcome, fetch block 5 and later blocks from a peer.',
@@ -271,7 +271,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'It is invalid in block 4 because another transaction changed data that it had read.',
   ],
   [
-    // Of several reports, the one with the lowest record ID, so that the order of arrival does not matter.
+    // Among several reports, the one with the lowest record ID is used, so that the order of arrival does not matter.
     'mvcc_conflict',
     invalid('MVCC_READ_CONFLICT', {
       conflicts: ['3', '1', '2'].map((record) => ({ namespace: 'basic', key: `k${record}`, record, same_block: true })),

@@ -3,7 +3,7 @@ import type { ChangeFeed, Changes } from '../reader.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { HistoryReader } from './readCompleteness.ts';
 
-/** During a backfill, older transactions are not news. */
+/** During a backfill, transactions older than this are not reported as changes. */
 const NEWS_MS = 3_600_000;
 /** Transactions younger than this may be evidence of a current fault. */
 const RECENT_MS = 86_400_000;
@@ -18,7 +18,7 @@ export class BackfillFilter {
   /** By channel, the highest block that was pending since the backfill began. */
   readonly #highest = new Map<string, number>();
 
-  /** @param withCopies whether a backfill lasts until all copies of its channel are read. They change summaries, but add none. */
+  /** @param withCopies whether a backfill lasts until all copies of its channel are read. Copies change summaries, but add none. */
   constructor(
     store: HistoryReader & Pick<ChangeFeed, 'revision' | 'changes'>,
     now: () => number = Date.now,
@@ -42,7 +42,7 @@ export class BackfillFilter {
       traces: changes.traces.filter((one) => !(this.#highest.has(one.channel) && this.#isOlder(one, NEWS_MS))),
       blocks: changes.blocks.filter(({ channel, number }) => !this.#wasPending(channel, number)),
     };
-    // Later pages may still be of the backfill.
+    // Later pages may still belong to the backfill.
     if ((await this.#isDone()) && changes.revision >= (await this.#store.revision())) {
       this.#highest.clear();
     }
@@ -69,7 +69,7 @@ export class BackfillFilter {
     return isDone;
   }
 
-  /** The store leaves out the past that is known so far, because loading it would cost a good part of writing it. */
+  /** The store leaves out the known backfilled blocks, because loading them would cost a large part of what writing them does. */
   async #read(after: number, limit: number): Promise<Changes> {
     const beforeUs = (this.#now() - RECENT_MS) * 1000;
     const past = Array.from(this.#highest, ([channel, lastBlock]) => ({ channel, lastBlock, beforeUs }));
@@ -84,7 +84,7 @@ export class BackfillFilter {
     return block !== null && Date.parse(endedAt ?? startedAt ?? '') < this.#now() - ms;
   }
 
-  /** Asks the store nothing while only live transactions arrive. */
+  /** Does not query the store while only live transactions arrive. */
   async #notice(traces: readonly TraceSummary[], ms: number): Promise<void> {
     if (traces.some((one) => this.#isOlder(one, ms))) {
       await this.#readPending();

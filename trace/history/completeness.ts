@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { UnreadRange } from '../checkpoints/history.ts';
 
-/** The part of the past that answers do not cover yet. */
+/** The part of the history that responses do not cover yet. */
 export const Completeness = z.object({
   from: z.string().describe('Lists and figures lack nothing from this time on that the sources have delivered'),
   unread: z

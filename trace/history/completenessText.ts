@@ -22,7 +22,7 @@ const TEXTS = defineTexts('completeness', {
   unavailable: ['The source no longer has some older blocks.', '数据源已没有部分更早的区块。'],
 });
 
-/** From when answers are complete, and why not earlier. */
+/** Says since when responses are complete, and why earlier data is missing. */
 export function completenessText({ from, unread, reading, summarising }: Completeness): Text {
   const minute = new Date(Math.ceil(Date.parse(from) / 60_000) * 60_000).toISOString();
   const reasons = new Set(unread.flatMap(({ leftOut }) => leftOut ?? []));

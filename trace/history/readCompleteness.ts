@@ -9,7 +9,7 @@ export type HistoryReader = Pick<WholeReader, 'backlog' | 'checkpoints'>;
 const DAY_MS = 86_400_000;
 const isoOf = (ms: number): string => new Date(ms).toISOString();
 
-/** Null if nothing is lacking. Call it before reading an answer, which is then at least as complete. */
+/** Null if nothing is missing. Call it before reading the data for a response, which is then at least as complete. */
 export const completenessOf = (store: AnyReader): Promise<Completeness | null> =>
   isLimited(store) ? store.completeness() : readCompleteness(store);
 

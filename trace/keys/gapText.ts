@@ -69,7 +69,7 @@ const TEXTS = defineTexts('keyGap', {
   ],
 });
 
-/** What is missing, and what would tell. */
+/** Says which data is missing, and how to get it. */
 export function gapText(gap: KeyGap): Text {
   const { kind, version = null, txId = '', firstBlock = 0, lastBlock = 0, count = 1, time = '' } = gap;
   const [tx, first, last] = [txId.slice(0, 8), String(firstBlock), String(lastBlock)];

@@ -11,7 +11,7 @@ export const KeyName = z.object({
 });
 export type KeyName = z.infer<typeof KeyName>;
 
-/** A position in a channel. Fabric calls that of a write the version of the key. */
+/** A position in a channel. Fabric calls the position of a write the version of the key. */
 export const Position = z.object({ block: z.int(), index: z.int() });
 export type Position = z.infer<typeof Position>;
 
@@ -94,7 +94,7 @@ export const KeyGap = z.object({
 export type KeyGap = z.infer<typeof KeyGap>;
 
 export interface KeyHistoryQuery extends KeyName {
-  /** Starts with what precedes this position. The state after block n precedes `{ block: n + 1, index: 0 }`. */
+  /** The page starts with the entries before this position. The state after block n precedes `{ block: n + 1, index: 0 }`. */
   readonly before?: Position | undefined;
   /** Selects the entries with one outcome: `applied` or `failed`. */
   readonly only?: 'versions' | 'failed' | undefined;

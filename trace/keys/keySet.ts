@@ -28,7 +28,7 @@ export interface RangeQuery {
 export interface KeySet {
   readonly channel: string;
   readonly txId: string;
-  /** Position in the channel. Of a transaction that was ordered twice, that of the valid or else the first copy. */
+  /** Position in the channel. For a transaction that was ordered twice, the position of the valid copy, or else of the first. */
   readonly block: number;
   readonly index: number;
   /** The keys read, without the chaincode's definition, which every transaction reads. */

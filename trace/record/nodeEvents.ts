@@ -101,7 +101,7 @@ export const wordsWithoutNumbers = (text: string): string =>
     .filter((word) => !/\d/.test(word))
     .join(' ');
 
-/** Up to this number, each unrecognised line of a group gives a record. From there on, a count is a lower bound. */
+/** Up to this number, each unrecognised line of a group gets a record. Higher counts are lower bounds. */
 export const EXACT_LINE_COUNT = 8;
 
 /** A problem of a node, from its first report to its last. */

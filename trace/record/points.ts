@@ -331,7 +331,7 @@ export type Point = keyof typeof POINTS;
 export const POINT_NAMES = Object.keys(POINTS) as [Point, ...Point[]];
 
 /**
- * Whether a record about a block can change the summaries of its transactions. Duplicates are counted long after the commit, when updating
- * all transactions of the block again would be in vain.
+ * Whether a record about a block can change the summaries of its transactions. Duplicates are counted long after the commit, and updating
+ * all transactions of the block again would be wasted work.
  */
 export const changesSummaries = (point: Point): boolean => point !== 'gossip.duplicates';

@@ -72,9 +72,9 @@ export type TxRef = z.infer<typeof TxRef>;
 export type ReadWriteSummary = z.infer<typeof ReadWriteSummary>;
 
 /**
- * Why an orderer hands an accepted transaction to the leader late. `no_leader`: for the first time, after it has waited for a leader. The
- * others repeat it: the leader changed before a block had it, the call to the leader failed or had no effect, or the orderer restarted.
- * `overdue`: with BFT, where the client sends it to the leader too, it has not reached a block in time.
+ * Why an orderer forwards an accepted transaction to the leader late. `no_leader` is the first forward, after a wait for a leader. The
+ * other reasons are repeats: the leader changed before a block had the transaction, the call to the leader failed or had no effect, or the
+ * orderer restarted. `overdue`: with BFT, where the client sends it to the leader too, it has not reached a block in time.
  */
 export const FORWARD_REASONS = ['no_leader', 'leader_changed', 'retry', 'restart', 'overdue'] as const;
 export type ForwardReason = (typeof FORWARD_REASONS)[number];

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Lower-case hex of so many bytes. */
+/** Lower-case hex of this many bytes. */
 export const hexOf = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes * 2}}$`));
 
 /** UTC with up to nanoseconds; written with microseconds. */

@@ -1,6 +1,6 @@
 import type { FtlFields } from './record.ts';
 
-/** The `stage` of a record whose `error` is a chaincode's own text, without words of the peer around it. */
+/** The `stage` of a record whose `error` is a chaincode's own text, without the peer's wrapping message. */
 export const RETURNED = 'returned';
 
 /** System chaincodes are part of the peer, so their errors are the peer's own. */

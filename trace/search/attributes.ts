@@ -4,7 +4,7 @@ import type { FindingCode } from '../findings/codes.ts';
 import { mspIdOf, starterIdOf, unnamedClient } from '../organizationOf.ts';
 import type { TraceSummary } from '../trace.ts';
 
-/** The names in a summary. Many transactions have the same. */
+/** The fields of a summary that hold names. Many transactions have the same shape. */
 export type Shape = Pick<
   TraceSummary,
   | 'channel'

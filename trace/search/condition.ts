@@ -17,7 +17,7 @@ export interface Junction {
   readonly of: readonly Condition[];
 }
 
-/** An attribute without a value fails every test, and so passes every negated one. */
+/** An attribute without a value fails every test, and so passes every negated test. */
 export type Test = (TextTest | RangeTest | AmongTest | ContentsTest) & { readonly isNegated?: boolean };
 
 /** `contains` ignores case. `memberOf` compares the MSP ID of an identity ID. */
@@ -93,7 +93,7 @@ export function join(kind: Junction['kind'], conditions: readonly Condition[]): 
   return decisive ?? (of.length === 1 ? (of[0] as Condition) : { kind, of });
 }
 
-/** The conditions of which all, or any, must hold for this one. */
+/** Returns the conditions that this condition combines with the given kind of junction. */
 export const partsOf = (kind: Junction['kind'], condition: Condition): readonly Condition[] =>
   condition.kind === kind ? condition.of : [condition];
 

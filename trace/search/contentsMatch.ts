@@ -89,7 +89,7 @@ function numberOf(written: string): number | null {
   return NUMBER.test(text) && Number.isFinite(number) ? number : null;
 }
 
-/** The next larger or smaller number that exists, with which `>` becomes `>=`. */
+/** The next larger or smaller representable number, which turns `>` into `>=`. */
 function neighbour(number: number, direction: 1 | -1): number {
   if (number === 0) {
     return direction * Number.MIN_VALUE;

@@ -44,8 +44,8 @@ const SPLIT_NUMBER = /(?<![<>])[=:≠]-?\d{1,3}(?:,\d{3})+$|[<>≤≥]=?-?[1-9]\
 export const hasUnusualSign = (word: string): boolean => /=[<>]|<>|!=|[≠≦≧⩽⩾]/.test(word.normalize('NFKC'));
 
 /**
- * Says which words outside the filters were probably meant in another way than they are read. They are not refused, because keys and
- * contents can contain anything.
+ * Says which words outside the filters are probably read differently than intended. They are not refused, because keys and contents can
+ * contain anything.
  */
 export function doubtsAbout(words: readonly string[]): Text[] {
   return words.flatMap((word, n) => {

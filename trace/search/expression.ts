@@ -1,4 +1,4 @@
-/** Terms that are combined with AND (`all`), OR (`any`) and NOT (`none`). A term is what a search without operators can say. */
+/** Terms that are combined with AND (`all`), OR (`any`) and NOT (`none`). A term is a search without operators. */
 export type Expression<Term> =
   | { readonly kind: 'term'; readonly term: Term }
   | { readonly kind: 'all' | 'any' | 'none'; readonly of: readonly Expression<Term>[] };

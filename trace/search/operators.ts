@@ -15,7 +15,7 @@ const SPELLINGS: readonly (readonly [Operator, RegExp])[] = [
 /** These words are operators even in a search with plain words. */
 export const isBasicOperator = (word: unknown): boolean => word === 'AND' || word === 'OR' || word === 'NOT';
 
-/** @param isLenient whether other spellings than capitals count */
+/** @param isLenient whether operators that are not in capitals count too */
 export function operatorOf(written: string, isLenient: boolean): Operator | undefined {
   const word = written.normalize('NFKC');
   return SPELLINGS.find(([operator, others]) =>

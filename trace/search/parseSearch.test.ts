@@ -160,7 +160,7 @@ test('sets and reads only the filters that apply to the whole search', () => {
   ]);
 });
 
-test('tells a search with operators from a message that contains them', () => {
+test('distinguishes a search with operators from a message that contains them', () => {
   expect(isCombinedSearch('asset1 OR asset2 OR asset3 OR asset4')).toBe(true);
   expect(isCombinedSearch("signature set did not satisfy policy AND('Org1MSP.peer')")).toBe(false);
 });

@@ -52,7 +52,7 @@ const GENERAL: Readonly<Record<string, Template>> = {
   ],
 };
 
-/** What is said about an invalid value of a filter. */
+/** The message for an invalid value of a filter. */
 export function invalidValueOf(
   { value }: Field,
   { keys: [key], example, invalid }: Filter,

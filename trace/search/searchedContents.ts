@@ -39,7 +39,7 @@ export function searchedContents({
       }
       const text = folded(written);
       texts.add(text);
-      // The beginning of a value is not the value.
+      // A truncated value must not match as if it were the whole value.
       if (written.length <= MAX_SEARCHED_LENGTH && fields.size < MAX_FIELDS && !(value?.cut && names === '')) {
         const path = pathOf(root, names);
         fields.set(`${path}\t${text}`, { path, root, names, text, number });

@@ -49,7 +49,7 @@ export interface SearchTerm extends Omit<FieldValues, 'incident' | 'q'> {
 
 /** A search without its order and pages. */
 export interface TraceConditions extends SearchTerm {
-  /** Must hold too. The view and `withContents` apply to the whole of it, so no operator can undo them. */
+  /** This expression must hold too. The view and `withContents` apply to all of it, so no operator can undo them. */
   readonly where?: Expression<SearchTerm>;
   /** The contents have a field with this name, or any field if it is empty. Without `withContents`, nothing matches. */
   readonly hasField?: string;
@@ -62,7 +62,7 @@ export interface TraceConditions extends SearchTerm {
    * right.
    */
   readonly withContents?: boolean | undefined;
-  /** Selects only these transactions. The list may be long. A store may keep what it looked up for it, so make a new one for a new search. */
+  /** Selects only these transactions. The list may be long. Stores cache lookups per list, so pass a new list for a new search. */
   readonly among?: readonly TraceKey[];
 }
 

@@ -31,7 +31,7 @@ type Seen = Pick<
 export const isOwn = ({ organizations }: Pick<Visibility, 'organizations'>, msp: string | null): boolean =>
   organizations === null || (msp !== null && organizations.includes(msp));
 
-/** Selects the transactions of which the view hides nothing, if it shows them. */
+/** Selects the transactions that the view shows in full, if it shows them at all. */
 export const shownWhole = ({ organizations }: View): Condition =>
   organizations === null ? ALWAYS : has('starter', 'memberOf', organizations);
 
@@ -53,7 +53,7 @@ export function shownBy(view: View): Condition {
 /** Every view shows all or none of the transactions with the same audience. It must tell apart whatever `shownBy` does, and stores keep sums by it. */
 export function audienceOf(shape: Shape): string {
   const involved = new Set([starterOf(shape), ...[...shape.endorsers, ...SHAPE_ATTRIBUTES.asked(shape)].map(mspIdOf)]);
-  // Only a view knows which of them are orderers.
+  // Only a view knows which participants are orderers.
   const others = shape.participants.filter((id) => mspIdOf(id) !== null && !involved.has(mspIdOf(id)));
   return JSON.stringify([shape.channel, [...involved].filter((msp) => msp !== null).toSorted(), others]);
 }
@@ -86,7 +86,7 @@ function asShown(view: View, test: Test): Condition {
     case 'function':
       return all(test, whole);
     case 'keys':
-      // The keys of a phantom read include the one that a peer names as its cause, which may be anybody's.
+      // The keys of a phantom read include the key that a peer names as its cause, which may belong to any organisation.
       return all(test, whole, not(has('code', 'is', ['PHANTOM_READ_CONFLICT'])));
     case 'contents':
       return all({ ...test, organizations: view.organizations ?? [] }, whole);

@@ -20,7 +20,7 @@ it('puts each span below its parent', () => {
 });
 
 it('keeps all spans despite cyclic, missing or duplicate parents', () => {
-  // 2 and 3 are each other's parents, 4 is its own, that of 5 is in another trace, and 6 was sent twice with different contents.
+  // 2 and 3 are each other's parents, 4 is its own parent, 5 has its parent in another trace, and 6 was sent twice with different contents.
   const faulty = [
     span(2, 3),
     span(3, 2),

@@ -10,8 +10,8 @@ export interface SpanNode {
 }
 
 /**
- * Returns the spans in the order of a tree, in which each one is followed by those that it led to. Otherwise, their order stays. Spans whose
- * parent was not received are at the top, and so is the first of several that are each other's ancestors.
+ * Returns the spans in the order of a tree, with each span followed by its descendants. Otherwise, their order stays. Spans whose parent
+ * was not received are at the top, and so is the first of several that are each other's ancestors.
  */
 export function spanTree(spans: readonly Span[]): SpanNode[] {
   const byId = new Map<string, Span>();

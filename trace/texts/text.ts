@@ -42,7 +42,7 @@ export interface SentencesValue {
   readonly sentences: readonly Text[];
 }
 
-/** A value says what it is, so that a view can hide it before it becomes part of a sentence. */
+/** Each value carries its type, so that a view can hide it before it becomes part of a sentence. */
 export type TextValue =
   | string
   | number
@@ -58,7 +58,7 @@ export type TextValue =
   | Bilingual
   | SentencesValue;
 
-/** A text in no language. `render` makes a sentence of it. */
+/** A language-independent text. `render` turns it into a sentence. */
 export interface Text {
   readonly id: string;
   readonly values: Readonly<Record<string, TextValue>>;

@@ -384,7 +384,7 @@ describe('leaders', () => {
       raft(0, O2, 2, 2),
       raft(0.01, O1, 1, 2),
       raft(0.02, O3, 3, 2),
-      // orderer2 dies; the others miss it and elect orderer3; orderer2 comes back as a follower.
+      // orderer2 dies, the others detect that and elect orderer3, and orderer2 comes back as a follower.
       raft(10, O1, 1, 0),
       raft(10.1, O3, 3, 3),
       raft(10.2, O1, 1, 3),

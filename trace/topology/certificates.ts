@@ -100,8 +100,8 @@ export function certificatesOf(
 }
 
 /**
- * The certificates that no newer one has replaced. If nodes share a name, blocks do not show which replaces which. The expired ones then
- * count as replaced once as many have been issued since they were seen.
+ * The certificates that no newer one has replaced. If nodes share a name, blocks do not show which replaces which. Expired certificates
+ * then count as replaced once an equal number has been issued since they were seen.
  */
 export function currentCertificates(certificates: readonly Certificate[], now: number): Certificate[] {
   const latest = certificates.filter(({ newer }) => newer === null);
@@ -126,7 +126,7 @@ interface SeenAt {
   readonly at: string;
 }
 
-/** The roles of a certificate that says nothing of its role, the most specific first. */
+/** The roles that a certificate can get if it does not state its role, the most specific first. */
 const ROLES: readonly SeenCertificate['role'][] = ['ca', 'admin', 'orderer', 'peer', 'client'];
 
 /** Prefers the most specific role, because a peer may also have created a transaction, and the earliest time. */

@@ -5,7 +5,7 @@ import type { LeaderTerm } from './summaries.ts';
 import { type LeaderReport, silenceBegan } from './leaderReports.ts';
 import type { Folds } from './folds.ts';
 
-/** Followers give up a silent leader within one election timeout of each other. This is Fabric's default and a second. */
+/** Followers abandon a silent leader within one election timeout of each other. This is Fabric's default plus one second. */
 const TOGETHER_MS = 6000;
 /** A leader that wakes up is followed for a moment, until it learns of the election that it missed. */
 const MIN_RESUMED_MS = 1000;
@@ -15,9 +15,9 @@ export const BEFORE_START_MS = 1000;
 interface Term {
   readonly leader: Identity;
   readonly from: string;
-  /** The leader was given up before, and has not reported an election since. */
+  /** The followers had abandoned the leader before, and it has not reported an election since. */
   isResumed: boolean;
-  /** The reports of followers that have given it up and not come back, by observer. */
+  /** The reports of followers that have abandoned the leader and not returned, by observer. */
   readonly losses: Map<string, LeaderReport>;
   /** When each follower last reported it as the leader. */
   readonly followers: Map<string, string>;
@@ -27,7 +27,7 @@ interface Context {
   readonly startsOf: (id: string) => readonly string[];
   readonly configAt: (time: string) => ChannelConfig | undefined;
   readonly folds: Folds;
-  /** Differs if the configurations or consenters do. */
+  /** A fingerprint that changes whenever the configurations or consenters change. */
   readonly basis: string;
 }
 
@@ -119,7 +119,7 @@ function follow(
       continue;
     }
     newestView = view ?? newestView;
-    // A turn lasts a few blocks, and such a report does not say when it ends.
+    // With rotation, a leader's turn lasts a few blocks, and such a report does not say when it ends.
     if (report.rotates === true) {
       if (term?.followers.has(observer) === true) {
         close(term, at);

@@ -53,7 +53,7 @@ test('a term ends when the last peer that saw the leader online reports it offli
 test('a leader that was only disconnected still leads', () => {
   const lost = [...bothSeeIt, seen(5, P11, P01, 'offline'), seen(6, P21, P01, 'offline')];
   expect(ends(...lost, seen(8, P21, P01, 'online'))).toEqual([null]);
-  // A peer that reports something runs.
+  // A peer that reports something must be running.
   expect(ends(...lost, seen(8, P01, P11, 'offline'))).toEqual([null]);
   expect(ends(...lost, seen(8, P21, P01, 'online'), leads(9, P11))).toEqual([9, null]);
 });

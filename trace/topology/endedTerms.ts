@@ -61,12 +61,12 @@ function isAbsentAt(end: string | null, { from, until }: Absence): boolean {
   return end === null ? until === null : from < end && (until === null || until >= end);
 }
 
-/** A leader that runs writes a record within this time before a follower gives it up: a block, or that it cannot reach the follower. */
+/** A running leader writes a record within this time before a follower abandons it: a block, or that it cannot reach the follower. */
 const SIGN_OF_LIFE_US = 3_000_000;
 
 /**
- * If the leader dies together with followers, too few are left to end its term. One that is left looks the same as one that was cut off,
- * except that the leader's records have ended.
+ * If the leader dies together with followers, too few are left to end its term. A surviving follower looks the same as a follower that was
+ * cut off, except that the leader's records have ended.
  */
 function silenceOfLastLeader(network: Network, channel: string, streams: readonly StreamSeen[]): Absence[] {
   const term = network.leaders(channel).findLast(({ kind }) => kind === 'consensus');

@@ -1,7 +1,7 @@
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
 import { releasesOf } from './releases.ts';
 
-/** Joins Go's words about a crash and the function in which it happened. */
+/** Joins Go's crash message and the function in which the crash happened. */
 export const CRASHED_IN = ', in ';
 
 export const writerOf = (record: TraceRecord): string | null => record['service.node.name'] ?? null;

@@ -5,7 +5,7 @@ import type { LeaderTerm } from './summaries.ts';
 import type { Folds } from './folds.ts';
 
 interface Term {
-  /** Among all terms. */
+  /** The index of the term among all terms. */
   readonly position: number;
   readonly node: string;
   readonly msp: string | null;
@@ -106,7 +106,7 @@ function follow(
   return { terms, open: [...open] };
 }
 
-/** Ends a term. A peer steps down because another one leads, so the leader before it was not gone. */
+/** Ends a term. A peer steps down because another peer leads, so the previous leader was still there. */
 function resign(term: Term, at: string, open: Set<Term>): void {
   const { displacedBy } = term;
   term.to = at;

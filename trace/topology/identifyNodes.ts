@@ -61,7 +61,7 @@ function onlyReported(facts: readonly Fact[]): CommonName[] {
     .map(([name]) => ({ kind: 'orderer', msp: undefined, name }));
 }
 
-/** The names in the certificates of nodes that are still several when the names are left out. */
+/** The certificate names whose holders are still several nodes when the names are ignored. */
 function heldBySeveral(facts: readonly Fact[], known: readonly CommonName[]): CommonName[] {
   const certified = facts.filter(({ id }) => nameOf(id) !== undefined);
   const doubtful = [...Map.groupBy(certified, ({ id }) => id).values()]
@@ -100,7 +100,7 @@ function areTwoNodes(a: Group, b: Group, name: string): boolean {
 /** Whether a fact says more about a node than its certificate does. */
 const locates = ({ self, address, seat }: Fact): boolean => (self ?? address ?? seat) !== undefined;
 
-/** The certificates that only their name would assign to the group, if they may as well be those of another node. */
+/** The certificates that only their name would assign to the group, if they could equally belong to another node. */
 function unassignedIn(group: Group, all: readonly Group[]): string[] {
   const name = nameOf(group.id);
   const own = group.facts.filter((fact) => locates(fact) || fact.name !== nameOf(fact.id));

@@ -131,7 +131,7 @@ export class NodeDirectory {
       return undefined;
     }
     const own = { ...rest, kind: rest.kind ?? shared?.kind ?? 'peer', msp: rest.msp ?? mspOf(id) };
-    // A log may have the shared name too, but others name its node with a certificate or an address.
+    // A log may carry the shared name too, but other logs identify its node by a certificate or an address.
     const isLog = this.#logs.has(name ?? shared?.name) && (fingerprint ?? address) === undefined;
     const node = this.#find(isLog ? partial : own);
     // A caller's address has an IP address and an ephemeral port.
@@ -234,7 +234,7 @@ export class NodeDirectory {
 
 const withoutMsp = (id: string): string => id.slice(id.indexOf('/') + 1);
 
-/** Summaries show neither certificates nor addresses. They only ask whether a node has any (`mayBeOne`). */
+/** Summaries show neither certificates nor addresses. They only depend on whether a node has any (`mayBeOne`). */
 const essenceOf = ({ id, kind, msp, fingerprint, addresses }: NetworkNode): string =>
   `${id} ${kind} ${msp} ${fingerprint !== undefined} ${addresses.length > 0}`;
 

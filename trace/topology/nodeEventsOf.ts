@@ -43,7 +43,7 @@ type Resolve = (partial: PartialIdentity) => Identity;
 interface Followed {
   readonly event: NodeEvent;
   readonly position: number;
-  /** Number of leading records that are always kept: the first, and the one that named another node. */
+  /** Number of leading records that are always kept: the first record, and the record that named another node. */
   firm: number;
   /** The last report, if it only repeated the problem. */
   lasting: string | null;
@@ -62,7 +62,7 @@ function follow(
 ): Progress & { readonly passed: readonly string[] } {
   const events = before?.events.slice() ?? [];
   const open = new Map(before?.open);
-  /** Earlier networks keep their events as they are. */
+  /** Copies an event before it is changed, so that earlier networks keep their events unchanged. */
   const changeable = (key: string): Followed | undefined => {
     const found = open.get(key);
     if (found !== undefined && found === before?.open.get(key)) {

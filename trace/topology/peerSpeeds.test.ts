@@ -18,7 +18,7 @@ describe('peerSpeeds', () => {
     const late = blocks(5, commit('a', 0), commit('b', 12), commit('c', 180));
     expect(slowOnes(late, [])).toEqual(['c commit']);
     expect(peerSpeeds(late, [])[2]?.commitDelay).toEqual({ count: 5, medianUs: 180_000, othersUs: 12_000 });
-    // Too few blocks, or no others to compare with.
+    // There are too few blocks, or no other peers to compare with.
     expect(slowOnes(late.slice(1), [])).toEqual([]);
     expect(slowOnes(blocks(9, commit('c', 180)), [])).toEqual([]);
   });

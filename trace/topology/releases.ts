@@ -2,7 +2,7 @@ import { countUntil } from '#base/countUntil.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
 import { Folds } from './folds.ts';
 
-/** A start this soon after a report is taken for an automatic restart, and not for an upgrade. */
+/** A start this soon after a report counts as an automatic restart, not as an upgrade. */
 export const RESTART_MS = 60_000;
 
 /** The release of Go Fabric that a node ran at a time, if its log shows it. */

@@ -4,7 +4,7 @@ import { sharedLength } from '#base/sharedLength.ts';
 import type { Identity, PartialIdentity } from '../record/identity.ts';
 import type { NodeDirectory } from './nodeDirectory.ts';
 
-/** Records the identities that folds have resolved. Their checkpoints stay valid for a later network that resolves them alike. */
+/** Records the identities that folds have resolved. The folds' checkpoints stay valid if a later network resolves them in the same way. */
 export class UsedIdentities {
   readonly #nodes: NodeDirectory;
   #answers = new Map<string, readonly [PartialIdentity, Identity]>();
@@ -22,7 +22,7 @@ export class UsedIdentities {
 
   readonly startsOf = (id: string): readonly string[] => this.#nodes.known(id)?.starts ?? [];
 
-  /** Takes over the earlier answers if they still hold before a time, and returns whether they do. */
+  /** Takes over the earlier results if they still hold before a time, and returns whether they do. */
   adopt(earlier: UsedIdentities, until: string): boolean {
     const hasSameStarts = ({ id }: Identity) => {
       const both = [earlier.startsOf(id), this.startsOf(id)] as const;

@@ -15,10 +15,10 @@ const TEXTS = defineTexts('certificateSignIn', {
 });
 
 const PATH = '/sign-in/certificate';
-/** So that a revocation takes effect. */
+/** Sessions are limited, so that a revocation takes effect. */
 const SESSION_MS = 12 * 3_600_000;
 
-/** Sign-in with the certificates of organisations. The server itself does not know what a valid one is. */
+/** Sign-in with the certificates of organisations. The server itself does not know how to validate them. */
 export interface CertificateSignIn {
   /** CA certificates (PEM), with which browsers find the certificates that they can offer. */
   readonly authorities: readonly string[];

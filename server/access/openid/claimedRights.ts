@@ -45,7 +45,7 @@ export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights 
       limit === null || 'length' in limit ? limit : valuesOf(limit.claim),
     );
     const absent = LIMIT_KEYS.filter((_key, at) => limits[at]?.length === 0);
-    // A missing claim must not lift a limit. Only a rule for some people may follow one for everybody without that limit.
+    // A missing claim must not lift a limit. A rule without the limit applies only if it needs a claim and the skipped rule needs none.
     if (undecided.some((one) => rule[one.key] === null && (one.rule.claim !== null || rule.claim === null))) {
       continue;
     }

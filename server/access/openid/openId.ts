@@ -45,7 +45,7 @@ export class OpenId {
   readonly #modules: Modules;
   readonly #basePath: string;
   readonly #pending: PendingSignIns;
-  /** By the session's hash. */
+  /** ID tokens by the session's hash. */
   readonly #idTokens = new LRUCache<string, string>({ max: MAX_ID_TOKENS });
 
   constructor(providers: readonly OpenIdProvider[], modules: Modules) {
@@ -182,7 +182,7 @@ function browserSecret(request: Request): string | null {
 function setBrowserSecret(response: Response): string {
   const secret = newSecret();
   const secure = isSecure(response.req);
-  // `strict` would keep it from the provider's redirect.
+  // With `strict`, the browser would not send the cookie after the provider's redirect.
   const attributes = { httpOnly: true, sameSite: 'lax', path: '/', secure } as const;
   response.cookie(secure ? `__Host-${COOKIE}` : COOKIE, secret, attributes);
   return secret;

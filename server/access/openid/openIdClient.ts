@@ -53,7 +53,7 @@ export interface Checks {
 export interface ProviderAnswer {
   readonly subject: string;
   readonly claims: Claims;
-  /** Shows the provider whose session ends. */
+  /** Tells the provider whose session to end. */
   readonly idToken: string;
 }
 
@@ -149,7 +149,7 @@ export class OpenIdClient {
     }).href;
   }
 
-  /** A provider may list a way to send the secret and still refuse it, for this client or for its encoding. The code stays valid then. */
+  /** A provider may list a method of sending the secret and still refuse it, for this client or encoding. The code then stays valid. */
   async #redeemCode(configurations: Configurations, address: URL, { state, nonce, verifier }: Checks) {
     const expected = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
     const [first, second] = configurations;
@@ -219,7 +219,7 @@ export class OpenIdClient {
     }
   }
 
-  /** Kept once it is known. Otherwise, each call asks the provider again. */
+  /** The configuration is cached once it is known. Until then, each call asks the provider again. */
   async #configurations(): Promise<Configurations> {
     this.#asked ??= discover(this.provider);
     const asked = this.#asked;

@@ -16,7 +16,7 @@ interface Kept extends PendingSignIn {
   readonly until: number;
 }
 
-/** Sign-ins that have gone to a provider, by their `state`. Each can be finished once, in the browser that began it. */
+/** Sign-ins in progress at a provider, by their `state`. Each can be finished once, in the browser that began it. */
 export class PendingSignIns {
   readonly #kept = new Map<string, Kept>();
   readonly #now: () => number;

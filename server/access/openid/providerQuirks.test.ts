@@ -197,7 +197,7 @@ describe('a publicUrl with a path', () => {
   });
 });
 
-/** Returns the way back that the provider is asked for, and the status of its page. */
+/** Returns the post-logout redirect URI that is sent to the provider, and the status of the provider's page. */
 async function signOut(): Promise<[string | null, number]> {
   const { browser } = await signIn('ann');
   const answer = await browser.open(`${proxy.url}/api/v1/session`, { method: 'DELETE' });

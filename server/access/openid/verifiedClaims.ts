@@ -1,6 +1,6 @@
 export type Claims = Readonly<Record<string, unknown>>;
 
-/** At many providers, people can enter these themselves. Another claim says whether the provider has verified them. */
+/** At many providers, users can enter these claims themselves. Another claim says whether the provider has verified them. */
 const VERIFIED_BY: ReadonlyMap<string, string> = new Map([
   ['email', 'email_verified'],
   ['phone_number', 'phone_number_verified'],
@@ -10,7 +10,7 @@ const VERIFIED_BY: ReadonlyMap<string, string> = new Map([
 export function mergeClaims(ofIdToken: Claims, ofUserinfo: Claims): Claims {
   const merged = { ...ofUserinfo, ...ofIdToken };
   for (const [claim, flag] of VERIFIED_BY) {
-    // A flag is only about the value that it came with.
+    // A verification flag applies only to the value that it came with.
     if (claim in ofIdToken && claim in ofUserinfo && ofIdToken[claim] !== ofUserinfo[claim]) {
       merged[flag] = ofIdToken[flag];
     }

@@ -79,7 +79,7 @@ export const addToken = jsonOperation({
     if (account !== undefined) {
       requireAdministrator(principal);
     } else {
-      // A token without the right must not create one with it.
+      // A token without the right must not create a token that has it.
       if (wanted.contents) {
         requireContents(principal);
       }

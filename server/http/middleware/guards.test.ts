@@ -134,7 +134,7 @@ describe('request limits', () => {
     const response = await server.get('/api/v1/nodes');
     expect(response.headers.get('retry-after')).toBe('1');
     await expectProblem(response, 503, 'busy');
-    // What watches the server is not counted, and the place of a finished request is free again.
+    // Monitoring requests are not counted, and a finished request frees its slot.
     expect((await server.get('/healthz')).status).toBe(200);
     release.resolve();
     for (const answer of await Promise.all(slow)) {

@@ -29,7 +29,7 @@ export function securityHeaders(hstsSeconds: number | null): RequestHandler {
         objectSrc: ["'none'"],
       },
     },
-    // A proxy that terminates TLS sets this header itself. Other hosts of the domain are not the business of this server.
+    // A proxy that terminates TLS sets this header itself. The header does not cover subdomains.
     strictTransportSecurity: hstsSeconds === null ? false : { maxAge: hstsSeconds, includeSubDomains: false },
     xFrameOptions: { action: 'deny' },
     referrerPolicy: { policy: 'no-referrer' },

@@ -14,12 +14,10 @@ const TEXTS = defineTexts('clientLimits', {
 
 const WINDOW_MS = 1000;
 
-/**
- * Programs on this machine have no limits of their own. An unknown proxy on it would otherwise make all people behind it share one limit.
- */
+/** Clients on this machine have no per-client limits. Otherwise, all users behind an unknown local proxy would share one limit. */
 const isLocal = ({ ip = '' }: Request): boolean => isLoopback(ip.replace('::ffff:', ''));
 
-/** Providers give a whole network of IPv6 addresses to each customer, so that it counts as one client. */
+/** Providers give each customer a whole IPv6 subnet, so a subnet counts as one client. */
 const clientOf = ({ ip = '' }: Request): string => ipKeyGenerator(ip);
 
 /** Limits the requests of each client per second. */
@@ -35,7 +33,7 @@ export function clientRateLimit({ clientRequestRate }: ServerLimits, metrics: Se
     keyGenerator: clientOf,
     standardHeaders: false,
     legacyHeaders: false,
-    // It would write advice for developers to the console.
+    // Validation would write advice for developers to the console.
     validate: false,
     handler: (_request, _response, next) => next(refused(TEXTS.rate({ count: clientRequestRate }), metrics)),
   });

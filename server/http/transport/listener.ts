@@ -59,7 +59,7 @@ export class Listener {
               ...this.#security,
               ...pair,
               handshakeTimeout: limits.headersMs,
-              // Clients without a certificate can sign in another way. Who has a valid one is decided when it is used.
+              // Clients without a certificate can sign in another way. A certificate is validated only when it is used to sign in.
               requestCert: clientAuthorities.length > 0,
               rejectUnauthorized: false,
             },

@@ -51,7 +51,7 @@ export class ServerCertificate {
     return this.#pair;
   }
 
-  /** A name of the certificate that a browser can open; `localhost` if it is one. */
+  /** A host name in the certificate that a browser can open. Prefers `localhost`. */
   get hostName(): string {
     const names = [...(this.#leaf.subjectAltName ?? '').matchAll(/DNS:([\w.-]+)(?:,|$)/g)].map(([, name]) => name);
     return names.includes('localhost') ? 'localhost' : (names[0] ?? 'localhost');
@@ -79,7 +79,7 @@ export class ServerCertificate {
       : null;
   }
 
-  /** Browsers refuse the page then, so the operator must not have to ask it. */
+  /** Browsers refuse the page once the certificate has expired, so the operator must learn of it from the log. */
   #reportExpiry(logger: Logger): void {
     if (this.#leaf.validToDate < new Date()) {
       logger.warn(`the TLS certificate expired at ${this.#leaf.validToDate.toISOString()}`);

@@ -20,7 +20,7 @@ const EVERYTHING: Limits = { organizations: null, channels: null, networks: null
 interface Props {
   /** Null for a new account. */
   readonly account: Account | null;
-  /** Whether it is the only administrator, who has to stay one. */
+  /** Whether this is the only administrator, whose role therefore cannot be changed. */
   readonly isLast: boolean;
   readonly onClose: () => void;
 }

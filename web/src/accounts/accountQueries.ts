@@ -4,7 +4,7 @@ import type { Account, OpenSession, Token } from '../shared/api/types.ts';
 
 /** First element of the keys of all queries here. */
 const KEY = 'accounts';
-/** Others change accounts too. */
+/** The polling interval, because other users change accounts too. */
 const AGAIN_MS = 30_000;
 
 export function useAccounts() {

@@ -11,7 +11,7 @@ import { accountTexts } from './texts.ts';
 export function ExternalPeople() {
   const text = accountTexts.useText();
   const { data, error, refetch } = useSessions();
-  // The last used session of each comes first.
+  // Each person's most recently used session comes first.
   const people = Map.groupBy(data?.items.filter(({ hasAccount }) => !hasAccount) ?? [], ({ name }) => name);
   if (error !== null) {
     return <InlineError error={error} onRetry={() => void refetch()} />;

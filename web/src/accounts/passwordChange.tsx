@@ -8,7 +8,7 @@ import { PasswordField } from '../shared/session/passwordField.tsx';
 import { useChange } from './accountQueries.ts';
 import { accountTexts } from './texts.ts';
 
-/** Changes the own password. */
+/** Changes the user's own password. */
 export function PasswordChange({ name }: { readonly name: string }) {
   const text = accountTexts.useText();
   const fieldText = fieldTexts.useText();

@@ -9,7 +9,7 @@ interface Props {
   readonly onNo: () => void;
 }
 
-/** Asks before something is lost. */
+/** Asks for confirmation before a destructive action. */
 export function Sure({ question, action, isPending, onYes, onNo }: Props) {
   const text = accountTexts.useText();
   return (
