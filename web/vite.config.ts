@@ -62,7 +62,7 @@ export default defineConfig({
       },
     },
     chunkSizeWarningLimit: 1600,
-    // The licences of what the bundle holds go with it.
+    // The licences of the bundled packages are shipped with the bundle.
     license: { fileName: 'licenses.md' },
   },
   server: {

@@ -12,7 +12,7 @@ const SETTINGS = ['retention', 'contentsRetention', 'sumsRetention'] as const;
 /**
  * Holds back retention for an hour before a setting such as `6m` or `0d` first deletes most of a store. The store remembers the end of that hour,
  * so a restart does not change it. If FTL was not running at the end, nobody may have seen the warning, and it waits again.
- * @param hasEarlierStores they expire as a whole, however young the store is
+ * @param hasEarlierStores stores of earlier networks expire as a whole, however young the store is
  * @returns a function that tells whether retention may delete now
  */
 export function guardRetention(options: Options, store: TraceStore, logger: Logger, hasEarlierStores: boolean) {

@@ -69,8 +69,8 @@ export class TimedBlock {
   }
 
   /**
-   * @param catchingUp as `latePeers` gave it, or empty. Its size therefore identifies it, here and below
-   * @param awaited one of them that counts nevertheless
+   * @param catchingUp the result of `latePeers`, or empty. Its size therefore identifies it, here and below
+   * @param awaited a peer that counts although it is catching up
    */
   spans(catchingUp: ReadonlySet<string>, awaited?: string): BlockSpans {
     return this.#spans.get([catchingUp.size, awaited], () =>

@@ -117,7 +117,7 @@ const changesPage = (at?: string) => (
 
 const clients = new Map<string, QueryClient>();
 
-/** Each network has its own, so that data of one never appear on the pages of another. */
+/** Each network has its own query client, so that its data never appears on the pages of another network. */
 function queriesOf(place: string): QueryClient {
   const known = clients.get(place);
   if (known !== undefined) {
@@ -188,7 +188,7 @@ const signInPage = (session: Session, hasEnded: boolean) => (
 function ShownNetwork() {
   const place = useSyncExternalStore(watchPlace, shownPlace);
   const client = queriesOf(place);
-  // A request that runs on would be repeated at the address of the next network.
+  // A request that is still running would be retried at the address of the next network.
   useLayoutEffect(() => () => void client.cancelQueries(), [client]);
   return (
     <QueryClientProvider client={client}>
@@ -318,7 +318,7 @@ function ToPerformance({ part }: { readonly part: string }) {
   return <Navigate replace to={`/latency?${new URLSearchParams({ q, ...(tz && { tz }) })}#${part}`} />;
 }
 
-/** In links of earlier releases, the search is here. */
+/** Links of earlier releases have the search at this address. */
 function Home() {
   const { search } = useLocation();
   const params = new URLSearchParams(search);

@@ -1,5 +1,5 @@
 /**
- * A script of its own, which runs while the browser still loads the others: asks for what the first page needs. It must not import React or
+ * A separate script that requests the first page's data while the browser is still loading the other scripts. It must not import React or
  * texts, because it would then wait for them.
  */
 import { figuresPath } from './overview/figuresPath.ts';
@@ -26,7 +26,7 @@ async function requestFigures(): Promise<void> {
 }
 
 if (!isComparisonShown() && currentPath().slice(networkAddress().length).length <= 1) {
-  // Failures are reported when the page is drawn.
+  // Failures are reported when the page is rendered.
   void Promise.allSettled([requestFigures(), requestEarly(paths.status()), import('./overview/overviewPage.tsx')]);
 }
 // The first use loads the browser's time zones, which takes some 50 ms that all pages would otherwise wait for.

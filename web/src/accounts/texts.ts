@@ -4,7 +4,7 @@ export const accountTexts = definePageTexts('accounts', {
   accounts: ['Accounts', '账户'],
   ownAccount: ['My account', '我的账户'],
 
-  // The own account
+  // The user's own account
   signedIn: ['{role} · sees {limits}', '{role} · 可查看 {limits}'],
   until: ['Signed in until {time}', '登录有效期至 {time}'],
   elsewhere: [

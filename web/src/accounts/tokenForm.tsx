@@ -13,7 +13,7 @@ const USUAL_DAYS = 90;
 
 interface Props {
   readonly scopes: readonly TokenScope[];
-  /** Whether the account may, without which its tokens cannot. */
+  /** Whether the account may see contents. If it may not, its tokens cannot either. */
   readonly maySeeContents: boolean;
   readonly mayReadRawLogs: boolean;
   readonly onAdded: (token: AddedToken) => void;

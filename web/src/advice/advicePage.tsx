@@ -152,7 +152,7 @@ function Alternatives({ advice: { channel, recorded, recommended, alternatives }
   );
 }
 
-/** Without this list, no advice would read as "all is well", also where a rule had nothing to go by. */
+/** Without this list, having no advice would read as "all is well", even where a rule had no data. */
 function OtherChecks({ items, unchecked }: Pick<AdviceList, 'items' | 'unchecked'>) {
   const text = adviceTexts.useText();
   const clear = KINDS.filter((kind) => ![...items, ...unchecked].some((one) => one.kind === kind));

@@ -41,7 +41,7 @@ const KINDS_TEXTS = {
   function: 'functions',
 } as const;
 
-/** `/audit?show=registered&kind=identity&q=ann`: what is expected in the network, and what others take part. */
+/** `/audit?show=registered&kind=identity&q=ann`: the expected participants of the network, and the unregistered ones. */
 export function AuditPage() {
   const register = useRegister();
   if (register.data === undefined) {

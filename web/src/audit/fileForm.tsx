@@ -14,7 +14,7 @@ const MAX_SHOWN = 50;
 const MAX_CHARACTERS = 60;
 const COLUMNS = 'kind, name, note';
 
-/** Reads the same file again with the MSP ID of names without one. */
+/** Reads the same file again, with the given MSP ID for names that have none. */
 type Reader = (msp: string) => RegisterFile;
 
 /** Reads a file in the browser, and shows what it contains before anything is registered. */
@@ -76,7 +76,7 @@ export function FileForm({ register, onClose }: FormProps) {
   );
 }
 
-/** They may join later, but a misspelt name or the footer of a table is more likely. */
+/** Unseen items may join later, but a misspelt name or the footer of a table is more likely. */
 function Unseen({ items }: Pick<RegisterFile, 'items'>) {
   const text = auditTexts.useText();
   const known = new Set(mspIdsOf(useNodes().data?.items));

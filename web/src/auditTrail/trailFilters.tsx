@@ -6,14 +6,14 @@ import type { AuditAction, AuditTrailQuery } from '../shared/api/types.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { auditTrailTexts } from './texts.ts';
 
-/** Conditions, and all matching entries as a file. */
+/** The filters, and a button that downloads all matching entries. */
 export function TrailFilters({ filter }: { readonly filter: AuditTrailQuery }) {
   const text = auditTrailTexts.useText();
   const put = usePutAddress();
   const [params] = useSearchParams();
   return (
     <form
-      // Anew if the address changes in another way, for example by Back.
+      // The form is reset if the address changes in another way, for example by Back.
       key={params.toString()}
       className="trail-filters"
       onSubmit={(event) => {

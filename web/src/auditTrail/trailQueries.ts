@@ -13,7 +13,7 @@ export function useTrail(query: AuditTrailQuery) {
   });
 }
 
-/** Reads the whole trail, so it is asked only once. */
+/** This query reads the whole trail, so it runs only once. */
 export function useTrailCheck() {
   return useQuery<AuditTrailCheck, ApiError>({
     queryKey: ['auditTrailCheck'],

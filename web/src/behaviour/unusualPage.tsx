@@ -3,7 +3,7 @@ import { readChoice } from '../shared/range/rangeAddress.ts';
 import { unusualTexts } from '../shared/behaviour/texts.ts';
 import { Observations } from '../shared/behaviour/unusualPanel.tsx';
 
-/** `/unusual?range=7d`: what all clients did that differs from their own history. */
+/** `/unusual?range=7d`: the behaviour of all clients that differs from their own history. */
 export function UnusualPage() {
   const text = unusualTexts.useText();
   const [params] = useSearchParams();

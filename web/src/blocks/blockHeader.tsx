@@ -17,11 +17,11 @@ import { outcomeCounts } from './model/txRows.ts';
 import { OutcomeCountsView } from './outcomeCountsView.tsx';
 import { blockTexts } from './texts.ts';
 
-/** The block's number, its result in one sentence, and the way to other blocks. */
+/** The block's number, its result in one sentence, and links to other blocks. */
 export function BlockHeader({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const { channel, number, txCount, hidden } = block;
-  // The search lacks transactions that no record names, and finds one that was ordered twice only in its first block.
+  // The search lacks transactions that no record names, and finds a duplicate only in its first block.
   const isListed = useBlockTransactions(channel, number).data?.length === txCount;
   const search = isListed ? searchOf('total', { channel, block: String(number) }) : null;
   return (

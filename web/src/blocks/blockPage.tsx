@@ -20,7 +20,7 @@ import { useUnread } from './useUnread.ts';
 import '../shared/parts/plainTable.css';
 import './blocks.css';
 
-/** `/blocks/:channel/:number`: one block with its transactions, its hashes, and its way to the peers. */
+/** `/blocks/:channel/:number`: one block with its transactions, its hashes, and its path to the peers. */
 export function BlockPage() {
   const text = blockTexts.useText();
   const { channel = '', number: asked = '' } = useParams();

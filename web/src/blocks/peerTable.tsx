@@ -6,7 +6,7 @@ import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { commitHashes, type Delivery, hasOneFirst, type PeerRow, peerRows } from './model/peerRows.ts';
 import { blockTexts } from './texts.ts';
 
-/** Each peer of the channel: where it had the block from, and when it committed it. */
+/** Lists each peer of the channel with the source of its block and the time of its commit. */
 export function PeerTable({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const rows = useMemo(() => peerRows(block), [block]);

@@ -1,7 +1,7 @@
 import { useStatus } from '../shared/api/incidents.ts';
 import { blockTexts } from './texts.ts';
 
-/** Returns a function that says why FTL has not read a block of the channel; null if it has not passed over the block. */
+/** Returns a function that says why FTL has not read a block of the channel; null if it has not skipped the block. */
 export function useUnread(channel: string): (number: number) => string | null {
   const text = blockTexts.useText();
   const unread = useStatus().data?.completeness?.unread ?? [];

@@ -189,7 +189,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
   const picture = usePicture(drawn, isFolded ? drawnPairs(allCalls, drawn) : allCalls);
   const throughput = all.data?.statistics.throughput;
   const counts = useMemo(() => stepCounts(throughput ?? [], reach), [throughput, reach]);
-  // Calls within a folded organisation are not omitted, but folded.
+  // Calls within a folded organisation count as folded, not as omitted.
   const omitted = allCalls.filter(({ from, to }) => from !== to).length - picture.lines.length;
   const statistics = shown.data?.statistics;
   const calls = useMemo(() => linesOf(statistics, participants, show, false), [statistics, participants, show]);

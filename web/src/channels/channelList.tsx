@@ -10,7 +10,7 @@ import { ledgerWords } from './ledgerWords.ts';
 import { channelTexts } from './texts.ts';
 import './channels.css';
 
-/** All channels with their ledgers. The page is about the chosen one. */
+/** Lists all channels with their ledgers. The rest of the page shows the selected channel. */
 export function ChannelList() {
   const text = channelTexts.useText();
   const chosen = useParams()['channel'];

@@ -8,7 +8,7 @@ import { channelTexts } from './texts.ts';
 
 type Peer = LedgerComparison['peers'][number];
 
-/** The channel's peers: how far each is, and whether its ledger agrees with the others. */
+/** The channel's peers, each with its height and whether its ledger agrees with the others. */
 export function LedgerTable({ ledgers }: { readonly ledgers: LedgerComparison }) {
   const text = channelTexts.useText();
   const { channel, peers } = ledgers;

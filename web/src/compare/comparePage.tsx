@@ -272,7 +272,7 @@ function Table({ traces, onRemove }: TableProps) {
   );
 }
 
-/** A transaction beside all others of its function that began within a day before or after it. */
+/** Compares a transaction with all others of its function that began within a day before or after it. */
 function SpeedOf({ trace }: { readonly trace: Trace }) {
   const text = compareTexts.useText();
   const began = Date.parse(trace.startedAt ?? '');

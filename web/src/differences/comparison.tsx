@@ -13,7 +13,7 @@ import { differenceTexts } from './texts.ts';
 
 type DimensionDifference = Differences['dimensions'][number];
 
-/** Values that the answer names. */
+/** The number of values that the summary names. */
 const NAMED = 3;
 
 const differs = ({ values }: DimensionDifference): boolean => values[0]?.isSignificant === true;

@@ -31,7 +31,7 @@ interface Props {
   readonly now: number;
 }
 
-/** One row for each network. Each figure leads to its page there. */
+/** One row for each network. Each figure links to the matching page of that network. */
 export function NetworkTable({ networks, range, now }: Props) {
   const text = networkTexts.useText();
   return (

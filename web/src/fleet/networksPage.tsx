@@ -20,7 +20,7 @@ import { networkTitle } from '../shared/fleet/networkTitle.ts';
 import './networks.css';
 
 const EVERY_MS = 10_000;
-/** While some figures are still missing. */
+/** The polling interval while some figures are still missing. */
 const SOON_MS = 2000;
 
 /** `/networks`: all networks of this server side by side. Networks that need attention come first. */

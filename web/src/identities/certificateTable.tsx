@@ -130,5 +130,5 @@ function LastUsed({ certificate: { identity, role, issued, lastUsedAt } }: { rea
   );
 }
 
-/** The common name in a name such as `CN=ca.org1.example.com,O=org1.example.com`, or all of it without one. */
+/** The common name in a name such as `CN=ca.org1.example.com,O=org1.example.com`, or the whole name if it has none. */
 const commonNameOf = (name: string): string => /(?:^|,)CN=((?:\\.|[^,\\])*)/.exec(name)?.[1] ?? name;

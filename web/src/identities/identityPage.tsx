@@ -14,7 +14,7 @@ import { readChoice } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import './identities.css';
 
-/** `/identities/:msp/:name?range=24h`: what a client did, and what of it is unusual. */
+/** `/identities/:msp/:name?range=24h`: a client's activity, and any unusual behaviour. */
 export function IdentityPage() {
   const text = activityTexts.useText();
   const { msp = '', name = '' } = useParams();

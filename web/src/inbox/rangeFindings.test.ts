@@ -17,7 +17,7 @@ test('counts the transactions of all figures', () => {
   expect([transactionsIn([]), transactionsIn(figures)]).toEqual([0, 6]);
 });
 
-test('bars cover the whole range, and nothing outside', () => {
+test('draws bars for the whole range, and none outside it', () => {
   expect(barsOf(figures, { ...range, from: 1000 })).toEqual([1, 2]);
   expect(barsOf([], range)).toEqual([0, 0, 0]);
 });

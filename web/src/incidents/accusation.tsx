@@ -6,7 +6,7 @@ import { incidentsTexts } from './texts.ts';
 
 type Accusation = NonNullable<Incident['accusation']>;
 
-/** The nodes that an incident names, by the label of their part in it. */
+/** The nodes that an incident names, grouped by the label of their role in it. */
 export function namedNodes({ nodes, accusation }: Incident) {
   const suspect = accusation?.suspect ?? null;
   return [

@@ -10,7 +10,7 @@ import { laneAxis } from './model/laneAxis.ts';
 import { incidentsTexts } from './texts.ts';
 import type { ShownIncident } from './withIncident.tsx';
 
-/** Percent of the axis at its ends in which a time would be cut off. */
+/** The part at each end of the axis, in percent, in which a time label would be cut off. */
 const EDGE = 4;
 
 /** What each node did before, during and after an incident, above the blocks of that time. */

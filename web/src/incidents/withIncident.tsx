@@ -11,7 +11,7 @@ import { incidentsTexts } from './texts.ts';
 
 export interface ShownIncident {
   readonly incident: Incident;
-  /** The time at which it is open, if it is, in milliseconds since 1970. */
+  /** For an open incident, the time at which it is known to be open, in milliseconds since 1970. */
   readonly openAt: number | null;
 }
 

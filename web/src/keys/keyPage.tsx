@@ -20,7 +20,7 @@ import './keys.css';
 
 const PAGE = 50;
 
-/** `/keys/:channel/:namespace?key=…&block=…&only=…`: the life of a key, up to now or to a block. */
+/** `/keys/:channel/:namespace?key=…&block=…&only=…`: the history of a key, up to now or to a block. */
 export function KeyPage() {
   const text = keyTexts.useText();
   const { name, block } = useAddressedKey();

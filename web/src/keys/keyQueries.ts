@@ -29,7 +29,7 @@ interface Part {
   readonly limit: number;
 }
 
-/** The pages that were loaded, as one. */
+/** Returns the loaded pages of the history, merged into one. */
 export function useKeyHistory(name: KeyName, part: Part) {
   const query = { ...keyQuery(name), ...part };
   return useInfiniteQuery<KeyHistory, ApiError, KeyHistory | undefined, readonly unknown[], string | null>({

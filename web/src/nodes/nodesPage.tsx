@@ -157,7 +157,7 @@ const shownHealth = ({ health, isHidden }: NodeRow) => (isHidden ? 'hidden' : he
 function Alerts({ row: { alerts, health, isHidden } }: { readonly row: NodeRow }) {
   const text = nodesTexts.useText();
   const { count, gravest } = alertCount(alerts);
-  // Nobody looks for problems of a node that is not monitored.
+  // Problems of a node that is not monitored are not detected.
   if (isHidden || (gravest === null && health === null)) {
     return null;
   }

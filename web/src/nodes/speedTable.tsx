@@ -7,7 +7,7 @@ import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { usePeerSpeeds } from './nodeQueries.ts';
 import { speedTexts } from './speedTexts.ts';
 
-/** How fast a peer endorses and commits, beside all others. */
+/** How fast a peer endorses and commits, compared with all other peers. */
 export function SpeedTable({ id }: { readonly id: string }) {
   const text = speedTexts.useText();
   const speeds = usePeerSpeeds();

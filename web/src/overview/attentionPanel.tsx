@@ -159,7 +159,7 @@ function Findings({ findings, range }: FindingsProps) {
   );
 }
 
-/** Changed certificates and the like. Those of severity `info` are on the pages of the nodes and organisations only. */
+/** Findings such as changed certificates. Findings of severity `info` appear only on the pages of nodes and organisations. */
 function OfNetwork({ checks }: Pick<Status, 'checks'>) {
   const text = overviewTexts.useText();
   const { data, error } = useNetworkFindings();

@@ -16,7 +16,7 @@ const MARK_PX = 25;
 
 /** Incidents as bands and changes as marks, over the plot of a chart. */
 export function AxisMarks({ axis, now }: { readonly axis: TimeWindow; readonly now: number }) {
-  // Whole minutes, so that a range that ends now does not ask again with each step.
+  // Rounded to whole minutes, so that a range that ends now is not requested again with each step.
   const range = {
     from: isoOf(Math.floor(axis.from / MINUTE) * MINUTE),
     to: isoOf(Math.ceil(axis.to / MINUTE) * MINUTE),

@@ -144,7 +144,7 @@ function tokensOf(group: Group): Readonly<Record<string, string | null>> {
   return 'msp' in group ? { org: group.msp } : { chaincode: group.chaincode, function: group.function };
 }
 
-/** A search finds an unknown name by excluding the known ones. Null if it cannot name them all. */
+/** A search finds an unknown name by excluding the known names. Null if the search cannot list them all. */
 function scopeOf(group: Group, groups: readonly Group[]): Scope | null {
   const own = tokensOf(group);
   const key = Object.keys(own).find((name) => own[name] === null);

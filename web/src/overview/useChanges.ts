@@ -10,7 +10,7 @@ import { overviewTexts } from './texts.ts';
 
 const nameOf = (id: string) => userText(commonName(id));
 
-/** Changes to the rules in the time range, new leaders and restarts. What cannot be loaded is left out. */
+/** Changes to the rules in the time range, new leaders and restarts. Data that cannot be loaded is left out. */
 export function useChanges(range: { readonly from: string; readonly to: string }): Change[] {
   const text = overviewTexts.useText();
   const updates = useRuleChanges(range).data?.items ?? [];

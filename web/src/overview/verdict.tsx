@@ -134,14 +134,14 @@ function Area({ area: { area, state, summary, hint, translations, texts, inciden
 }
 
 interface NoVerdictProps {
-  /** Null if the server only does not respond in time. */
+  /** Null if the server has only failed to respond in time. */
   readonly error: ApiError | null;
   /** The last verdict, and when it arrived. */
   readonly last: { readonly status: Status; readonly at: number } | null;
   readonly now: number;
 }
 
-/** In place of a verdict that may no longer hold. */
+/** Shown instead of a verdict that may no longer hold. */
 export function NoVerdict({ error, last, now }: NoVerdictProps) {
   const text = verdictTexts.useText();
   const problem = error === null || error.status === 0 ? null : problemWords(error.problem);

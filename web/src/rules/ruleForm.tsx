@@ -20,7 +20,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A new or edited rule. It can be saved once its matches in the past are on the screen. */
+/** The form for a new or edited rule. The rule can be saved once the preview of its past matches is shown. */
 export function RuleForm({ draft, decider, onClose }: Props) {
   const text = ruleTexts.useText();
   const id = useId();

@@ -12,17 +12,17 @@ import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { ParameterIssues } from '../shared/parts/states.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
-/** The others follow on request. */
+/** Further findings are shown on request. */
 const SHOWN = 5;
 const timeOf = (iso: string | null) => formatDateTime(iso).slice(0, 19);
 
 interface Props {
   readonly outcome: RuleOutcome;
-  /** A preview has nothing to decide about. */
+  /** The findings of a preview cannot be acknowledged or followed up. */
   readonly isSaved: boolean;
 }
 
-/** The findings of a rule, after all that limits them. */
+/** The findings of a rule, preceded by notices about anything that limits them. */
 export function RuleOutcomeView({ outcome, isSaved }: Props) {
   const text = ruleTexts.useText();
   const { findings, total, notices, examinedFrom, unattributed } = outcome;

@@ -32,7 +32,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   const nodes = useNodes().data?.items ?? [];
   const pasted = readPasted(text);
   const { codes, shortIds, txIds } = pasted;
-  // Pages and logs shorten hashes, too. Only if no transaction begins so, a block is looked for.
+  // Pages and logs shorten hashes too. A block is looked up only if no transaction ID has this prefix.
   const blockHash = pasted.blockHash ?? (isEmpty ? pasted.idStart : null);
   const isText = parseQuery(text).filter.text !== undefined;
   const hashed = useQuery<Awaited<ReturnType<typeof findBlocks>>, ApiError>({
@@ -52,7 +52,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   const links: readonly Choice[] = [
     ...keys,
     ...(meant === null ? [] : [{ to: searchPath(meant), label: words('choiceSearch', { search: userText(meant) }) }]),
-    // A list of IDs is a search for them already.
+    // A list of IDs is already a search for those transactions.
     ...(pasted.blockHash === null && isText ? txIds : []).map((id) => ({
       to: tracePath(undefined, id),
       label: words('choiceTransaction', { id: shortTxId(id) }),
@@ -82,7 +82,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
     ...codes.map((code) => ({ to: searchPath(`code:${code}`), label: words('choiceCode', { code }) })),
   ];
   const isLooking = blockHash !== null && hashed.isFetching;
-  // Above a transaction with this ID, it would read as "in no block".
+  // Above a transaction with this ID, the note would read as "in no block".
   const isNowhere = isEmpty && pasted.blockHash !== null && hashed.data?.length === 0;
   if (links.length === 0 && !isLooking && !isNowhere) {
     return null;

@@ -65,7 +65,7 @@ export function SearchPage() {
   const canBeSearch = parsed.problems.length === 0 && (parsed.filter.text?.length ?? 0) <= MAX_SEARCH_TEXT;
   const explanation = asked.data !== undefined && (asked.data.causes.length > 0 || !canBeSearch) ? asked.data : null;
   const isSearch = explanation === null && !asked.isLoading;
-  // Without an invalid filter, the list would contain others than the ones that were asked for.
+  // If an invalid filter were ignored, the list would contain transactions that the user did not ask for.
   const isValid = isSearch && parsed.problems.length === 0;
   const list = useTraces(organizations === null || !isValid ? null : key, () => ({
     ...apiQuery(parsed, Date.now()),

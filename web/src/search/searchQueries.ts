@@ -51,7 +51,7 @@ export function useTotal(conditions: TraceListQuery) {
 export const SEARCHED_BLOCKS = 500;
 const BLOCKS = 100;
 
-/** Whether a block has this hash, or one that begins so: of its header, its data or the state after it. */
+/** Whether the block's header hash, data hash or commit hash equals this hash or begins with it. */
 const hasHash = ({ hash, dataHash, hashes, commits }: Block, start: string): boolean =>
   [hash, dataHash, ...hashes.map((one) => one.hash), ...commits.map(({ commitHash }) => commitHash)].some(
     (one) => one?.startsWith(start) === true,

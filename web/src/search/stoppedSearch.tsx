@@ -9,7 +9,7 @@ interface Props {
   readonly onContinue: () => void;
 }
 
-/** Says how far a search has looked that no index answers. */
+/** Says how far a search got that stopped early because no index serves it. */
 export function StoppedSearch({ searchedTo: { startedAt, durationUs, block }, isLoading, onContinue }: Props) {
   const text = searchTexts.useText();
   const place = [

@@ -18,7 +18,7 @@ import './sources.css';
 
 const ASPECTS = ['log', 'blocks', 'metrics'] as const;
 const COLUMNS = ['node', ...ASPECTS, 'container', 'step'] as const;
-/** The live stream tells of records, and a source that fails writes none. */
+/** The live stream reports records, and a failing source writes none, so this page polls. */
 const REFETCH_MS = 5000;
 
 /** `/sources`: what FTL reads of each node, what it lacks, and the step that adds it. */

@@ -3,7 +3,7 @@ import { CopyBlock } from '../shared/parts/copyBlock.tsx';
 import { replayCommand } from './model/replayCommand.ts';
 import { traceTexts } from './texts.ts';
 
-/** Only the command, because FTL runs chaincode only from the terminal. */
+/** Shows only the command, because FTL runs chaincode only from the terminal. */
 export function ReplayOffer({ trace }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
   const command = replayCommand(trace);

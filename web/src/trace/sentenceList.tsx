@@ -21,7 +21,7 @@ const clientsOf = ({ participants, creator }: Trace): string[] =>
 interface Props {
   readonly trace: Trace;
   readonly selected: number | null;
-  /** The last step that has happened, step by step; else null. */
+  /** In step-by-step mode, the last step that has happened; otherwise null. */
   readonly until: number | null;
   /** While the steps play, their evidence stays closed. */
   readonly playing: boolean;

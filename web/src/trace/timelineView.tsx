@@ -45,7 +45,7 @@ function stacked(rows: readonly Row[], isNarrow: boolean) {
 interface Props {
   readonly trace: Trace;
   readonly selected: number | null;
-  /** The last step that has happened, step by step; else null. */
+  /** In step-by-step mode, the last step that has happened; otherwise null. */
   readonly until: number | null;
   readonly onSelect: (seq: number | null) => void;
 }

@@ -8,7 +8,7 @@ import { AreLinked } from '../shared/parts/nodeLink.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 
-/** The incidents that affected a transaction. Those of a trace file are not links, because they may be of another store. */
+/** The incidents that affected a transaction. For a trace file they are not links, because they may come from another store. */
 export function TraceIncidents({ trace }: { readonly trace: Trace }) {
   const text = incidentTexts.useText();
   const isHere = useContext(AreLinked);

@@ -65,7 +65,7 @@ function useLateCauses(txId: string): void {
   useEffect(() => {
     const shown: QueryFilters = {
       queryKey: ['trace'],
-      // Not its contents, each use of which is an entry in the audit trail.
+      // The contents are not refetched, because each read is an entry in the audit trail.
       predicate: ({ queryKey: [, , id], state }) => id === txId && state.data !== undefined,
     };
     const refetch = () => queries.invalidateQueries(shown, { cancelRefetch: false });

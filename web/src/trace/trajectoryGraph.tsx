@@ -17,13 +17,13 @@ import { reachedNodes } from './model/steps.ts';
 import { traceTexts } from './texts.ts';
 import { trajectoryOptions } from './trajectoryOptions.ts';
 
-/** A higher graph is scaled down. Up to here, the page scrolls, and the labels keep their size. Pixels. */
+/** The maximum height in pixels. Up to it, the page scrolls and labels keep their size. A higher graph is scaled down. */
 const MAX_HEIGHT = 2400;
 
 interface Props {
   readonly trace: Trace;
   readonly selected: number | null;
-  /** The last step that has happened, step by step; else null. */
+  /** In step-by-step mode, the last step that has happened; otherwise null. */
   readonly until: number | null;
   readonly onSelect: (seq: number | null) => void;
   /** Current health of the monitored nodes, by ID, not their health at the time of the transaction. */

@@ -35,7 +35,7 @@ export function trajectoryOptions(model: GraphModel, palette: Palette): GraphOpt
   };
 }
 
-/** Step by step, the elements that come after the current step. */
+/** The opacity of the elements after the current step, in step-by-step mode. */
 const LATER = 0.22;
 const LATER_NODE = { strokeOpacity: LATER, iconFillOpacity: 0.45, labelFillOpacity: 0.45 };
 const LATER_EDGE = {

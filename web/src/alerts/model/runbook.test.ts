@@ -7,7 +7,7 @@ import { type Inline, readInline, readRunbook } from './runbook.ts';
 const FOLDER = fileURLToPath(new URL('../../../../docs/runbooks/', import.meta.url));
 const plain = (parts: readonly Inline[]) => parts.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 
-test('code, emphasis and links', () => {
+test('parses code, emphasis and links', () => {
   expect(readInline('see `curl X`, *Height* and [FtlPeerDown](FtlPeerDown.md).')).toEqual([
     'see ',
     { kind: 'code', text: 'curl X' },
@@ -19,7 +19,7 @@ test('code, emphasis and links', () => {
   ]);
 });
 
-test('headings, paragraphs, lists and code', () => {
+test('parses headings, paragraphs, lists and code', () => {
   expect(readRunbook('# A\n\ntext\n\n1. one\n2. two\n\n- x\n\n```sh\nls\n\nps\n```\nend')).toEqual([
     { kind: 'heading', level: 1, text: ['A'] },
     { kind: 'paragraph', text: ['text'] },
@@ -30,7 +30,7 @@ test('headings, paragraphs, lists and code', () => {
   ]);
 });
 
-test.each(globSync('**/*.md', { cwd: FOLDER }))('nothing of %s is shown as Markdown', (file) => {
+test.each(globSync('**/*.md', { cwd: FOLDER }))('shows no raw Markdown syntax in %s', (file) => {
   const blocks = readRunbook(readFileSync(`${FOLDER}${file}`, 'utf8'));
   expect(blocks[0]).toMatchObject({ kind: 'heading', level: 1, text: [basename(file, '.md')] });
   const texts = blocks.flatMap((block) =>

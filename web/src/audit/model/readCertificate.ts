@@ -4,7 +4,7 @@ export function commonNameOf(der: Uint8Array): string | null {
     const [certificate] = elementsOf(der);
     const [signed] = elementsOf(certificate!.content);
     const fields = elementsOf(signed!.content).filter(({ tag }) => tag !== VERSION);
-    // Before it are the serial number, the algorithm, the issuer and the validity.
+    // The subject follows the serial number, the algorithm, the issuer and the validity.
     const names = elementsOf(fields[4]!.content).flatMap(({ content }) =>
       elementsOf(content).map((attribute) => elementsOf(attribute.content)),
     );
@@ -23,13 +23,13 @@ export function readPem(text: string): { readonly line: number; readonly der: Ui
   }));
 }
 
-/** From 1. */
+/** Line numbers start at 1. */
 export const lineAt = (text: string, index: number) => text.slice(0, index).split(/\r\n|\r|\n/).length;
 
-/** Whether it begins with PEM. JSON can contain it. */
+/** Whether the text begins with PEM. JSON can contain PEM too, but does not begin with it. */
 export const isPem = (text: string) => /^-----BEGIN [A-Z0-9 ]+-----/m.test(text);
 
-/** Text never has these bytes: the second one continues a character that did not begin. */
+/** UTF-8 text never starts with these bytes, because the second is a continuation byte without a lead byte. */
 export const isDer = ([a, b]: Uint8Array) => a === SEQUENCE && (b === 0x81 || b === 0x82);
 
 const SEQUENCE = 0x30;

@@ -122,7 +122,7 @@ describe('YAML and JSON', () => {
     expect(read(utf8(text))).toEqual(expected);
   });
 
-  test('names the line of a mistake', () => {
+  test('names the line of a syntax error', () => {
     expect(read(utf8('[\n  {"kind": "identity"\n  "name": "a"}\n]'))[0]).toMatch(/^line [23]: syntax ./);
   });
 });

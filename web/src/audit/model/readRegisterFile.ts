@@ -24,14 +24,14 @@ export interface FileProblem {
 }
 
 export interface RegisterFile {
-  /** Each once. */
+  /** The items, without duplicates. */
   readonly items: readonly NewItem[];
   readonly problems: readonly FileProblem[];
 }
 
 /**
  * Reads a register from CSV, YAML or JSON, and the names in certificates. Wrong lines are left out and reported. Never throws.
- * @param msp of identities without an MSP ID; empty if they are wrong
+ * @param msp for identities without an MSP ID; empty to report them as wrong
  */
 export function readRegisterFile(bytes: Uint8Array, msp = ''): RegisterFile {
   const found = new FoundItems(msp);
@@ -137,7 +137,7 @@ function readTable({ columns, rows }: TableColumns, found: FoundItems): void {
   }
 }
 
-/** The MSP ID is not in a certificate. */
+/** A certificate does not contain the MSP ID. */
 function readCertificates(
   certificates: readonly { readonly line: number; readonly der: Uint8Array }[],
   found: FoundItems,

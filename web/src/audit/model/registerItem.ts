@@ -33,7 +33,7 @@ export function kindOf(word: string): RegisterKind | null {
   return REGISTER_KINDS.find((kind) => KIND_WORDS[kind].includes(lower)) ?? null;
 }
 
-/** The kind that a name shows; null if it could be any. */
+/** The kind that a name's form implies; null if it could be any kind. */
 export function kindOfName(name: string): RegisterKind | null {
   return name.includes('/') ? 'identity' : /^\w+MSP$/i.test(name) ? 'organization' : null;
 }

@@ -54,7 +54,7 @@ const byName = (a: Row, b: Row) =>
 
 export const isUnseen = ({ lastSeenAt }: Registered): boolean => lastSeenAt === null;
 
-/** Kinds of which nothing is registered, although some were seen. */
+/** Kinds that have seen items but no registered item. */
 export function uncompared({ items, unregistered }: RegisterState): RegisterKind[] {
   return REGISTER_KINDS.filter(
     (kind) => unregistered.some((one) => one.kind === kind) && !items.some((one) => one.kind === kind),

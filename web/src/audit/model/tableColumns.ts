@@ -57,7 +57,7 @@ export function tableWithHeadings(text: string): TableColumns | null {
   return null;
 }
 
-/** Concludes from the content what the columns are. Returns the first row if it contains headings that are not known. */
+/** Infers the meaning of the columns from their content. Returns the first row if it contains unknown headings. */
 export function tableWithoutHeadings(text: string): TableColumns | CsvRow {
   const rows = readCsv(text).filter(({ cells }) => cells[0]?.startsWith('#') !== true);
   const firstCells = rows.map(({ cells: [cell = ''] }) => cell);
@@ -84,7 +84,7 @@ function isHeading(cells: readonly string[], next: readonly string[] | undefined
   return (
     // Without names, it is a list of organisations. Where another column is unknown, the names may be there.
     (isKnown ? hasNames || columns.includes('msp') : hasNames && next !== undefined) &&
-    // Rows such as `identity,ann` also begin with a known word, but several of them with the same.
+    // Rows such as `identity,ann` also begin with a known word, but several such rows begin with the same word.
     cells.every((cell, n) => kindOfName(cell) === null && (cell === '' || cell !== next?.[n]))
   );
 }

@@ -9,7 +9,7 @@ import { readChoice } from '../../shared/range/rangeAddress.ts';
 export function trailFilter(params: { get(name: string): string | null }, nowMillis = Date.now()): AuditTrailQuery {
   const action = AUDIT_ACTIONS.find((one) => one === params.get('action'));
   const by = params.get('by')?.trim().slice(0, 200) ?? '';
-  // A whole minute, so that the list is not requested again at each drawing.
+  // Rounded to a whole minute, so that the list is not requested again at each render.
   const chosen = chosenWindow(readChoice(params), Math.floor(nowMillis / 60_000) * 60_000);
   const from = readTime(params.get('from') ?? '', 'start') ?? chosen?.from ?? null;
   const to = readTime(params.get('to') ?? '', 'end');

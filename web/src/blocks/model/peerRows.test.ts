@@ -20,7 +20,7 @@ const delivery = (from: string, to: string, redundant = false): Delivery => ({
   source: 'record',
 });
 
-test('peers come in the order of their commits, with where they had the block from', () => {
+test('lists peers in the order of their commits, each with the source of its block', () => {
   const rows = peerRows({
     commits: [commit('b', 2), commit('a', 1)],
     deliveries: [delivery('o', 'a'), delivery('a', 'b'), delivery('o', 'b', true)],
@@ -46,7 +46,7 @@ test('groups commit hashes, and ignores unknown hashes', () => {
 
 const delays = (...all: (number | null)[]) => all.map((delayUs) => ({ delayUs }));
 
-test('peers with the same commit time are not each the first', () => {
+test('marks no peer as first if several have the same commit time', () => {
   expect(hasOneFirst(delays(0, 300, null))).toBe(true);
   expect(hasOneFirst(delays(0, 0, 300))).toBe(false);
 });

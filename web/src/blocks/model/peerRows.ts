@@ -10,7 +10,7 @@ export interface PeerRow {
   readonly standing: 'committed' | 'missing' | 'unknown';
   /** The deliveries that may be the first one. More than one if the records do not show which arrived first. */
   readonly sources: readonly Delivery[];
-  /** Number of copies that the peer received or was sent besides. */
+  /** Number of further copies that the peer received or was sent. */
   readonly copies: number;
   readonly commit: PeerCommit | null;
 }

@@ -20,7 +20,7 @@ test('keeps transactions in their positions, and identifies a transaction withou
   ]);
 });
 
-test('without a list, the block holds at least the transactions whose own records say so', () => {
+test("falls back to the transactions' own records if no record lists the block's transactions", () => {
   const rows = txRows({ number: 7, txs: [] }, [summary('c', null), summary('b', 1), summary('a', 4)]);
   expect(rows.map(({ position, id }) => [position, id])).toEqual([
     [2, 'b'],

@@ -22,7 +22,7 @@ describe('participants', () => {
       edge('commit', ORDERER, PEER2),
     ];
     expect(kindsOf(edges)).toEqual({ [USER]: 'client', [PEER]: 'peer', [PEER2]: 'peer', [ORDERER]: 'orderer' });
-    // The same whichever came first.
+    // The result does not depend on the order of the edges.
     expect(kindsOf(edges.toReversed())).toEqual(kindsOf(edges));
   });
 
@@ -102,7 +102,7 @@ describe('calls', () => {
 
   test('derives a call without latency from a commit that has no delivery', () => {
     expect(calls(edge('commit', PEER, PEER2, { errors: 4, medianUs: 7000 }))).toEqual([
-      // How long the commit took is not how long handing over did.
+      // The duration of the commit is not the duration of the delivery.
       expect.objectContaining({ count: 10, errors: 0, invalid: 4, medianUs: null, points: ['commit'] }),
     ]);
   });

@@ -30,7 +30,7 @@ export interface Call {
   readonly count: number;
   /** Number of these that failed. A transaction that was committed as invalid is not included, because its transfer succeeded. */
   readonly errors: number;
-  /** So many outcomes are unknown that they could hide many errors. A Go peer does not log what it responds to a client. */
+  /** Set if so many outcomes are unknown that they could hide many errors. A Go peer does not log its response to a client. */
   readonly mayHideErrors?: true | undefined;
   /** Number of transactions that arrived in a block by this call and that the receiver committed as invalid. */
   readonly invalid: number;
@@ -48,7 +48,7 @@ export interface Counts {
 
 export interface Participant {
   readonly id: string;
-  /** `organization`: a folded one, with its peers and clients. */
+  /** `organization` is a folded organisation, with its peers and clients. */
   readonly kind: 'client' | 'peer' | 'orderer' | 'organization';
   readonly msp: string | null;
   /** IDs of the identities that are shown as one participant: an organisation's clients, or all of it. `id` is then not an identity's ID. */

@@ -25,8 +25,8 @@ const HULL_GAP = 24;
 const [CLIENTS, PEERS] = [-OUTERMOST + 10, -80];
 
 /**
- * Folded organisations form a ring around the ordering service. While some are open, these are on the left and all others on the
- * right. The graph gets higher with more organisations, never wider, so that its labels keep their size.
+ * Folded organisations form a ring around the ordering service. Open organisations are on the left, and all others on the right. The graph
+ * gets higher with more organisations, never wider, so that its labels keep their size.
  */
 export function layoutFolded(participants: readonly Participant[], hullOf: HullOf): Placed[] {
   const parts = Map.groupBy(participants, (one) =>

@@ -77,7 +77,7 @@ describe('graph layout', () => {
   test('keeps the layout when call counts and latencies change', () => {
     const twice = [...EDGES, ...EDGES.map((one) => ({ ...one, count: 7, errors: 7 }))];
     expect(places(pictureOf(twice))).toEqual(places(picture));
-    // Nor do the ways with the figures.
+    // The routes do not change with the figures either.
     const fewer = EDGES.map((one) => ({ ...one, count: one.count + 3, medianUs: one.medianUs && one.medianUs + 1 }));
     expect(pictureOf(fewer.toReversed())).toEqual(picture);
   });
@@ -116,7 +116,7 @@ describe('graph styling', () => {
     expect(some).toMatchObject({ tone: 'few', label: '2.1 ms ✘ 4.0 %' });
     expect(some?.width).toBeLessThan(busiest?.width ?? 0);
     expect(line(EDGES, `ordering ${P0} → ${ORDERER}`)).toMatchObject({ tone: 'many', label: '2.1 ms ✘ 50 %' });
-    // No duration is known: how many.
+    // Without a known duration, the label shows the number of calls.
     expect(line(EDGES, `blocks ${ORDERER} → ${P1}`)?.label).toBe('100×');
     const least = line(EDGES, `blocks ${P1} → ${P0}`);
     expect(least?.width).toBeLessThan(some?.width ?? 0);

@@ -83,7 +83,7 @@ test('starts playback at the first step with transactions, and advances to the e
       Array.from({ length: STEPS }, () => 0),
     ),
   ).toEqual([0, 5]);
-  // Never beyond the end.
+  // Playback never goes beyond the end.
   expect(firstPlayed(ALL_STEPS, counts.with(48, 0).with(50, 0).with(59, 1))).toEqual([55, 60]);
 });
 

@@ -32,8 +32,8 @@ export function pairsOf(calls: readonly Call[]): Call[] {
 }
 
 /**
- * The pairs to draw: always those with errors. While organisations are open, their lines. Else those of the ordering service, and the
- * busiest between organisations.
+ * Returns the pairs to draw. Pairs with errors are always drawn. While organisations are open, their lines are drawn too. Otherwise, the
+ * lines of the ordering service and the busiest lines between organisations are drawn.
  */
 export function drawnPairs(pairs: readonly Call[], participants: readonly Participant[]): Call[] {
   const open = participants.filter(isUnfolded);

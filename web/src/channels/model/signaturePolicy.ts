@@ -3,7 +3,7 @@ import { channelTexts } from '../texts.ts';
 const ROLES = ['member', 'admin', 'client', 'peer', 'orderer'] as const;
 const TOKEN = /\s*(?:(AND|OR|OutOf)\(|'([^']+)\.([a-z]+)'|(\d+)|([,)]))/y;
 
-/** A rule such as `AND('Org1MSP.peer',OR('Org2MSP.peer','Org3MSP.admin'))` in words; null if it is none, or has forms that are not known. */
+/** A rule such as `AND('Org1MSP.peer',OR('Org2MSP.peer','Org3MSP.admin'))` in words; null if it is not a rule, or has unknown forms. */
 export function signatureWords(expression: string): string | null {
   const tokens = new Tokens(expression);
   const words = ruleOf(tokens, false);

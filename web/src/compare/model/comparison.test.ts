@@ -12,7 +12,7 @@ const slower = (trace: Trace, stage: 'order' | 'commit', us: number): Trace => (
 
 const latency = (p95: number) => ({ count: 20, p50: 600, p95, p99: p95 });
 
-test('the first difference is the earliest step that differs, blocks and small delays aside', () => {
+test('reports the earliest differing step as the first difference, ignoring block numbers and small delays', () => {
   const order = durationOf(validMissingPeer, 'order') ?? 0;
   expect(firstDifference([validMissingPeer])).toBeNull();
   expect(firstDifference([validMissingPeer, slower(validMissingPeer, 'order', order + 19_000)])).toBeNull();
@@ -21,7 +21,7 @@ test('the first difference is the earliest step that differs, blocks and small d
   expect(firstDifference([validMissingPeer, { ...validMissingPeer, creator: 'Org9MSP/somebody' }])).toBe('creator');
 });
 
-test('a rejection is the first difference, not the time that it saved', () => {
+test('reports a rejection as the first difference, not the shorter duration that it caused', () => {
   const rejected: Trace = { ...validMissingPeer, txId: 'ab', state: 'rejected', code: null, durationUs: 3000 };
   expect(differs([validMissingPeer, rejected], 'total')).toBe(true);
   expect(firstDifference([validMissingPeer, rejected])).toBe('outcome');
@@ -33,7 +33,7 @@ test('does not report an unknown value as a difference', () => {
   expect(firstDifference([validMissingPeer, { ...unknown, function: 'Another' }])).toBe('called');
 });
 
-test('a stage is slow beyond 95 % of the same function, if there are enough to compare with', () => {
+test('marks a stage as slow if it is above the 95th percentile of its function, given enough transactions', () => {
   const figures = (count: number) => ({
     chaincode: validMissingPeer.chaincode,
     function: validMissingPeer.function,

@@ -8,12 +8,12 @@ export type RowName = (typeof ROWS)[number];
 
 /** Differences that say nothing about why two transactions went differently. */
 const INCIDENTAL: ReadonlySet<RowName> = new Set(['block']);
-/** An empty value of these means that no record tells it. */
+/** In these rows, an empty value means that no record has the value. */
 const CAN_BE_UNKNOWN: ReadonlySet<RowName> = new Set(['called', 'creator', 'endorsers']);
-/** A stage counts as different if one took this many times as long, and at least this much longer. */
+/** A stage differs if it took this many times as long in one transaction, and longer by a minimum duration. */
 const FACTOR = 2;
 const MIN_DIFFERENCE_US = 20_000;
-/** A stage that hardly varies is not slow because it took a little longer. */
+/** A stage that hardly varies does not count as slow just because it took a little longer. */
 const MUCH = 1.5;
 /** With fewer transactions, percentiles say little. */
 export const MIN_TRANSACTIONS = 20;
@@ -68,9 +68,9 @@ const isKnown = (trace: Trace, row: Exclude<RowName, StageName>): boolean =>
 export const endedEarly = ({ state }: Pick<Trace, 'state'>): boolean =>
   state === 'rejected' || state === 'lost' || state === 'query';
 
-/** In the order of a transaction's steps; null if nothing differs that matters. */
+/** The first difference in the order of a transaction's steps; null if there is no relevant difference. */
 export function firstDifference(traces: readonly Trace[]): RowName | null {
-  // The outcome is decided when the first of them ends, and explains their total durations.
+  // The outcome is decided when the first transaction ends, and it explains the difference in total duration.
   const decided = ROWS.indexOf(traces.some(endedEarly) ? 'endorse' : 'total');
   const steps: readonly RowName[] = [...ROWS.slice(0, decided), 'outcome', ...ROWS.slice(decided)];
   return traces.length < 2 ? null : (steps.find((row) => !INCIDENTAL.has(row) && differs(traces, row)) ?? null);
@@ -81,7 +81,7 @@ type FunctionFigures = NonNullable<NonNullable<Statistics['breakdown']>['functio
 export interface Speed {
   /** Transactions of the same function that were counted. */
   readonly count: number;
-  /** Stages that took longer than in 95 % of them; null if there are too few to say. */
+  /** Stages that took longer than in 95 % of those transactions; null if there are too few to say. */
   readonly slow: readonly StageName[] | null;
   readonly figures: FunctionFigures | null;
 }

@@ -7,14 +7,14 @@ const MAP = {
   durationsUs: [1000, 2000, 5000],
 };
 
-test('an area of the heat map is the same after it was written into the address', () => {
+test('round-trips an area of the heat map through the URL', () => {
   const area = areaOf(MAP, { column: 1, row: 0 }, { column: 0, row: 0 });
   expect(area).toEqual({ from: MAP.times[0], to: MAP.times[2], minDurationUs: 1000, maxDurationUs: 1999 });
   expect(readSelection(writeSelection(area))).toEqual(area);
   expect(readSelection('1_2_3')).toBeNull();
 });
 
-test('the search for an area of the heat map keeps the narrower of its own conditions', () => {
+test('keeps the narrower bounds when an area of the heat map is added to a search', () => {
   const text = 'chaincode:basic duration:>1.5ms';
   const area = areaOf(MAP, { column: 1, row: 0 }, { column: 1, row: 1 });
   expect(apiQuery(parseQuery(searchOfArea(text, area, apiQuery(parseQuery(text), 0))), 0)).toEqual({

@@ -64,7 +64,7 @@ export function countIn({ counts }: Pick<LatencyMap, 'counts'>, a: Cell, b: Cell
     .reduce((sum, count) => sum + count, 0);
 }
 
-/** Where a value lies among ascending edges: 1.5 is halfway between the second and the third. It stays within them. */
+/** Where a value lies among ascending edges: 1.5 is halfway between the second and the third. The result is clamped to the edges. */
 export function placeAmong(edges: readonly number[], value: number): number {
   const below = edges.findLastIndex((edge) => edge <= value);
   const [low, high] = [edges[below], edges[below + 1]];

@@ -26,7 +26,7 @@ const lossOf = ({ meanUs: { selected, rest } }: Stage): number =>
 
 /**
  * How much longer the selected transactions take, and in which stage. Means add up, and medians do not. Null if they take no longer, or if
- * that may be chance. Those that were selected by their duration need no test, because the sentence only divides their time.
+ * that may be chance. Transactions that were selected by duration need no test, because the sentence only splits up their time.
  */
 export function lossWords({ stages, area }: Pick<Differences, 'stages' | 'area'>): string | null {
   const total = stages.find(({ stage }) => stage === 'total');

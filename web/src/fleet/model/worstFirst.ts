@@ -2,7 +2,7 @@ import type { ListedNetwork } from '../../shared/api/types.ts';
 
 export type Tone = 'bad' | 'warn' | 'good' | 'unknown';
 
-/** Gravest first. */
+/** The network's problems, most severe first. */
 function troublesOf({ state, figures }: ListedNetwork): readonly boolean[] {
   return [
     state === 'failed' || state === 'unhealthy',

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import type { ListedNetwork } from '../../shared/api/types.ts';
 import { enterNetwork, networkAddress } from '../../shared/fleet/networkAddress.ts';
 
-/** Remains when another network is shown. */
+/** This state persists when another network is shown. */
 let isHeld = false;
 
 /**

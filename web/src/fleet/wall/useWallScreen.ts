@@ -5,7 +5,7 @@ import { serverQueries } from '../../shared/fleet/useNetworks.ts';
 
 const EVERY_MS = 15_000;
 const LOST_MS = 45_000;
-/** A wall screen runs for months. Starting afresh each day also loads new versions of the page. */
+/** A wall screen runs for months. Reloading each day also loads new versions of the page. */
 const LONGEST_MS = 24 * 3_600_000;
 
 const loadedAt = Date.now();
@@ -33,7 +33,7 @@ export function useWallScreen(now: number): number | null {
     serverQueries,
   );
   useEffect(() => {
-    // The browser releases the lock whenever the page is hidden. It gives none to pages without TLS.
+    // The browser releases the wake lock whenever the page is hidden. Pages without TLS get no lock.
     const keepOn = () => {
       if (document.visibilityState === 'visible') {
         void navigator.wakeLock?.request('screen').catch(() => {});

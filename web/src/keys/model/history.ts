@@ -5,7 +5,7 @@ import type { KeyHistory } from '../../shared/api/types.ts';
 export type Entry = KeyHistory['items'][number];
 export type Gap = KeyHistory['gaps'][number];
 
-/** What a transaction did with the key, or tried to. It created the key only if it is certain that there was none. */
+/** What a transaction did with the key, or tried to do. It counts as creating the key only if the key certainly did not exist. */
 export function deedOf(entry: Entry) {
   const { outcome, action } = entry;
   if (action === 'read') {

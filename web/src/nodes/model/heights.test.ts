@@ -61,7 +61,7 @@ test('a node below the channel’s height of a minute ago is behind by all block
   expect(behind(recorded('A/p', { a: 9 }), null)).toEqual([0]);
 });
 
-test('takes from the comparison of ledgers by how much a peer is behind, unless metrics know better', () => {
+test("takes a peer's lag from the comparison of ledgers, unless metrics are newer", () => {
   const peers = [
     { id: 'A/p', lastBlock: 6, progress: 'behind', blocksBehind: 2 },
     { id: 'A/silent', lastBlock: 6, progress: 'unknown', blocksBehind: 0 },
@@ -76,7 +76,7 @@ test('takes from the comparison of ledgers by how much a peer is behind, unless 
   expect(measure(recorded('A/silent', { a: 7 }), null)).toMatchObject([{ behind: 0 }]);
 });
 
-test('a height is noted to be behind, and to be old', () => {
+test('notes that a height is behind, and that it is old', () => {
   const now = Date.parse('2026-11-21T00:30:00Z');
   const height = { channel: 'a', height: 5, behind: 0, readAt: null };
   expect(heightNotes(height, now)).toBe('');

@@ -17,7 +17,7 @@ test('says who changed the specification, how long it applies, and which specifi
   );
 });
 
-test('debug costs', () => {
+test('treats a specification with debug level as costly', () => {
   expect(costsMuch('gossip=debug:info')).toBe(true);
   expect(costsMuch('info')).toBe(false);
 });

@@ -40,7 +40,7 @@ const alert = (more: Partial<Alert>): Alert => ({
   ...more,
 });
 
-test('peers and orderers by organisation, of records and of operations services, each once', () => {
+test('lists peers and orderers from records and operations services once each, by organisation', () => {
   const peers = [{ id: 'Org2MSP/peer0', lastBlock: 2, progress: 'behind', blocksBehind: 2 }];
   const organisations = organisationsOf({
     ledgers: [{ channel: 'mychannel', height: 5, peers } as unknown as LedgerComparison],

@@ -13,7 +13,7 @@ export interface Change {
 
 type Term = Pick<LeaderTerm, 'kind' | 'channel' | 'node' | 'from'>;
 
-/** The terms of the ordering service whose leader is not that of the term before. */
+/** The terms of the ordering service whose leader differs from the previous term's leader. */
 export function leaderChanges<T extends Term>(terms: readonly T[]): T[] {
   const ordering = terms.filter(({ kind }) => kind === 'consensus').toSorted((a, b) => a.from.localeCompare(b.from));
   return [...Map.groupBy(ordering, ({ channel }) => channel).values()].flatMap((own) =>
@@ -22,7 +22,7 @@ export function leaderChanges<T extends Term>(terms: readonly T[]): T[] {
 }
 
 /**
- * The changes of a time range as marks, each with those that follow closely.
+ * The changes of a time range as marks, merging changes that follow closely.
  *
  * @param near percent of the axis within which marks would cover each other
  */

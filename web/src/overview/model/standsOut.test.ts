@@ -21,7 +21,7 @@ test('a group is slow compared with the median of the others', () => {
   expect(isSlower(slow, [slow, rare])).toBe(false);
 });
 
-test('a few milliseconds make no group slow', () => {
+test('does not mark a group as slow for a few milliseconds', () => {
   const slower = { count: 59, p50: 6000 };
   expect(isSlower(slower, [slower, { count: 59, p50: 4000 }, { count: 59, p50: 4000 }])).toBe(false);
 });

@@ -42,7 +42,7 @@ export interface Median {
   readonly p50: number | null;
 }
 
-/** Whether the group's median is at least 1.5 times that of the others, and 5 ms longer: their median, weighted by their numbers. */
+/** Whether the group's median is at least 1.5 times the count-weighted median of the other groups, and 5 ms longer. */
 export function isSlower(group: Median, groups: readonly Median[]): boolean {
   const others = groups
     .filter((one) => one !== group && one.count > 0)

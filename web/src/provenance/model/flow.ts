@@ -7,7 +7,7 @@ export type Link = Provenance['links'][number];
 /** A transaction, and where it is drawn. */
 export interface FlowNode {
   readonly transaction: KeyTransaction;
-  /** The direction in which it was reached, and can be followed. Null for the first one. */
+  /** The direction in which the transaction was reached, and can be followed. Null for the first transaction. */
   readonly direction: Direction | null;
   /** Steps from the first transaction on the longest path. Negative for sources. */
   readonly column: number;
@@ -77,7 +77,7 @@ export function flowOf(first: KeyTransaction, loaded: readonly Provenance[]): Fl
   return { nodes, edges: [...edges.values()], steps, omitted: omitted.size, unknownWriters };
 }
 
-/** A writer precedes its readers in the ledger, so in that order every neighbour nearer to the first transaction has its column. */
+/** A writer precedes its readers in the ledger, so in that order every neighbour nearer to the start already has its column. */
 function columnsOf(nodes: readonly Pick<FlowNode, 'transaction' | 'direction'>[], edges: readonly FlowEdge[]) {
   const ordered = nodes.toSorted(({ transaction: a }, { transaction: b }) => a.block - b.block || a.index - b.index);
   const columns = new Map<string, number>();

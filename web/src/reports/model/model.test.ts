@@ -18,7 +18,7 @@ test('a period consists of whole days in the zone of the page', () => {
   expect([read(''), read('from=x&to=2026-10-01')]).toEqual([null, null]);
 });
 
-test('the usual period has the newest transactions', () => {
+test('defaults to a period that contains the newest transactions', () => {
   const [oldest, newest] = [time('2026-01-01T00:00:00Z'), time('2026-11-21T00:23:07Z')];
   expect(daysOf(usualPeriod(newest - 60_000, newest))).toEqual({ from: '2026-11-21', to: '2026-11-21' });
   expect(daysOf(usualPeriod(oldest, newest)).from).toBe('2026-10-21');

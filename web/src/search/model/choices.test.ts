@@ -22,11 +22,11 @@ test.each([
   ['block 12', ['mychannel 12']],
   ['[other] Committed block [3] with 1 transaction(s)', ['other 3']],
   ['13', []],
-])('%s: blocks that exist', (text, expected) => {
+])('offers only blocks that exist for %s', (text, expected) => {
   expect(choices(text).blocks.map(({ channel, number }) => `${channel} ${number}`)).toEqual(expected);
 });
 
-test('a name offers its nodes and organisations', () => {
+test('offers the nodes and organisations that match a name', () => {
   expect(choices('org2')).toEqual({
     blocks: [],
     nodes: ['Org2MSP/peer0.org2.example.com'],

@@ -18,7 +18,7 @@ export function mayBeError(text: string): boolean {
 
 const fits = (one: string) => new URLSearchParams({ one }).toString().length <= MAX_ENCODED;
 
-/** The text, short enough for an address. A longer one loses its stack traces, then its middle. */
+/** Shortens the text to fit into a URL, by dropping first its stack traces and then its middle. */
 export function fitForAddress(text: string): string {
   if (fits(text)) {
     return text;

@@ -49,7 +49,7 @@ test('keeps a shown row that no longer matches, but drops a held-back row that n
   expect(receive(state, valid, { ...known, isMatching: true }).unmatched.size).toBe(0);
 });
 
-test('rows of which more may come are followed by when they began', () => {
+test('follows the rows that may still change by their start times', () => {
   const settlesAt = '2026-11-21T00:20:50.000000Z';
   expect(settlingRange([{ ...valid, settlesAt }, failed, { ...conflict, settlesAt }])).toEqual({
     from: '2026-11-21T00:20:42.882Z',
@@ -58,7 +58,7 @@ test('rows of which more may come are followed by when they began', () => {
   expect(settlingRange([failed])).toBeNull();
 });
 
-test('stages of all rows to one round scale; an outlier is cut, unknown stages are named', () => {
+test('draws the stages of all rows on one round scale, cuts an outlier, and names unknown stages', () => {
   expect(commonScale([valid])).toBe(1_000_000);
   const late = { durationUs: 67_000_000, stages: { ...valid.stages, commit: 66_000_000 } };
   expect(commonScale([valid, valid, valid, late, late])).toBe(2_000_000);

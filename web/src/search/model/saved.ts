@@ -1,6 +1,6 @@
 import { networkAddress } from '../../shared/fleet/networkAddress.ts';
 
-/** Each network has its own. */
+/** Each network has its own saved searches. */
 const stored = (): string => `ftl.searches${networkAddress()}`;
 const MAX_SAVED_SEARCHES = 20;
 

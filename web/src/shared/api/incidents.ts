@@ -4,7 +4,7 @@ import { type ApiError, getJson, paths } from './client.ts';
 import { ONCE } from './monitoring.ts';
 import type { Incident, IncidentList, IncidentListQuery, Status } from './types.ts';
 
-// The live stream reports changes of all these (live/liveUpdates.tsx).
+// The live stream reports changes to all of these queries (live/liveUpdates.tsx).
 
 /** An open incident gets longer without any change that the stream would report. */
 const WHILE_OPEN_MS = 10_000;
@@ -25,7 +25,7 @@ export function useStatus() {
 const EVERY_MS = 5000;
 const OVERDUE_MS = 25_000;
 
-/** The verdict for a page that shows it. It asks regularly, because a stream that reports nothing may be that of a frozen server. */
+/** The verdict for a page that shows it. It polls, because a silent stream may mean that the server is frozen. */
 export function useWatchedStatus() {
   const status = useQuery<Status, ApiError>({ ...STATUS, refetchInterval: EVERY_MS });
   const now = useNow(EVERY_MS);

@@ -29,7 +29,7 @@ export function prefixesOf(typed: string): string[] {
     : [typed, compositeKey(objectType, attributes).slice(0, -separator.length)];
 }
 
-/** The keys that begin with a prefix, page by page. Nothing is asked for null. */
+/** The keys that begin with a prefix, page by page. No request is sent if the search is null. */
 export function useKeys(search: KeySearch | null, limit: number) {
   const { prefix = '', ...scope } = search ?? {};
   const prefixes = prefixesOf(prefix);

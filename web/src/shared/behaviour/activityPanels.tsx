@@ -28,7 +28,7 @@ interface Props {
   readonly period: RangeChoice;
 }
 
-/** A count is no link if no search selects it (a null scope), or if it covers only the newest transactions. */
+/** A count is not a link if no search selects it (a null scope), or if it covers only the newest transactions. */
 const figuresOf = (of: Props, activity?: Activity) => (count: number, scope: Scope | null) => (
   <Figure count={count} search={activity?.isCut ? null : scope && actorSearch(of.actor, of.period, scope)} />
 );

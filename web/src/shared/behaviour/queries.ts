@@ -12,7 +12,7 @@ export type Activity = z.output<typeof ActivitySchema>;
 export type UnusualList = z.output<typeof UnusualListSchema>;
 export type Observation = UnusualList['items'][number];
 
-/** A client, an organisation, or with neither everybody. */
+/** A client or an organisation. With neither, it stands for all clients. */
 export interface Actor {
   readonly identity?: string;
   readonly organization?: string;

@@ -48,7 +48,7 @@ export function SearchCount({ search, label, isNote = false }: Props) {
   );
 }
 
-/** Logs rarely name the creator of what reached no block, so the failures of a client or an organisation are a lower bound. */
+/** Logs rarely name the creator of a transaction that is in no block, so the failures of a client or organisation are a lower bound. */
 export function UnattributedFailures({ actor, period }: { readonly actor: Actor; readonly period: RangeChoice }) {
   const text = activityTexts.useText();
   const known = useOrganizations('');

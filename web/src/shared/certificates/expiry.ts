@@ -1,11 +1,13 @@
 import { DAY_MS } from '../../../../base/timeUnits.ts';
 import type { Certificate } from '../api/types.ts';
 
-/** Days before the expiry from which the page warns, and warns loudly. */
+/** Days before the expiry at which the page starts to warn, and at which the warning becomes urgent. */
 export const WARNED_DAYS = 90;
 export const URGENT_DAYS = 30;
 
-/** `renewed`: a newer certificate for the same subject is known, so the expiry of this one does not matter. Neither does it if it is `revoked`. */
+/**
+ * `renewed`: a newer certificate for the same subject is known, so the expiry of this one does not matter. The same applies to `revoked`.
+ */
 export type ExpiryState = 'expired' | 'urgent' | 'soon' | 'later' | 'renewed' | 'revoked';
 
 export interface Expiry {

@@ -7,7 +7,7 @@ import { useTypedName } from '../parts/useTypedName.ts';
 import './decisions.css';
 import { decisionTexts } from './texts.ts';
 
-/** As the server limits them. */
+/** The same limits as on the server. */
 const LONGEST_NOTE = 2000;
 const LONGEST_NAME = 100;
 

@@ -11,7 +11,7 @@ import { networkFindingPath } from '../networkFindings/networkFindingPath.ts';
 import { networkFindingWords } from '../networkFindings/networkFindingWords.ts';
 import { decisionTexts } from './texts.ts';
 
-/** The page of findings, at one of them. */
+/** The page of findings, scrolled to one kind of finding. */
 export const findingsPath = (code?: string): string => (code === undefined ? '/findings' : `/findings#${code}`);
 export const followUpPath = (): string => '/follow-up';
 

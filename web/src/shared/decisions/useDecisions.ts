@@ -11,7 +11,7 @@ import type {
 } from '../api/types.ts';
 import type { TimeWindow } from '../model/range.ts';
 
-/** Other people decide too. */
+/** The polling interval, because other users record decisions too. */
 const AGAIN_MS = 30_000;
 
 /** @param txId also returns the acknowledged findings of this transaction */

@@ -24,7 +24,7 @@ export function useNetworkSearch(text: string | null) {
   );
 }
 
-/** Links to what a network has of a search. */
+/** Links to a network's matches for a search. */
 export function NetworkMatches({ found }: { readonly found: NetworkSearch['items'][number] }) {
   const text = networksTexts.useText();
   const { transactions, organizations, identities } = found;
@@ -53,7 +53,7 @@ export function NetworkMatches({ found }: { readonly found: NetworkSearch['items
   );
 }
 
-/** Says which other networks have what this one lacks. Nothing if there is no other network. */
+/** Says which other networks have the item that this network lacks. Renders nothing if there is no other network. */
 export function Elsewhere({ wanted }: { readonly wanted: string | null }) {
   const text = networksTexts.useText();
   const networks = useNetworks();

@@ -7,7 +7,7 @@ import { samePage } from './samePage.ts';
 import { networksTexts } from './texts.ts';
 import { useCurrentNetwork, useNetworks } from './useNetworks.ts';
 
-/** The name of the shown network, and the way to the others. Nothing if the server has only an unnamed one. */
+/** The name of the shown network, with links to the others. Renders nothing if the server has only an unnamed network. */
 export function NetworkSwitch({ isComparison = false }: { readonly isComparison?: boolean }) {
   const text = networksTexts.useText();
   const { pathname, search } = useLocation();
@@ -51,5 +51,5 @@ export function NetworkSwitch({ isComparison = false }: { readonly isComparison?
   );
 }
 
-/** Until the title is known. */
+/** Used until the title is known. */
 const nameInAddress = (): string => networkAddress().slice('/networks/'.length);

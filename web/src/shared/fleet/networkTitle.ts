@@ -2,6 +2,6 @@ import type { ListedNetwork } from '../api/types.ts';
 import { userText } from '../model/userText.ts';
 import { networksTexts } from './texts.ts';
 
-/** For people, in the current language. */
+/** The display name, in the current language. */
 export const networkTitle = ({ title }: Pick<ListedNetwork, 'title'>): string =>
   title === null ? networksTexts.text('unnamed') : userText(title);

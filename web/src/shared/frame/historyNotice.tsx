@@ -3,11 +3,11 @@ import { useEffect, useRef } from 'react';
 import { useStatus } from '../api/incidents.ts';
 import { serverText } from '../model/serverText.ts';
 
-/** Shown on every page, also in print, while answers lack a part of the past. */
+/** Shown on every page, also in print, while responses lack a part of the history. */
 export function HistoryNotice() {
   const { data } = useStatus();
   const completeness = data?.completeness;
-  // Each percent of the blocks, or else each month of the summaries.
+  // Refetches at each percent of the blocks, or else at each month of the summaries.
   useRefetchAtEach(data && String(completeness?.reading?.percent ?? completeness?.from.slice(0, 7)));
   if (completeness === undefined) {
     return null;
@@ -22,7 +22,7 @@ export function HistoryNotice() {
   );
 }
 
-/** Live updates leave out the past, so the page would be less complete than the notice says. */
+/** Live updates leave out backfilled data, so without a refetch the page would be less complete than the notice says. */
 function useRefetchAtEach(step: string | undefined): void {
   const queries = useQueryClient();
   const previous = useRef(step);

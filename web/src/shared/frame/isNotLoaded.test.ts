@@ -6,10 +6,10 @@ test.each([
   'error loading dynamically imported module: http://127.0.0.1:3850/assets/tracePage.js',
   'Importing a module script failed.',
   'Unable to preload CSS for http://127.0.0.1:3850/assets/tracePage.css',
-])('a part of the page is missing: %s', (message) => {
+])('recognises the error of a script that failed to load: %s', (message) => {
   expect(isNotLoaded({ message })).toBe(true);
 });
 
-test('other errors are faults of the page', () => {
+test('treats other errors as faults of the page', () => {
   expect(isNotLoaded({ message: "Cannot read properties of undefined (reading 'map')" })).toBe(false);
 });

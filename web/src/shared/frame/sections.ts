@@ -5,7 +5,7 @@ export interface SubPage {
   /** Key of its text. */
   readonly name: Parameters<typeof frameTexts.text>[0];
   readonly path: string;
-  /** Beginnings of other addresses that belong to it. */
+  /** Prefixes of other addresses that belong to this page. */
   readonly also?: readonly string[];
   readonly isForAdministrators?: true;
 }

@@ -38,7 +38,7 @@ export function TimeZoneSwitch() {
       showSearch={{ optionFilterProp: 'words' }}
       notFoundContent={text('noTimeZone')}
       popupMatchSelectWidth={320}
-      // Within the settings, which a click outside of them closes.
+      // The dropdown is rendered inside the settings popup, because a click outside closes that popup.
       getPopupContainer={(select: HTMLElement) => select.parentElement ?? select}
       placement="bottomRight"
       onOpenChange={setOpen}

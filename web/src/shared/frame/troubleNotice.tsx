@@ -16,7 +16,7 @@ const HARMLESS_TO_DATA: ReadonlySet<string> = new Set([
   'tls',
 ]);
 
-/** Nothing is wrong with FTL. A mask may be right, and its field rare. */
+/** These notices do not mean that FTL is faulty. A mask may be correct, and its field just rare. */
 const NOTICES = new Set(['configuration', 'contents-mask', 'genesis-block', 'new-network', 'retention']);
 
 /** Shown on every page while FTL itself is unhealthy or no longer responds, because the latest data may be missing. */

@@ -14,7 +14,7 @@ export interface Route extends Curve {
   readonly labelRatio: number;
   /** Offset of the label from the line, so that short lines stay visible: right and down, pixels. */
   readonly labelShift: Point;
-  /** From 0 to less than 1. Lines with a higher one are drawn later, so that their labels are not crossed out by the others. */
+  /** Drawing order, from 0 to less than 1. Lines with a higher value are drawn later, so that other lines do not cross their labels. */
   readonly height: number;
 }
 
@@ -70,7 +70,7 @@ export function routeEdges(
   const room = Math.max(PAGE_WIDTH, rightmost - leftmost + NODE_WIDTH + 2 * CLEARANCE);
   const widening = ({ x, w }: Box) => (Math.abs(2 * x - leftmost - rightmost) + w > room ? WIDENING_COST : 0);
   const lines: Line[] = [];
-  /** One for each of `lines`. */
+  /** One entry for each of `lines`. */
   const placed: { readonly route: Route; readonly box: Box }[] = [];
   // With hundreds of edges, a tidy graph is impossible, so do not try for seconds.
   const tidy = edges.length <= 160;

@@ -254,7 +254,7 @@ async function drawAfter(
   }
 }
 
-/** Whether the value differs from the last one, which it then replaces. */
+/** Whether the value differs from the remembered value, which it then replaces. */
 function changed(known: Map<string, string>, id: string, value: unknown): boolean {
   const text = JSON.stringify(value);
   if (known.get(id) === text) {

@@ -1,7 +1,7 @@
 import type { Graph } from '@antv/g6';
 import { STILL } from './graphElements.ts';
 
-/** Labels are 9 px at this zoom. A graph that needs less to fit opens in part, and is dragged. */
+/** Labels are 9 px at this zoom. A graph that would need a smaller zoom to fit is shown in part, and can be dragged. */
 export const MIN_READABLE_ZOOM = 0.75;
 
 /** Fits the whole graph into the view, without enlarging it. */

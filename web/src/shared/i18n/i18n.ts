@@ -8,7 +8,7 @@ const STORED = 'ftl.language';
 /** The language tags of documents and date formats. */
 export const TAGS: Readonly<Record<Language, string>> = { en: 'en', zh: 'zh-CN' };
 
-/** This object is replaced whenever texts would read differently, so that React draws them again. */
+/** This object is replaced whenever texts would read differently, so that React renders them again. */
 let wording: { readonly language: Language } = { language: 'en' };
 const listeners = new Set<() => void>();
 
@@ -21,13 +21,13 @@ const currentWording = () => wording;
 export const useWording = () => useSyncExternalStore(watchWording, currentWording, currentWording);
 export const currentLanguage = (): Language => wording.language;
 
-/** Draws all texts again in this language. */
+/** Renders all texts again in this language. */
 export function setLanguage(language: Language): void {
   wording = { language };
   listeners.forEach((listener) => listener());
 }
 
-/** Makes all texts name options as the server does, and draws them again. */
+/** Makes all texts name options as the server does, and renders them again. */
 export function adoptOptionNames(names: OptionNames | undefined): void {
   if (names !== undefined && optionNames() === undefined) {
     nameOptions(names);
@@ -35,7 +35,7 @@ export function adoptOptionNames(names: OptionNames | undefined): void {
   }
 }
 
-/** Shows the page in the user's language. Call it before the first drawing. */
+/** Shows the page in the user's language. Call it before the first render. */
 export function startLanguage(): void {
   show(chosenLanguage());
 }

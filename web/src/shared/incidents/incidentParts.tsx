@@ -12,7 +12,7 @@ import { incidentTexts } from './texts.ts';
 
 interface Props {
   readonly incident: IncidentSummary;
-  /** The time at which the open incidents are open, in milliseconds since 1970. */
+  /** The time at which the open incidents are known to be open, in milliseconds since 1970. */
   readonly openAt: number | null;
 }
 

@@ -67,7 +67,7 @@ export function affectedSearch(incident: Pick<IncidentSummary, 'id' | 'transacti
   if (effect === undefined || effectsOf(incident).length === 1) {
     return all;
   }
-  // A delayed transaction may have any state that is not that of another effect.
+  // A delayed transaction may have any state except the states of the other effects.
   const others = effectsOf(incident).filter((other) => other !== 'delayed');
   return effect === 'delayed' ? `${all} -state:${others.join(',')}` : `${all} state:${effect}`;
 }

@@ -7,7 +7,7 @@ function mayRecover({ state }: Query): boolean {
   return status !== undefined && (status === 0 || status >= 500);
 }
 
-/** Repeats the failed requests of what the page shows, so that nobody has to ask for it. */
+/** Retries the failed requests of the current page, so that the user does not have to. */
 export function refetchFailed(queries: QueryClient): void {
   void queries.refetchQueries({ type: 'active', predicate: mayRecover }, { cancelRefetch: false });
 }

@@ -6,7 +6,7 @@ import { logTexts } from './texts.ts';
 
 const LogView = loadedLater(async () => (await import('./logView.tsx')).LogView);
 
-/** It asks for nothing until it is opened, because each reading and each refusal is an entry in the audit trail. */
+/** Sends no request until it is opened, because each read and each refusal is an entry in the audit trail. */
 export function RawLogs(subject: LogSubject) {
   const text = logTexts.useText();
   const [isOpen, setOpen] = useState(false);

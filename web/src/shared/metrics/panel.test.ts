@@ -20,7 +20,7 @@ test.each([
   expect(formatValue(value, unit)).toBe(text);
 });
 
-test('ticks leave the unit to the axis where it is the same for all', () => {
+test('omits the unit from ticks if the axis shows it', () => {
   expect([0, 0.25].map((value) => formatTick(value, 'cores'))).toEqual(['0', '0.25']);
   expect([0, 0.02, 60].map((value) => formatTick(value, 'seconds'))).toEqual(['0', '20 ms', '1 min']);
   expect(formatTick(2 ** 26, 'bytes')).toBe('64 MiB');
@@ -67,7 +67,7 @@ test('describes a chart in one sentence', () => {
   expect(describe({ ...panel, lines: many })).toMatch(/; l5 .*; and 3 more lines\.$/);
 });
 
-test('heights are seen from near, all else from nothing on; whatever there is, the axis holds it', () => {
+test('zooms the axis in on block heights, starts other axes at zero, and always covers all values', () => {
   expect(axisRange(100, 102, 'blocks', 'height')).toEqual([99, 103]);
   expect(axisRange(5, 5, 'bytes', 'memory')[0]).toBe(0);
   expect(axisRange(null, null, 'seconds', 'commit')).toEqual([0, 1]);

@@ -40,7 +40,7 @@ test.each([
     /no metrics then: it hangs\. .*health/,
   ],
   ['Prometheus has none', { metrics: 'prometheus', items: [] }, at(-90), null, /^it hangs\. .*labels/],
-] as const)('why there is nothing: %s', (_, { metrics, items: known }, window, since, says) => {
+] as const)('explains why there are no metrics: %s', (_, { metrics, items: known }, window, since, says) => {
   const { why, help } = whyNothing(
     { metrics, items: [...known] },
     { nodes: [id], window, since, problem: 'it hangs', now },

@@ -53,5 +53,5 @@ export function runbookTitle(name: string): string | null {
   return title === undefined ? null : translated(title[0], title);
 }
 
-/** The title to show instead of an English summary. Null if the summary is in the reader's language, or all there is. */
+/** The title to show instead of an English summary. Null if the summary is in the reader's language, or if there is no title. */
 export const alertTitle = (name: string): string | null => (currentLanguage() === 'en' ? null : runbookTitle(name));

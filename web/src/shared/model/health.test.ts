@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { countWords } from './countWords.ts';
 import { healthLook, reasonsOf } from './health.ts';
 
-test('health is a word, a sign and a tone', () => {
+test('gives each health state a word, a symbol and a tone', () => {
   expect(healthLook(undefined)).toMatchObject({ state: 'unwatched', word: 'not monitored', tone: 'unknown' });
   expect(healthLook('unreachable')).toMatchObject({ word: 'unreachable', tone: 'bad' });
   expect(new Set((['ok', 'failing', 'unreachable', null] as const).map((one) => healthLook(one).symbol)).size).toBe(4);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { calledText, hiddenNote, isHidden } from './hidden.ts';
 
-test('a hidden value is not an unknown one', () => {
+test('distinguishes a hidden value from an unknown value', () => {
   const trace = { chaincode: 'basic', function: null };
   expect(calledText(trace)).toBe('basic');
   expect(calledText({ ...trace, hidden: ['function'] })).toBe('basic, function hidden');

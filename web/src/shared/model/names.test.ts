@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { displayNames, shortTxId } from './names.ts';
 
-test('names are short where they can be and never shared', () => {
+test('shortens names as far as they stay unique', () => {
   const names = displayNames([
     'Org1MSP/peer0.org1.example.com',
     'Org1MSP/User1@org1.example.com',

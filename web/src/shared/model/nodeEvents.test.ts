@@ -13,7 +13,7 @@ test.each([
   expect(eventTime(event, now)).toBe(words);
 });
 
-test('events come with a name for people, the newest first', () => {
+test('gives events a display name, and lists the newest first', () => {
   expect(eventWords('no_leader')).toBe('no consensus leader');
   const rest = { node: 'a', channel: null, other: null, ended: true, message: '', records: [] };
   const old = { ...rest, kind: 'no_leader', from, to: from } as const;

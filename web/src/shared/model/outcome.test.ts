@@ -20,14 +20,14 @@ test('no two states share a symbol', () => {
   expect(new Set(TX_STATES.map((state) => stateLook(state).symbol)).size).toBe(TX_STATES.length);
 });
 
-test('an unknown outcome names what to fetch', () => {
+test('names the blocks to fetch for an unknown outcome', () => {
   const block = { number: 42, hash: null, index: 0 };
   const unknown = { state: 'unknown', code: null } as const;
   expect(outcomeOf({ ...unknown, block: null }).plain).toContain('Not found in any collected block.');
   expect(outcomeOf({ ...unknown, block }).plain).toContain('Fetch block 42 from a peer.');
 });
 
-test('nothing is said to be written or not if the peers disagree', () => {
+test('does not say whether changes were written if the peers disagree', () => {
   const invalid = { state: 'invalid', code: 'MVCC_READ_CONFLICT', block: null } as const;
   expect(outcomeOf({ ...invalid, findings: [{ code: 'mvcc_conflict' }] }).plain).toContain('Nothing was written.');
   expect(outcomeOf({ ...invalid, findings: [{ code: 'codes_diverge' }] })).toMatchObject({

@@ -104,7 +104,7 @@ export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'sour
 export const isLostAt = (edge: Edge, { state }: Partial<Trace>): boolean =>
   state === 'lost' && edge.point === 'broadcast' && toneOfEdge(edge) === 'good';
 
-/** The colour of an edge. The calls of a failed transaction are green only beside one that shows the failure. */
+/** The colour of an edge. In a failed transaction, calls are green only if another call shows the failure. */
 export function toneInTrace(edge: Edge, trace: Trace): Tone {
   const tone = isLostAt(edge, trace) ? 'bad' : toneOfEdge(edge);
   const hidesFailure = isFailed(trace.state) && trace.edges.every((one) => toneOfEdge(one) !== 'bad');

@@ -6,7 +6,7 @@ import { onlyShortId, type Pasted, readPasted, shortIdText } from './pasted.ts';
 const ID = 'be8ab01d0afab9121a7de06e94f71f70767c7842172d1c8920f20747bc844ff7';
 const OTHER = '7558df0d56b8ebd1a809753ece0982bb1f4f656fe7b02d3a04c5e21e0c535251';
 
-/** The meanings that there are. */
+/** Returns only the meanings that the text has. */
 const meanings = (text: string): Partial<Pasted> =>
   Object.fromEntries(Object.entries(readPasted(text)).filter(([, found]) => found !== null && found.length > 0));
 
@@ -22,7 +22,7 @@ test.each([
   `${ID.slice(0, 20)} ${ID.slice(20)}`,
   `${ID.slice(0, 8)}\u200b${ID.slice(8)}`,
   ID.replaceAll(/[0-9a-f]/g, (sign) => String.fromCodePoint((sign.codePointAt(0) ?? 0) + 0xfee0)),
-])('a wrapped or full-width ID is one: %s', (text) => {
+])('recognises a wrapped or full-width ID: %s', (text) => {
   expect(meanings(text)).toEqual({ txIds: [ID], blockHash: ID });
 });
 
@@ -31,7 +31,7 @@ test('does not treat a value labelled as an ID as a hash', () => {
   expect(meanings(`tx:${ID} channel:a`)).toEqual({});
 });
 
-test('the short form of the pages finds the transaction', () => {
+test('finds a transaction by the shortened ID that pages show', () => {
   for (const text of [shortTxId(ID), 'be8ab01d...4ff7', '0xBE8AB01D…4FF7']) {
     const [short] = readPasted(text).shortIds;
     expect(short).toEqual({ start: 'be8ab01d', end: '4ff7' });
@@ -53,7 +53,7 @@ test.each(['[be8ab01d]', 'be8ab01d...', 'be8ab01d…', '"BE8AB01D"', '[mychannel
   },
 );
 
-test('IDs are found in a single word', () => {
+test('finds IDs within a single word', () => {
   expect(meanings(`txID=${ID}`)).toEqual({ txIds: [ID] });
   expect(meanings(`${ID},${OTHER}`)).toEqual({ txIds: [ID, OTHER] });
 });
@@ -67,7 +67,7 @@ test.each([
   ['第１２个区块', 12],
   ['1,234', 1234],
   ['block 1 234 567', 1_234_567],
-])('%s is a block', (text, number) => {
+])('reads %s as a block', (text, number) => {
   expect(meanings(text)).toEqual({ blocks: [{ channel: null, number }] });
 });
 
@@ -78,7 +78,7 @@ test.each(['mychannel 12', 'mychannel/12', 'mychannel:12', 'mychannel block 12']
   },
 );
 
-test('a hash in Base64 is that of a block', () => {
+test('reads a hash in Base64 as a block hash', () => {
   const hash = Buffer.from(ID, 'hex').toString('base64');
   expect(meanings(hash)).toEqual({ blockHash: ID });
   expect(meanings(hash.replace('=', ''))).toEqual({ blockHash: ID });
@@ -113,7 +113,7 @@ test.each<readonly [string, Partial<Pasted>]>([
   ],
   ['[mychannel] Could not read block 1,234 of the ledger', { blocks: [{ channel: 'mychannel', number: 1234 }] }],
   ['read block 1,2', {}],
-])('the log line %s', (line, expected) => {
+])('extracts what the log line %s names', (line, expected) => {
   expect(meanings(line)).toEqual(expected);
 });
 

@@ -19,14 +19,14 @@ export interface Pasted {
 
 const NOTHING: Pasted = { txIds: [], shortIds: [], blocks: [], blockHash: null, idStart: null, codes: [] };
 
-/** Signs without width, which pages and documents put into long words so that they can be wrapped. */
+/** Zero-width characters, which pages and documents put into long words so that they can be wrapped. */
 const INVISIBLE = /[\u00ad\u200b-\u200d\u2060\ufeff]/g;
 /** A text with this many words besides its filters is a log line with `name:value` in it. */
 const LINE_WORDS = 4;
 const QUOTES = /^[\s"'`“”‘’«»<([{]+|[\s"'`“”‘’«»>)\]}.,;:]+$/g;
 const FULL_ID = /^(?:0x)?([0-9a-f]{64})$/i;
 const SHORT_ID = /^(?:0x)?([0-9a-f]{4,63})(?:…|\.{2,3})([0-9a-f]{2,63})$/i;
-/** The first characters of an ID, as logs write them: `[be8ab01d]`, `be8ab01d...`. Without the signs around it, it is a search. */
+/** The first characters of an ID, as logs write them: `[be8ab01d]`, `be8ab01d...`. Without brackets or dots, the text is a search. */
 const ID_START = /^(?:0x)?([0-9a-f]{8,63})…?$/i;
 /** `peer channel getinfo` prints hashes in Base64. */
 const BASE64_HASH = /^(?![0-9a-f]+$)[A-Za-z0-9+/]{43}=?$/i;
@@ -47,7 +47,7 @@ const CODE_WITHIN = /\b[A-Z]{2,}(?:_[A-Z]+)+\b/g;
 
 /** Understands what a text names, as far as that is possible without data. A text with filters is a search and means nothing else. */
 export function readPasted(written: string): Pasted {
-  // IDs, numbers and names of channels have no full-width forms, but people type them so.
+  // IDs, numbers and channel names have no full-width characters, but people type them that way.
   const text = written.normalize('NFKC').replaceAll(INVISIBLE, '');
   if (isCombinedSearch(text)) {
     return NOTHING;
@@ -89,7 +89,7 @@ export function readPasted(written: string): Pasted {
   }
   const start = ID_START.exec(bare)?.[1]?.toLowerCase();
   if (start !== undefined) {
-    // Without signs around it, it is a search already.
+    // Without brackets or dots around it, the text is already a search.
     return start === written.trim().toLowerCase()
       ? { ...NOTHING, idStart: start }
       : { ...NOTHING, shortIds: [{ start, end: '' }] };

@@ -55,14 +55,14 @@ export function conflictsPath(channel: string | null, range?: { readonly from: n
 /** The page with the configuration findings. */
 export const checksPath = (): string => '/checks';
 
-/** The register of who and what is expected. */
+/** The page of a custom rule. */
 export const rulePath = (id: string): string => `/rules?${new URLSearchParams({ rule: id })}`;
 /** The form for a rule with this search. */
 export const newRulePath = (search: string): string => `/rules?${new URLSearchParams({ search })}`;
 
 export const auditPath = (): string => '/audit';
 
-/** The own account, with its password and tokens. */
+/** The user's own account, with its password and tokens. */
 export const ownAccountPath = (): string => '/account';
 
 /** All accounts, for administrators. */

@@ -35,7 +35,7 @@ test('converts every kind of search filter into a query that the API accepts', (
   expect(received(query)).toEqual(query);
 });
 
-/** What the server reads from the address that the page asks. */
+/** The query that the server parses from the URL that the page requests. */
 function received(query: ReturnType<typeof apiQuery>): unknown {
   const parameters = new URL(paths.traces(query), 'http://ftl').searchParams;
   const given = Object.fromEntries([...new Set(parameters.keys())].map((name) => [name, parameters.getAll(name)]));

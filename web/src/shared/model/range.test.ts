@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { knownPart } from './range.ts';
 
-test('what cannot be known is not drawn', () => {
+test('does not draw the time before the first data, or the future', () => {
   const minute = 60_000;
   const window = { from: 0, to: 10 * minute };
   expect(knownPart(window, null, 60 * minute)).toEqual(window);

@@ -1,6 +1,6 @@
 import { definePageTexts } from '../i18n/pageTexts.ts';
 
-/** Outcomes, completeness, health and events, which several pages put into words alike. */
+/** Texts for outcomes, completeness, health and events, which several pages share. */
 export const modelTexts = definePageTexts('model', {
   in_progress: ['in progress', '进行中'],
   in_progress_plain: ['In progress: its outcome is not known yet.', '进行中：结果尚未可知。'],

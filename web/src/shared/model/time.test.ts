@@ -43,7 +43,7 @@ test('microseconds are kept exactly', () => {
   expect(microsOf(null)).toBeNull();
 });
 
-test('ordinals', () => {
+test('formats ordinals', () => {
   expect([1, 2, 3, 4, 11, 12, 13, 21, 112].map(ordinal)).toEqual(
     '1st 2nd 3rd 4th 11th 12th 13th 21st 112th'.split(' '),
   );

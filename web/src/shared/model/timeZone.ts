@@ -10,7 +10,7 @@ let chosen: string | null = null;
 
 let browsers: string | null = null;
 
-/** Asked once, because each time on a page needs it, and asking takes a millisecond. */
+/** Cached, because each time on a page needs the zone, and asking the browser takes a millisecond. */
 export const browserTimeZone = (): string => (browsers ??= new Intl.DateTimeFormat('en').resolvedOptions().timeZone);
 
 /** The zone of all times on the page. */
@@ -19,7 +19,7 @@ export const timeZone = (): string => chosen ?? browserTimeZone();
 /** Whether the page follows the browser's zone. */
 export const isBrowserTimeZone = (): boolean => chosen === null;
 
-/** The zone of all times on the page, drawn again when it changes. */
+/** The zone of all times on the page. Components render again when it changes. */
 export const useTimeZone = (): string => useSyncExternalStore(watch, timeZone);
 
 function watch(changed: () => void): () => void {
@@ -27,7 +27,7 @@ function watch(changed: () => void): () => void {
   return () => void watchers.delete(changed);
 }
 
-/** Shows times in the zone of the address, otherwise in the user's earlier choice. Call it before the first drawing. */
+/** Shows times in the zone of the address, otherwise in the user's earlier choice. Call it before the first render. */
 export function startTimeZone(search: string): void {
   let stored: string | null = null;
   try {
@@ -52,7 +52,7 @@ export function changeTimeZone(name: string | null): void {
   showTimeZone(name);
 }
 
-/** Until the page is loaded again. */
+/** The zone applies until the page is reloaded. */
 export function showTimeZone(name: string | null): void {
   if (name !== chosen) {
     chosen = name;

@@ -9,7 +9,7 @@ import { networkFindingTexts } from './texts.ts';
 import { transactionSearch } from './transactionSearch.ts';
 import { useNetworkFindings } from './useNetworkFindings.ts';
 
-/** The others follow on request. */
+/** Further findings are shown on request. */
 const SHOWN = 5;
 
 /** A panel with the findings about a participant or an organisation. Renders nothing if there are none. */

@@ -49,7 +49,7 @@ export function AlertText({ alert, at }: Pick<Props, 'at'> & { readonly alert: A
   );
 }
 
-/** Below the title of a rule without a Chinese sentence, its English one follows, because it names the values. */
+/** If a rule has no Chinese summary, its English summary follows below the title, because it names the values. */
 function AlertTitle({ alert }: { readonly alert: Alert }) {
   const summary = serverText(alert.summary, alert.translations);
   const title = summary.lang === undefined ? null : alertTitle(alert.name);

@@ -13,7 +13,7 @@ interface Props {
   readonly expired: Statistics['expired'];
 }
 
-/** Says what figures lack where only sums are left. */
+/** Says what the figures lack for periods of which retention has left only sums. */
 export function ExpiredNote({ expired }: Props) {
   const text = expiredTexts.useText();
   return expired === undefined ? null : (

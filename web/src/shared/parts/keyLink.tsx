@@ -27,7 +27,7 @@ export function KeyLink({ channel, namespace, collection, name }: Props) {
   );
 }
 
-/** A key; a composite one in its parts. The boxes tell parts from a slash within one. */
+/** Shows a key, and a composite key as its parts. The boxes distinguish separate parts from a slash within a part. */
 export function KeyText({ name }: Pick<Props, 'name'>) {
   const parts = keyParts(name);
   if (parts === null) {

@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import { nodePath } from '../api/client.ts';
 import { partsTexts } from './texts.ts';
 
-/** False where nodes are named that this FTL may not know, such as in a file. Their names are then no links. */
+/** False where nodes are named that this FTL may not know, such as in a file. Their names are then not links. */
 export const AreLinked = createContext(true);
 
 interface Props {

@@ -149,7 +149,7 @@ export function SourcesLink() {
   return <Link to="/sources">{text('seeSources')}</Link>;
 }
 
-/** Shown until FTL has collected transactions. A network without any is not one whose logs were not read. */
+/** Shown until FTL has collected transactions. It distinguishes a network without transactions from logs that were not read. */
 export function NothingYet() {
   const text = partsTexts.useText();
   const { data: status, isPending } = useStatus();

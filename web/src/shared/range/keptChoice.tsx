@@ -6,7 +6,7 @@ import { isChosen, NO_CHOICE, type RangeChoice } from './pageRange.ts';
 interface Kept {
   readonly choice: RangeChoice;
   readonly keep: (choice: RangeChoice) => void;
-  /** Whether a link has led to a page that is to take the kept range. */
+  /** Whether a link has led to a page whose address should get the kept range. */
   readonly isMissing: boolean;
 }
 
@@ -16,7 +16,7 @@ const KeptChoice = createContext<Kept>({ choice: NO_CHOICE, keep: () => {}, isMi
 export const useKeptChoice = (): RangeChoice => useContext(KeptChoice).choice;
 export const useKeepChoice = (): Kept['keep'] => useContext(KeptChoice).keep;
 
-/** Keeps the time range from page to page. The address decides, so that Back and a copied address show what was shown. */
+/** Keeps the time range from page to page. The address takes precedence, so that Back and copied addresses keep their range. */
 export function KeepChoice({ children }: { readonly children: ReactNode }) {
   const location = useLocation();
   const { pathname, search } = location;
@@ -27,7 +27,7 @@ export function KeepChoice({ children }: { readonly children: ReactNode }) {
   // A search for an ID or an incident must find it at any time.
   const isMissing = hasRange && isLink && !isSearch(pathname) && !isChosen(shown) && isChosen(choice);
   if (seen !== location) {
-    // A report writes its usual period into its address, and nobody chose that.
+    // A report writes its default period into its address, which is not a choice of the user.
     const isKept =
       hasRange && !pathname.startsWith('/reports/') && (isChosen(shown) || !(isLink || isSearch(pathname)));
     setKept({ choice: isKept ? shown : choice, seen: location });

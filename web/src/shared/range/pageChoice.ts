@@ -7,7 +7,7 @@ import { readChoice, searchWith, writeChoice } from './rangeAddress.ts';
 
 const SEARCH = searchPath();
 
-/** The pages that have a time range, by what they show without a choice: a range that fits their data, or everything. */
+/** The pages that have a time range, with their default: a range that fits their data, or everything. */
 const USUAL = {
   automatic:
     /^\/(?:|findings|conflicts|advice|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,

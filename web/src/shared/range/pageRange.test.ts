@@ -7,7 +7,7 @@ const NOW = Date.parse('2026-11-21T12:00:30Z');
 const iso = (millis: number) => new Date(millis).toISOString();
 const read = (text: string) => readChoice(new URLSearchParams(text));
 
-test('a range that ends now has 60 bars and ends with a whole one', () => {
+test('gives a range that ends now 60 bars, the last of which is whole', () => {
   const range = rangeOf(read('range=1h'), null, NOW);
   expect([range.kind, iso(range.from), iso(range.to), range.bucketMs]).toEqual([
     'live',

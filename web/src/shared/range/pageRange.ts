@@ -13,7 +13,7 @@ export const SPANS = [
   { key: '7d', since: '7d', ms: 7 * DAY },
 ] as const;
 export type SpanKey = (typeof SPANS)[number]['key'];
-/** Without a choice, the shortest of these that holds all transactions of the last hour. */
+/** Without a choice, the page uses the shortest of these spans that holds all transactions of the last hour. */
 const FITTED = [1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE);
 
 export const AGAINST = { day: DAY, week: 7 * DAY } as const;
@@ -131,7 +131,7 @@ function wholeBuckets(window: TimeWindow): TimeWindow & { readonly bucketMs: num
   return { from: firstBucketOf({ from, bucketMs }), to: Math.ceil(to / bucketMs) * bucketMs, bucketMs };
 }
 
-/** It has ended, also if the range is live. */
+/** The earlier range has always ended, even if the current range is live. */
 export const earlier = (range: PageRange, against: Against): PageRange => ({
   ...range,
   kind: 'own',

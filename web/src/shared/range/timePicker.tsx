@@ -3,7 +3,7 @@ import { useKeepChoice, useKeptChoice } from './keptChoice.tsx';
 import { choiceOfPage, paramsWith, usualOf } from './pageChoice.ts';
 import { RangeMenu } from './rangeMenu.tsx';
 
-/** The time range of the page. On a page without one, it is disabled and shows what the next page will get. */
+/** The time range of the page. On a page without a range, the picker is disabled and shows the range that the next page will get. */
 export function TimePicker() {
   const { pathname } = useLocation();
   const [params, setParams] = useSearchParams();

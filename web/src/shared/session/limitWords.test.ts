@@ -8,11 +8,11 @@ test.each([
   [{ ...ALL, organizations: ['Org2MSP'], channels: ['trade'] }, 'Org2MSP, channel trade'],
   [{ ...ALL, channels: ['trade', 'food'], networks: [null, 'a'] }, 'channel trade, food, network unnamed, a'],
   [{ ...ALL, organizations: [] }, 'nothing'],
-])('%j', (limits, words) => {
+])('describes the limits %j', (limits, words) => {
   expect(limitWords(limits)).toBe(words);
 });
 
-test('a limit to networks hides nothing of a network', () => {
+test('does not count a limit to networks as a limit within a network', () => {
   expect(networkLimits(ALL)).toBeNull();
   expect(networkLimits({ ...ALL, organizations: ['Org2MSP'] })).toBe('Org2MSP');
 });

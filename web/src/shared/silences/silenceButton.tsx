@@ -43,7 +43,7 @@ export function IncidentSilence({ id }: { readonly id: string }) {
 
 interface ButtonProps {
   readonly label: string;
-  /** The one to end. Without it, the button adds one. */
+  /** The silence to end. Without it, the button adds a silence. */
   readonly silence?: Silence | undefined;
   readonly incident?: string;
 }

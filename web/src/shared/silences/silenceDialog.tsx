@@ -15,7 +15,7 @@ import { type NewSilence, type Silence, useSilences } from './useSilences.ts';
 const FIELDS = ['node', 'organization', 'channel', 'rule', 'all'] as const;
 type Field = (typeof FIELDS)[number];
 
-/** Silences an incident from now on. Without one, it asks what to silence, and from when. */
+/** Silences an incident from now on. Without an incident, it asks what to silence, and from when. */
 export function SilenceDialog({ incident, onClose }: { readonly incident?: string; readonly onClose: () => void }) {
   const text = silenceTexts.useText();
   const id = useId();

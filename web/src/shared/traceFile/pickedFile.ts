@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 
 interface Picked {
-  /** Differs also when the same file is chosen again. */
+  /** Changes even when the same file is chosen again. */
   readonly id: number;
   readonly file: File;
 }

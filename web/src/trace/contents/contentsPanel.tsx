@@ -14,7 +14,7 @@ import './contentsPanel.css';
 import { effectTexts } from './texts.ts';
 import { useContents } from './useContents.ts';
 
-/** Written keys that are shown before "Show more", so that the trajectory stays near. */
+/** The number of written keys shown before "Show more", so that the graph stays close by. */
 const FOLDED_WRITES = 3;
 
 /** What the transaction did. Nothing if its contents are missing. */

@@ -2,7 +2,7 @@ import { isJson } from '#base/json.ts';
 import type { SpanList, StoredRecord, Trace } from '../../shared/api/types.ts';
 import { checkTrace, isNewerFormat } from './traceSchema.ts';
 
-/** Larger files are no traces: one with 100,000 records has about 60 MB. */
+/** Larger files cannot be traces, because a trace with 100,000 records has about 60 MB. */
 const LARGEST = 200_000_000;
 
 export const FILE_PROBLEMS = [
@@ -46,7 +46,7 @@ export class TraceFileError extends Error {
   }
 }
 
-/** Reads a trace that FTL exported, whatever program saved it again. */
+/** Reads a trace that FTL exported, even if another program has saved it again. */
 export async function readTraceFile(file: Blob): Promise<ReadTraceFile> {
   if (file.size > LARGEST) {
     throw new TraceFileError('tooLarge');

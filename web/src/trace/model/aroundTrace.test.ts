@@ -23,14 +23,14 @@ const metricsOf = (panels: NodeMetrics['panels']): NodeMetrics => ({
 });
 const points = [[1, 1]] as [number, number | null][];
 
-test('all peers and orderers of a trace, also the missing; no clients', () => {
+test('lists all peers and orderers of a trace, including missing peers, but no clients', () => {
   const ids = nodesOf(validMissingPeer);
   expect(ids).toContain('Org3MSP/peer0.org3.example.com');
   expect(ids).toContain('OrdererMSP/orderer1.example.com');
   expect(ids.some((id) => id.includes('User1'))).toBe(false);
 });
 
-test('one panel a metric, a line a node; of channels and chaincodes the trace’s own', () => {
+test('makes one panel per metric and one line per node, only for the trace’s channel and chaincode', () => {
   const trace = { channel: 'mychannel', chaincode: 'basic' };
   const peer = (extra: string) =>
     metricsOf([
@@ -63,7 +63,7 @@ test('one panel a metric, a line a node; of channels and chaincodes the trace’
   ]);
 });
 
-test('five minutes on either side of the transaction', () => {
+test('covers five minutes on either side of the transaction', () => {
   const time = timeOfTrace({ startedAt: '2026-11-21T00:20:42.882500Z', endedAt: '2026-11-21T00:20:43.538Z' });
   const start = Date.parse('2026-11-21T00:20:42.882Z');
   expect(time).toEqual({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { centredLabel, hasRoom } from './axisLabels.ts';
 
-test('the length of a gap at the edge of the axis is whole', () => {
+test('shows the whole label of a gap at the edge of the axis', () => {
   const text = '// 2 min 1 s //';
   expect(centredLabel(text, 31, 372).start).toBeGreaterThan(0);
   expect(centredLabel(text, 365, 372).start).toBeLessThan(372 - 90);

@@ -21,7 +21,7 @@ export function bftSentences({ bft }: Trace, nameOf: (id: string) => string): { 
   ];
 }
 
-/** The orderers that the account of BFT ordering names. */
+/** The orderers that the trace's BFT details name. */
 export const bftOrderers = ({ bft }: Trace): string[] =>
   bft === undefined
     ? []

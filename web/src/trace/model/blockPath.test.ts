@@ -15,7 +15,7 @@ const told = (trace: typeof gossipTrace) =>
     ]),
   );
 
-test('each peer has the block from a node, by a number of deliveries', () => {
+test('gives each peer the node that delivered the block and the number of hops', () => {
   expect(told(gossipTrace)).toEqual({
     'peer1.org1': ['orderer2', null, 1],
     'peer0.org1': ['peer1.org1', 'push', 2],
@@ -51,7 +51,7 @@ test('redundant copies are counted, but not shown', () => {
   expect(selectedEdge(gossipTrace, String(copy?.seq))).toBeNull();
 });
 
-test('words for pull, state transfer and a new leader', () => {
+test('describes a pull, a state transfer and a new leader', () => {
   const texts = sentencesOf(gossipTrace).map(({ text }) => text);
   expect(texts).toContain('peer4.org1 pulled block 4 from peer0.org1.');
   expect(texts).toContain('peer2.org2 lacked block 4 and received it from peer0.org2 by state transfer.');

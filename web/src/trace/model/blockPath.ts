@@ -13,7 +13,7 @@ const METHODS = {
 
 export const methodWords = (method: Method): string => traceTexts.text(METHODS[method]);
 
-/** The name of an edge's step. A committer sends its blocks on a stream of its own, not by gossip. */
+/** The name of an edge's step. A committer sends its blocks on a separate stream, not by gossip. */
 export const stepWord = ({ point, method }: Pick<Edge, 'point' | 'method'>): string =>
   method === 'committer' ? methodWords(method) : pointWord(point);
 

@@ -7,7 +7,7 @@ import { graphModelOf } from './graphModel.ts';
 
 const peersOf = (org: number) => Array.from({ length: 5 }, (_, n) => `Big${org}MSP/peer${n}.big${org}.example.com`);
 
-/** The trace with further organisations of five peers, of which the first has the block from the orderer and forwards it. */
+/** The trace with further organisations of five peers, of which the first gets the block from the orderer and forwards it. */
 function large(organisations: number): Trace {
   const orderer = validMissingPeer.edges.find(({ point }) => point === 'deliver')?.from ?? '';
   const all = Array.from({ length: organisations }, (_, org) => peersOf(org));

@@ -13,7 +13,7 @@ const { text } = traceTexts;
 /** With more organisations of peers, or more participants, the graph of all nodes does not fit a laptop's screen. */
 const MAX_ORGANISATIONS = 3;
 const MAX_PARTICIPANTS = 12;
-/** If more endorsers, or more organisations, did the same, they become one box. */
+/** If more endorsers or organisations than this have the same result, they become one box. */
 const MAX_UNFOLDED = 6;
 
 /** One participant, or several that did the same. A peer that endorsed is also in a box of the stage `block`. */
@@ -39,7 +39,7 @@ export interface Group {
 export interface FoldedTrace {
   readonly boxes: readonly Box[];
   readonly groups: readonly Group[];
-  /** Between boxes: one for all calls of a kind with the same result, with the number and the details of the first. */
+  /** The edges between boxes. One edge stands for all calls of a kind with the same result, and has the first call's details. */
   readonly edges: readonly Edge[];
   /** The calls that each edge represents, by the edge's number. */
   readonly calls: ReadonlyMap<number, readonly Edge[]>;

@@ -8,7 +8,7 @@ import { layoutNodes } from './graphLayout.ts';
 const columnOf = (trace: Trace) =>
   Object.fromEntries(layoutNodes(trace).map((node) => [node.id.split('/')[1], node.column]));
 
-test('left to right: client, endorsers and gateway, orderer, leaders, peers; each once, the missing and unseen too', () => {
+test('places client, endorsers and gateway, orderer, leaders and peers from left to right, each once, including missing and unobserved peers', () => {
   expect(columnOf(validMissingPeer)).toEqual({
     'User1@org1.example.com': 'client',
     'peer0.org1.example.com': 'endorser',
@@ -30,7 +30,7 @@ test('left to right: client, endorsers and gateway, orderer, leaders, peers; eac
   );
 });
 
-test('organisations are bands: the creator’s first, the ordering service in the middle, none crossing another', () => {
+test('places organisations in bands that do not cross, with the creator’s first and the ordering service in the middle', () => {
   const nodes = layoutNodes(mvccConflict);
   const span = (msp: string) => {
     const ys = nodes.filter((node) => node.msp === msp).map((node) => node.y);
@@ -42,7 +42,7 @@ test('organisations are bands: the creator’s first, the ordering service in th
   }
 });
 
-test.each(fixtures)('$txId: same places whatever the order; no two nodes on top of each other', (trace) => {
+test.each(fixtures)('$txId: places nodes independently of their order, and without overlap', (trace) => {
   const nodes = layoutNodes(trace);
   const shuffled = { ...trace, participants: trace.participants.toReversed(), missing: trace.missing.toReversed() };
   const places = (list: typeof nodes) => new Map(list.map((node) => [node.id, [node.x, node.y]]));
@@ -85,7 +85,7 @@ test.each(fixtures)(
   },
 );
 
-test('two hand-overs between the same two do not lie on top of each other', () => {
+test('draws two calls between the same two nodes without overlap', () => {
   const [first] = mvccConflict.edges;
   if (first === undefined) {
     throw new Error('the fixture has edges');

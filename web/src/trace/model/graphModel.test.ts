@@ -10,7 +10,7 @@ import { edgesOfRecord, nextEdgeOfRecord, selectedEdge } from './selection.ts';
 import { sentencesOf, conclusionOf } from './sentences.ts';
 import { timelineOf } from './timeline.ts';
 
-test.each(fixtures)('$txId: a node a participant, an edge a hand-over', (trace) => {
+test.each(fixtures)('$txId: has one node per participant and one edge per call', (trace) => {
   const model = graphModelOf(trace);
   const ids = [...trace.participants.map((one) => one.id), ...trace.missing, ...trace.unobserved];
   expect(model.nodes.map((node) => node.id).toSorted()).toEqual(ids.toSorted());
@@ -75,7 +75,7 @@ const edges = fc.array(
   { maxLength: 14 },
 );
 
-test('whatever the evidence holds, every hand-over has a route, a sentence and, where its time is known, a bar', () => {
+test('gives every call a route, a sentence and, if its time is known, a bar, for any evidence', () => {
   fc.assert(
     fc.property(edges, fc.array(id, { maxLength: 5 }), time, (list, missing, startedAt) => {
       const trace: Trace = {
@@ -103,7 +103,7 @@ test('whatever the evidence holds, every hand-over has a route, a sentence and, 
   );
 });
 
-test('three hundred hand-overs are laid out as well', () => {
+test('lays out three hundred calls', () => {
   const [first] = mvccConflict.edges;
   if (first === undefined) {
     throw new Error('the fixture has edges');

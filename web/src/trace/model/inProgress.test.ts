@@ -8,7 +8,7 @@ import { policyLook } from './policy.ts';
 import { sentencesOf, conclusionOf } from './sentences.ts';
 
 const settlesAt = '2026-11-21T00:20:50.000000Z';
-/** Two peers have it, the third may get it any moment. */
+/** Two peers have the block, and the third may get it at any moment. */
 const beingCommitted: Trace = {
   ...validMissingPeer,
   state: 'valid',
@@ -19,7 +19,7 @@ const beingCommitted: Trace = {
 };
 const justEndorsed: Trace = { ...endorsementFailed, state: 'in_progress', settlesAt, findings: [] };
 
-test('nothing is alarming about a transaction that is under way', () => {
+test('shows no warning for a transaction in progress', () => {
   for (const trace of [beingCommitted, justEndorsed]) {
     expect(outcomeOf(trace).tone).not.toBe('bad');
     expect(completenessOf(trace).lacking).toBe(false);

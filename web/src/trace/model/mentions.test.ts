@@ -11,7 +11,7 @@ const names = new Map([
 const found = (text: string) =>
   mentionsIn(text, names).flatMap((part) => (typeof part === 'string' ? [] : [part.name]));
 
-test('names become links, where they are whole', () => {
+test('turns names into links if they are whole words', () => {
   expect(mentionsIn('peer10.org1 received block 4 from orderer1.', names)).toEqual([
     { at: 0, id: 'Org1MSP/peer10.org1.example.com', name: 'peer10.org1' },
     ' received block 4 from ',
@@ -26,7 +26,7 @@ test('names become links, where they are whole', () => {
   expect(mentionsIn('nobody', new Map([['x', '']]))).toEqual(['nobody']);
 });
 
-test('nothing of the text is lost', () => {
+test('loses no part of the text', () => {
   fc.assert(
     fc.property(fc.string(), fc.uniqueArray(fc.string({ minLength: 1, maxLength: 3 })), (text, some) => {
       const parts = mentionsIn(text, new Map(some.map((name, index) => [`${index}`, name])));

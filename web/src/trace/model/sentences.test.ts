@@ -3,7 +3,7 @@ import { completenessOf } from '../../shared/model/completeness.ts';
 import { endorsementFailed, mvccConflict, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
 import { sentencesOf, conclusionOf } from './sentences.ts';
 
-test('a valid transaction that one peer lacks and one peer hides', () => {
+test('describes a valid transaction that is missing on one peer and unobserved on another', () => {
   expect(sentencesOf(validMissingPeer).map((sentence) => sentence.text)).toEqual([
     'User1@org1 asked peer0.org1 to endorse: status 200 after 96.4 ms.',
     'peer0.org1 asked peer1.org2 to endorse: status 200 after 44.4 ms.',
@@ -38,7 +38,7 @@ test('names the peer that refused an endorsement, and says that nothing was orde
   );
 });
 
-test('a conflict is bad at every commit; only when every known peer committed does it say all', () => {
+test('marks every commit of a conflict as bad, and says "all" only if every known peer committed', () => {
   const commits = sentencesOf(mvccConflict).filter((sentence) => (sentence.seq ?? 0) >= 9);
   expect(commits).toHaveLength(5);
   expect(commits.every((sentence) => sentence.tone === 'bad')).toBe(true);
@@ -46,7 +46,7 @@ test('a conflict is bad at every commit; only when every known peer committed do
   expect(conclusionOf({ ...mvccConflict, unobserved: ['Org4MSP/x'] })).not.toContain('All');
 });
 
-test('without any evidence of commits nothing is called complete', () => {
+test('does not call a transaction complete without any evidence of commits', () => {
   const nothing = { ...mvccConflict, commits: [], missing: [], unobserved: [] };
   expect(completenessOf(nothing).complete).toBe(false);
   expect(conclusionOf(nothing)).toContain('its commits are unknown');

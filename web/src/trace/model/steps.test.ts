@@ -9,7 +9,7 @@ test('does not count redundant copies of the block as steps', () => {
   expect(stepsOf({ edges }).map(({ seq }) => seq)).toEqual([1, 2]);
 });
 
-test('the step beside another, also where numbers are left out', () => {
+test('finds the previous and the next step, even if step numbers have gaps', () => {
   const steps = [step(1, 0), step(2, 1), step(5, 2)];
   expect(stepBeside(steps, null, 1)).toBe(1);
   expect(stepBeside(steps, null, -1)).toBe(1);
@@ -20,7 +20,7 @@ test('the step beside another, also where numbers are left out', () => {
   expect(stepBeside([], null, 1)).toBeNull();
 });
 
-test('plays to scale, and neither a long pause nor steps at the same time spoil it', () => {
+test('plays steps to scale, even with a long pause or simultaneous steps', () => {
   const { scaleUs, delays } = paceOf([
     step(1, 0),
     step(2, 100),
@@ -44,7 +44,7 @@ test('hundreds of steps take a minute at most', () => {
   expect([...delays.values()].reduce((sum, ms) => sum + ms, 0)).toBeLessThanOrEqual(60_000);
 });
 
-test('participants of the steps so far', () => {
+test('returns the participants of the steps so far', () => {
   const steps = [
     { seq: 1, from: 'client', to: 'peer' },
     { seq: 2, from: null, to: 'orderer' },

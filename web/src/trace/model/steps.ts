@@ -13,7 +13,7 @@ const LONG_PAUSE = 0.5;
 
 type Steps = readonly Pick<Edge, 'seq' | 'at' | 'respondedAt'>[];
 
-/** The numbered steps of a trace in order. Redundant copies of the block are not shown, so they are no steps. */
+/** The numbered steps of a trace in order. Redundant copies of the block are not shown, so they are not steps. */
 export const stepsOf = (trace: Pick<Trace, 'edges'>): readonly Edge[] =>
   trace.edges.filter((edge) => edge.redundant !== true).toSorted((a, b) => a.seq - b.seq);
 

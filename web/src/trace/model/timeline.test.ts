@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { endorsementFailed, fixtures, mvccConflict, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
 import { criticalPath, timelineOf } from './timeline.ts';
 
-test('a row a participant that was asked something, in the order of the graph', () => {
+test('has one row per participant that received a request, in the order of the graph', () => {
   const timeline = timelineOf(validMissingPeer);
   expect(timeline.rows.map((row) => row.id.split('/')[1]?.split('.').slice(0, 2).join('.'))).toEqual([
     'peer0.org1',
@@ -48,7 +48,7 @@ test('one commit that came an hour late does not flatten the rest: the gap is fo
   expect(rows.flatMap((row) => row.bars).find((bar) => bar.seq === last.seq)?.from).toBeCloseTo(1);
 });
 
-test('the chain that led to the first commit', () => {
+test('finds the chain of calls that led to the first commit', () => {
   expect([...criticalPath(validMissingPeer)].toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 8]);
   expect([...criticalPath(endorsementFailed)].toSorted((a, b) => a - b)).toEqual([1, 2]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { timelineSpace } from './timelineSpace.ts';
 
-test.each([320, 366, 559])('on a phone with a panel of %i px, the whole time axis is in sight', (panel) => {
+test.each([320, 366, 559])('shows the whole time axis on a phone with a panel of %i px', (panel) => {
   const { width, left, right, isNarrow } = timelineSpace(panel, 31);
   expect(width).toBe(panel);
   expect(isNarrow).toBe(true);

@@ -31,7 +31,7 @@ test.each(fixtures)('$txId: every participant, step and caption is in the docume
   expect([width, height].every((side) => side > 100 && side < 10_000)).toBe(true);
 });
 
-test('an error that is too long for the graph is whole below it', () => {
+test('shows an error that is too long for the graph in full below it', () => {
   const error = `${'the chaincode refused the asset because '.repeat(8)}its owner is unknown`;
   const model = graphModelOf(endorsementFailed);
   const edges = model.edges.map((one) =>
@@ -42,7 +42,7 @@ test('an error that is too long for the graph is whole below it', () => {
   expect(height).toBeGreaterThan(pictureSvg(model, ['Transaction'], palette).height);
 });
 
-test('texts of users stay texts', () => {
+test('escapes text from users', () => {
   const name = '</text><script>alert("1 & 2")</script>\u0000\uD800';
   const { svg } = pictureSvg(graphModelOf(mvccConflict), [name], palette);
   expect(svg).not.toContain('<script');

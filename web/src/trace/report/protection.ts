@@ -1,7 +1,7 @@
 import type { NetworkNode, StoredRecord, Trace } from '../../shared/api/types.ts';
 import { microsOf } from '../../shared/model/time.ts';
 
-/** How far changes of the records behind a trace would be noticed. */
+/** To what extent tampering with the records behind a trace would be detected. */
 export interface Protection {
   readonly records: number;
   /** The number of records that continue a hash chain. Records from Go nodes' logs and from blocks have no chain. */

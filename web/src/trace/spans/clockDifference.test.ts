@@ -4,7 +4,7 @@ import { spanTree } from '../../../../trace/spans/spanTree.ts';
 import { exampleSpan, traceId } from '../../../../store/conformance/exampleSpans.ts';
 import { clockDifference } from './clockDifference.ts';
 
-/** Of a span that begins at `ms`. The one that led to it lasts from 100 ms to 101.5 ms. */
+/** The clock difference of a span that begins at `ms`. Its parent lasts from 100 ms to 101.5 ms. */
 function difference(ms: number, service?: string) {
   const trace = traceId('a');
   const records = [

@@ -4,13 +4,13 @@ import { periodOf } from './periodOf.ts';
 /** Applications round times to milliseconds. */
 const ROUNDED_US = 1000;
 
-/** How far a span begins outside the span that led to it. */
+/** How far a span begins outside its parent span. */
 export interface ClockDifference {
   readonly side: 'before' | 'after';
   readonly us: number;
 }
 
-/** Null if the times agree. What a consumer does, and what a service starts by itself, may begin later. */
+/** Null if the times agree. A consumer's span, and a span that a service starts by itself, may begin later. */
 export function clockDifference({ span, parent }: SpanNode): ClockDifference | null {
   if (parent === null) {
     return null;

@@ -62,7 +62,7 @@ export function SpanRows({ trace, spans, axis }: Props) {
   );
 }
 
-/** Says if the transaction did not begin while the applications were at work. */
+/** Shows a note if the transaction did not begin during the applications' spans. */
 function ClockNote({ trace, items }: { readonly trace: Pick<Trace, 'startedAt'>; readonly items: SpanList['items'] }) {
   const text = spanTexts.useText();
   const began = microsOf(trace.startedAt);
