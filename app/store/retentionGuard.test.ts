@@ -61,18 +61,15 @@ it('warns once about the data that a retention of 6m will delete, and deletes it
   expect([await traces(), await announced()]).toEqual([0, []]);
 });
 
-it.each(['0d', '0s', '0m', '0 days'])(
-  'delays deletion when %s, which is often meant as no limit, would delete everything',
-  async (retention) => {
-    const all = await fill();
-    const after = start({ retention });
-    await after(0);
-    expect([await traces(), await announced()]).toEqual([all, warnings]);
-    expect(warnings).toEqual([expect.stringMatching(/^retention is 0, which keeps nothing. After 2030-01-01 13:00/)]);
-    await after(60);
-    expect(await traces()).toBe(0);
-  },
-);
+it.each(['0d', '0s', '0m', '0 days'])('waits before a retention of %s deletes everything', async (retention) => {
+  const all = await fill();
+  const after = start({ retention });
+  await after(0);
+  expect([await traces(), await announced()]).toEqual([all, warnings]);
+  expect(warnings).toEqual([expect.stringMatching(/^retention is 0, which keeps nothing. After 2030-01-01 13:00/)]);
+  await after(60);
+  expect(await traces()).toBe(0);
+});
 
 it.each(['6min', '360s', '01s'])('deletes at once with %s', async (retention) => {
   await fill();

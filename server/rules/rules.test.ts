@@ -191,33 +191,30 @@ test('sends the alert of a rule on contents with nothing but its ID, and none fo
 test.each([
   { author: 'holder', matches: 4, hiddenFrom: ['administrator', 'org1', 'org1Plain', 'org2'] },
   { author: 'org1', matches: 3, hiddenFrom: ['administrator', 'org1Plain', 'org2'] },
-] as const)(
-  'hides a rule on contents by $author completely from $hiddenFrom',
-  async ({ author, matches, hiddenFrom }) => {
-    const id = (await ask<{ id: string }>(author, 'rules', LARGE)).body.id;
-    const outcome = (await rulesOf('reader')).find((rule) => rule.id === id)?.outcome;
-    expect(outcome?.matches).toBe(matches);
-    const subject = { type: 'rule_finding', id: outcome?.findings[0]?.id };
-    for (const path of ['acknowledgements', 'follow-ups']) {
-      expect((await ask(author, path, { subject, note: 'About Zoe' })).status).toBe(200);
-      expect((await ask(author, path)).text).toContain('About Zoe');
+] as const)('hides a rule on contents by $author from $hiddenFrom', async ({ author, matches, hiddenFrom }) => {
+  const id = (await ask<{ id: string }>(author, 'rules', LARGE)).body.id;
+  const outcome = (await rulesOf('reader')).find((rule) => rule.id === id)?.outcome;
+  expect(outcome?.matches).toBe(matches);
+  const subject = { type: 'rule_finding', id: outcome?.findings[0]?.id };
+  for (const path of ['acknowledgements', 'follow-ups']) {
+    expect((await ask(author, path, { subject, note: 'About Zoe' })).status).toBe(200);
+    expect((await ask(author, path)).text).toContain('About Zoe');
+  }
+  expect(await alertsOf(author)).toContain(`Rule ${id} has new findings`);
+  for (const user of hiddenFrom) {
+    for (const path of ['rules', 'alerts', 'acknowledgements', 'follow-ups', 'follow-ups.csv']) {
+      const { status, text } = await ask(user, path);
+      expect([user, path, status, new RegExp(`Zoe|Value|${id}`).test(text)]).toEqual([user, path, 200, false]);
     }
-    expect(await alertsOf(author)).toContain(`Rule ${id} has new findings`);
-    for (const user of hiddenFrom) {
-      for (const path of ['rules', 'alerts', 'acknowledgements', 'follow-ups', 'follow-ups.csv']) {
-        const { status, text } = await ask(user, path);
-        expect([user, path, status, new RegExp(`Zoe|Value|${id}`).test(text)]).toEqual([user, path, 200, false]);
-      }
-      const refused = [
-        await ask(user, 'acknowledgements', { subject, acknowledged: false }),
-        await ask(user, 'follow-ups', { subject, seen: null }),
-        await ask(user, 'rules/removals', { id }),
-      ];
-      expect(refused.map(({ status }) => status)).toEqual([404, 404, 404]);
-    }
-    expect(JSON.stringify(server.log)).not.toMatch(/Zoe|Value/);
-  },
-);
+    const refused = [
+      await ask(user, 'acknowledgements', { subject, acknowledged: false }),
+      await ask(user, 'follow-ups', { subject, seen: null }),
+      await ask(user, 'rules/removals', { id }),
+    ];
+    expect(refused.map(({ status }) => status)).toEqual([404, 404, 404]);
+  }
+  expect(JSON.stringify(server.log)).not.toMatch(/Zoe|Value/);
+});
 
 test('counts in a preview no contents without the right, and no contents or clients of other organisations', async () => {
   for (const search of ['Value>1000', 'content:5000', '-field:Value>1000']) {

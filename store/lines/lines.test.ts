@@ -55,13 +55,10 @@ function pagesOf(db: Database, query: Partial<LineQuery> = {}): string[][] {
 const namesIn = (db: Database) => pagesOf(db).flat();
 const incidentAt = (time: number) => ({ from: new Date(time).toISOString(), to: null, evidence: [] });
 
-it.each(['earlier', 'later'] as const)(
-  'pages to %s lines merged by time, including lines with equal times',
-  (direction) => {
-    const db = fileWith([chunk('a', [1, 5, 5, 5, 50_000]), chunk('b', [5, 3, 9]), chunk('c', [HOUR])]);
-    expect(pagesOf(db, { direction }).flat()).toEqual(['a0', 'b1', 'a1', 'a2', 'a3', 'b0', 'b2', 'a4', 'c0']);
-  },
-);
+it.each(['earlier', 'later'] as const)('pages to %s lines merged by time, even with equal times', (direction) => {
+  const db = fileWith([chunk('a', [1, 5, 5, 5, 50_000]), chunk('b', [5, 3, 9]), chunk('c', [HOUR])]);
+  expect(pagesOf(db, { direction }).flat()).toEqual(['a0', 'b1', 'a1', 'a2', 'a3', 'b0', 'b2', 'a4', 'c0']);
+});
 
 it.each(['earlier', 'later'] as const)('interrupts a long search of %s lines, and misses none', (direction) => {
   const db = fileWith(

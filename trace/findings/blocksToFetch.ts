@@ -85,7 +85,7 @@ function firstGap(half: TraceWithoutFindings): { readonly first: number; readonl
     if (previous !== null && block.number > previous + 1) {
       first ??= previous + 1;
     }
-
+    // Unless the start is missing, the blocks after an older one are older too.
     previous = previous === null && half.lacksFirstBlocks !== true && isOlder(block, half) ? null : block.number;
     if (isListed(block) && first !== null) {
       return { first, last: block.number - 1 };
