@@ -23,7 +23,7 @@ const ADVICE: Readonly<Record<number, string | Partial<Record<CaEndpoint, string
     enroll: 'A profile that issues CA certificates needs hf.IntermediateCA=true',
   },
   73: 'The identity is locked. A registrar unlocks it by setting a new secret with `fabric-ca-client identity modify`',
-  74: 'Enrol it with its secret, or choose another name',
+  74: 'Enrol the identity with its secret, or choose another name',
 };
 
 /** Advice for errors that have no CA error code. */

@@ -158,7 +158,7 @@ describe('the client of Fabric CA, with recorded responses', () => {
     ['unknown CA', enroll, /does not exist.*Check --ca-name/],
     ['unknown profile', enroll, /Invalid profile.*signing\.profiles/],
     ['unknown attribute', enroll, /\[other\].*Register the identity with them/],
-    ['registered twice', register, /already registered.*Enrol it/],
+    ['registered twice', register, /already registered.*Enrol the identity/],
     ['unknown affiliation', register, /affiliation exists/],
     ['not a revoker', revoke, /hf\.Revoker=true/],
     ['unknown identity', revoke, /not found.*Check the name/],
