@@ -10,7 +10,7 @@ import { NetworkFolder } from './networkFolder.ts';
 import { chaincodeProcess, SAMPLE_FOLDER } from './nodeProcesses.ts';
 import { startProcess, stopProcess } from './processes.ts';
 
-/** As the network tool runs it, and as a peer runs it from its package. */
+/** Run the chaincode both ways: as a service that the network tool starts, and from its package on a peer. */
 describe.each(['service', 'peer'] as const)('the asset ledger, run by the %s', (run) => {
   const path = mkdtempSync(join(tmpdir(), 'ftl-assets-'));
   const folder = new NetworkFolder(path);

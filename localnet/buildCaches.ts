@@ -15,7 +15,7 @@ export function cacheVariables(folder: Pick<NetworkFolder, 'buildCaches'>): Read
   );
 }
 
-/** The caches belong to the user that builds chaincode. */
+/** Creates the cache folders, owned by the user that builds chaincode. */
 export function makeCaches(folder: Pick<NetworkFolder, 'buildCaches'>): void {
   const { user } = CHAINCODE_DEFAULTS;
   for (const path of Object.values(cacheVariables(folder))) {

@@ -22,7 +22,7 @@ export function checkOrdering(bundle: ChannelBundle): void {
 /** An update carries the whole configuration, and the changes with their signatures. */
 const UPDATE_SIZE_FACTOR = 2;
 
-/** Orderers accept these options, and then refuse requests or replace one honest leader after the other. */
+/** Catches BFT options that orderers accept, but that make them refuse requests or replace one honest leader after another. */
 function checkBft(bundle: ChannelBundle): void {
   const { options } = checkedBftConfig(bundle);
   const minKiB = Math.ceil((UPDATE_SIZE_FACTOR * encodeConfig(bundle.config).length) / 1024);

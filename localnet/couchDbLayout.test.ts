@@ -13,7 +13,7 @@ function peersOf(network: object, ...peers: readonly object[]) {
   return readLayout(JSON.stringify({ ...network, organizations })).organizations.flatMap((one) => one.peers);
 }
 
-it('peers of a layout, and those added later, share its CouchDB with prefixes of their own', () => {
+it('all peers of a layout, including peers added later, share its CouchDB with separate database prefixes', () => {
   const [first, second, third] = peersOf(ON, {}, {}, { stateDatabase: 'leveldb' }).map((one) =>
     withOwnDatabases(one, '/base'),
   );

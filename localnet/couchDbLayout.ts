@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { CouchDbInput, StateInput } from './layoutSchema.ts';
 import { NetworkError } from './networkError.ts';
 
-/** Both are absent for LevelDB. */
+/** Both fields are absent if the peer uses LevelDB. */
 export interface StateLayout {
   readonly stateDatabase?: 'couchdb' | undefined;
   readonly couchDB?: CouchDbInput | undefined;
@@ -28,7 +28,7 @@ export function stateLayout(host: string, network: StateInput, peer: StateInput)
 }
 
 /**
- * For a peer that is being created. Its prefix is random, so that peers, and a network that is created again, can use the same server.
+ * Gives a new peer its CouchDB prefix. The prefix is random, so that peers, and a network that is created again, can use the same server.
  * @param base folder for a relative path
  */
 export function withOwnDatabases<P extends StateLayout & { readonly host: string }>(peer: P, base: string): P {

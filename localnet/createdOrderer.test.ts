@@ -98,7 +98,7 @@ describe('an orderer with generated crypto material', () => {
       numbers.push(block.number);
     }
     expect(numbers).toEqual([0, 1]);
-    // A peer of the organisation reads, but does not write.
+    // A peer of the organisation may read blocks, but may not broadcast.
     const [peer] = connections.organization('Org1').peers;
     const signer = readSigner(
       folder.organization(connections.organization('Org1')).node(peer?.host ?? '').msp,

@@ -16,7 +16,7 @@ import { waitUntil } from './waitUntil.ts';
 const TIMEOUT_MS = 60_000;
 const DIAL_MS = 10_000;
 
-/** Whether an orderer takes a channel's transactions for Kafka; null if it does not respond, or the channel has migrated to Raft. */
+/** Whether an orderer accepts a channel's transactions for Kafka; null if it does not respond, or the channel has migrated to Raft. */
 export async function isOnKafka(orderer: OrdererLayout, channelId: string): Promise<boolean | null> {
   const [connected, raft] = await Promise.all([
     channelMetric(`${HOST}:${orderer.operationsPort}`, 'ftl_kafka_connected', channelId, ASK_MS),
@@ -26,7 +26,7 @@ export async function isOnKafka(orderer: OrdererLayout, channelId: string): Prom
 }
 
 /**
- * Waits until an orderer of each channel on Kafka takes transactions. The network does not start the brokers, so they may be missing.
+ * Waits until an orderer of each channel on Kafka accepts transactions. The network does not start the brokers, so they may be missing.
  * @throws NetworkError `not_ready`; the signal's reason
  */
 export async function awaitKafka(context: StartContext): Promise<void> {

@@ -25,7 +25,7 @@ export interface Layout<P = number> {
   /** Whether the peers exchange blocks by gossip. Otherwise each peer pulls them from the orderers. */
   readonly gossip: boolean;
   readonly organizations: readonly OrganizationLayout<P>[];
-  /** Older configuration blocks still contain their addresses. */
+  /** Removed orderers are remembered, because older configuration blocks still contain their addresses. */
   readonly removedOrderers: readonly { readonly host: string; readonly port: number }[];
   readonly channels: readonly ChannelLayout[];
   readonly chaincodes: readonly ChaincodeLayout<P>[];

@@ -25,7 +25,7 @@ export interface ChannelStatus {
   readonly status?: string;
   /** Whether an orderer is the Raft or BFT leader. False if it claims to lead but the other orderers disagree. */
   readonly leader?: boolean;
-  /** Whether an orderer takes transactions, for a consenter of a channel on Kafka. */
+  /** Whether an orderer accepts transactions. Set only for a consenter of a channel on Kafka. */
   readonly kafka?: boolean;
   /** The error if the channel's status is not available. */
   readonly error: string | null;

@@ -35,7 +35,7 @@ const textWith = (given: object) =>
     ],
   });
 
-it("gives a peer's object storage to its core.yaml only, and refuses credentials in the layout", () => {
+it("writes a peer's object storage settings only to its own core.yaml, and refuses credentials in the layout", () => {
   const archive = { endpoint: 'http://127.0.0.1:1', bucket: 'b', accessKeyIdFile: '/id', secretAccessKeyFile: '/key' };
   const layout = layoutWith(readLayout(textWith(archive)), ({ number }) => number);
   const sections = nodeConfigs(new NetworkFolder('/network'), layout).map(([, config]) => parse(config).ftl);
@@ -80,7 +80,7 @@ it.each([
   expect(() => readLayout(withPeers(peers))).toThrow('one peer must be the committer, and all other peers');
 });
 
-it('gives the peers of a network one network ID, which a network in another folder does not have', () => {
+it('gives all peers of a network one network ID, which differs for a network in another folder', () => {
   const [first, second] = ['/first', '/second'].map((path) =>
     Array.from(new Set(peerSections('', path).map(({ networkId }) => networkId))),
   );

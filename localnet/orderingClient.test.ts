@@ -39,7 +39,7 @@ it('sends transactions to all orderers in turn', async () => {
 });
 
 it.each(['paused', 'dead', 'SERVICE_UNAVAILABLE'] as const)(
-  'tries the next orderer if one is %s, and avoids that one for 10 seconds',
+  'tries the next orderer if the first is %s, and avoids the first for 10 seconds',
   async (behaviour) => {
     const behaviours: Behaviour[] = [behaviour, 'accepts'];
     const { asked, send } = clientOf(behaviours);
@@ -51,7 +51,7 @@ it.each(['paused', 'dead', 'SERVICE_UNAVAILABLE'] as const)(
   },
 );
 
-it('keeps a transaction through an election', async () => {
+it('keeps retrying a transaction during an election', async () => {
   const behaviours: Behaviour[] = ['dead', 'SERVICE_UNAVAILABLE', 'SERVICE_UNAVAILABLE'];
   setTimeout(() => behaviours.fill('accepts', 1), 10_000);
   expect(await clientOf(behaviours).send(11_000)).toBe('accepted');
@@ -72,7 +72,7 @@ it('fails with the last error if no orderer is available for 30 seconds', async 
 });
 
 it.each([[['FORBIDDEN', 'accepts']], [['dead']]] as Behaviour[][][])(
-  'does not repeat a rejected transaction, or one for a single orderer: %j',
+  'does not retry a rejected transaction, or a transaction in a network with a single orderer: %j',
   async (behaviours) => {
     const { asked, send } = clientOf(behaviours);
     expect([await send(), asked]).toEqual([`ClientError: ${behaviours[0]}`, [0]]);

@@ -7,17 +7,17 @@ import { textOfError } from '#base/errorText.ts';
 import { noResponse, type Orderer, QuorumClient, RESPONSE_MS } from './quorumClient.ts';
 
 export interface OrderingService {
-  /** The orderers that take transactions. */
+  /** The orderers that accept transactions. */
   readonly orderers: readonly Orderer[];
   /** False if the network has a single orderer. Its failure is final then, because no election can follow. */
   readonly isCluster: boolean;
   readonly bftChannels?: readonly string[];
 }
 
-/** How long the other orderers are preferred to one that failed. */
+/** How long an orderer that has failed is tried only after the other orderers. */
 const AVOID_MS = 10_000;
 const RETRY_MS = 200;
-/** Covers several elections at Fabric's default tick. */
+/** Long enough for several elections at Fabric's default tick interval. */
 const GIVE_UP_MS = 30_000;
 
 /**
@@ -68,7 +68,7 @@ export class OrderingClient {
         this.lastRefusal = null;
         return;
       }
-      // A single rejection may be a lie.
+      // Count the rejections, because a single rejection may come from a lying orderer.
       const rejections = round.errors.filter((error) => !isUnavailable(error));
       if (rejections.length > orderers.length - quorum) {
         throw rejections[0];

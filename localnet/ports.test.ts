@@ -7,7 +7,7 @@ const layout = readLayout(`organizations:
   - { name: Org1, peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] }
 chaincodes: []
 `);
-/** The range of this worker, which no other test uses. */
+/** The port range of this test worker, which no other test uses. */
 const [lowest = 0] = (process.env[PORTS_VARIABLE] ?? '').split('-').map(Number);
 
 afterEach(() => void vi.unstubAllEnvs());

@@ -7,7 +7,7 @@ import { NetworkError } from './networkError.ts';
 /** The listen address of all processes of a local network. */
 export const HOST = '127.0.0.1';
 
-/** Names the range of free ports. Networks that are created side by side need different ones, because a port is free until its node starts. */
+/** The variable with the range of free ports. Concurrently created networks need different ranges: a port looks free until it is used. */
 export const PORTS_VARIABLE = 'FTL_NETWORK_PORTS';
 /** Below the ephemeral range, because another program's outgoing connection could use an ephemeral port at a later start. */
 const DEFAULT_RANGE = '20000-31999';

@@ -73,7 +73,7 @@ it.each(['paused', 'dead', 'rejects', 'full'] as const)(
   },
 );
 
-it('counts orderers that have the transaction from another orderer', async () => {
+it('counts an orderer as accepting if it already has the transaction from another orderer', async () => {
   expect(await clientOf(['pooled', 'ordered', 'accepts', 'dead']).send()).toBe('accepted');
 });
 
@@ -81,7 +81,7 @@ it('fails at once if so many orderers reject the transaction that no quorum rema
   expect(await clientOf(['rejects', 'rejects', 'accepts', 'accepts']).send()).toMatch(/FORBIDDEN/);
 });
 
-it('repeats the transaction only for orderers that have not accepted it, and on streams of its own', async () => {
+it('resends the transaction only to orderers that have not accepted it, and on separate streams', async () => {
   const behaviours: Behaviour[] = ['accepts', 'accepts', 'full', 'dead'];
   const { asked, askedAlone, send } = clientOf(behaviours);
   const outcome = send(200);

@@ -16,7 +16,7 @@ export function sampleOf(chaincode: {
   return (chaincode.path ?? null) === null ? (chaincode.sample ?? 'assets') : null;
 }
 
-/** The chaincodes of a layout, with the sample that the user asks for. A layout without chaincodes gets only a sample. */
+/** The chaincodes of a layout, plus the sample that the user requests. A layout without chaincodes gets only a sample. */
 export function withSample(listed: readonly ChaincodeInput[] | undefined, asked?: Sample): readonly ChaincodeInput[] {
   const added: ChaincodeInput = asked === 'fabcoin' ? { name: 'fabcoin', sample: 'fabcoin' } : { name: 'assets' };
   if (listed === undefined) {

@@ -132,7 +132,7 @@ export async function joinOrderers(channelId: string, genesis: Uint8Array, conte
   const mayHaveMigrated = layout.channels.some(
     ({ name, consensus, migratedTo }) => name === channelId && (consensus === 'kafka' || migratedTo !== undefined),
   );
-  // From the genesis block, an orderer that has lost its ledger would not learn of a migration, and begin a second chain on a new topic.
+  // An orderer that lost its ledger and rejoins with the genesis block would miss a migration, and start a second chain on a new topic.
   const isRejoin = mayHaveMigrated && hasChannel.includes(true) && lacking.length > 0;
   const block = isRejoin ? (await lastConfigBlock(channelId, context)).bytes : genesis;
   await Promise.all(lacking.map((address) => joinOrderer(address, block)));

@@ -17,7 +17,7 @@ const schema = z.object({
   /** The SHA-256 of each chunk, so that a part of the file can be read and verified. */
   chunkBytes: z.int().min(1),
   chunks: z.array(digest),
-  /** Numbers of its first and last block, and the hashes in the chain's tip after it. */
+  /** The numbers of the file's first and last block, and the hashes of the chain's tip after the file. */
   first: count,
   last: count,
   lastHash: digest,

@@ -11,7 +11,7 @@ function block(number: number, bytes = 10): readonly [BlockView, Uint8Array] {
   return [view, encodeRecord(view).record.subarray(1)];
 }
 
-it('the block cache shares the decoded transactions of the last stored block, and drops those of earlier ones', () => {
+it('the block cache shares the decoded transactions of the last stored block, and drops the decoded transactions of earlier blocks', () => {
   const cache = new BlockCache(1000);
   const [first, second] = [block(0), block(1)];
   cache.putStored(...first);

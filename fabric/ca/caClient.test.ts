@@ -136,7 +136,7 @@ describe('the client of Fabric CA, with recorded responses', () => {
     expect(hostsOf(certificate)).toEqual(hosts.with(2, '2001:0db8:0000:0000:0000:0000:0000:0001'));
   });
 
-  it('writes the revocation list, also when nothing is left to revoke, but not over another file', async () => {
+  it('writes the revocation list even if nothing is left to revoke, but does not overwrite an unrelated file', async () => {
     using folder = temporaryFolder();
     const listFile = `${folder.path}/crls/crl.pem`;
     const options = { target: { id: 'alice' }, reason: 'keycompromise', listFile };
@@ -163,11 +163,11 @@ describe('the client of Fabric CA, with recorded responses', () => {
     ['not a revoker', revoke, /hf\.Revoker=true/],
     ['unknown identity', revoke, /not found.*Check the name/],
     ['revoked caller', (client) => client.reenroll(alice, ENROLLMENT), /expired, revoked.*--replace/],
-  ])('says what to do about the refusal: %s', async (name, ask, message) => {
+  ])('gives advice when the CA refuses a request: %s', async (name, ask, message) => {
     await expect(ask(replaying(name))).rejects.toThrow(message);
   });
 
-  it('refuses a certificate for another key, and the answer of another kind of server', async () => {
+  it('refuses a certificate for another key, and a response from a server that is not a Fabric CA', async () => {
     await expect(replaying('enroll').enroll(secret, { ...ENROLLMENT, key: makeKey() })).rejects.toThrow(/another key/);
     await expect(enroll(replaying())).rejects.toThrow(/does not answer like a Fabric CA \(HTTP status 404\)/);
   });

@@ -22,7 +22,7 @@ export interface Registration {
   readonly secret: string | null;
   /** Null for the CA's limit. */
   readonly maxEnrollments: number | null;
-  /** Attributes with `ecert` go into the certificate unless the enrolment request lists its own. */
+  /** Attributes with `ecert` go into the certificate unless the enrolment request lists attributes. */
   readonly attributes: readonly { readonly name: string; readonly value: string; readonly ecert: boolean }[];
 }
 

@@ -3,7 +3,7 @@ import { ChannelError } from './channelError.ts';
 
 /**
  * FTL's own capability of the Orderer section. Go's peers do not check that section's capabilities, so they commit the channel's blocks.
- * Go's orderers refuse the channel. A consensus type of its own would lock out the peers of Fabric 3.
+ * Go's orderers refuse the channel. A separate consensus type would lock out the peers of Fabric 3.
  */
 export const ORDER_BY_ID = 'FTL_ORDER_BY_ID';
 
@@ -41,7 +41,7 @@ class Capabilities<Name extends string> {
       if (!(KNOWN[this.section] as readonly string[]).includes(name)) {
         const message = `${this.section} capability ${name} is required but not supported`;
         throw new ChannelError('unsupported_capability', null, message, {
-          // This is the message of Go's orderer, which contains this part twice.
+          // This is the message of Go's orderer, which repeats this part of the text.
           words: `config requires unsupported ${this.section.toLowerCase()} capabilities: ${message}: ${message}`,
         });
       }

@@ -18,7 +18,7 @@ export type ConfigElement = {
 export type ConfigElements = ReadonlyMap<string, ConfigElement>;
 
 const ROOT = 'Channel';
-/** If enabled, empty modification policies are filled in: see `groupOf`. */
+/** If this value is present, empty modification policies are filled in: see `groupOf`. */
 const ORDERER_CAPABILITIES = '[Value] /Channel/Orderer/Capabilities';
 const NEW_MOD_POLICY = 'Admins';
 

@@ -13,9 +13,9 @@ import { algorithmOid, authoritySigned, isEcdsaAlgorithm } from './signatureAlgo
 export const MAX_CERTIFICATE_BYTES = 64 * 1024;
 
 /**
- * An X.509 certificate as Go's `x509.ParseCertificate` reads it: DER encoding, no negative serial number, no duplicate extension.
- * Fabric's membership checks need details that node:crypto's own class does not expose (raw names, key usage bits, unknown critical
- * extensions, the position of the signature).
+ * An X.509 certificate as Go's `x509.ParseCertificate` parses it: DER encoding, no negative serial number, no duplicate extension. Fabric's
+ * membership checks need details that node:crypto's own class does not expose (raw names, key usage bits, unknown critical extensions, the
+ * position of the signature).
  */
 export class Certificate {
   /** DER. */

@@ -126,8 +126,8 @@ export function fromRawSignature(curveName: CurveName, bytes: Uint8Array): Uint8
 }
 
 /**
- * The order minus this number, or null if the result is not greater than zero. Calculates bytewise for speed, because every second
- * signature that a node creates needs it.
+ * Returns the curve's order minus this number, or null if the result is not greater than zero. Calculates bytewise for speed, because every
+ * second signature that a node creates needs it.
  */
 function lessThanOrder({ order, size }: Curve, number: Uint8Array): Uint8Array | null {
   if (number.length > size) {

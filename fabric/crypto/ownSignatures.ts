@@ -11,7 +11,7 @@ const DIGEST_BYTES = 32;
 /** A slot holds the signature's length, the signature, and SHA-256 of the message. */
 const SLOT_BYTES = 1 + SIGNATURE_BYTES + DIGEST_BYTES;
 
-/** The signatures of one signer. They are stored outside V8's heap, where each would live just long enough to reach the old generation. */
+/** The signatures of one signer. They are kept outside V8's heap, in which each would live long enough to reach the old generation. */
 interface Made {
   readonly signer: Signer;
   readonly slots: Buffer;

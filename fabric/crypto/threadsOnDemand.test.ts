@@ -15,11 +15,11 @@ function arrive(perSecond: number, seconds: number): { starts: number; byThreads
   return seen;
 }
 
-it('starts no verification threads for a lasting load of half the limit', () => {
+it('starts no verification threads under a sustained load of half the threshold', () => {
   expect(arrive(THREADS_FROM_PER_SECOND / 2, 60)).toEqual({ starts: 0, byThreads: 0 });
 });
 
-it('starts verification threads once under high load, and uses them from a second later', () => {
+it('starts verification threads once under high load, and begins to use them one second later', () => {
   const perSecond = 2 * THREADS_FROM_PER_SECOND;
   expect(arrive(perSecond, 10)).toEqual({ starts: 1, byThreads: 8.5 * perSecond + 1 });
 });

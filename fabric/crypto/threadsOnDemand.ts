@@ -37,7 +37,7 @@ export class ThreadsOnDemand<Threads> {
     }
     if (this.#started === null && ++this.#count >= THREADS_FROM_PER_SECOND) {
       this.#started = this.#start();
-      // No signature waits while the threads load their code.
+      // The threads are used only a second later, so that no signature waits while they load their code.
       this.#since = now;
     }
     return this.#isReady ? this.#started : null;

@@ -7,7 +7,7 @@ import { VerificationInbox } from './verificationInbox.ts';
 
 /** Minimum number of signatures per thread when a batch is split between threads. */
 const FEWEST = 6;
-/** Number of arenas per thread. While a thread works on one batch, another one is queued, so it never waits for this thread. */
+/** Number of arenas per thread. While a worker verifies one batch, another batch is queued, so it never waits for the main thread. */
 const AHEAD = 3;
 /** Maximum number of keys that threads cache. When it is reached, all keys are dropped and sent again. */
 const KEYS = 4096;
@@ -26,7 +26,7 @@ interface Thread {
 /**
  * Threads that verify signatures in batches. libuv's pool takes one signature per task, and each hand-over costs half as much as the
  * verification itself. Here, shared memory passes a few tens of signatures at once. An idle thread sleeps until that memory changes,
- * which costs a third of a message to its event loop. Only the result is sent as a message.
+ * which costs a third as much as a message to its event loop. Only the result is sent as a message.
  *
  * All requests from one turn of the event loop form a batch, so no request waits for a batch to fill up. A single signature is verified
  * on the calling thread if the other threads are idle, because the hand-over takes as long as the verification.

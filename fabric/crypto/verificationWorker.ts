@@ -9,7 +9,7 @@ import { verifySignatureSync } from './verifySync.ts';
 /** Messages to the threads apart from arenas: a key with its ID, or the request to drop all keys. */
 export type KeyMessage = { readonly id: number; readonly key: KeyObject } | 'forget';
 
-/** The memory that a thread shares with its starter. */
+/** The memory that a worker thread shares with the thread that started it. */
 interface VerificationWorkerData {
   readonly arenas: readonly SharedArrayBuffer[];
   readonly inbox: SharedArrayBuffer;
@@ -61,7 +61,7 @@ function work(arena: VerificationArena, keys: ReadonlyMap<number, KeyObject>): v
   }
 }
 
-// Other threads load this module too.
+// Check the worker data, because threads of other kinds load this module too.
 const given = (workerData as { readonly verification?: VerificationWorkerData } | null | undefined)?.verification;
 if (parentPort !== null && given !== undefined) {
   serve(parentPort, given);

@@ -48,7 +48,7 @@ const legacy = (fields: Readonly<Record<number, string>>): Values =>
   ]);
 
 describe('a definition', () => {
-  // Fabric, core/chaincode/lifecycle/serializer.go and lifecycle.go.
+  // The layout follows Fabric's core/chaincode/lifecycle/serializer.go and lifecycle.go.
   it('is read from the keys that the lifecycle chaincode writes', async () => {
     const own = peer.ApplicationPolicy.deserializeBinary(Uint8Array.of(0x12, 1, 0x41));
     const collections = [{ name: 'open' }, { name: 'closed', policy: own }, { name: 'open', policy: own }];
@@ -115,7 +115,7 @@ describe('a definition', () => {
     await expect(definitionsIn(broken).find('old')).rejects.toMatchObject({ code: 'state_unreadable' });
   });
 
-  // Fabric, core/common/ccprovider/ccprovider.pb.go: Go refuses a text of proto3 that is not UTF-8.
+  // Go refuses a proto3 string that is not UTF-8 (Fabric, core/common/ccprovider/ccprovider.pb.go).
   it.each([1, 2, 3, 4])('is reported as corrupt if legacy field %i is not UTF-8', async (field) => {
     const broken = new Map([[`${LEGACY_NAMESPACE}/old`, Uint8Array.of(field * 8 + 2, 1, 255)]]);
     await expect(definitionsIn(broken).find('old')).rejects.toMatchObject({ code: 'state_unreadable' });

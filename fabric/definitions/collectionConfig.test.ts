@@ -93,9 +93,9 @@ describe('the collections of a definition', () => {
     expect(Buffer.from(byName.get('few')?.endorsementPolicy ?? [])).toEqual(Buffer.from(policy.serializeBinary()));
   });
 
-  it('keep an endorsement policy of unknown fields, and entries of an unknown kind', () => {
+  it('keep an endorsement policy that has only unknown fields, and entries of an unknown kind', () => {
     const named = Uint8Array.of(0x0a, 1, 0x61);
-    // Field 8, which holds field 9.
+    // The endorsement policy (field 8) contains only the unknown field 9.
     const policy = Uint8Array.of(0x42, 2, 0x48, 1);
     const config = Buffer.concat([Uint8Array.of(0x0a, named.length + policy.length), named, policy]);
     const bytes = Buffer.concat([Uint8Array.of(0x0a, config.length), config, Uint8Array.of(0x0a, 0)]);

@@ -7,7 +7,7 @@ import { CollectionConfig } from './collectionConfig.ts';
 
 /**
  * Whether an organisation's peers should have a collection's data.
- * @param defined the collection in the chaincode's definition; not asked for the implicit collection of an organisation
+ * @param defined the collection in the chaincode's definition; not used for the implicit collection of an organisation
  */
 export async function isEligible(
   mspId: string,

@@ -153,7 +153,7 @@ class Stream implements ClientStream {
 
   async send(message: Uint8Array): Promise<void> {
     if (!this.#ended && !this.#call.write(message)) {
-      // One promise for all waiting callers.
+      // All callers that wait for room share one promise.
       this.#room ??= new Promise<void>((resolve) => {
         this.#call.once('drain', () => {
           this.#room = null;

@@ -264,7 +264,7 @@ export class GrpcServer {
     const number = ++this.#lastCall;
     this.#calls.set(number, call);
     return (status) => {
-      // Only the first call counts, because sending a response may fail after the handler succeeded.
+      // Only the first status counts, because sending a response may fail after the handler has succeeded.
       if (this.#calls.delete(number)) {
         running.count--;
         metrics.completed(status, secondsSince(startedAt));

@@ -328,7 +328,7 @@ describe('a handler', () => {
 });
 
 const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
-/** Length, type, flags, stream. */
+/** An empty HTTP/2 SETTINGS frame: length, type, flags, stream. */
 const NO_SETTINGS = Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]);
 
 describe('a connection whose other end is silent', () => {

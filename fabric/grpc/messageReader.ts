@@ -57,7 +57,7 @@ export class MessageReader {
         this.#wanted = HEAD_BYTES + length;
         break;
       }
-      // A plain Uint8Array, because a part of a Buffer is a Buffer, which costs more.
+      // Use a plain Uint8Array, because slicing a Buffer gives another Buffer, which costs more.
       const message = new Uint8Array(bytes.buffer, bytes.byteOffset + at + HEAD_BYTES, length);
       const compressed = bytes[at] === 1;
       at = end;

@@ -3,7 +3,7 @@ import { constants, type Http2Server } from 'node:http2';
 
 /** Number of early pings that are tolerated before the connection is closed, as in Go's servers (grpc-go, `maxPingStrikes`). */
 const STRIKES = 2;
-/** Timers of clients that keep to the interval are slightly inexact. */
+/** Allows for clients that keep to the interval but whose timers fire slightly early. */
 const TOLERANCE = 0.99;
 /** Size of a ping's response: a frame header and the ping's payload. */
 const ANSWER_BYTES = 17;

@@ -149,7 +149,7 @@ export class ServerCall implements CallContext {
     });
   }
 
-  /** Makes the client wait, through flow control. */
+  /** Pauses reading, so that flow control makes the client wait. */
   pause(): void {
     this.#stream.pause();
   }

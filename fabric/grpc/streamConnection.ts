@@ -236,7 +236,7 @@ class Stream implements FrameStream {
       room = this.#call.write(rest);
     }
     if (!room) {
-      // One promise for all waiting callers.
+      // All callers that wait for room share one promise.
       this.#room ??= Promise.withResolvers();
       await this.#room.promise;
     }

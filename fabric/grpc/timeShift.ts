@@ -29,7 +29,7 @@ export function wasValid(
     const usage = role === 'client' ? OID.clientAuth : OID.serverAuth;
     return leaf !== undefined && findChains(leaf, anchors, new Date(Date.now() - shiftMs), usage).chains.length > 0;
   } catch {
-    // A certificate that cannot be read.
+    // A certificate that cannot be read counts as invalid.
     return false;
   }
 }
@@ -42,7 +42,7 @@ export function shiftClientCheck(server: Server, shiftMs: number | undefined, ro
   if (shiftMs === undefined || shiftMs <= 0) {
     return;
   }
-  // Until now the server has refused such clients itself, so every connection passes one of the two checks.
+  // Take over the rejection of unauthorised clients from the server, so that every connection must pass one of the two checks.
   const settings = server as Server & { rejectUnauthorized: boolean };
   const isRequired = settings.rejectUnauthorized;
   const listeners = server.listeners('secureConnection') as ((socket: TLSSocket) => void)[];

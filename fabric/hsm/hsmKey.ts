@@ -28,7 +28,7 @@ export interface Pkcs11Settings {
 export interface HsmKeyOptions extends Pkcs11Settings {
   /** The certificate's public key, which identifies the private key to use. */
   readonly publicKey: KeyObject;
-  /** Where a refused PIN is remembered. */
+  /** The folder in which a refused PIN is recorded. */
   readonly folder: string;
 }
 
@@ -166,7 +166,7 @@ export class HsmKey implements ExternalKey, AsyncDisposable {
     if (client === this.#current) {
       this.#current = null;
       this.#log?.warn({ token: this.#address.label, reason: reason.message }, 'lost the HSM session, reopening it');
-      // Tokens limit their sessions, so the old ones are closed first.
+      // Tokens limit the number of sessions, so the old sessions are closed first.
       this.#reopening = client.close().then(() => this.#reopen(0));
     }
   }

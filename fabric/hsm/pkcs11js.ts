@@ -4,7 +4,7 @@ import { HsmError } from './hsmError.ts';
 
 export type Handle = Buffer;
 
-/** The part of `pkcs11js` that FTL uses. It is declared here, so that the types also check where the package is not installed. */
+/** The part of `pkcs11js` that FTL uses. It is declared here, so that the type check also passes without the package. */
 export interface Pkcs11 {
   load(library: string): void;
   C_Initialize(options: { readonly flags: number }): void;

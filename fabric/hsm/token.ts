@@ -13,7 +13,7 @@ export interface KeyAddress {
 
 /** Maximum number of concurrent signatures. A network HSM takes milliseconds for each. */
 export const MAX_SESSIONS = 8;
-/** R and S of P-521. */
+/** The size of R and S together for P-521, the largest curve. */
 const MAX_SIGNATURE_BYTES = 132;
 const PIN_REFUSED = /^CKR_(?:PIN_\w+|USER_PIN_NOT_INITIALIZED)$/;
 
@@ -77,7 +77,7 @@ function slotOf(api: Pkcs11, { library, label }: KeyAddress): Handle {
     try {
       labels.push(api.C_GetTokenInfo(slot).label.replace(/[ \0]+$/, ''));
     } catch {
-      // Another token's failure does not matter.
+      // Skip a token that cannot be read, because it may not be the wanted token.
       continue;
     }
     if (labels.at(-1) === label) {

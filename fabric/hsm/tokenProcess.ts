@@ -45,6 +45,6 @@ process.on('message', (request: TokenRequest & { readonly id: number }) => {
   running.add(answered);
 });
 process.on('disconnect', () => void end());
-// Terminals and systemd signal all processes of a node, which still signs while it stops.
+// Ignore these signals: terminals and systemd send them to all processes of a node, but the node still signs while it stops.
 process.on('SIGINT', () => {});
 process.on('SIGTERM', () => {});

@@ -70,7 +70,7 @@ export function g2Bytes(point: G2Point): Uint8Array {
   return Buffer.concat([x.c0, x.c1, y.c0, y.c1].map(bytesOf));
 }
 
-/** Runs a check for which undecodable bytes are one more reason to fail. @returns the reason; null if it passes */
+/** Runs a check, and treats undecodable bytes as a failure of the check. @returns the reason; null if it passes */
 export function reasonOf(check: () => string | null): string | null {
   try {
     return check();

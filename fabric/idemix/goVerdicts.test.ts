@@ -45,7 +45,7 @@ async function verdictOf({ config, version, idBytes, message, signature, princip
 
 describe('an Idemix MSP', () => {
   it.each(Object.entries(CASES))("gives Go's verdict on the cases of the group %s", async (group, cases) => {
-    // Each configuration costs as much as several identities.
+    // Sample fewer configurations, because each costs as much time as several identities.
     const chosen = sampled(Object.entries(cases), group === 'configuration' ? 3 : 1);
     const verdicts = await Promise.all(chosen.map(async ([name, one]) => [name, await verdictOf(one)]));
     expect(verdicts).toEqual(chosen.map(([name]) => [name, VERDICTS[group]?.[name]]));

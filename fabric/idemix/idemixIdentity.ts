@@ -124,7 +124,7 @@ export class IdemixIdentity implements MspIdentity {
         return otherMsp(this, wanted.getMspIdentifier()) ?? this.#roleDenialReason(wanted.getRole());
       }
       case Kind.ORGANIZATION_UNIT: {
-        // Unlike for a certificate, the certifiers do not count.
+        // Unlike for a certificate, the certifiers identifier of the unit is ignored.
         const wanted = decodeMessage(msp.OrganizationUnit, bytes, 'common.OrganizationUnit');
         const unit = wanted.getOrganizationalUnitIdentifier();
         const reason = unit === this.#disclosed.unit ? null : `the credential does not have the OU "${unit}"`;
@@ -172,7 +172,8 @@ export class IdemixIdentity implements MspIdentity {
 const INFINITY = Buffer.concat([bytesOf(0n), bytesOf(1n)]);
 
 /**
- * Both coordinates. Go joins the two fields and splits them in the middle. If one byte is missing, 3.x tries again with a leading 4.
+ * Returns both coordinates of the pseudonym. Go joins the two fields and splits them in the middle. If one byte is missing, 3.x tries again
+ * with a leading 4.
  * @throws ProtoError
  */
 function pseudonymOf(message: msp.SerializedIdemixIdentity): Buffer {

@@ -21,7 +21,7 @@ const IDENTITIES = 2_000;
 /** Larger identities, which do not occur in practice, are not cached. */
 const IDENTITY_BYTES = 4 * 1024;
 
-/** By digest of the MSP's configuration, because each update of a channel sets up all its MSPs again. */
+/** Caches the setup results by digest of the MSP's configuration, because each channel update sets up all its MSPs again. */
 const setups = new BoundedMap<string, string | null>(100);
 
 /** A membership service provider (MSP) whose members have anonymous credentials (IBM/idemix, `Idemixmsp`). It only verifies. */

@@ -31,7 +31,7 @@ export function commitment(compute: (multiplier: Multiplier) => G1Point): G1Poin
   return point.is0() ? compute(AS_GO) : point;
 }
 
-/** By Go's sequence: windows of 4 bits. The point may lie outside G2. */
+/** Multiplies with Go's sequence of operations, in windows of 4 bits. The point may lie outside G2. */
 export function timesInG2(point: G2Point, scalar: bigint): G2Point {
   if (point.is0()) {
     return G2.ZERO;

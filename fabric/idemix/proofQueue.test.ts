@@ -4,7 +4,7 @@ import { type ProofJob, ProofQueue } from './proofQueue.ts';
 const NOTHING = new Uint8Array(0);
 const job = (unit: string): ProofJob => ({ issuerKey: NOTHING, proof: NOTHING, role: 1, unit });
 
-/** Its threads answer with the job's name, and fail at the name `crash`. */
+/** Creates a queue whose threads answer with the job's name, and fail for a job named `crash`. */
 function queueOf(maxThreads: number) {
   const seen = { started: 0, stopped: 0, jobs: [] as string[] };
   const queue = new ProofQueue({ maxThreads, maxRequests: 3, idleMs: 1000 }, () => {
@@ -24,7 +24,7 @@ function queueOf(maxThreads: number) {
 afterEach(() => void vi.useRealTimers());
 
 describe('ProofQueue', () => {
-  it('refuses requests beyond its limit, but never the proofs of a block, and alternates between both', async () => {
+  it('refuses client requests beyond its limit, but never the proofs of a block, and alternates between the two queues', async () => {
     const { queue, seen } = queueOf(1);
     const requests = ['r1', 'r2', 'r3', 'r4', 'r5'].map((name) => queue.verify(job(name), 'request'));
     const ofBlock = ['b1', 'b2', 'b3', 'b4', 'b5'].map((name) => queue.verify(job(name), 'internal'));

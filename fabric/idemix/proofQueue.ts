@@ -26,7 +26,7 @@ interface Waiting extends PromiseWithResolvers<string | null> {
 /**
  * Gives proofs to threads, which it starts as they are needed. A proof costs as much as hundreds of ECDSA signatures, and anybody can send
  * one. So clients' requests wait in a bounded queue, which alternates with the queue of blocks. A block's proof is never refused, because a
- * node must judge every transaction. The block pipeline bounds it.
+ * node must judge every transaction. The block pipeline limits the queue of blocks.
  */
 export class ProofQueue {
   readonly #options: ProofQueueOptions;

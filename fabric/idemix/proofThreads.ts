@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { type ProofJob, ProofQueue, type ProofThread } from './proofQueue.ts';
 
 const THREADS = Math.min(availableParallelism(), 8);
-/** About two seconds of work. */
+/** Maximum number of waiting requests per thread: about two seconds of work. */
 const REQUESTS_PER_THREAD = 128;
 const IDLE_MS = 5 * 60_000;
 

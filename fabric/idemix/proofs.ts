@@ -24,7 +24,7 @@ export interface CredentialClaim {
 }
 
 export interface NymSignature {
-  /** Both coordinates. */
+  /** Both coordinates of the pseudonym. */
   readonly nym: Uint8Array;
   readonly message: Uint8Array;
   readonly signature: Uint8Array;

@@ -45,7 +45,7 @@ const chainsOf = (leaf: Holder, roots: readonly Holder[], intermediates: readonl
   );
 
 describe('a CA', () => {
-  // Fabric, msp/mspimpl.go, `getValidityOptsForCert`: one second after the certificate's own start.
+  // Fabric verifies one second after the certificate's validity starts (msp/mspimpl.go, `getValidityOptsForCert`).
   it.each([
     ['started with it', { notBefore: day('2024-01-01T00:00:01') }, null],
     ['started later', { notBefore: day('2024-01-01T00:00:02') }, 'untrusted'],

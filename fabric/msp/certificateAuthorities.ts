@@ -11,7 +11,7 @@ import { MspError } from './mspError.ts';
  */
 export class CertificateAuthorities {
   readonly mspId: string;
-  /** As the organisation published them. `roots` are the same with their signatures in low-S form. */
+  /** The root certificates as the organisation published them. `roots` holds the same certificates with low-S signatures. */
   readonly configuredRoots: readonly Certificate[];
   readonly roots: readonly Certificate[];
   readonly intermediates: readonly Certificate[];

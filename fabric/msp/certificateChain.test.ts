@@ -84,7 +84,7 @@ describe('certificate chains', () => {
     expect(errorOf(setup([root]), issue(null, { ca: false, extensions: [], units: ['peer'] }))).toBe('untrusted');
   });
 
-  it('are rejected if a certificate has more than one', () => {
+  it('are rejected if a certificate has more than one chain', () => {
     const key = makeKey();
     const middle = issue(root, { name: 'middle', ca: true, key });
     const again = issue(root, { name: 'middle', ca: true, key });

@@ -8,7 +8,7 @@ export type SignatureOrigin = 'request' | 'internal';
 
 /** The proof that comes with an anonymous identity (Idemix). It takes too long to be verified on the calling thread. */
 export interface AnonymousCredential {
-  /** Identities with the same `id` can have different proofs and roles. This tells them apart. */
+  /** Identities with the same `id` can have different proofs and roles. This digest distinguishes them. */
   readonly digest: string;
   /** Verifies the proof. Until then, `validate` and `satisfies` refuse the identity. */
   check(origin?: SignatureOrigin): Promise<void>;

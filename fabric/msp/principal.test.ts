@@ -56,7 +56,7 @@ const reasonOf = (one: X509Msp, person: Person, asked: msp.MSPPrincipal) =>
   one.deserializeIdentity(serialized(people[person])).satisfies(asked);
 const satisfies = (one: X509Msp, person: Person, asked: msp.MSPPrincipal) => reasonOf(one, person, asked) === null;
 
-/** Roles that each person has. */
+/** Returns the roles that each test identity has. */
 const table = (one: X509Msp) =>
   Object.fromEntries(
     (Object.keys(people) as Person[]).map((person) => [
@@ -142,7 +142,7 @@ describe('principals other than roles', () => {
     );
   });
 
-  it('match an identity only if it is the same one and valid', () => {
+  it('match an identity principal only if the identity is the same and is valid', () => {
     const identity = (person: Person, mspId?: string) =>
       principal(Kind.IDENTITY, serialized(people[person], ...(mspId === undefined ? [] : [mspId])));
     expect(satisfies(one, 'peer', identity('peer'))).toBe(true);

@@ -97,7 +97,7 @@ it('an unsupported key is refused with the name of the channel capability that i
   expect(messageOf('Ed25519', '3.0')).toBe('valid');
 });
 
-it('a certificate is valid until its last moment', () => {
+it('a certificate is valid up to and including its expiry time', () => {
   const notAfter = new Date('2024-02-01T00:00:00Z');
   const identity = setup([root]).deserializeIdentity(serialized(issue(root, { units: ['peer'], notAfter })));
   expect(() => identity.validate(notAfter)).not.toThrow();

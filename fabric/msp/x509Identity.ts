@@ -12,7 +12,7 @@ import { principalKey, denialReason } from './principal.ts';
 /** Maximum number of cached results for one identity. A channel uses tens of principals. */
 const PRINCIPALS = 200;
 
-/** An identity with an X.509 certificate. Results are cached, because an MSP is immutable and a new configuration gets a new one. */
+/** An identity with an X.509 certificate. Results are cached, because an MSP is immutable and a new configuration gets a new MSP. */
 export class X509Identity implements CertifiedIdentity {
   readonly msp: CertificateMsp;
   readonly certificate: Certificate;

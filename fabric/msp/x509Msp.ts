@@ -211,7 +211,7 @@ export class X509Msp implements CertificateMsp {
     return new X509Identity(this, this.authorities.sanitize(certificate), Uint8Array.from(idBytes));
   }
 
-  /** CAs that issue members' certificates are identities themselves, so their key algorithms must be supported, unlike those of TLS CAs. */
+  /** CAs that issue members' certificates are identities themselves, so their key algorithms must be supported. TLS CAs are exempt. */
   #identityAuthorities(pems: readonly Uint8Array[]): readonly Certificate[] {
     const certificates = this.#certificates(pems);
     if (certificates.some(({ keyKind }) => keyKind === null)) {

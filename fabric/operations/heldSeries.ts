@@ -11,8 +11,8 @@ export interface HistogramSeries {
 }
 
 /**
- * A counter whose callers can hold a series: a plain number that is added in when metrics are read. prom-client looks
- * up and checks the labels on every update. That takes a microsecond, and a proposal updates a dozen metrics.
+ * A counter whose callers can keep a reference to a series, a plain number that is added to the counter when metrics are read. prom-client
+ * looks up and checks the labels on every update. That takes a microsecond, and a proposal updates a dozen metrics.
  */
 export class HeldCounter<T extends string = never> extends Counter<T> {
   readonly #held: (() => void)[];

@@ -23,7 +23,7 @@ export interface Route {
 /** By path. */
 export type Routes = Readonly<Record<string, Route>>;
 
-/** Same as Fabric's server. */
+/** The read timeout, the same as in Fabric's server. */
 const READ_MS = 10_000;
 /** Characters that a response header may repeat from the request. */
 const REQUEST_ID = /^[\x21-\x7e]{1,256}$/;
@@ -60,13 +60,13 @@ export class OperationsServer extends HttpListener {
     };
     const server = tls === null ? createHttpServer(limits, listener) : httpsServer(tls, limits, listener);
     await listenOn(server, options, 'operations service');
-    // For example too many open files, so that a connection could not be accepted.
+    // Ignore errors in accepting a connection, for example because of too many open files.
     server.on('error', () => {});
     return new OperationsServer(server);
   }
 }
 
-/** Prevents browsers from interpreting any of it as HTML. */
+/** Escapes a character as Go does, so that browsers do not interpret any part of the JSON as HTML. */
 function escapedAsGo(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }

@@ -39,7 +39,7 @@ function managerOf(type: 0 | 1 | 2 | 3, value: Uint8Array): PolicyManager {
   return PolicyManager.fromGroup({ policies: new Map([['Any', configPolicy]]), groups: new Map() }, msps);
 }
 
-// Other nodes may accept them, so a node that called them malformed would reach a different result.
+// Other nodes may accept such input, so a node that treated it as malformed would reach a different result.
 it.each([
   ['an identity', 'too_large', () => serializedIdentity(many)],
   ['an implicit policy', 'too_large', () => managerOf(common.Policy.PolicyType.IMPLICIT_META, many)],

@@ -49,7 +49,7 @@ const FABRIC: readonly (readonly [string, common.SignaturePolicyEnvelope])[] = [
     envelope(nOutOf(2, [s0, s1]), [rolePrincipal('A', 'client'), rolePrincipal('B', 'peer')]),
   ],
   ["OR('A.member', 'B.member')", envelope(nOutOf(1, [s0, s1]), [a, b])],
-  // Inner calls end first, so their principals come first.
+  // Inner calls are evaluated first, so their principals come first.
   ["OR('A.member', AND('B.member', 'C.member'))", envelope(nOutOf(1, [s2, nOutOf(2, [s0, s1])]), [b, c, a])],
   [
     "OR(AND('A.member', 'B.member'), OR('C.admin', 'D.member'))",

@@ -171,7 +171,7 @@ export function signedByAny(role: PolicyRole, mspIds: readonly string[]): common
   return envelope;
 }
 
-/** A principal is quoted in the next text; anything else is text to evaluate. */
+/** Quotes a principal for the next evaluation pass. Any other text is left as it is, to be evaluated. */
 function quoted(text: string): string {
   return PRINCIPAL.test(text) ? `'${text}'` : text;
 }

@@ -256,7 +256,7 @@ const bytes = (build: (policy: peer.ApplicationPolicy) => void) => {
 
 describe('application policies', () => {
   const context = { policies: channel('A', 'B', 'C'), msps };
-  it('are signature policies, or refer to one of the channel', async () => {
+  it('are signature policies, or refer to a policy of the channel', async () => {
     const own = applicationPolicy(
       bytes((one) => one.setSignaturePolicy(parsePolicy("OR('B.peer')"))),
       context,
@@ -324,7 +324,7 @@ describe('the list of valid signers', () => {
     expect([who, why?.length]).toEqual([['A/peer0'], 3]);
   });
 
-  it('does not count one identity twice because its PEM is written in another way', async () => {
+  it('does not count an identity twice if its PEM is formatted differently', async () => {
     const text = Buffer.from(A.certificate.pem).toString().replaceAll('\n', '\r\n');
     const again = new Signer({
       mspId: 'A',

@@ -78,7 +78,7 @@ function policyOf(one: Rule): SignaturePolicy {
 }
 
 describe('signature policy evaluation', () => {
-  it('matches Fabric: principals take the first free identity, failed lists release theirs, no backtracking', () => {
+  it('matches Fabric: principals take the first free identity, a failed list releases its identities, no backtracking', () => {
     const seen = { satisfied: 0, unsatisfied: 0 };
     fc.assert(
       fc.property(rule, people, (one, cans) => {

@@ -9,7 +9,7 @@ test('reads the view, the decisions and the packed blacklist', () => {
   });
 });
 
-test('takes the proposer from the view, and with rotation from the decisions and the previous blacklist', () => {
+test('determines the proposer from the view and, with rotation, from the decision count and the previous blacklist', () => {
   const metadata = { view: 1, decisions: 7, blacklist: [] };
   const consenters = [9, 2, 5, 1];
   expect(bftProposer(metadata, consenters, null, null)).toBe(2);

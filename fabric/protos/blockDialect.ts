@@ -24,7 +24,7 @@ export const SM3_NOT_CHECKED =
 export const FABRIC_X_REFUSED =
   'Fabric-X, which has other transactions and status codes. FTL supports Hyperledger Fabric 2.2 to 3.x';
 
-/** Some distributions build OpenSSL without it. */
+/** Some distributions build OpenSSL without SM3. */
 const HAS_SM3 = getHashes().includes('sm3');
 
 const foreignDialects = new WeakMap<BlockView, Dialect | null>();
@@ -47,7 +47,7 @@ function foreignDialectOf({ data, dataHash }: BlockView): Dialect | null {
   return digest('sha256', data.flatMap(withLength)).equals(dataHash) ? 'fabric_x' : null;
 }
 
-/** Like `dialectOf`, but also for a block that is damaged, reduced or restored from JSON, whose data hash fails. */
+/** Like `dialectOf`, but also for a block that is damaged, reduced or restored from JSON, whose data hash does not match. */
 export function likelyDialectOf(block: BlockView): Dialect {
   return dialectOf(block) ?? (HAS_SM3 && block.envelopes.some(usesSm3) ? 'sm3' : 'fabric');
 }
@@ -66,7 +66,7 @@ function usesSm3(envelope: EnvelopeView): boolean {
   }
 }
 
-/** The hash that the next block names as its previous one. */
+/** The header hash, which the next block contains as its previous hash. */
 export function headerHashIn(dialect: Dialect, { number, previousHash, dataHash }: BlockHeader): Uint8Array {
   return dialect === 'sm3'
     ? digest('sm3', [blockHeaderBytes(number, previousHash, dataHash)])
@@ -78,11 +78,11 @@ export function hasHeaderHash(header: BlockHeader, hash: string): boolean {
   return hashingDialects().some((dialect) => Buffer.from(hash, 'hex').equals(headerHashIn(dialect, header)));
 }
 
-/** One dialect for each hash function that is available. */
+/** Returns one dialect for each available hash function. */
 export const hashingDialects = (): readonly Dialect[] => (HAS_SM3 ? ['fabric', 'sm3'] : ['fabric']);
 
 /**
- * The ID that follows from nonce and creator.
+ * Computes the transaction ID from nonce and creator.
  * @throws ProtoError
  */
 export function txIdIn(dialect: Dialect, { signatureHeader: { nonce, creator } }: EnvelopeView): string {

@@ -35,7 +35,7 @@ export interface DefinitionArguments {
   readonly endorsementPlugin: string;
   readonly validationPlugin: string;
   readonly policy: ApplicationPolicyView;
-  /** Peers compare bytes, and two policies that read alike may be encoded differently. SHA-256, hex. */
+  /** The hex SHA-256 of the policy's bytes. Peers compare bytes, and two policies that read alike may be encoded differently. */
   readonly policyHash: string;
   readonly collections: readonly CollectionView[];
   readonly collectionsHash: string;

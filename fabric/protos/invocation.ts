@@ -7,7 +7,7 @@ export function readInvocation(payload: Uint8Array): ChaincodeSpecMessage | null
   try {
     return readInvocationSpec(readProposalPayload(payload).input);
   } catch {
-    // Falls back to the slower generated classes, because records contain their error messages. They also accept some malformed map
+    // Falls back to the slower generated classes, because trace records contain their error messages. They also accept some malformed map
     // entries.
     return decodeInvocation(payload);
   }

@@ -88,8 +88,8 @@ describe('decodeMessage', () => {
     );
   });
 
-  it('refuses lengths beyond the message at once, where google-protobuf walks up to 4 GiB', () => {
-    // channel_id (text) and timestamp (message) of 4294967295 bytes, and the same in a message within.
+  it('refuses a length beyond the message at once, whereas google-protobuf scans up to 4 GiB', () => {
+    // A channel_id (text) and a timestamp (message) that claim 4294967295 bytes, and the same in a nested message.
     const length = [0xff, 0xff, 0xff, 0xff, 0x0f];
     const decodeHeader = (...bytes: number[]) =>
       codeOf(() => decodeMessage(common.ChannelHeader, Uint8Array.from(bytes), 'test'));
@@ -125,7 +125,7 @@ describe('decodeMessage', () => {
     );
   });
 
-  it('stops at 2,000 levels of messages, in either form, and reads groups without recursion', () => {
+  it('stops at 2,000 levels of nested messages in either encoding, and reads groups without recursion', () => {
     const otherForm = Uint8Array.of(0x0d, 1, 2, 3, 4);
     for (const innermost of [Uint8Array.of(8, 1), otherForm]) {
       const decode = (levels: number) => () => decodeMessage(common.SignaturePolicy, nested(levels, innermost), 'test');

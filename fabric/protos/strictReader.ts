@@ -151,7 +151,7 @@ export class StrictReader {
     const open = [this.#field];
     while (open.length > 0) {
       this.#varint();
-      // Only here, Go accepts field numbers of up to 31 bits.
+      // Go accepts field numbers of up to 31 bits, but only inside a group.
       const field = this.#hi * 0x2000_0000 + (this.#lo >>> 3);
       const wire = this.#lo & 7;
       if (field === 0 || field > MAX_GROUP_FIELD) {

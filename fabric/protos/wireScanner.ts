@@ -115,7 +115,7 @@ export class WireScanner {
     const open = [outermost];
     while (open.length > 0) {
       this.#varint();
-      // Only here, Go accepts field numbers of up to 31 bits.
+      // Go accepts field numbers of up to 31 bits, but only inside a group.
       const field = this.#hi * 0x2000_0000 + (this.#lo >>> 3);
       this.#wire = this.#lo & 7;
       if (field === 0 || field > MAX_GROUP_FIELD || this.#wire > FIXED32) {

@@ -8,7 +8,7 @@ const text = fc.oneof(
   fc.string({ unit: 'grapheme', minLength: 1, maxLength: 70, size: 'max' }),
   fc.tuple(fc.string(), fc.constantFrom('\u007f', '\u0080', 'é', '链')).map((parts) => parts.join('')),
 );
-/** Around the sizes at which a length needs another byte. */
+/** Sizes around the boundaries at which a length prefix needs another byte. */
 const size = fc.oneof(fc.integer({ min: 0, max: 140 }), fc.integer({ min: 16_200, max: 16_400 }));
 
 describe('WireWriter', () => {

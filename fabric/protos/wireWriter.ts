@@ -84,7 +84,7 @@ export class WireWriter {
 
   /** Writes a nested message, even if it is empty. */
   message(field: number, write: (writer: this) => unknown): this {
-    // Leaves one byte for the length, which is enough for most.
+    // Leaves one byte for the length, which is enough for most messages.
     this.varint((field << 3) | LENGTH).varint(0);
     const start = this.#length;
     write(this);

@@ -22,7 +22,7 @@ export interface CheckedTransaction {
   readonly type: number;
   /** Empty without a header, or if the header has no ID. */
   readonly txId: string;
-  /** Set for a valid endorser transaction, else null. Its own result counts after the check for duplicate IDs. */
+  /** Set for a valid endorser transaction, else null. Its validation result applies only after the check for duplicate IDs. */
   readonly written: WrittenNamespaces | null;
   /** Endorsers with valid signatures; null if they are not needed. */
   readonly endorsers: CheckedEndorsers | null;
@@ -102,7 +102,7 @@ export async function checkTransaction(envelope: EnvelopeView, bundle: ChannelBu
 /** Checks that the creator is a valid member and signed the payload (Fabric, `checkSignatureFromCreator`). */
 async function checkCreator(envelope: EnvelopeView, channel: string, bundle: ChannelBundle): Promise<ValidationResult> {
   if (channel !== bundle.channelId) {
-    // As in Fabric, the creator is unknown to the MSPs of a channel with another name.
+    // As in Fabric, the creator counts as unknown if the transaction names another channel.
     return invalid(
       Code.BAD_CREATOR_SIGNATURE,
       `made for channel ${channel === '' ? 'without name' : channel.slice(0, 256)}, not ${bundle.channelId}`,

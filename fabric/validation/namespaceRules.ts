@@ -12,7 +12,7 @@ export interface WrittenNamespaces {
   readonly result: ValidationResult;
   /** The chaincode that was called; empty where the result is not VALID. */
   readonly chaincode: string;
-  /** Each of these must be endorsed according to its own policies: the called chaincode (from V1_2 on), and all that were written to. */
+  /** The namespaces whose policies must each be satisfied: the called chaincode (from V1_2 on), and all that were written to. */
   readonly namespaces: readonly string[];
 }
 
@@ -102,7 +102,7 @@ export function invalidChaincodeCode({ v20Validation }: ApplicationCapabilities)
 
 /**
  * Without V2_0, a call of a system chaincode needs only its own policy, whatever it writes. Other chaincode may not write to a system
- * chaincode's namespace, except that of `qscc`.
+ * chaincode's namespace, unless it is `qscc`.
  */
 function withSystemChaincodes(chaincode: string, written: readonly string[]): WrittenNamespaces {
   if (chaincode === 'escc' || chaincode === 'vscc') {

@@ -14,7 +14,7 @@ import { transactionsNotWellFormed } from './envelopeForm.ts';
 
 const BLOCK_VALIDATION = '/Channel/Orderer/BlockValidation';
 
-/** What the next block must follow. */
+/** The end of the chain, which the next block must extend. */
 export interface ChainTip {
   /** Number of the next block. */
   readonly height: number;

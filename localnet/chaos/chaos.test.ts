@@ -116,7 +116,7 @@ it('closes and refuses connections between two nodes until the partition is heal
   server.close();
 });
 
-it('applies a cut that is made while the threads of a starting node are busy', async () => {
+it('applies a connection cut that is made while the threads of a starting node are busy', async () => {
   const { cuts } = folder.node(ONE);
   // Opening a pipe without a writer holds a thread of the pool.
   const pipe = join(folder.path, 'pipe');
@@ -131,7 +131,7 @@ it('applies a cut that is made while the threads of a starting node are busy', a
   expect(readFileSync(appliedFile(cuts), 'utf8')).toBe('1');
 });
 
-it('confirms and keeps each of the cuts that are made at one node at the same time', async () => {
+it('confirms and keeps all connection cuts that are made concurrently at one node', async () => {
   await start(ONE);
   const others = [OTHER, 'peer0.org2', 'peer1.org2'].map(node);
   others.forEach(({ name }) => mkdirSync(folder.node(name).folder, { recursive: true }));
@@ -139,7 +139,7 @@ it('confirms and keeps each of the cuts that are made at one node at the same ti
   expect((await chaosStatus(folder, layout)).cut).toEqual(others.map(({ name }) => [ONE, name]));
 });
 
-it('ends only its own cuts after a temporary cut, and keeps cuts made before or during it', async () => {
+it('removes only its own cuts when a temporary cut ends, and keeps cuts that were made before or during it', async () => {
   await start(ONE);
   const meanwhile = node('peer0.org2');
   mkdirSync(folder.node(meanwhile.name).folder, { recursive: true });

@@ -7,7 +7,7 @@ import { runningProcess } from '../processes.ts';
 import { type CutPair, cutPairs } from './cutNodes.ts';
 import { type MisbehavingOrderer, misbehavingOrderers } from './misbehaviour.ts';
 
-/** The current disturbances of a network. */
+/** The faults that are currently injected into a network. */
 export interface ChaosStatus {
   readonly running: boolean;
   /** Processes that were killed, or that crashed. */

@@ -63,7 +63,7 @@ export function followCuts(): void {
   if (file === undefined) {
     return;
   }
-  // Child processes do not follow the file.
+  // Remove the variable, so that child processes do not apply the file of cuts.
   delete process.env[VARIABLE];
   const guard = new ConnectionGuard();
   let appliedSize = 0;
@@ -79,7 +79,7 @@ export function followCuts(): void {
       confirm(appliedFile(file), cuts.revision);
     }
   };
-  // `watchFile` first reads the file later, on another thread, and would miss a cut that is made before that.
+  // Poll instead of using `watchFile`, which reads the file later, on another thread, and would miss a cut made before that.
   setInterval(apply, LOOK_MS).unref();
   apply();
 }
@@ -109,7 +109,7 @@ class ConnectionGuard {
   constructor() {
     const prototype = Socket.prototype as unknown as { connect: (...args: unknown[]) => Socket };
     const { connect } = prototype;
-    // All clients use this method, whatever their protocol.
+    // Patch `Socket.connect`, because all clients use it, whatever their protocol.
     const connectUnlessCut = (socket: Socket, args: unknown[]): Socket => {
       const port = portOf(args);
       if (this.#refused.has(port)) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { claimIn, supportedLeader } from './consensusLeader.ts';
 
-/** One orderer's metrics. A star marks one that claims to lead, and a number is the BFT leader that it follows. */
+/** One orderer's metrics. A star marks an orderer that claims to lead, and a number is the BFT leader that it follows. */
 function claimOf(word: string) {
   const id = /\d/.exec(word)?.[0];
   const type = id === undefined ? 'etcdraft' : 'BFT';

@@ -9,7 +9,7 @@ const ASK_MS = 2000;
 
 type MetricsType = 'BFT' | 'etcdraft';
 
-/** What one orderer says about the leader of a channel. */
+/** An orderer's own view of who leads a channel. */
 export interface LeaderClaim {
   readonly leads: boolean;
   /** The consenter ID of its leader. Raft has no such metric. */

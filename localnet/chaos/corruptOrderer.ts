@@ -16,7 +16,7 @@ const VICTIM_MS = 30_000;
 export interface CorruptOptions {
   readonly folder: NetworkFolder;
   readonly layout: Layout;
-  /** As for `findNode`. */
+  /** The orderer's name, or a part of it, as `findNode` accepts it. */
   readonly name: string;
   readonly misbehaviour: Misbehaviour;
   /** The victim of `censor` and `withhold`; null for all organisations with peers. */
@@ -26,7 +26,7 @@ export interface CorruptOptions {
 }
 
 /**
- * Restarts an orderer as one that misbehaves on all its BFT channels, until its next start.
+ * Restarts an orderer so that it misbehaves on all its BFT channels until its next start.
  * @returns the full name
  * @throws NetworkError `not_found`, `refused`, `not_ready`; the signal's reason
  */
@@ -59,7 +59,7 @@ export async function corruptOrderer(
   return name;
 }
 
-/** The restart has sent the peers to other orderers, where they would stay. */
+/** Brings the peers back to this orderer, because its restart made them switch to other orderers, where they would stay. */
 function attractPeers(
   folder: NetworkFolder,
   name: string,

@@ -5,7 +5,7 @@ import { killProcess, runningProcess, signalProcess } from '../processes.ts';
 
 type Files = Pick<ProcessFiles, 'name' | 'pid'>;
 
-/** Kills a process at once, whatever it does. @throws NetworkError `not_ready` if it is not running */
+/** Kills a process at once, without a graceful stop. @throws NetworkError `not_ready` if it is not running */
 export async function killNode({ name, pid }: Files): Promise<void> {
   if (!(await killProcess(pid))) {
     throw notRunning(name);

@@ -1,7 +1,8 @@
 import { NetworkError } from '../networkError.ts';
 
 /**
- * Returns the node with this name, or the only one whose name starts with it and a dot, or the only one whose name contains it.
+ * Returns the node with this name, or else the only node whose name starts with this text and a dot, or else the only node whose name
+ * contains it.
  * @throws NetworkError `not_found`
  */
 export function findNode<T extends { readonly name: string }>(nodes: readonly T[], name: string): T {

@@ -14,7 +14,7 @@ export const misbehaviourPlan = z.object({
   misbehaviour: z.enum(MISBEHAVIOURS),
   /** The organisations whose transactions it censors, or from whose peers it withholds blocks. */
   mspIds: z.array(z.string()),
-  /** Where the process writes its `MisbehaviourState`. */
+  /** The file to which the process writes its `MisbehaviourState`. */
   stateFile: z.string(),
 });
 export type MisbehaviourPlan = z.infer<typeof misbehaviourPlan>;

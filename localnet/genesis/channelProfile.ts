@@ -66,7 +66,7 @@ export interface ConsenterProfile {
   readonly host: string;
   readonly port: number;
   readonly mspId: string;
-  /** The certificate that signs blocks. All three are in PEM. */
+  /** The certificate that signs blocks. It is in PEM, like the two TLS certificates. */
   readonly identity: Uint8Array;
   readonly clientTlsCertificate: Uint8Array;
   readonly serverTlsCertificate: Uint8Array;

@@ -16,7 +16,7 @@ import { updateClientFiles, withoutJoining } from './updateClientFiles.ts';
 import { askOrderers, isAwake, lastConfigBlock, updateOrdering } from './updateOrdering.ts';
 
 const TIMEOUT_MS = 60_000;
-/** How long to wait for a node to notice a change that does not depend on it. The node may be cut off. */
+/** How long to wait for a node to notice a change that can proceed without it. The node may be cut off. */
 const NOTICE_MS = 15_000;
 
 /** Returns the layout in which an orderer is in this state. */
@@ -69,7 +69,7 @@ async function admit(added: NetworkOrderer, context: StartContext): Promise<void
   const { organization, orderer } = added;
   const { host } = orderer;
   onProgress(`starting ${host}`);
-  // For the same reason, it keeps running if this command fails or is interrupted.
+  // The new orderer keeps running if this command fails or is interrupted, because the quorum may depend on it.
   const plans = nodePlans(context, new Map()).filter(({ process }) => process.name === host);
   await startNodes(plans, { ...context, started: [] });
   const address = connections.participation(organization, orderer);
@@ -106,7 +106,7 @@ async function admit(added: NetworkOrderer, context: StartContext): Promise<void
   }
 }
 
-/** Peers and gateways leave the orderer first, so that it has no transactions left when it loses its vote. */
+/** Peers and gateways stop using the orderer first, so that it holds no transactions when it loses its vote. */
 async function retire(removed: NetworkOrderer, context: StartContext): Promise<void> {
   const { folder, layout, connections, onProgress } = context;
   const { organization, orderer } = removed;

@@ -30,7 +30,7 @@ export async function endorseWith(
     if (!approvals.has(organization.mspId)) {
       const commits = connections.watcher(organization, first, channelId);
       const limited = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
-      // Other transactions may follow at once, so the newest block may already be a later one when the watcher connects.
+      // Wait for the watcher first: other transactions may follow at once, so the approval's block may not stay the newest.
       await commits.ready(limited);
       await submit(
         approveRequest(request, packaged.packageId),

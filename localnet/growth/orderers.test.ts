@@ -45,7 +45,7 @@ function orderingOf(config: Config | null) {
   };
 }
 
-it('a channel has all orderers as consenters and endpoints, and the tick of the layout', () => {
+it("lists all orderers of a channel as consenters and endpoints, and uses the layout's tick interval", () => {
   expect(orderingOf(genesis.config)).toEqual({ consenters: addresses, endpoints: addresses });
   expect(genesis.orderer?.raftMetadata()?.getOptions()?.toObject()).toMatchObject({
     tickInterval: '100ms',
@@ -83,7 +83,7 @@ it('removes and adds a consenter and an endpoint only once', () => {
   }
 });
 
-it('a new orderer does not get the name of a removed one', async () => {
+it('a new orderer does not get the name of a removed orderer', async () => {
   const grown = await withNewOrderer(withOrderer(layout, HOSTS[2], 'removed'), null);
   expect(changingOrderer(grown)?.orderer).toMatchObject({ host: 'orderer3.example.com', change: 'joining' });
   await expect(withNewOrderer(layout, 'Org1')).rejects.toThrow(
@@ -91,7 +91,7 @@ it('a new orderer does not get the name of a removed one', async () => {
   );
 });
 
-it('peers reach a remaining orderer at the address of a removed one', () => {
+it('peers use a remaining orderer in place of the address of a removed orderer', () => {
   expect(ordererOverrides(folder, layout)).toEqual([]);
   expect(ordererOverrides(folder, withOrderer(layout, HOSTS[0], 'removed'))).toMatchObject([
     { from: addresses[0], to: addresses[1] },
@@ -105,7 +105,7 @@ it('refuses further changes until an interrupted change of the orderers is compl
   );
 });
 
-it('refuses to remove the last orderer, and succeeds for one that is already removed', async () => {
+it('refuses to remove the last orderer, and succeeds for an orderer that is already removed', async () => {
   folder.save(withOrderer(withOrderer(layout, HOSTS[0], 'removed'), HOSTS[1], 'removed'));
   const remove = (name: string) =>
     removeOrderer(

@@ -30,7 +30,7 @@ export async function runningMember(
         const { height } = await chainInfo(client, channel.name, admin, { timeoutMs: ASK_MS });
         return { client, admin, height };
       } catch {
-        // It may be paused. Another peer has the same blocks.
+        // The peer may be paused. Try the next peer, which has the same blocks.
       }
     }
   }

@@ -14,7 +14,7 @@ import type { ConfigChange } from './ordererConfig.ts';
 import { signedUpdate } from './signedUpdate.ts';
 
 const TIMEOUT_MS = 60_000;
-/** An accepted update is dropped if another one overtakes it. */
+/** Delay before an update is sent again, because an accepted update is dropped if another update overtakes it. */
 const RESEND_MS = 10_000;
 const REFUSED_MS = 1000;
 const LOOK_MS = 100;

@@ -6,7 +6,7 @@ import { AssetPool } from './assetPool.ts';
 import type { Call, LoadClient, Workload } from './loadClient.ts';
 import type { Operation } from './mix.ts';
 
-/** Enough for the coins of a second at the highest rates. */
+/** Number of coins to remember: enough for the coins that one second produces at the highest rates. */
 const REMEMBERED = 20_000;
 const OWNERS = 8;
 const LABELS = ['USD', 'EUR'];
@@ -61,7 +61,7 @@ export class FabcoinWorkload implements Workload {
     this.#keep(minted, await this.#client.transaction('mint', callOf(mintRequest(this.#banks, [coinOf(minted)]))));
   }
 
-  /** @param txId null if the transaction is not known to be valid. Then its input is not used again either */
+  /** @param txId null if the transaction is not known to be valid. Its input coin is then not reused either */
   #keep(output: Omit<Holding, 'key'>, txId: string | null): void {
     if (txId !== null) {
       this.#client.whenSettled(() => this.#coins.add({ ...output, key: coinKey(txId, 0) }));

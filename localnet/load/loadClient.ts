@@ -61,7 +61,7 @@ export class LoadClient {
   readonly #now: () => number;
   readonly #statistics: LoadStatistics;
   readonly #direct: TransactionRoute;
-  /** Asks only one endorser. */
+  /** A route that asks only one endorser. */
   readonly #unendorsed: TransactionRoute;
   #number = 0;
 

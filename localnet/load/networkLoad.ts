@@ -132,7 +132,7 @@ export async function firstRunning(
       await connections.peer(organization, peer).ready(CONNECT_MS);
       return peer;
     } catch {
-      // It may have been stopped on purpose.
+      // The peer may have been stopped on purpose.
     }
   }
   return first;

@@ -38,7 +38,7 @@ function addList(file: string, text: string): void {
   if (existsSync(file)) {
     return;
   }
-  // Outside `crls`, because a node reads every file there.
+  // Write the temporary file outside `crls`, because a node reads every file there.
   const partial = join(dirname(dirname(file)), `${process.pid}.partial`);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(partial, text);

@@ -23,7 +23,7 @@ export interface NewUser {
   readonly attributes: Attributes;
 }
 
-/** Leaves room in the largest certificate that nodes accept. */
+/** Limits the attributes, so that the certificate stays below the largest size that nodes accept. */
 const MAX_ATTRIBUTE_CHARACTERS = 8000;
 
 /**

@@ -17,7 +17,7 @@ const COMMIT_MS = 20_000;
 export interface PublishedRevocations {
   /** The channels of the organisation; none if it has revoked nothing. */
   readonly channels: readonly string[];
-  /** Peers whose process exists, but that have not shown the update, because they are paused or cut off. */
+  /** Peers that are running but have not confirmed the update, because they are paused or cut off. */
   readonly unconfirmed: readonly string[];
 }
 

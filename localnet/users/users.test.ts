@@ -71,7 +71,7 @@ describe('users of a local network', () => {
     expect(() => findUser(folder, folder.read(), 'User1', null)).toThrow(/matches several users/);
   });
 
-  it('revokes nothing while the network is down, nor a user that FTL needs', async () => {
+  it('revokes nothing while the network is down, and never revokes a user that FTL itself needs', async () => {
     const { user } = await add('eve');
     await expect(revoke('eve')).rejects.toThrow(/is not running/);
     expect(isRevoked(folder, user)).toBe(false);

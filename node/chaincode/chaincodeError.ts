@@ -28,7 +28,7 @@ export class ChaincodeError extends CodedError<ChaincodeErrorCode> {
   override readonly name = 'ChaincodeError';
 }
 
-/** Limit of the kept output, so that it fits into one trace record together with the error message. */
+/** Maximum length of the chaincode output that is kept, so that it fits into one trace record together with the error message. */
 const MAX_OUTPUT = 3000;
 
 /** The chaincode exited during a transaction. Its output is not in the message, because it may show what other clients have sent. */

@@ -22,7 +22,7 @@ export interface ResolvedOptions extends BatchOptions {
   readonly externalBuilders: readonly ExternalBuilderOptions[];
   /** Values for `{{.name}}` in the `connection.json` of services. */
   readonly serviceNames: Readonly<Record<string, string>>;
-  /** The peer's environment. Programs that it starts see little of it. */
+  /** The peer's environment. Programs that the peer starts inherit only a few of its variables. */
   readonly environment: Environment;
   /** The user that runs chaincode; null for the peer's own user. Default: nobody (65534) if the peer runs as root. */
   readonly user: ProcessUser | null;

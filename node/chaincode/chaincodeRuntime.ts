@@ -36,7 +36,7 @@ export interface ChaincodeRuntimeModules {
   readonly channels: ChaincodeChannels;
   /** Connects to a chaincode that runs as a service. */
   readonly connect: (options: ConnectOptions) => StreamClient;
-  /** Without it, chaincode runs as processes. */
+  /** If this is absent, chaincode runs as processes instead of containers. */
   readonly containers?: ChaincodeContainers | null;
   readonly log?: ChaincodeLog;
   readonly metrics?: ChaincodeMetrics;
@@ -126,7 +126,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
 
   /**
    * Listens for chaincode that the peer or a developer starts, until {@link stop}.
-   * @param from `host:port` where chaincode connects; by default the address that it listens on
+   * @param from `host:port` that chaincode connects to; by default the listen address
    * @returns the address that it listens on
    * @throws GrpcServerError
    */
@@ -260,7 +260,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     }
   }
 
-  /** Resolves with the stream once the chaincode is ready. If it does not get ready, stops what was started. */
+  /** Resolves with the stream once the chaincode is ready. If the chaincode does not become ready, its launch is stopped. */
   async #bringUp(packageId: string, registered: PromiseWithResolvers<ShimStream>): Promise<ShimStream> {
     const { startupTimeoutMs, devMode } = this.#options;
     const timeout = AbortSignal.timeout(startupTimeoutMs);

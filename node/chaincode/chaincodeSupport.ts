@@ -18,7 +18,7 @@ export interface ChaincodeInvocation {
   readonly kind: 'init' | 'invoke';
   /** Without the transient map, which is in the proposal, as in Fabric. */
   readonly input: ChaincodeInputMessage;
-  /** As the client sent it. */
+  /** The proposal exactly as the client sent it. */
   readonly signedProposal: SignedProposalMessage;
   /** Null for a proposal outside any channel. */
   readonly simulator: TxSimulator | null;

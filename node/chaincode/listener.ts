@@ -41,7 +41,7 @@ async function* register(
     packageId,
   );
   const spoken = stream.run();
-  // `await spoken` throws its error below.
+  // The error is not lost: `await spoken` throws it below.
   spoken.catch(() => {});
   try {
     yield* outgoing;

@@ -18,7 +18,7 @@ const modules = {
   blocks: { hasTxIds: async (txIds: readonly string[]) => txIds.map((txId) => txId === 'old') },
 } as unknown as BlockModules;
 
-// Fabric, txvalidator/v20/validator.go: `checkTxIdDupsLedger` and `markTXIdDuplicates`.
+// The cases follow Fabric's txvalidator/v20/validator.go: `checkTxIdDupsLedger` and `markTXIdDuplicates`.
 it.each<readonly [what: string, transactions: readonly CheckedTransaction[], codes: readonly number[]]>([
   ['an ID of the ledger', [checked(ENDORSER_TRANSACTION, 'old')], [Code.DUPLICATE_TXID]],
   [

@@ -62,7 +62,7 @@ export async function checkPolicies(
   );
 }
 
-/** What was read from the state for the transactions of a block. */
+/** The policies that were read from the state for the transactions of a block. */
 interface BlockPolicies {
   readonly rules: ReadonlyMap<string, EndorsementRules | string>;
   readonly keyLevel: KeyLevelPolicies;
@@ -133,13 +133,13 @@ function policyFailure(unmet: string, { rejected }: CheckedEndorsers): Validatio
   return invalid(Code.ENDORSEMENT_POLICY_FAILURE, `${unmet}${dropped}`);
 }
 
-/** The policies of a namespace that were evaluated for one transaction: each at most once, and at least one. */
+/** Tracks which policies of a namespace were evaluated for one transaction. Each is evaluated at most once, and at least one must be. */
 class PolicyChecks {
   readonly #namespace: string;
   readonly #rules: EndorsementRules;
   readonly #endorsers: CheckedEndorsers;
   readonly #evaluator: PolicyEvaluator;
-  /** Collections, and the empty name for the chaincode itself. */
+  /** Names of the collections whose policy was satisfied. The empty name stands for the chaincode's policy. */
   readonly #met = new Set<string>();
   #any = false;
 
@@ -150,7 +150,7 @@ class PolicyChecks {
     this.#evaluator = evaluator;
   }
 
-  /** The key's own policy if it has one, else its collection's, else the chaincode's. */
+  /** Evaluates the key's own policy if it has one, else the collection's policy, else the chaincode's policy. */
   ask(keyPolicy: Uint8Array | null, collection: string, key: string): PolicyAnswer {
     if (keyPolicy !== null) {
       const unmet = this.#evaluator.evaluate(keyPolicy, this.#endorsers);

@@ -85,7 +85,7 @@ export function nextCommitHash(block: number, result: MvccResult, previous: Uint
   return block === 1 || previous !== null ? commitHash(previous, result.codes, result.updateBytes) : null;
 }
 
-/** The block as a peer stores it, with its own codes and commit hash. They replace those of the block's source. */
+/** The block as a peer stores it, with its own codes and commit hash. They replace the values that the block arrived with. */
 export function stampBlock(block: BlockView, codes: Uint8Array, hash: Uint8Array | null): BlockView {
   const metadata = Array.from({ length: Math.max(block.metadata.length, COMMIT_HASH + 1) }, (_, index) => {
     return block.metadata[index] ?? NOTHING;

@@ -8,7 +8,7 @@ import type { ChainTip } from '#fabric/validation/verifyBlock.ts';
 /** The parts of a ledger that the pipeline needs: `PeerLedger`, or a ledger that only replays stored blocks. */
 export interface CommitLedger {
   readonly channelId: string;
-  /** What the next block must follow. */
+  /** The end of the chain, which the next block must extend. */
   readonly tip: ChainTip;
   /** Commit hash of the last block; null before block 1, and if the chain was started without commit hashes. */
   readonly commitHash: Uint8Array | null;

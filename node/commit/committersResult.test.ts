@@ -18,7 +18,7 @@ async function endorserBefore(number: number) {
 }
 
 describe('a block with the codes of a committer', () => {
-  it('gives the state, configuration and commit hash of a peer that validates', async () => {
+  it('produces the same state, configuration and commit hash as a peer that validates the block', async () => {
     await using endorser = await endorserBefore(views.length);
     await using full = await testLedger({ channelId });
     await commitAll(full.pipeline, blocks);
@@ -27,7 +27,7 @@ describe('a block with the codes of a committer', () => {
     expect(endorser.pipeline.bundle?.sequence).toBe(full.pipeline.bundle?.sequence);
   });
 
-  it('reports no step of validation, and no reasons', async () => {
+  it('reports no validation steps and no reasons for invalid transactions', async () => {
     await using endorser = await endorserBefore(conflicting.number);
     const { durations, transactions } = await endorser.pipeline.commit({ view: conflicting, isValidated: true });
     expect(Object.keys(durations).filter((step) => /signatures|policies|mvcc|writes/.test(step))).toEqual(['writes']);

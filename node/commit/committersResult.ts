@@ -20,7 +20,7 @@ export function withCommittersCodes(block: BlockView): readonly CheckedTransacti
 }
 
 /**
- * An endorser computes the commit hash from its own writes. If it is not the committer's, their states differ.
+ * An endorser computes the commit hash from its own writes. If it differs from the committer's hash, their states have diverged.
  * @param commitHash null on a chain that was started without commit hashes
  * @throws CommitError `diverged`
  */

@@ -23,15 +23,15 @@ export interface EndorsementRules {
   readonly policy: Uint8Array;
   /** Without V2_0: the version that a call of the chaincode must have run. */
   readonly version?: string;
-  /** Decides instead of the policies. */
+  /** A validation plugin, which replaces the evaluation of these policies. */
   readonly plugin?: ValidationPlugin;
   /** The policy of a collection: its own, or `refused`, or null if the namespace's policy applies. */
   collectionPolicy(collection: string): Uint8Array | { readonly refused: string } | null;
 }
 
 /**
- * Rules for a namespace that a transaction wrote to, from the current definitions and configuration. A text is the reason why the namespace
- * may not be written to (Fabric: code INVALID_CHAINCODE).
+ * Rules for a namespace that a transaction wrote to, from the current definitions and configuration. A string result is the reason why the
+ * namespace may not be written to (Fabric: code INVALID_CHAINCODE).
  * @throws CommitError `unknown_plugin`; DefinitionError
  */
 export async function endorsementRules(
@@ -68,7 +68,7 @@ export async function lsccEndorsementRules(
       async (key) => (await state.get(LEGACY_NAMESPACE, key))?.value ?? null,
     );
   } catch (error) {
-    // The name may be the key of another chaincode's collections.
+    // The name may be the state key under which another chaincode's collections are stored.
     return `definition of chaincode ${namespace}: ${invalidOrRethrow(error, Code.INVALID_OTHER_REASON).reason}`;
   }
   return rulesOfDefinition(namespace, found, plugins, ({ validationParameter: policy, version }) => {
@@ -134,7 +134,7 @@ export function definedRules(definition: ChaincodeDefinition, bundle: ChannelBun
       if (config === undefined) {
         return { refused: `no such collection '${collection}'` };
       }
-      // A collection without its own policy repeats the chaincode's, which then counts as the collection's.
+      // If a collection has no policy of its own, the chaincode's policy is used as the collection's policy.
       return config.endorsementPolicy ?? definition.validationParameter;
     },
   };

@@ -49,7 +49,7 @@ describe('an Idemix creator', () => {
     },
   );
 
-  it('is refused until its credential was checked, and where a node needs a certificate', () => {
+  it('is refused before its credential has been verified, and wherever a node requires a certificate', () => {
     const { identity } = borrowedSigner();
     expect(() => bundle.mspManager.deserializeIdentity(identity).validate()).toThrow('has not been verified');
     expect(() => bundle.mspManager.certifiedIdentity(identity)).toThrow('not checked here');
@@ -60,7 +60,7 @@ const envelopeOf = async (signer: Signer) =>
   EnvelopeView.fromBytes((await endorsedWrite('assets', signer, [])).envelope);
 
 describe('a flood of forged Idemix requests', () => {
-  it('refuses further anonymous requests as retryable, but never certificates or the transactions of a block', async () => {
+  it('refuses more anonymous requests with a retryable error, but never X.509 requests or a block’s transactions', async () => {
     const [anonymous, certified] = [await envelopeOf(borrowedSigner()), await envelopeOf(channel.org1User)];
     const forger = bundle.mspManager.deserializeIdentity(borrowedSigner().identity);
     const creators = new CreatorCheck(bundle, { checkExpiration: false });
@@ -83,12 +83,15 @@ describe('a flood of forged Idemix requests', () => {
 describe('Idemix endorsers', () => {
   const evaluator = new PolicyEvaluator(bundle);
 
-  it.each(Object.entries(ENDORSERS))('count as in Go: %s', async (_, [chaincode, signers, isSatisfied]) => {
-    const { envelope } = await endorsedWrite(chaincode, channel.org1User, signers);
-    const { endorsers } = await checkTransaction(EnvelopeView.fromBytes(envelope), bundle);
-    const policy = field(1, parsePolicy(POLICIES[chaincode]).serializeBinary());
-    expect(evaluator.evaluate(policy, endorsers as NonNullable<typeof endorsers>) === null).toBe(isSatisfied);
-  });
+  it.each(Object.entries(ENDORSERS))(
+    'count towards a policy as in Go Fabric: %s',
+    async (_, [chaincode, signers, isSatisfied]) => {
+      const { envelope } = await endorsedWrite(chaincode, channel.org1User, signers);
+      const { endorsers } = await checkTransaction(EnvelopeView.fromBytes(envelope), bundle);
+      const policy = field(1, parsePolicy(POLICIES[chaincode]).serializeBinary());
+      expect(evaluator.evaluate(policy, endorsers as NonNullable<typeof endorsers>) === null).toBe(isSatisfied);
+    },
+  );
 });
 
 const openReaders = ({ groups }: Tree) => {

@@ -21,7 +21,7 @@ const viewOf = (writes: Omit<NamespaceWrites, 'namespace'>): NamespaceView =>
 
 const PLAIN = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 const plain = new Map(PLAIN.map((key) => [hashedKey(hash('sha256', key, 'buffer')), key]));
-/** `collection: namespace/key`, hashes under their plain names. */
+/** Formats a key as `collection: namespace/key`, and shows a hashed key by its plain name. */
 const nameOf = ({ collection, stateKey: { namespace, key } }: WrittenKey): string =>
   `${collection}: ${namespace}/${plain.get(key) ?? key}`;
 
@@ -119,7 +119,7 @@ describe('policies of keys', () => {
     expect(policies.policyOf(publicKey('c'))).toBeNull();
   });
 
-  it('are looked up once per key, and not where no key ever had a policy', async () => {
+  it('are looked up once per key, and not in namespaces that never had a key-level policy', async () => {
     const asked: StateKey[] = [];
     const elsewhere = ReadWriteSetView.fromBytes(
       readWriteSet([{ namespace: 'other', writes: [{ key: 'a', value: '1' }] }]),

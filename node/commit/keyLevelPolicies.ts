@@ -14,7 +14,7 @@ export interface WrittenKey {
   readonly stateKey: StateKey;
 }
 
-/** A transaction's effects on the keys of one namespace, in the order in which Fabric checks them. */
+/** Yields the keys that a transaction writes in one namespace, in the order in which Fabric checks them. */
 export function* writtenKeys(view: NamespaceView): Generator<WrittenKey> {
   for (const { key } of view.writes) {
     yield publicKey(view.namespace, key);

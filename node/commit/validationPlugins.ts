@@ -44,5 +44,5 @@ export interface ValidationPlugin {
   validate(context: ValidationContext): string | null | Promise<string | null>;
 }
 
-/** By the names that definitions use; never `vscc`. */
+/** Plugins by the names that chaincode definitions use. The name `vscc` is never among them. */
 export type ValidationPlugins = Readonly<Record<string, ValidationPlugin>>;

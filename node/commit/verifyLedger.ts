@@ -142,7 +142,7 @@ function compareCommitHash(stored: BlockView, computed: CommittedBlock, found: F
   }
 }
 
-/** Both are in the same order, so one pass is enough. Private data cannot be restored from blocks, but its hashes can. */
+/** Both states are sorted in the same order, so one pass is enough. Private data cannot be restored from blocks, but its hashes can. */
 async function compareStates(state: StateDatabase, scratch: StateDatabase, found: Findings): Promise<number> {
   const stored = state.scan(madeByBlocks)[Symbol.asyncIterator]();
   const computed = scratch.scan(madeByBlocks)[Symbol.asyncIterator]();

@@ -19,7 +19,7 @@ export interface CensorshipModules {
   /** The configuration in force. */
   readonly bundle: () => ChannelBundle;
   /**
-   * The next block, and when the peer started to wait for it; null while the peer is busy itself, because that delay is not the orderer's.
+   * The next block, and when the peer started to wait for it; null while the peer itself is busy, because the orderer is not to blame then.
    */
   readonly progress: () => { readonly next: number; readonly waitingSince: number | null };
   readonly headers: (endpoint: OrdererEndpoint, from: number, signal: AbortSignal) => AsyncIterable<BlockView>;
@@ -42,7 +42,10 @@ export async function watchForCensorship(
   signal.addEventListener('abort', stop, { once: true });
   const seen = modules.others.map((endpoint) => ({ endpoint, receiver: new HeaderReceiver(modules.bundle()) }));
   const receiving = seen.map((one) => receive(one, options, modules, done.signal));
-  /** The missing block, and when it was first proved. Later headers must not restart the time, or a busy channel would hide the orderer. */
+  /**
+   * The missing block, and when it was first proved. Later headers must not restart the timer, or censorship would go undetected on a busy
+   * channel.
+   */
   let missing = { number: -1, since: 0 };
   try {
     while (!signal.aborted) {

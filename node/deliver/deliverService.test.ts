@@ -166,7 +166,7 @@ describe('a bad request', () => {
     expect(refused).toHaveLength(1);
   });
 
-  it('from a clock that is too far off', async () => {
+  it("is refused if the client's clock is too far off", async () => {
     const { service, clock } = rig(1, { timeWindowMs: 60_000 });
     const ask = async (at: number) =>
       answered(service, anybody, [await seek({ from: 0, to: 0, at: new Date(clock.now + at) })]);
@@ -283,7 +283,7 @@ describe('a chain that has failed', () => {
 });
 
 describe('readers', () => {
-  it('who are slow get only one block read ahead, and do not delay other readers', async () => {
+  it('that are slow have only one block read ahead for them, and do not delay other readers', async () => {
     const { service, chain } = rig(5);
     const slow = service.handle(anybody, requestsOf(await seek({ from: 0, to: 4 })), callContext());
     await slow.next();
@@ -302,7 +302,7 @@ describe('readers', () => {
     expect(await bytes()).toBe(await bytes());
   });
 
-  it.each([0, 1, 2, 3])('who go away after %i blocks leave nothing behind', async (taken) => {
+  it.each([0, 1, 2, 3])('that disconnect after %i blocks leak no resources', async (taken) => {
     const { service, chain } = rig(3);
     const call = new AbortController();
     const context = callContext({ signal: call.signal });

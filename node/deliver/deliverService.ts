@@ -181,7 +181,7 @@ export class DeliverService {
       }
       const isHeader = seek.headersOnly && !isConfigBlock(block);
       const response = isHeader ? headerResponse(block) : await delivery.respond(block, chain, signed);
-      // A header delivers no transaction.
+      // A header contains no transactions, so its delivery is not recorded.
       const isRecorded = isNode && !isHeader;
       if (isRecorded && delivery.trace !== undefined) {
         delivery.trace(channelId, block, receiver);
@@ -209,7 +209,7 @@ export class DeliverService {
   }
 
   async #comes(chain: Chain, number: number, bestEffort: boolean, signal: AbortSignal): Promise<boolean> {
-    // Not AbortSignal.any, because it would leave something behind on the call's signal with every block.
+    // Avoid AbortSignal.any, because it would leak memory on the call's signal with every block.
     const waiting = new AbortController();
     const stop = (): void => waiting.abort();
     signal.addEventListener('abort', stop, { once: true });

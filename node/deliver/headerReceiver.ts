@@ -3,7 +3,7 @@ import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { verifyBlockSignatures } from '#fabric/validation/verifyBlock.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 
-/** The last header that an orderer proved. */
+/** The last header with valid signatures that an orderer sent. */
 export interface SeenHeader {
   readonly number: number;
 }

@@ -14,7 +14,7 @@ const EVENTS: Readonly<Record<ProviderEvent['kind'], string>> = {
   refreshed: 'orderer endpoints changed',
 };
 
-/** In the words of Go's peer. */
+/** The log message of a Go peer, word for word. */
 const KEEPS_TRYING = 'peer is a static leader, ignoring peer.deliveryclient.reconnectTotalTimeThreshold';
 
 /**

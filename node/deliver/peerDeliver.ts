@@ -65,7 +65,7 @@ export function peerDeliver(service: DeliverService, modules: PeerDeliverModules
   };
 }
 
-/** If a transaction in the block cannot be read, the client receives a status instead, and then the next block, as from Fabric. */
+/** If a transaction in the block cannot be read, the client receives a status instead, and then the next block, as in Fabric. */
 function filtered(block: BlockView): Uint8Array {
   try {
     return filteredResponse(block);

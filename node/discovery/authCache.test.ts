@@ -19,7 +19,7 @@ function rig(options: Partial<AuthCacheOptions> = {}) {
   return { ask, checked };
 }
 
-it('remembers for each channel what was allowed and what was not', async () => {
+it('caches allowed and denied requests separately for each channel', async () => {
   const { ask, checked } = rig();
   expect([await ask('1'), await ask('1'), await ask('x'), await ask('x')]).toEqual([true, true, false, false]);
   expect(await ask('1', 0, 'b')).toBe(true);

@@ -10,8 +10,8 @@ export interface CallPolicies {
 }
 
 /**
- * A collection's own policy replaces that of the chaincode, whose policy counts for public writes. Those come as a call without collections
- * (Fabric, discovery/support/chaincode).
+ * A collection's own policy replaces the chaincode's policy. The latter applies to public writes, which appear as a call without
+ * collections (Fabric, discovery/support/chaincode).
  * @throws DiscoveryError `bad_request`, `no_collection`
  */
 export function callPolicies(call: peer.ChaincodeCall, rules: EndorsementRules): CallPolicies {

@@ -13,8 +13,8 @@ export interface DiscoveryAccessOptions {
 }
 
 /**
- * Who may ask what: writers of a channel about that channel, and administrators of this peer's organisation about the peers that it knows
- * (Fabric, discovery/support/acl).
+ * Controls access to discovery. Writers of a channel may query that channel, and administrators of this peer's organisation may list its
+ * known peers (Fabric, discovery/support/acl).
  */
 export class DiscoveryAccess {
   readonly #cache: AuthCache;

@@ -13,7 +13,7 @@ export interface OrdererEndpoint {
   readonly port: number;
 }
 
-/** What a client has to know of a channel's configuration, by MSP ID. */
+/** The parts of a channel's configuration that a client needs, by MSP ID. */
 export interface ChannelOverview {
   /** Each a serialised `msp.FabricMSPConfig`. */
   readonly msps: ReadonlyMap<string, Uint8Array>;

@@ -23,5 +23,7 @@ export class DiscoveryError extends CodedError<DiscoveryErrorCode> {
   override readonly name = 'DiscoveryError';
 }
 
-/** Enough peers have the chaincode, but at another sequence. That ends when they and this peer have all committed its new definition. */
+/**
+ * Enough peers have the chaincode, but at another sequence. The error lasts until they and this peer have all committed the new definition.
+ */
 export class UpgradeInProgressError extends DiscoveryError {}

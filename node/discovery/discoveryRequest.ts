@@ -45,7 +45,7 @@ export function readDiscoveryRequest(
   return { queries: request.getQueriesList(), signed: { data, identity, signature: envelope.getSignature_asU8() } };
 }
 
-/** Fabric's `discover` command sends the hash of the certificate's PEM file, and SDKs that of its DER encoding. */
+/** Fabric's `discover` command sends the hash of the certificate's PEM file, whereas SDKs send the hash of its DER encoding. */
 function isHashOf({ der, hash }: ClientCertificate, claimed: Uint8Array): boolean {
   return (
     Buffer.compare(claimed, hash) === 0 || Buffer.compare(claimed, sha256(new X509Certificate(der).toString())) === 0

@@ -146,7 +146,7 @@ describe('the discovery service', () => {
     expect(errors(await ask(open, org2.client, localQuery()))).toEqual(['access denied']);
   });
 
-  it('answers only writers of the channel, and tells nobody which channels it is in', async () => {
+  it('answers only writers of the channel, and does not reveal which channels the peer has joined', async () => {
     const { service, refusals } = rig();
     expect(errors(await ask({ service, refusals }, outsider.client, configQuery(CHANNEL)))).toEqual(['access denied']);
     expect(errors(await ask({ service, refusals }, org1.client, configQuery('other')))).toEqual(['access denied']);
@@ -164,7 +164,7 @@ describe('the discovery service', () => {
     expect(results[1]?.getConfigResult()?.getMspsMap().getLength()).toBe(3);
   });
 
-  it('keeps queries about channels and those about the peer apart', async () => {
+  it('does not mix channel queries with local peer queries', async () => {
     expect(errors(await ask(rig(), org1.admin, configQuery(''), localQuery(CHANNEL)))).toEqual([
       'unknown or missing request type',
       'unknown or missing request type',

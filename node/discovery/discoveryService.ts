@@ -53,7 +53,7 @@ export class DiscoveryService {
     const request = readDiscoveryRequest(bytes, context, this.#options);
     const results: QueryResult[] = [];
     for (const query of request.queries) {
-      // If the client is gone, nobody waits for the rest.
+      // Skip the remaining queries if the client has disconnected.
       context.signal.throwIfAborted();
       results.push(await this.#answer(query, request, context));
     }

@@ -31,7 +31,7 @@ export async function endorsementLayouts(
     let sets: readonly PrincipalSet[] | null = null;
     for (const rule of rules) {
       sets = merge(sets, principalSets(rule, available));
-      // Large policies take time that other requests need too.
+      // Yield to the event loop, so that large policies do not block other requests.
       await nextTurn();
     }
     return sets;

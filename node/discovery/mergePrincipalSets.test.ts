@@ -54,7 +54,7 @@ describe('merging the combinations of two policies', () => {
         [member1, member2, member2, member3],
         [peer3, peer4, peer5],
         [member1, member2, member2, peer4, peer5],
-        // One signature of organisation 3's peer serves both.
+        // One signature of organisation 3's peer satisfies both policies.
         [peer3, peer4, member2],
       ]),
     );

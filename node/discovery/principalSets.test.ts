@@ -7,7 +7,7 @@ const majority = (count: number): PolicyRule => ({ n: Math.floor(count / 2) + 1,
 const one = (): number => 1;
 
 it('lists every combination of nested rules', () => {
-  // Fabric's common/graph/perm_test.go: two of three groups, of each two of three.
+  // From Fabric's common/graph/perm_test.go: two of three groups must sign, each with two of its three principals.
   const rule = { n: 2, rules: [0, 3, 6].map((first) => ({ n: 2, rules: [first, first + 1, first + 2] })) };
   const sets = principalSets(rule, one);
   expect(sets).toHaveLength(27);

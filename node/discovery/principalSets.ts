@@ -3,12 +3,12 @@ import type { PolicyRule } from './policyRule.ts';
 /** Limit for the combinations of one policy, and for those of several together. */
 export const MAX_SETS = 1000;
 
-/** Principals that together satisfy a policy, by number, in ascending order. One that has to sign several times is repeated. */
+/** Principals that together satisfy a policy, by number, in ascending order. A principal that has to sign several times is repeated. */
 export type PrincipalSet = readonly number[];
 
 /**
- * The combinations of principals that satisfy a policy and have enough peers. Of a rule with more than {@link MAX_SETS}, some members are
- * left out at random, so that each call offers others (Go does so from 10,000 on).
+ * The combinations of principals that satisfy a policy and have enough peers. If a rule has more than {@link MAX_SETS}, some of its members
+ * are left out at random, so that each call offers different combinations (Go does so from 10,000 on).
  *
  * @param peers how many peers satisfy a principal
  */
@@ -30,7 +30,7 @@ export function principalSets(rule: PolicyRule, peers: (principal: number) => nu
   return [...found.values()];
 }
 
-/** Without the rules that cannot be satisfied; null if nothing is left. */
+/** Returns the rule without its unsatisfiable sub-rules, or null if the whole rule is unsatisfiable. */
 function possiblePart(rule: PolicyRule, isPossible: (principal: number) => boolean): PolicyRule | null {
   if (typeof rule === 'number') {
     return isPossible(rule) ? rule : null;
@@ -40,7 +40,7 @@ function possiblePart(rule: PolicyRule, isPossible: (principal: number) => boole
 }
 
 /**
- * @param ranks random, by principal, so that policies over the same principals leave out the same ones
+ * @param ranks a random rank for each principal, so that policies over the same principals leave out the same principals
  */
 function narrowed(rule: PolicyRule, ranks: Map<number, number>): PolicyRule {
   if (typeof rule === 'number') {

@@ -11,7 +11,7 @@ import { type ExecutionModules, executeChaincode, findChaincode } from './execut
 export interface CallerModules extends Omit<ExecutionModules, 'chaincodes'> {
   readonly channels: PeerChannels;
   readonly access: AccessChecks;
-  /** A function, because the runtime also needs this caller. */
+  /** This is a getter function to break a cycle: the runtime also depends on this caller. */
   readonly chaincodes: () => ExecutionModules['chaincodes'];
 }
 
@@ -78,7 +78,7 @@ export class ProposalChaincodeCaller implements ChaincodeCaller {
       });
       return await executeChaincode({ ...called, caller: { kind: 'chaincode', name: caller.name } }, runnable, modules);
     } catch (error) {
-      // The calling chaincode receives the called one's own error unchanged.
+      // The calling chaincode receives the called chaincode's error unchanged.
       throw error instanceof ChaincodeError && error.code === 'failed'
         ? error
         : prefixed('execute failed', error, 'simulation');

@@ -14,8 +14,9 @@ interface Touched {
 }
 
 /**
- * What the simulation accessed, as a serialised `protos.ChaincodeInterest`. A client (or gateway) uses it to find out which endorsements
- * the transaction needs. It is built as in Fabric's endorser, but sorted by name where Fabric has no order.
+ * Lists the chaincodes and collections that the simulation accessed, as a serialised `protos.ChaincodeInterest`. A client (or gateway) uses
+ * it to find out which endorsements the transaction needs. It is built as in Fabric's endorser, but sorted by name where Fabric has no
+ * order.
  *
  * @param isSystem identifies system chaincodes, which are omitted
  */

@@ -19,7 +19,7 @@ export interface OpenEndorserModules
   readonly rebuildGate: { readonly isClosed: boolean };
 }
 
-/** Creates the endorser, whose `service` is `protos.Endorser`. @throws EndorserError `plugin` */
+/** Creates the endorser, whose `service` implements `protos.Endorser`. @throws EndorserError `plugin` */
 export async function openEndorser(
   settings: PeerSettings,
   { localMsp, signer, tracer }: NodeContext,

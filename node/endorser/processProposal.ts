@@ -60,9 +60,9 @@ export interface EndorserModules extends ExecutionModules {
   readonly distributor?: PrivateDataDistributor;
   /** Default: always ready. */
   readonly readiness?: Readiness | undefined;
-  /** Closed after a reset or rollback. Default: open. */
+  /** Blocks proposals while ledgers are rebuilt after a reset or rollback. Default: open. */
   readonly rebuildGate?: { readonly isClosed: boolean };
-  /** The creation of indexes in progress, which the first query after a definition or an installation waits for. */
+  /** Index builds in progress. The first query after a chaincode is defined or installed waits for them. */
   readonly indexes?: { pending(channelId: string): Promise<void> | undefined };
   readonly metrics?: EndorserMetrics;
   /** Default: the system clock. */

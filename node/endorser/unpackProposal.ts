@@ -22,7 +22,7 @@ import { EndorserError } from './endorserError.ts';
 /** A signed proposal with readable headers. Nothing has been checked yet. */
 export interface ReceivedProposal {
   readonly signedProposal: SignedProposalMessage;
-  /** What the creator signed. */
+  /** The bytes that the creator signed. */
   readonly bytes: Uint8Array;
   readonly signature: Uint8Array;
   readonly channelHeaderBytes: Uint8Array;

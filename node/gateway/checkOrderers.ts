@@ -8,8 +8,8 @@ import type { NodeConnections } from './nodeConnections.ts';
 const READY_MS = 2000;
 
 /**
- * Keeps the gateway's connections to a channel's orderers open, and reports when none is. So an idle peer notices that it is cut off, also
- * if another peer pulls the blocks. An open connection causes no traffic.
+ * Keeps the gateway's connections to a channel's orderers open, and reports when all are down. An idle peer thus notices that it is cut
+ * off, even if another peer pulls the blocks. An open connection causes no traffic.
  */
 export async function checkOrderers(
   channelId: string,

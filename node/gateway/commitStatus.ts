@@ -53,7 +53,7 @@ async function committed(channel: PeerChannel, txId: string, signal: AbortSignal
   const notifier = notifiers.get(channel) ?? new CommitNotifier(channel);
   notifiers.set(channel, notifier);
   const { promise, resolve, reject } = Promise.withResolvers<TransactionStatus>();
-  // The listener comes first, so that no commit is missed.
+  // Register the listener before the ledger lookup, so that no commit is missed.
   const removeListener = notifier.onCommit(txId, resolve);
   const given = new AbortController();
   const stop = (): void => given.abort(signal.reason);
@@ -77,7 +77,7 @@ async function committed(channel: PeerChannel, txId: string, signal: AbortSignal
   }
 }
 
-/** Ignores a block whose writes cannot be read yet, because clients read them next. */
+/** Ignores a block whose writes are not yet readable, because a client may read them as soon as it gets the status. */
 async function findCommitted(channel: PeerChannel, txId: string): Promise<TransactionStatus | null> {
   const { blocks } = channel.ledger;
   const found = await blocks.byTxId(txId);

@@ -2,7 +2,7 @@ import type { peer } from '@hyperledger/fabric-protos';
 import type { EndorserGroup } from '#node/discovery/endorsementPlan.ts';
 import type { GatewayEndorser } from './endorsers.ts';
 
-/** How many endorsements of which groups are enough. */
+/** The number of endorsements that is required from each group. */
 export type Layout = ReadonlyMap<EndorserGroup, number>;
 
 interface Group {

@@ -9,7 +9,7 @@ import type { GatewayModules, GatewayOptions } from './gatewayModules.ts';
 import type { ProposedTransaction } from './proposedTransaction.ts';
 import { resultDifferences } from './resultDifferences.ts';
 
-/** The calls of endorsers for one proposal. All have to return the same result as the first. */
+/** Calls the endorsers for one proposal. Every endorser must return the same result as the first. */
 export class EndorsementSession {
   readonly proposal: ProposedTransaction;
   readonly #context: CallContext;
@@ -37,7 +37,10 @@ export class EndorsementSession {
     return failures;
   }
 
-  /** Resolves to null if the endorser failed or has another result than the first. @throws RpcError if the client's call has ended */
+  /**
+   * Resolves to null if the endorser failed or returned a different result from the first endorser. @throws RpcError if the client's call
+   * has ended
+   */
   async endorse(endorser: GatewayEndorser): Promise<peer.ProposalResponse | null> {
     const response = await this.#call(endorser);
     if (response === null) {

@@ -107,7 +107,7 @@ export class GatewayEndorsers {
   }
 }
 
-/** The highest ledger first, and this peer before others of its height. */
+/** Sorts by ledger height, highest first. At equal height, this peer comes first. */
 export function bestFirst(one: GatewayEndorser, other: GatewayEndorser): number {
   return other.ledgerHeight - one.ledgerHeight || Number(other.isLocal) - Number(one.isLocal);
 }

@@ -33,7 +33,7 @@ export function gatewayError(status: RpcStatus, message: string, failures: reado
   return new RpcError(status, message, { statusDetails: statusDetails.finish() });
 }
 
-/** The error of a failed call in the words of Go's gRPC library, which clients search for. */
+/** Formats the error of a failed call as Go's gRPC library does, because clients search for that text. */
 export function callErrorText(error: unknown): string {
   if (!(error instanceof RpcError)) {
     return textOfError(error);

@@ -74,11 +74,14 @@ describe('a gateway with three Raft orderers', () => {
     vi.restoreAllMocks();
   });
 
-  it.each(['dead', 'leaderless'] as const)('submits to the next one at once if one is %s', async (condition) => {
-    const { state, submitEachSecond } = gatewayWith(condition);
-    await submitEachSecond(1);
-    expect(state).toMatchObject({ calls: 1, accepted: 1 });
-  });
+  it.each(['dead', 'leaderless'] as const)(
+    'submits to the next orderer at once if the first is %s',
+    async (condition) => {
+      const { state, submitEachSecond } = gatewayWith(condition);
+      await submitEachSecond(1);
+      expect(state).toMatchObject({ calls: 1, accepted: 1 });
+    },
+  );
 
   it('lets only one transaction in 30 seconds wait for a frozen orderer, and uses the orderer again when it responds', async () => {
     const { state, submitEachSecond } = gatewayWith('frozen');

@@ -8,9 +8,9 @@ import { callErrorText } from './gatewayError.ts';
 import type { NodeConnections } from './nodeConnections.ts';
 
 const BROADCAST = '/orderer.AtomicBroadcast/Broadcast';
-/** An orderer that has answered no call for so long is probably frozen or cut off. */
+/** An orderer that has answered no call for this long is probably frozen or unreachable. */
 const SILENT_MS = 1000;
-/** How often one transaction tries such an orderer first, to find out whether it is back. */
+/** Interval at which one transaction tries a silent orderer first, to find out whether it has recovered. */
 const RETRY_MS = 30_000;
 
 /** An orderer's response to a transaction, or its failure. */
@@ -30,7 +30,7 @@ export type BroadcastAnswer =
 /** An orderer that can receive a client's transaction. */
 export interface GatewayOrderer {
   readonly address: string;
-  /** As errors show it, with the configured address if the peer's settings override it. */
+  /** The address for error messages. It includes the configured address if the peer's settings override that. */
   readonly shownAddress: string;
   readonly mspId: string;
   /** It has not answered its last calls, so other orderers are tried first. */

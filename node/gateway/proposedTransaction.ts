@@ -16,7 +16,7 @@ import { callerOf } from '#node/tracing/party.ts';
 import type { TransactionStep } from '#node/tracing/tracer.ts';
 
 const TRANSIENT_MAP = 2;
-/** No valid name is longer. Clients choose what they send. */
+/** Length limit for names that clients send. No valid name is longer. */
 const MAX_NAME = 256;
 
 /** A proposal that a client sends to the gateway. The endorsers check it. */

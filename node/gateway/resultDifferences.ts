@@ -11,9 +11,9 @@ import type { EndorsementDifference } from '#node/tracing/tracer.ts';
 /** Names of a difference, as in the log of a Go gateway. */
 interface DifferenceTypes {
   readonly mismatch: string;
-  /** Only the second endorser has it. */
+  /** The name for an item that only the second endorser has. */
   readonly extraneous: string;
-  /** Only the first endorser has it. */
+  /** The name for an item that only the first endorser has. */
   readonly missing: string;
 }
 

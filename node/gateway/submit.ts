@@ -105,7 +105,7 @@ class Submission {
     const hasQuorum = (): boolean => accepted > 0 && accepted + repeats.length >= quorum;
     const { promise: done, resolve } = Promise.withResolvers<void>();
     const send = async (orderer: GatewayOrderer): Promise<void> => {
-      // The other orderers get the transaction even if the client has its answer.
+      // The remaining orderers still receive the transaction after the client has been answered.
       const answer = await this.#send(orderer, NEVER);
       const node = { address: orderer.shownAddress, mspId: orderer.mspId };
       if (!answer.isAccepted) {

@@ -20,7 +20,7 @@ export class Background {
     void this.#attempt(work);
   }
 
-  /** Runs it again and again, each time this long after the last run has ended. */
+  /** Runs a task repeatedly, with a pause of `ms` after the end of each run. */
   repeat(ms: number, work: () => void | Promise<void>): void {
     this.run(async () => {
       for (;;) {

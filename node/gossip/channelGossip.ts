@@ -237,7 +237,10 @@ export class ChannelGossip {
     return party;
   }
 
-  /** Returns why a block is invalid, or null. It may follow an uncommitted configuration, so a failed check is repeated in its turn. */
+  /**
+   * Returns why a block is invalid, or null. A block may depend on an uncommitted configuration, so a failed check is repeated when the
+   * block is next in line.
+   */
   async #whyNotBlock(block: BlockView): Promise<string | null> {
     const { crypto, chain } = this.#modules;
     const reason = await crypto.whyNotBlock(chain.channelId, block);

@@ -12,10 +12,10 @@ const REQUEST: GossipMessage = {
   tag: TAG.CHAN_ONLY,
   content: { kind: 'privateDataRequest', digests: [] },
 };
-/** What peers exchange outside of channels. */
+/** The kinds of messages that peers exchange outside any channel. */
 const MEMBERSHIP = new Set(['connection', 'alive', 'membershipRequest', 'membershipResponse']);
 
-/** Private data and proposals go to the peers of this list. */
+/** Whether a peer lists another as a channel member. Private data and proposals go only to listed peers. */
 function isListed(peer: SimulatedPeer, { identity }: SimulatedPeer): boolean {
   return peer.gossip.channelPeers(CHANNEL).some(({ pkiId }) => pkiId === identity.pkiId);
 }

@@ -197,7 +197,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return this.#channels.get(channelId)?.yield() ?? false;
   }
 
-  /** Tells other peers at once which chaincodes this one can endorse now. */
+  /** Tells other peers at once which chaincodes this peer can endorse now. */
   chaincodesChanged(channelId: string): void {
     this.#channels.get(channelId)?.chaincodesChanged();
   }

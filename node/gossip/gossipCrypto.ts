@@ -16,9 +16,9 @@ export interface GossipCrypto {
   /** This peer. */
   readonly self: KnownIdentity;
   sign(data: Uint8Array): Promise<Uint8Array>;
-  /** @throws Error with the reason if neither the own organisation nor one of a common channel accepts the identity */
+  /** @throws Error with the reason if neither this peer's organisation nor an organisation of a shared channel accepts the identity */
   identify(identity: Uint8Array): KnownIdentity;
-  /** Whether the signature is valid, and the signer belongs to the own organisation or may read a common channel. Never rejects. */
+  /** Whether the signature is valid, and the signer belongs to this peer's organisation or may read a common channel. Never rejects. */
   verify(signed: SignedData): Promise<boolean>;
   /** Whether this channel's MSPs accept the identity. The local MSP and other channels may have other revocation lists. */
   isValidIn(channelId: string, identity: Uint8Array): boolean;

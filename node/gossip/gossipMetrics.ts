@@ -54,7 +54,7 @@ export class GossipMetrics implements ConnectionCounters {
     this.#members.set({ channel }, count);
   }
 
-  /** Blocks that wait for their turn. */
+  /** Records the number of blocks that wait in the buffer to be committed. */
   buffered(channel: string, count: number): void {
     this.#buffer.set({ channel }, count);
   }

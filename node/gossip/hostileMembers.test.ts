@@ -25,7 +25,7 @@ async function withMember(peers = 3, mspId = 'Org1', properties = {}) {
   return { network, victim, member };
 }
 
-/** One message of each kind, all of them different from the last ones. */
+/** Creates one message of each kind. They differ from the messages of earlier calls. */
 function flooding(member: ScriptedMember, count: number): readonly Uint8Array[] {
   const nonce = BigInt(count);
   const id = testIdentity('Org1', `invented ${count}`);
@@ -95,7 +95,7 @@ describe('alive messages', () => {
     const timestamp = { incarnation: 9n, sequence: 1n };
     const claims = { pkiId: other.pkiId, identity: other.bytes, timestamp };
     member.send(victim.address, member.alive(claims));
-    // An existing peer at an address of the sender's.
+    // Claim that an existing peer is at the sender's address.
     const { pkiId } = network.peers[1]!.identity;
     const later = { incarnation: 2n ** 63n, sequence: 1n };
     member.send(victim.address, member.alive({ pkiId, identity: NOTHING, endpoint: 'elsewhere:1', timestamp: later }));
@@ -145,7 +145,7 @@ describe('leadership messages', () => {
     ]);
     const timestamp = { incarnation: 2n ** 62n, sequence: 1n };
     for (let round = 0; round < 10; round++) {
-      // In the name of others, and of another organisation.
+      // Send leadership messages in the name of other peers, and from another organisation.
       member.send(leader.address, member.leadership(CHANNEL, { pkiId: follower.identity.pkiId, timestamp }));
       member.send(leader.address, member.leadership(CHANNEL, { pkiId: '00', timestamp }));
       stranger.send(leader.address, stranger.leadership(CHANNEL));
@@ -192,7 +192,7 @@ describe('blocks', () => {
   });
 
   test('that the orderers have signed but that do not belong to the chain do not displace the correct blocks', async () => {
-    // Without state transfer, so that pushes and pulls have to do it.
+    // State transfer is disabled, so that blocks can arrive only by push and pull.
     const state = { ...GO_SETTINGS.state, enabled: false };
     const network = await Simulation.start({ peers: [3], settings: { state } });
     const member = new ScriptedMember('Org1', 'hostile', network.links);
@@ -227,7 +227,7 @@ describe('blocks', () => {
 });
 
 describe('bytes that cannot be read', () => {
-  test('of another peer do not disconnect the peers that forward them', async () => {
+  test('from another peer do not disconnect the peers that forward them', async () => {
     const { network, victim, member } = await withMember();
     // Go accepts and forwards both: a secret that is not a message, and a height above 2^53.
     const { payload, signature } = decodeEnvelope(member.alive());
@@ -266,7 +266,7 @@ describe('pull answers', () => {
 });
 
 describe('floods', () => {
-  test('of every kind of message leave nothing behind', async () => {
+  test('of every kind of message leak no memory', async () => {
     const network = await Simulation.start({ peers: [1] });
     const [victim] = network.peers as [SimulatedPeer];
     const member = new ScriptedMember('Org1', 'hostile', network.links);

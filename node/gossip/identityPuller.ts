@@ -55,7 +55,7 @@ export class IdentityPuller {
     this.puller.remove(itemOf(pkiId));
   }
 
-  /** A peer of another organisation learns only of the reachable peers of our organisation and of its own. */
+  /** A peer of another organisation learns only of its own organisation's peers and of our externally reachable peers. */
   #mayLearn(pkiId: PkiId, peer: ConnectedPeer): boolean {
     const { crypto, identities, members } = this.#modules;
     if (peer.mspId === crypto.self.mspId) {

@@ -13,7 +13,7 @@ const REVIEW_MS = 360_000;
 
 interface Entry {
   readonly identity: KnownIdentity;
-  /** When the peer has connected, or a signature of it was last checked. */
+  /** When the peer last connected, or one of its signatures was last checked. */
   usedAt: number;
 }
 
@@ -92,7 +92,7 @@ export class IdentityStore {
     return null;
   }
 
-  /** Null for an unknown identity. Also for an expired one, since timers are late after a suspend or a step of the system's clock. */
+  /** Null for an unknown or expired identity. Expiry is checked here because timers fire late after a suspend or a clock jump. */
   get(pkiId: PkiId): KnownIdentity | null {
     const { self } = this.#modules.crypto;
     if (pkiId === self.pkiId) {
@@ -103,8 +103,8 @@ export class IdentityStore {
   }
 
   /**
-   * Whether the identity was used lately. Only such identities are offered to other peers: if each peer gave back to the others what they
-   * have just forgotten, identities of peers that are gone would stay for ever.
+   * Whether the identity was used lately. Only such identities are offered to other peers: otherwise peers would keep sending each other
+   * the identities of departed peers, and never forget them.
    */
   isInUse(pkiId: PkiId): boolean {
     const { crypto, clock } = this.#modules;

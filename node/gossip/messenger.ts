@@ -8,7 +8,7 @@ export interface ConnectedPeer {
   readonly identity: Uint8Array;
   /** `host:port` of the other end. */
   readonly address: string;
-  /** What it signed when it connected, for checks against a channel's policies. */
+  /** The data that the peer signed in the handshake. It is checked against a channel's policies. */
   readonly proof: { readonly data: Uint8Array; readonly signature: Uint8Array };
 }
 

@@ -19,7 +19,7 @@ import { RecentProblems } from './recentProblems.ts';
 export interface OpenGossipModules extends Pick<PeerChaincode, 'definitions' | 'packages'> {
   readonly channels: JoinedChannels;
   readonly metrics: Pick<PeerMetrics, 'gossip' | 'state'>;
-  /** PEM of the CAs whose certificates other peers' servers may have. */
+  /** Returns the PEM certificates of the CAs that may issue other peers' TLS server certificates. */
   readonly tlsRoots: () => string;
 }
 
@@ -30,7 +30,7 @@ export interface PeerGossip {
   readonly sources: BlockSources;
 }
 
-/** Go's peers announce it like a chaincode that every peer has. */
+/** Go peers announce `_lifecycle` as a chaincode that every peer has installed. */
 const LIFECYCLE = { name: LIFECYCLE_NAMESPACE, version: '1' };
 
 /** Creates this peer's gossip service. It contacts no peer before `gossip.start`. */

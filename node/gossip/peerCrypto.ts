@@ -21,7 +21,7 @@ export interface PeerCryptoModules {
   };
 }
 
-/** Identities and signatures by the MSPs of this peer and of its channels. */
+/** Checks identities and signatures against the MSPs of this peer and of its channels. */
 export class PeerCrypto implements GossipCrypto {
   readonly self: KnownIdentity;
   readonly #modules: PeerCryptoModules;
@@ -105,7 +105,7 @@ export class PeerCrypto implements GossipCrypto {
   }
 
   /**
-   * Null if the channels decide: for another organisation, and for a CA of this one that the local MSP does not list, as during a rotation.
+   * Null if the channels' MSPs must decide: the identity is another organisation's, or the local MSP lacks its CA, as during a rotation.
    * @throws MspError if the local MSP refuses the identity for another reason, such as its revocation
    */
   #localIdentity(bytes: Uint8Array): X509Identity | null {

@@ -23,7 +23,7 @@ const OPTIONS = {
 class Pullers {
   readonly clock = new VirtualClock();
   readonly all = new Map<PkiId, Puller>();
-  /** What each has received. */
+  /** The items that each puller has received. */
   readonly items = new Map<PkiId, string[]>();
   readonly sent: { readonly from: PkiId; readonly to: PkiId; readonly content: GossipContent }[] = [];
 
@@ -99,7 +99,7 @@ describe('pulling', () => {
     expect(pullers.items.get('one')).toHaveLength(3);
   });
 
-  test('asks for and gives only what is wanted and allowed', async () => {
+  test('requests only wanted items, and sends only allowed items', async () => {
     pullers.add('one', { isWanted: (item) => item !== 'unwanted' }).start();
     add(pullers.add('two', { isAllowed: (item) => item !== 'secret' }), 'unwanted', 'secret', 'item');
     await pullers.clock.run(6000);
@@ -133,7 +133,7 @@ describe('pulling', () => {
     expect(pullers.items.get('one')).toEqual(['item']);
   });
 
-  test('answers each question once and in time', async () => {
+  test('answers each request only once, and only within the time limit', async () => {
     add(pullers.add('two'), 'item');
     const ask = (nonce: bigint): void =>
       pullers.deliver('one', 'two', blockMessage({ kind: 'hello', nonce, pull: PULL.BLOCK }));

@@ -11,7 +11,7 @@ export interface PullOptions {
   readonly channel: string;
   readonly tag: number;
   readonly intervalMs: number;
-  /** Peers that are asked at each time. */
+  /** Number of peers that are asked in each round. */
   readonly peers: number;
   readonly digestWaitMs: number;
   readonly requestWaitMs: number;
@@ -38,7 +38,7 @@ interface Round {
   expects: 'digest' | 'update' | null;
 }
 
-/** More than any honest peer has. */
+/** A limit that no honest peer reaches. */
 const MAX_DIGESTS = 10_000;
 const MAX_DIGEST_BYTES = 64;
 /** Size limit of a response, so that it fits into a message. The other side asks again for the rest. */
@@ -177,7 +177,7 @@ export class Puller {
     if (hello?.nonce !== nonce || hello.until < this.#modules.clock.now()) {
       return;
     }
-    // Each question is answered once, and each item is sent once.
+    // Each request is answered once, and each item is sent once.
     this.#hellos.delete(sender.pkiId);
     const data: Uint8Array[] = [];
     let bytes = 0;

@@ -4,7 +4,7 @@ import { RecentProblems } from './recentProblems.ts';
 
 const REFUSED = 'refused a connection';
 
-test('a problem that persists is new every ten minutes, whatever port the client has', () => {
+test("logs a persistent problem again only every ten minutes, even if the client's port changes", () => {
   let now = 0;
   const problems = new RecentProblems({ now: () => now });
   const isNew = (address: string, reason = 'unknown organisation') => problems.isNew(REFUSED, { address, reason });
@@ -16,7 +16,7 @@ test('a problem that persists is new every ten minutes, whatever port the client
   expect([isNew('10.0.0.1:4006'), isNew('10.0.0.1:4007')]).toEqual([true, false]);
 });
 
-test('peers of the same host stay apart by their endpoints', () => {
+test('distinguishes peers on the same host by their endpoints', () => {
   const problems = new RecentProblems(new VirtualClock());
   const isNew = (endpoint: string) => problems.isNew('cannot reach a peer', { endpoint, reason: 'closed' });
   expect([isNew('10.0.0.1:7051'), isNew('10.0.0.1:8051'), isNew('10.0.0.1:7051')]).toEqual([true, true, false]);

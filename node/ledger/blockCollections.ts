@@ -30,7 +30,7 @@ export async function definedCollections(
       found.push({ chaincode, block, collections: stateDataBytes(value) });
     }
   }
-  // An instantiation or upgrade writes the chaincode's name. If it writes no collections, those of the version before remain.
+  // An instantiation or upgrade writes the chaincode's name. If it writes no collections, the collections of the previous version remain.
   for (const [chaincode, { value }] of updates.public.get(LEGACY_NAMESPACE) ?? []) {
     const collections = value === null ? null : await after(LEGACY_NAMESPACE, legacyCollectionsKey(chaincode));
     if (collections !== null) {

@@ -14,7 +14,7 @@ const SUFFIX_BYTES = '~collection'.length + 8;
 
 /** The stores that expiring data is read from. */
 export interface ExpirySource {
-  /** As of the block before. */
+  /** The state after the previous block. */
   readonly state: StateReader;
   /** The writes of block `number`, or null if the block does not exist. */
   expiring(number: number): Promise<ExpiringBlock | null>;
@@ -87,7 +87,7 @@ function blocksToLive(bytes: Uint8Array): ReadonlyMap<string, number> {
 
 /**
  * Reads expiring data from the peer's own stores. For blocks before the snapshot that the channel was joined from, the snapshot provides
- * the hashes. For archived blocks they are on the disk, so that a commit never waits for object storage.
+ * the hashes. For archived blocks the hashes are kept on the local disk, so that a commit never waits for object storage.
  */
 export function expirySource({ blocks, privateData, state }: LedgerStores): ExpirySource {
   return {

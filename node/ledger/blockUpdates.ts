@@ -55,7 +55,7 @@ export function purgeMarkers(purges: readonly PurgeUpdate[]): readonly PurgeMark
   }));
 }
 
-/** Purges with the key of each hash, if this peer knows it. */
+/** Adds to each purge the plain key behind its hash, if this peer knows the key. */
 export async function purgedKeys(
   purges: readonly PurgeUpdate[],
   { privateData }: LedgerStores,

@@ -6,7 +6,7 @@ import type { StateDatabase } from './state/stateDatabase.ts';
 import { StateUpdates } from './state/stateUpdates.ts';
 
 /**
- * Completes a state in memory after the blocks since its checkpoint were replayed. The replay cannot repeat two kinds of changes of
+ * Completes an in-memory state after the blocks since its checkpoint were replayed. The replay cannot repeat two kinds of changes of
  * private data: what arrived late for earlier blocks, and the removal of keys whose names the private data store has forgotten since.
  */
 export async function completeReplay({ checkpoints, blocks, privateData, state }: LedgerStores): Promise<void> {
@@ -18,7 +18,7 @@ export async function completeReplay({ checkpoints, blocks, privateData, state }
     return;
   }
   for (const block of late) {
-    // One at a time, because the store also has the data of conflicting transactions, which must not hide a valid write.
+    // Apply the write sets one at a time, because the store also has data of conflicting transactions, which must not hide a valid write.
     for (const data of await privateData.ofBlock(block)) {
       await state.apply(await lateUpdates([{ block, data: [data] }], state), null);
     }
@@ -28,7 +28,7 @@ export async function completeReplay({ checkpoints, blocks, privateData, state }
   checkpoints.changed(0);
 }
 
-/** Such a key has expired, or was purged or deleted. */
+/** Removes private keys whose hash is not in the state. Such a key has expired, or was purged or deleted. */
 async function removeKeysWithoutHash(state: StateDatabase): Promise<void> {
   const updates = new StateUpdates();
   for await (const { namespace: name, key, version } of state.scan(isPrivateNamespace)) {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 const O_EXLOCK = 0x20;
 
 /**
- * Takes the lock of a LevelDB of Go's, and writes nothing. Go locks with flock(2), which the lock of our own LevelDB does not exclude.
+ * Takes the lock of a Go node's LevelDB, and writes nothing. Go locks with flock(2), which the lock of our own LevelDB does not exclude.
  * The lock ends when it is disposed, or with this process.
  * @returns null if another process has it
  * @throws errors of the file system; Error if the program `flock` is missing on Linux
@@ -20,7 +20,7 @@ export async function lockGoDatabase(folder: string): Promise<AsyncDisposable | 
   const lockFlags = platform === 'linux' || platform === 'win32' ? 0 : O_EXLOCK | constants.O_NONBLOCK;
   let file: FileHandle;
   try {
-    // NFS locks only files that are open for writing, and other file systems also those of a read-only folder.
+    // NFS can lock only files that are open for writing. Other file systems can also lock files in a read-only folder.
     file = await open(path, constants.O_RDWR | lockFlags).catch(() => open(path, constants.O_RDONLY | lockFlags));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

@@ -108,8 +108,8 @@ export async function openStores(options: StoreOptions): Promise<LedgerStores> {
 }
 
 /**
- * Forgets the state that the channel had before it moved to CouchDB, or from it. That state misses the private data that arrives late or
- * is purged from now on, so a move back has to rebuild it.
+ * Deletes the state that the channel had before it moved to or from CouchDB. That state misses the private data that arrives late or is
+ * purged from now on, so a move back has to rebuild it.
  */
 export async function forgetOtherState({ folder, channelId, state }: StoreOptions): Promise<void> {
   const { state: level, checkpoint, remoteState } = LEDGER_FOLDERS;

@@ -172,7 +172,7 @@ export class PeerLedger implements AsyncDisposable {
     inVain: readonly MissingOfBlock[],
   ): Promise<void> {
     return this.#write(async () => {
-      // The state comes first: after a crash in between, the data still counts as missing and is fetched again.
+      // Write the state first, so that after a crash before the next write the data still counts as missing and is fetched again.
       const updates = await lateUpdates(found, this.state);
       if (!updates.isEmpty) {
         await this.state.apply(updates, null);

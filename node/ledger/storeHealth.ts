@@ -9,7 +9,7 @@ export class StoreHealth {
   readonly #onFailure: (reason: string, isNew: boolean) => void;
   readonly #onHealthy: (hadFailed: boolean) => void;
 
-  /** @param listeners called after each failure, and after each success that leaves none */
+  /** @param listeners called after each failure, and after each success that leaves nothing failing */
   constructor(listeners: {
     readonly onFailure: (reason: string, isNew: boolean) => void;
     readonly onHealthy: (hadFailed: boolean) => void;

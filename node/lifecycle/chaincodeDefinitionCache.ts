@@ -218,7 +218,7 @@ export class ChaincodeDefinitionCache implements ChaincodeDefinitionSource {
           known.delete(name);
         }
       };
-      // Forget failures, so that the next call retries, and undefined names, which would fill the memory.
+      // Do not cache failures, so that the next call retries. Do not cache undefined names either, because they could fill the memory.
       found.then((one) => one === null && forget(), forget);
     }
     return found;

@@ -11,10 +11,10 @@ const RETRY_MS = 10_000;
 /** While CouchDB is unreachable, an update can take any time. */
 const MAX_WAIT_MS = 10_000;
 
-/** One opening of a channel's ledger. */
+/** A channel's ledger while it is open. Reopening the ledger gives a new object. */
 export interface IndexedChannel {
   readonly channelId: string;
-  /** Null if it answers no rich queries. */
+  /** Null if the state database does not answer rich queries. */
   readonly indexes: QueryIndexes | null;
 }
 

@@ -16,7 +16,7 @@ import { LifecycleError } from './lifecycleError.ts';
 
 const { MSPPrincipal } = msp;
 
-/** Accepts the same names as Fabric's expression, but without its nested repetition. */
+/** Accepts the same names as Fabric's regular expression, but avoids its nested repetition. */
 const COLLECTION_NAME = /^[A-Za-z0-9-][A-Za-z0-9_-]*$/;
 
 /** @throws LifecycleError `refused` */

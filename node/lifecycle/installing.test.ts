@@ -49,7 +49,7 @@ describe('a package', () => {
     expect([label, packages.list().map((one) => one.packageId), told]).toEqual(['basic', [packageId], [packageId]]);
     const again = `chaincode already successfully installed (package ID '${packageId}')`;
     await expect(packages.install(bytes)).rejects.toMatchObject({ code: 'install', message: again });
-    // After a restart as well.
+    // The package is still installed after a restart.
     const later = await InstalledPackages.open({ store, builder: null });
     await expect(later.install(bytes)).rejects.toThrow(again);
     expect(later.find(packageId)).toEqual({ packageId, label });
@@ -81,7 +81,7 @@ describe('a package', () => {
     (await builder.asking(0)).fail('no such compiler');
     await expect(failing).rejects.toThrow('could not build chaincode: no such compiler');
     expect(packages.list()).toEqual([]);
-    // Not after a restart either.
+    // The failed package is not installed after a restart either.
     expect(await store.list()).toEqual([]);
     expect(await readdir(folder)).toEqual([]);
     const working = packages.install(bytes);

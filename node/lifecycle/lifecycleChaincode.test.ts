@@ -168,7 +168,7 @@ describe('a chaincode definition', () => {
     expect(bytes.getChaincodeInstallPackage_asU8()).toEqual(new Uint8Array(await packageOf('basic_1.0')));
   });
 
-  it('changes, one sequence after the other, and endorsers follow', async () => {
+  it('is upgraded one sequence at a time, and endorsers use the new definition', async () => {
     const { org1, org2 } = network;
     const next = { sequence: 2, version: '2.0', initRequired: true };
     const changes: string[] = [];
@@ -205,7 +205,7 @@ describe('a chaincode definition', () => {
 });
 
 describe('invalid calls', () => {
-  it('are refused in the words of a Go peer', async () => {
+  it('are refused with the error messages of a Go peer', async () => {
     await using network = await LifecycleNetwork.start();
     const { lifecycle: chaincode, channel } = network.org1;
     const messageOf = async (...args: string[]) => {

@@ -74,7 +74,7 @@ export class OrganizationHashes implements OpaqueState {
     this.mspId = mspId;
   }
 
-  /** An organisation that the channel does not contain yet has approved nothing. Its peers receive the older blocks, too. */
+  /** An organisation that is not in the channel yet has approved nothing. Its peers also process the blocks from before it joined. */
   async getHash(key: string): Promise<Uint8Array | null> {
     try {
       return await this.#query.getPrivateDataHash(LIFECYCLE_NAMESPACE, implicitCollection(this.mspId), key);

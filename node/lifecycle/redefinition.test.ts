@@ -76,7 +76,7 @@ describe('a definition that follows another definition', () => {
     });
   });
 
-  it('may be approved again with other content, not with the same, until it is committed', async () => {
+  it('may be approved again with different content, but not with the same content, until it is committed', async () => {
     const { org1 } = network;
     const next = { sequence: 2, version: '2.0', collections: [kept] };
     await network.submit(org1, 'ApproveChaincodeDefinitionForMyOrg', approval(next));

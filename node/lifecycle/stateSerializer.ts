@@ -204,7 +204,7 @@ async function readField(
   state: ReadableState,
 ): Promise<StateDataMessage | null> {
   const key = fieldKey(namespace, name, field);
-  // Without `during`, because each proposal reads its chaincode's sequence.
+  // Avoids the overhead of `during`, because every proposal reads its chaincode's sequence.
   let step = 'get';
   try {
     const bytes = (await state.get(key)) ?? NOTHING;

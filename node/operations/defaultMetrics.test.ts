@@ -55,7 +55,7 @@ it('count every garbage collection', async () => {
   let collections = 0;
   const observer = new PerformanceObserver((list) => (collections += list.getEntries().length));
   observer.observe({ entryTypes: ['gc'] });
-  // Several within one turn of the event loop.
+  // Cause several garbage collections within one turn of the event loop.
   let kept: object[] = [];
   for (let made = 0; made < 3_000_000; made++) {
     kept.push({ made });

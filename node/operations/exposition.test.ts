@@ -4,7 +4,7 @@ import { HeldHistogram } from '#fabric/operations/heldSeries.ts';
 import { exposition } from './exposition.ts';
 import { peerMetrics } from './nodeMetrics.ts';
 
-it("is prom-client's own, however often and whatever has changed", async () => {
+it('produces the same text as prom-client, on repeated calls and after any change', async () => {
   const registry = new Registry();
   const registers = [registry];
   const labelNames = ['channel', 'odd'] as const;

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Counter, type MetricObject, type Registry } from 'prom-client';
 import { HeldHistogram } from '#fabric/operations/heldSeries.ts';
 
-/** How long this may block the event loop at a time. */
+/** Maximum time for which rendering the metrics may block the event loop at once. */
 const TURN_MS = 1;
 
 type Labels = Readonly<Record<string, string | number>>;

@@ -21,7 +21,7 @@ describe('a logging specification', () => {
     expect(written('a=notice:a=critical')).toBe('a=error:info');
   });
 
-  it('gives each logger the level of the longest name that it begins with', () => {
+  it('gives each logger the level of its longest matching name prefix', () => {
     const levels = new LoggerLevels('gossip=debug:gossip.state=error:ledger.=debug:warn');
     const info = (logger: string): boolean => levels.enabled(logger, 'info');
     expect(

@@ -41,7 +41,7 @@ export class NodeLogs {
     this.#metrics = modules.metrics;
   }
 
-  /** For lines that would cost time even if they were not written. */
+  /** Lets callers skip log lines that are expensive to build even if they are not written. */
   isEnabled(logger: string, level: Written): boolean {
     return this.#levels.enabled(logger, level);
   }

@@ -49,7 +49,7 @@ export function peerMetrics(registry: Registry): PeerMetrics {
   };
 }
 
-/** The same for an orderer. `Orderer` itself declares the metrics of ordering. */
+/** The metrics of an orderer's components. `Orderer` itself declares the metrics of ordering. */
 export interface OrdererNodeMetrics {
   readonly grpc: GrpcMetrics;
   readonly deliver: DeliverMetrics;

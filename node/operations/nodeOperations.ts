@@ -26,7 +26,7 @@ export interface NodeOperationsOptions extends OperationsServerOptions {
   readonly metrics:
     | { readonly provider: 'prometheus' | 'disabled' }
     | { readonly provider: 'statsd'; readonly statsd: StatsdOptions };
-  /** The configured provider, if it is none of these. */
+  /** The configured metrics provider, if it is not a supported provider. */
   readonly unknownProvider?: string | null;
   /** The version in `/version` and in the metric `fabric_version`. */
   readonly version: string;

@@ -25,7 +25,7 @@ describe('a message', () => {
     expect(lastCut(cutterOf(3, 100), sizes)).toEqual({ batches, pending });
   });
 
-  it('of exactly the preferred size stays pending, unless the maximum count is one', () => {
+  it('of exactly the preferred size stays pending, unless the maximum message count is one', () => {
     expect(lastCut(cutterOf(3, 100), [100])).toEqual({ batches: [], pending: true });
     expect(lastCut(cutterOf(1, 100), [100])).toEqual({ batches: [[100]], pending: false });
   });

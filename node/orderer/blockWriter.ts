@@ -9,7 +9,7 @@ import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { OrdererError } from './ordererError.ts';
 
 const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
-/** Metadata slots that Fabric gives every block. All except the orderer's two stay empty. */
+/** Number of metadata slots in every Fabric block. An orderer fills two of them, and the others stay empty. */
 const METADATA_SLOTS = Object.keys(common.BlockMetadataIndex).length;
 const NOTHING = new Uint8Array(0);
 const NONCE_BYTES = 24;
@@ -47,7 +47,7 @@ export class BlockWriter {
 
   /**
    * Creates the next block. The block created after it will link to it. Its metadata slots are empty, but present, because Go's orderers
-   * fill those of a proposed block in place.
+   * fill the slots of a proposed block in place.
    */
   create(envelopes: readonly EnvelopeView[]): BlockView {
     const block = BlockView.create({ number: this.#number + 1, previousHash: this.#hash }, envelopes);

@@ -140,7 +140,7 @@ export class Broadcast {
     const chain = step === null ? null : this.#modules.chains.chain(step.channelId);
     this.#modules.metrics?.broadcast(
       {
-        // Names of channels that do not exist would create a new label value each.
+        // Do not label with the name of a nonexistent channel, because each such name would create a new series.
         channel: step !== null && chain !== null ? step.channelId : 'unknown',
         type: step?.type !== undefined && Object.hasOwn(common.HeaderType, step.type) ? step.type : 'unknown',
         status: STATUS_NAMES.get(status) ?? String(status),

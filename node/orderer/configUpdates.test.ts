@@ -112,7 +112,7 @@ describe('a consenter', () => {
   });
 });
 
-describe('messages that a new configuration overtook', () => {
+describe('messages that were checked before a new configuration took effect', () => {
   it('are checked again: those that no longer pass are dropped, the others stay in their order', async () => {
     await join({ maxMessageCount: 1, batchTimeout: '1h' });
     const chain = chainOf(orderer);

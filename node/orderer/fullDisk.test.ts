@@ -108,7 +108,7 @@ describe('a disk that is really full', () => {
   it('ends the stream with SERVICE_UNAVAILABLE, and acknowledged messages are ordered once there is room', async () => {
     const child = writeChildMaterial(folder.path, { maxMessageCount: 7, batchTimeout: '15ms' });
     const script = join(import.meta.dirname, '../../test/kit/orderer/orderingChild.ts');
-    // A limit on the size of files stands for a full disk.
+    // A file size limit simulates a full disk.
     const limited = 'ulimit -f 300; exec "$0" "$@"';
     const said = execFileSync('sh', ['-c', limited, process.execPath, script, folder.path, 'written'], {
       encoding: 'utf8',

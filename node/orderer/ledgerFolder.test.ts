@@ -48,7 +48,7 @@ afterEach(async () => {
 });
 
 describe("an orderer's ledger folder", () => {
-  it("keeps Go's tools out while the orderer runs, also after a second start, and Go's orderer for good", async () => {
+  it("locks out Go's tools while the orderer runs, also after a second start, and locks out Go's orderer permanently", async () => {
     await expect(openOrderer(folder.path, network)).rejects.toMatchObject({ code: 'in_use' });
     expect(readdirSync(path('ledger/index'))).toEqual(['IN_USE_BY_FTL']);
     writeFileSync(path('ledger/index/LOCK'), '');
@@ -56,7 +56,7 @@ describe("an orderer's ledger folder", () => {
     expect([readdirSync(path('ledger/index')), fences()]).toEqual([[], FENCES]);
   });
 
-  it('of an earlier release is refused while that runs, and then opens whole and gets its fences', async () => {
+  it('of an earlier release is refused while that release runs, and afterwards opens completely and gets fences against Go', async () => {
     const before = await hashes();
     await orderer.close();
     makeEarlierLayout();
@@ -88,7 +88,7 @@ describe("an orderer's ledger folder", () => {
     expect(existsSync(path('ledger/index/CURRENT'))).toBe(false);
   });
 
-  it("stays closed to Go if a channel has the log of another ledger's Go orderer, which gets no fence", async () => {
+  it("stays locked against Go if a channel's log belongs to a Go orderer with another ledger, and that log gets no fence", async () => {
     await orderer.close();
     removeFences();
     writeFileSync(path('pending/mychannel/0000000000000000-0000000000000000.wal'), '');

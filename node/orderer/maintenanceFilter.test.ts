@@ -62,7 +62,7 @@ async function refusal(
 const [NORMAL, MAINTENANCE] = [{}, { maintenance: true }] as const;
 const BFT = { type: 'BFT', maintenance: true } as const;
 
-// In the words of Fabric, orderer/common/msgprocessor/maintenancefilter.go, `inspect`.
+// The messages are those of Fabric's orderer/common/msgprocessor/maintenancefilter.go, `inspect`.
 it.each<readonly [from: Section, to: Section, refused: string | null]>([
   [NORMAL, NORMAL, null],
   [NORMAL, { metadata: 1 }, null],
@@ -104,7 +104,7 @@ it.each<readonly [from: Section, to: Section, refused: string | null]>([
   expect(await refusal(from, to)).toBe(refused);
 });
 
-// The same file, `ensureConsensusTypeChangeOnly`.
+// The cases follow `ensureConsensusTypeChangeOnly` in Fabric's maintenancefilter.go.
 it.each<readonly [writeSet: ConfigGroup | null, refused: string]>([
   [null, 'config update contains no changes'],
   [group([]), 'config update contains no changes'],

@@ -36,8 +36,8 @@ export interface MessageProcessorModules {
 
 export interface ConfigCheck {
   /**
-   * A BFT leader has proposed it. All consenters must judge it alike, also later, or no view could finish it. So the check ignores both the
-   * clock and the envelope that this orderer would sign, whose size depends on its certificate.
+   * Whether a BFT leader has proposed the update. All consenters must reach the same result at any time, or no view could finish it. So the
+   * check ignores both the clock and the envelope that this orderer would sign, whose size depends on its certificate.
    */
   readonly isProposed?: boolean;
   readonly origin?: SignatureOrigin;
@@ -94,7 +94,7 @@ export class MessageProcessor {
   ): Promise<ProcessedMessage> {
     const bundle = this.#modules.bundle();
     await within('config update for existing channel did not pass initial checks', () =>
-      // Nothing has expired at time 0.
+      // Time 0 disables the expiry check, because no certificate has expired by then.
       this.#filter(envelope, bundle, origin, isProposed ? 0 : undefined),
     );
     const { proposed, next } = await within(

@@ -13,7 +13,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 5);
 
 it.each(['written', 'synced'] as const)(
-  'an orderer that is killed with -9 loses and doubles nothing that it acknowledged (%s)',
+  'an orderer that is killed with -9 neither loses nor duplicates an acknowledged message (%s)',
   async (pending) => {
     const folder = temporaryFolder();
     const network = writeChildMaterial(folder.path, { maxMessageCount: 7, batchTimeout: '15ms' });

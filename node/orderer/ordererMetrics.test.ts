@@ -9,13 +9,16 @@ it.each([
   ['active', 'consenter', 1, 1],
   ['onboarding', 'follower', 2, 2],
   ['failed', 'config-tracker', 3, 3],
-] as const)('a channel that is %s (%s) has the numbers %i and %i', async (status, relation, ofStatus, ofRelation) => {
-  const registry = new Registry();
-  new OrdererMetrics(registry).participation('c', { status, relation });
-  const text = await registry.metrics();
-  expect(text).toContain(`participation_status{channel="c"} ${ofStatus}\n`);
-  expect(text).toContain(`participation_consensus_relation{channel="c"} ${ofRelation}\n`);
-});
+] as const)(
+  'exports a channel that is %s (%s) as the metric values %i and %i',
+  async (status, relation, ofStatus, ofRelation) => {
+    const registry = new Registry();
+    new OrdererMetrics(registry).participation('c', { status, relation });
+    const text = await registry.metrics();
+    expect(text).toContain(`participation_status{channel="c"} ${ofStatus}\n`);
+    expect(text).toContain(`participation_consensus_relation{channel="c"} ${ofRelation}\n`);
+  },
+);
 
 it('durations have the buckets of Prometheus', async () => {
   const registry = new Registry();

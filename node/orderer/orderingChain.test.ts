@@ -153,20 +153,23 @@ it.each<[string, () => void, RegExp]>([
     },
     /^cannot open the ledger: .*Restore its files/,
   ],
-])('starts the other channels if the %s of one cannot be opened, and can remove that one', async (_, damage, text) => {
-  const genesis = network.genesis({ channelId: 'broken' });
-  await orderer.registrar.join('broken', genesis);
-  await orderer.close();
-  damage();
-  await start();
-  const { registrar } = orderer;
-  const reason = expect.stringMatching(text);
-  expect(registrar.failures()).toEqual([{ component: 'channel broken', reason }]);
-  expect(registrar.info('broken')).toMatchObject({ status: 'failed', reason });
-  expect(warnings).toEqual([`channel broken failed: ${registrar.info('broken').reason}`]);
-  expect([events, registrar.info('mychannel').status]).toEqual([['broken channel_stopped began'], 'active']);
-  unreadable = null;
-  await registrar.remove('broken');
-  await expect.poll(() => registrar.list()).toEqual(['mychannel']);
-  expect(await registrar.join('broken', genesis)).toMatchObject({ status: 'active' });
-});
+])(
+  'starts the other channels if the %s of one channel cannot be opened, and can remove that channel',
+  async (_, damage, text) => {
+    const genesis = network.genesis({ channelId: 'broken' });
+    await orderer.registrar.join('broken', genesis);
+    await orderer.close();
+    damage();
+    await start();
+    const { registrar } = orderer;
+    const reason = expect.stringMatching(text);
+    expect(registrar.failures()).toEqual([{ component: 'channel broken', reason }]);
+    expect(registrar.info('broken')).toMatchObject({ status: 'failed', reason });
+    expect(warnings).toEqual([`channel broken failed: ${registrar.info('broken').reason}`]);
+    expect([events, registrar.info('mychannel').status]).toEqual([['broken channel_stopped began'], 'active']);
+    unreadable = null;
+    await registrar.remove('broken');
+    await expect.poll(() => registrar.list()).toEqual(['mychannel']);
+    expect(await registrar.join('broken', genesis)).toMatchObject({ status: 'active' });
+  },
+);

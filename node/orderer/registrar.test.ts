@@ -34,7 +34,7 @@ const answers = () =>
   ]);
 
 // Fabric, orderer/common/multichannel/registrar.go.
-it('a channel is pending removal until its files are gone, and failed if they stay', async () => {
+it('a channel is pending removal until its files are gone, and has failed if they cannot be deleted', async () => {
   const { registrar } = orderer;
   const removed = Promise.withResolvers<void>();
   removed.promise.catch(() => {});
@@ -60,7 +60,7 @@ it('a channel is pending removal until its files are gone, and failed if they st
 });
 
 // Fabric, orderer/consensus/etcdraft/chain.go, after a halt: an inactive config-tracker.
-it('a stopped channel counts as a failure, but a channel that only other orderers order does not', async () => {
+it('a stopped channel counts as a failure, but a channel that is ordered only by other orderers does not', async () => {
   expect(orderer.registrar.failures()).toEqual([]);
   await chainOf(orderer).consenter.halt();
   expect(orderer.registrar.failures()).toEqual([{ component: 'channel mychannel', reason: 'chain is stopped' }]);
@@ -94,7 +94,7 @@ it.each([
   ['1', null],
   ['-1', null],
   ['9007199254740993', null],
-])('block %s of a channel with one is %s', async (id, number) => {
+])('block %s of a channel with a single block is %s', async (id, number) => {
   const found = orderer.registrar.fetchBlock('mychannel', id);
   expect(
     await found.then(

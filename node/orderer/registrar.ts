@@ -107,7 +107,7 @@ export class Registrar implements Chains {
     return channel instanceof OrderingChain ? channel : null;
   }
 
-  /** @throws OrdererError `channel_not_found`; `unavailable` instead of null, so that clients try another orderer */
+  /** @throws OrdererError `channel_not_found`; `unavailable` if not open, so that clients try another orderer */
   openChain(channelId: string): OrderingChain {
     const channel = this.#channels.get(channelId);
     if (channel instanceof OrderingChain) {

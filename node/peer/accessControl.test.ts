@@ -79,7 +79,7 @@ describe('resources of a channel', () => {
     expect(error.message).toBe(
       "Failed evaluating policy on signed data during check policy on channel [mychannel] with policy [/Channel/Application/Readers]: [implicit policy evaluation failed - 0 sub-policies were satisfied, but this policy requires 1 of the 'Readers' sub-policies to be satisfied]",
     );
-    // For the node's own record and log.
+    // The cause has the details for the node's own trace record and log.
     expect(String(error.cause)).toMatch(/Org1MSP/);
   });
 

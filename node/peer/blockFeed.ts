@@ -41,7 +41,7 @@ export class BlockFeed {
   }
 }
 
-/** No block arrived. */
+/** Resolves with false in the next turn of the event loop, which means that no block has arrived. */
 function nextTurn(): Promise<false> {
   return new Promise((resolve) => {
     setImmediate(() => resolve(false));

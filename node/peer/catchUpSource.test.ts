@@ -92,7 +92,7 @@ describe('a new peer with a bucket', () => {
     expect([await own.finish(), own.skipped]).toEqual([[2, 3, 4, 5], []]);
   });
 
-  it('computes validation codes itself, whatever the bucket says', async () => {
+  it('computes validation codes itself, ignoring the codes stored in the bucket', async () => {
     await using own = await newPeer(bucketWith([withMetadata(2, 2, Uint8Array.of(11))]));
     await reached(own.channel, 2);
     expect(own.commits[2]?.transactions.map(({ codeName }) => codeName)).toEqual(['VALID']);

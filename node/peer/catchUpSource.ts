@@ -41,7 +41,7 @@ export class CatchUpSource implements BlockSource {
   readonly #modules: CatchUpModules;
   readonly #skipped = new Set<string>();
   #objects: Promise<readonly BlockObject[]> | null = null;
-  /** The object whose blocks are in the pipeline. Blocks of two sources are never there together. */
+  /** The key of the object whose blocks are in the pipeline. The pipeline never holds blocks from two sources at once. */
   #current: string | null = null;
   #next = 0;
 
@@ -131,7 +131,7 @@ export class CatchUpSource implements BlockSource {
     );
   }
 
-  /** An object with this block, or a later one if the network was faster. Never rejects. */
+  /** Downloads an object with this block, or with a later block if the network was faster. Never rejects. */
   async #download(block: number, signal: AbortSignal): Promise<Download | null> {
     const { channel, archive, onSkipped } = this.#modules;
     try {
@@ -163,7 +163,7 @@ export class CatchUpSource implements BlockSource {
     return null;
   }
 
-  /** Its records from the next block on; none if they do not continue the chain. */
+  /** The object's records from the next block on; empty if they do not continue the chain. */
   #recordsOf({ key, bytes, first, last }: Download): readonly Uint8Array[] {
     if (this.#next < first || this.#next > last) {
       return [];
@@ -183,7 +183,7 @@ export class CatchUpSource implements BlockSource {
 
   #decoded(key: string, record: Uint8Array): BlockView | null {
     try {
-      // A copy, so that a block that is kept does not keep the whole object.
+      // Copy the record, so that a retained block does not keep the whole object in memory.
       return BlockView.fromParts(decodeRecord(record.slice()).parts);
     } catch (error) {
       this.#skip(key, textOfError(error));

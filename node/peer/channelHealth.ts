@@ -50,7 +50,7 @@ export class ChannelHealth {
     }
   }
 
-  /** The start has tried to open all channels. */
+  /** Call this when the peer's startup has tried to open all channels. */
   allOpen(): void {
     this.#starting = false;
   }

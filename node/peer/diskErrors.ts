@@ -5,7 +5,7 @@ import { diskCheck } from '#node/operations/diskCheck.ts';
 
 /** Error codes of a full, failing or read-only disk, which may recover. */
 const CODES: ReadonlySet<unknown> = new Set(['ENOSPC', 'EDQUOT', 'EIO', 'EROFS']);
-/** The same as messages of the system, because LevelDB reports no codes. */
+/** The system's messages for the same errors, because LevelDB reports no error codes. */
 const TEXTS = /No space left on device|Disk quota exceeded|Input\/output error|Read-only file system/i;
 /** The first pause between two checks; it doubles up to the longest. */
 const PAUSE_MS = 1000;

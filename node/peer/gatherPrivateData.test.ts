@@ -97,7 +97,7 @@ describe('private data of a block that other peers have', () => {
     expect(await gather(gatherer, wanted('a'))).toEqual({ seconds: 5, found: ['few'] });
   });
 
-  it('does not hold up the block if nobody will have it, or for an invalid transaction', async () => {
+  it('does not delay the block if no peer will have it, or if its transaction is invalid', async () => {
     const gone = gathering(['unavailable']);
     expect(await gather(gone.gatherer, wanted('a'))).toEqual({ seconds: 0, found: [] });
     const invalid = wanted('b', { tx: 1, isValid: false });

@@ -77,7 +77,7 @@ export class PrivateDataGatherer {
   }
 
   /**
-   * The expected data that can be had in time. Each write set matches the hash in the block.
+   * Returns the expected private data that can be obtained in time. Each write set matches the hash in the block.
    * @param given what came with the block
    * @throws PrivateDataError `closed` if `stop` was called while it waited for other peers
    */

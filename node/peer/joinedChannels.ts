@@ -203,7 +203,7 @@ export class JoinedChannels implements PeerChannels, Chains {
         return;
       }
       try {
-        // Its databases accept no more writes, and no other process can open them meanwhile.
+        // Close the failed channel: its databases accept no more writes, and no other process can open them while they are open.
         await failed?.close().catch(() => {});
         this.#add(await this.#open(channelId, null, rebuilding));
         return;

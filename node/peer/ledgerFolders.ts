@@ -116,7 +116,7 @@ export class LedgerFolders {
     }
   }
 
-  /** Removes all that the peer rebuilds from a channel's blocks and private data. Without its file here, a state in CouchDB is replaced. */
+  /** Removes the databases that the peer can rebuild. A state in CouchDB is replaced once its local file is gone. */
   async removeDatabases(channelId: string): Promise<void> {
     const { blocks, state, checkpoint, remoteState, history } = LEDGER_FOLDERS;
     const parts = [join(blocks, 'index'), state, checkpoint, remoteState, history, 'collectionHistory'];

@@ -54,7 +54,7 @@ const kept = async (store: { ofTransaction(txId: string): AsyncIterable<unknown>
 };
 
 describe('private data of a block', () => {
-  it('are taken from the transient store where this organisation is a member, and dropped there', async () => {
+  it('are taken from the transient store if this organisation is a collection member, and are then removed from it', async () => {
     await using own = await ownPeer([
       { name: 'both', members: "OR('Org1MSP.member','Org2MSP.member')" },
       { name: 'theirs', members: "OR('Org2MSP.member')" },

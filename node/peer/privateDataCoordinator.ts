@@ -34,7 +34,7 @@ export interface PrivateDataCoordinatorModules extends GatherModules {
 }
 
 /**
- * A channel's ledger with what a peer does around each commit (Fabric, gossip/privdata `coordinator`): private data that this peer is
+ * A channel's ledger with the private data steps around each commit (Fabric, gossip/privdata `coordinator`): private data that this peer is
  * eligible for is taken from the transient store or from other peers before, and purged in the transient store after.
  *
  * Eligibility is decided when the block's codes are final and the block before is in the ledger, so that definitions are those that the
@@ -121,7 +121,7 @@ export class PrivateDataCoordinator implements CommitLedger {
     await this.#purging;
   }
 
-  /** Whether this peer should have a collection's data, by the definitions that the block comes under. */
+  /** Whether this peer should have a collection's data, according to the chaincode definitions that apply to the block. */
   async #eligibility(
     expected: readonly ExpectedPrivateData[],
   ): Promise<(namespace: string, collection: string) => boolean> {

@@ -39,7 +39,7 @@ export function purgeLog(log: LogSink, namesKeys: boolean): PurgeAudit {
   };
 }
 
-/** Clients choose keys, so a key must not be able to imitate a field or a line. */
+/** Quotes a key if necessary. Clients choose keys, so a key must not be able to forge a log field or a log line. */
 function quoted(key: string): string {
   return /^[^\s\p{C}"=]+$/u.test(key) ? key : JSON.stringify(key);
 }

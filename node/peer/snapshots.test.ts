@@ -141,7 +141,7 @@ describe('snapshots', () => {
     expect(await test.pending()).toEqual([]);
   });
 
-  it("hide earlier transactions from qscc, which says so in Fabric's words", async () => {
+  it("hide earlier transactions from qscc, which responds with Fabric's error message", async () => {
     await using test = await rig(5);
     await reached(await test.peer.channels.join(genesis), 4);
     const made = test.next();

@@ -125,7 +125,7 @@ export class CommitterBlocks implements BlockSource {
     const problem = (): NodeProblem => ({ event, channelId, other: client.party });
     if (error !== null) {
       problems.failed(key, problem(), error);
-      // The heights in this message change all the time.
+      // Deduplicate by the event, because the heights in this message change all the time.
       this.#log(event, error, event === 'behind' ? event : error);
       return;
     }

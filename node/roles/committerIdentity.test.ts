@@ -7,7 +7,7 @@ const org = ownOrganization('Org1MSP');
 const bundle = { mspManager: org.msp } as unknown as ChannelBundle;
 const MESSAGE = Buffer.from('codes');
 
-it('accepts a committer until its certificate expires, and the renewed one that is listed beside it', async () => {
+it("accepts a committer's certificate until it expires, and also the renewed certificate that is listed beside it", async () => {
   const { expiresAt } = org.msp.deserializeIdentity(org.node.identity);
   const later = new Date(expiresAt.getTime() + 1000);
   const renewed = org.member('peer0.Org1MSP', 'peer', { notAfter: later });

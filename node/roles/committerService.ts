@@ -32,7 +32,7 @@ export interface CommitterServiceModules {
   readonly tracer: Pick<Tracer, 'gossipSend'>;
 }
 
-/** `ftl.Committer`: gives members of the own organisation the committed blocks with this peer's signature, and its height. */
+/** `ftl.Committer`: gives members of this peer's organisation the committed blocks with this peer's signature, and its height. */
 export function committerService(options: CommitterServiceOptions, modules: CommitterServiceModules): GrpcService {
   const { deliver, signer, tracer } = modules;
   const delivery: Delivery = {
@@ -53,7 +53,7 @@ export function committerService(options: CommitterServiceOptions, modules: Comm
   };
 }
 
-/** The rule of gossip for blocks. Null if access is granted. */
+/** Applies the same access rule as gossip does for blocks. Null if access is granted. */
 async function denialReason({ bundle }: Chain, signed: SignedData, mspId: string): Promise<string | null> {
   if (identityOf(signed.identity)?.mspId !== mspId) {
     return `a committer serves only its own organisation, ${mspId}`;

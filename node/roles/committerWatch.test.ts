@@ -5,7 +5,7 @@ import { CommitterWatch } from './committerWatch.ts';
 
 const ROUND_TRIP_MS = 10;
 
-/** A committer that reads its height when a question arrives, and an endorser's chain. Both start with 5 blocks. */
+/** A committer that reads its height when a request arrives, and an endorser's chain. Both start with 5 blocks. */
 async function rig() {
   const clock = new VirtualClock();
   const blocks = new Waiters();
@@ -77,7 +77,7 @@ describe('a proposal at an endorser', () => {
     expect(proposal.refusal).toBeNull();
   });
 
-  it('does not rely on a question that was asked before it arrived, and shares the next one', async () => {
+  it('does not rely on a height request that was sent before it arrived, and shares the next request with other proposals', async () => {
     await using own = await rig();
     const first = own.propose();
     await own.clock.run(1);
@@ -97,7 +97,7 @@ describe('a proposal at an endorser', () => {
     expect(proposal.refusal).toBe('this endorser is behind its committer committer:7051: height 5 of 9');
   });
 
-  it('is refused when a block does not come in time, and the next one does not wait for that block', async () => {
+  it('is refused when a block does not arrive in time, and the next proposal does not wait for that block', async () => {
     await using own = await rig();
     own.committer.height = 6;
     const first = own.propose();

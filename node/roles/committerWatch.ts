@@ -54,17 +54,17 @@ export class CommitterWatch {
   readonly #options: CommitterWatchOptions;
   readonly #modules: CommitterWatchModules;
   readonly #answers = new Waiters();
-  /** Questions are numbered from 1. */
+  /** Height requests to the committer are numbered from 1. */
   #asked = 0;
   #answered = 0;
   /** The committer's height in its last answer. */
   #height = 0;
-  /** When the first question after the last answer was asked. */
+  /** When the first unanswered height request was sent. */
   #silentSince: number | null = null;
   #failure: { readonly reason: string; readonly kind: FailureKind } | null = null;
-  /** The height of this peer at which a proposal has waited in vain. Others do not wait until it changes. */
+  /** This peer's height when a proposal last waited in vain. Later proposals do not wait until the height changes. */
   #stuckAt: number | null = null;
-  /** The result for the proposals that wait for a question. */
+  /** The result for the proposals that wait for the answer to a height request. */
   #round: { readonly question: number; readonly refusal: Promise<string | null> } | null = null;
   #idle: AbortController | null = null;
 

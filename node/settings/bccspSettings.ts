@@ -37,7 +37,7 @@ export function pkcs11Settings(config: FabricConfig, section: Section): Pkcs11Se
   return {
     library: config.value(`${section}.PKCS11.Library`, 'text'),
     label: config.value(`${section}.PKCS11.Label`, 'text'),
-    // Secrets from files often end in a line feed, which would cost one of the token's few attempts.
+    // Secrets from files often end in a line feed, which would use up one of the token's few PIN attempts.
     pin: config.value(`${section}.PKCS11.Pin`, 'text').replace(/[\r\n]+$/, ''),
     keyIds: keyIds(config, `${section}.PKCS11.KeyIds`),
     altId: config.get(`${section}.PKCS11.AltID`, 'text'),

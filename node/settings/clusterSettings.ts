@@ -15,11 +15,11 @@ export interface ClusterSettings {
   readonly clientCertificate: KeyPairSettings | null;
   /** PEM. */
   readonly rootCas: readonly Uint8Array[];
-  /** The time shift for calls to other orderers. As in Fabric, it is the time shift of the listener on which they call this orderer. */
+  /** The time shift for calls to other orderers. As in Fabric, it is taken from the listener on which other orderers call this one. */
   readonly timeShiftMs: number;
   readonly dialTimeoutMs: number;
   readonly rpcTimeoutMs: number;
-  /** In messages. */
+  /** The size of the send buffer, as a number of messages. */
   readonly sendBufferSize: number;
   readonly expiryWarningMs: number;
   readonly replication: {

@@ -20,7 +20,7 @@ export interface CouchSettings {
   readonly createGlobalChangesDB: boolean;
   /** Size of the cache for chaincode state; 0 disables it. */
   readonly cacheBytes: number;
-  /** Starts the name of every database, so that peers can share a server. Empty gives the names of a Go peer. */
+  /** The prefix of every database name, so that peers can share a server. If it is empty, the names are a Go peer's. */
   readonly databasePrefix: string;
 }
 
@@ -63,7 +63,7 @@ export function couchSettings(config: FabricConfig): CouchSettings {
     createGlobalChangesDB: config.value(`${SECTION}.createGlobalChangesDB`, 'switch'),
     cacheBytes:
       Math.max(0, Math.ceil(config.value(`${SECTION}.cacheSize`, 'count') / CACHE_STEP_MB)) * CACHE_STEP_MB * 2 ** 20,
-    // Names of channels have no plus, so the databases of two peers cannot have the same name.
+    // Channel names contain no plus sign, so the databases of two peers cannot have the same name.
     databasePrefix: prefix === null ? '' : `${prefix}+`,
   };
 }

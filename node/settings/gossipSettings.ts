@@ -3,12 +3,12 @@ import { FabricConfigError } from './fabricConfigError.ts';
 
 /** The validated settings below `peer.gossip`, without private data. Durations are in milliseconds. */
 export interface GossipSettings {
-  /** The address for peers of the own organisation. */
+  /** The address for peers of this peer's organisation. */
   readonly endpoint: string;
   /** The address for peers of other organisations; empty: they do not learn of this peer. */
   readonly externalEndpoint: string;
   readonly bootstrap: readonly string[];
-  /** Which peer pulls blocks from the orderers: an elected one, this one (`static`), never this one (`none`), or its `committer`. */
+  /** Which peer pulls blocks from the orderers: an elected leader, this peer (`static`), never this peer (`none`), or its `committer`. */
   readonly leader: 'elected' | 'static' | 'none' | 'committer';
   /** Whether this peer passes on the blocks that it takes from the orderers. */
   readonly spreadBlocks: boolean;
@@ -59,7 +59,7 @@ export interface GossipSettings {
 }
 
 /**
- * @param peerAddress for peers of the own organisation, if there is no `peer.gossip.endpoint`
+ * @param peerAddress for peers of this peer's organisation, if there is no `peer.gossip.endpoint`
  * @throws FabricConfigError
  */
 export function gossipSettings(config: FabricConfig, peerAddress: string): GossipSettings {

@@ -15,7 +15,7 @@ export interface KafkaSettings {
   readonly replicationFactor: number;
   /** IDs of topics that the operator accepts in the place of lost ones. */
   readonly adoptedTopicIds: readonly string[];
-  /** `host:port`, tried beside the brokers in a channel's configuration, which no update can repair once none of them answers. */
+  /** `host:port` of brokers to try in addition to the channel's. No update can repair the channel's list once all its brokers are down. */
   readonly extraBrokers: readonly string[];
   /** PEM. Null: no TLS. */
   readonly tls: {
@@ -97,7 +97,7 @@ function sasl(config: FabricConfig): KafkaSettings['sasl'] {
   };
 }
 
-/** As in Fabric, a key has its value, or the path of a file with it in `File`. */
+/** As in Fabric, a key holds either its value, or in `File` the path of a file that contains the value. */
 function textOrFile(config: FabricConfig, key: string): string | null {
   return fileText(config, key) ?? config.get(key, 'text');
 }

@@ -99,7 +99,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
       timeoutMs: duration('General.Keepalive.ServerTimeout'),
       minIntervalMs: duration('General.Keepalive.ServerMinInterval'),
     },
-    // As in Fabric, 0 selects the default, here and below.
+    // As in Fabric, the value 0 selects the default, for this key and the following keys.
     maxReceiveBytes: config.value('General.MaxRecvMsgSize', 'size') || MAX_MESSAGE_BYTES,
     maxSendBytes: config.value('General.MaxSendMsgSize', 'size') || MAX_MESSAGE_BYTES,
     connectionTimeoutMs: duration('General.ConnectionTimeout') || HANDSHAKE_MS,
@@ -136,7 +136,7 @@ function snapshotPath(config: FabricConfig): string | null {
   return snapshots === SNAP_DIR && wal !== WAL_DIR ? null : snapshots;
 }
 
-/** The file that is being written is never deleted, so a store with room for only that one would stay full. */
+/** The file that is being written is never deleted, so a store with room for only one file would stay full. */
 function maxPayloadBytes(config: FabricConfig): number {
   const bytes = config.value('ftl.payloads.maxSize', 'size');
   if (bytes < MIN_PAYLOAD_BYTES) {
@@ -156,7 +156,7 @@ function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {
   }
   const tls = config.value('Admin.TLS.Enabled', 'switch');
   if (tls && !config.value('Admin.TLS.ClientAuthRequired', 'switch')) {
-    // Like Fabric. Otherwise, everyone could join and remove channels.
+    // Refuse this as Fabric does. Otherwise anyone could join and remove channels.
     throw new FabricConfigError(
       'refused',
       'Admin.TLS.ClientAuthRequired must be set to true if Admin.TLS.Enabled is set to true',

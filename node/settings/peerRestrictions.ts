@@ -17,7 +17,7 @@ export const otherHandlersThan =
       return isBuiltIn ? [] : [`does not run ${JSON.stringify(handler)}`];
     });
 
-/** For `escc` and `vscc`. Other plugins need no check, because a peer that lacks one neither endorses nor commits. */
+/** For `escc` and `vscc`. Other plugins need no check, because a peer that lacks such a plugin neither endorses nor commits. */
 export const replacementOf =
   (plugin: string, builtIn: string, { loadsLibrary }: { readonly loadsLibrary: boolean }): Restriction =>
   (config, key) => {

@@ -108,7 +108,7 @@ export interface PeerSettings {
   readonly discovery: {
     readonly enabled: boolean;
     readonly authCache: { readonly enabled: boolean; readonly maxSize: number; readonly purgeRetentionRatio: number };
-    /** Whether members of the own organisation, and not only administrators, may list peers outside any channel. */
+    /** Whether members of this peer's organisation, and not only administrators, may list peers outside any channel. */
     readonly orgMembersAllowedAccess: boolean;
   };
   readonly state: 'leveldb' | 'memory' | CouchSettings;
@@ -308,7 +308,7 @@ export function peerSettings(
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
     richQueries: config.value('ftl.state.richQueries', 'switch'),
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),
-    // A library of `vscc` is here only if the operator has accepted that it is ignored.
+    // A library for `vscc` can be configured here only if the operator has accepted that it is ignored.
     validationPlugins: Object.fromEntries(
       Object.entries(libraries(config, 'peer.handlers.validators')).filter(([name]) => name.toLowerCase() !== 'vscc'),
     ),

@@ -12,13 +12,13 @@ import type { RenewalHold } from './tlsRenewal.ts';
 
 /**
  * One of the two TLS keys by which channels know a consenter. With a key that a channel does not list, the orderer is cut off from it. So a
- * certificate with a new key waits until the first channel lists it. Until all channels are updated, either key is then cut off from some
- * channel.
+ * certificate with a new key waits until the first channel lists it. Until all channels are updated, the orderer is then cut off from some
+ * channel with either key.
  */
 export class ConsenterKey {
   readonly #field: 'serverCertificate' | 'clientCertificate';
   readonly #bundles: () => readonly ChannelBundle[];
-  /** Certificates that were given up while channels still listed their keys. */
+  /** Certificates that were replaced while channels still listed their keys. */
   readonly #former = new Set<Uint8Array>();
   readonly #name: string;
 

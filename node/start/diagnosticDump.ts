@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { NODE_RELEASE } from './nodeRelease.ts';
 
-/** What a node logs instead of Go's goroutines. Not Node's own report, which holds the environment and waits for all worker threads. */
+/** The counterpart of Go's goroutine dump. Node's own report is not used: it contains the environment and waits for worker threads. */
 export function diagnosticDump(): object {
   const { user, system } = process.cpuUsage();
   const resources = Map.groupBy(process.getActiveResourcesInfo(), (kind) => kind);

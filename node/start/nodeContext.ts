@@ -22,11 +22,11 @@ export type NodeLog = LogSink;
 export interface NodeModules {
   /** Flushes all buffered lines. */
   readonly log: NodeLog;
-  /** What is logged, until `/logspec` says otherwise; by default all at info. */
+  /** The log levels until `/logspec` changes them; by default info for all loggers. */
   readonly levels?: LoggerLevels;
   /** Lines that the log could not write, since the start. */
   readonly lostLogLines?: () => number;
-  /** Resolves when the node shall stop. It ends the waiting of a start. */
+  /** Resolves when the node should stop. It ends any waiting during startup. */
   readonly interrupted?: Promise<void>;
 }
 
@@ -41,7 +41,7 @@ export interface ContextSettings {
 
 export interface ContextOptions {
   readonly serviceType: 'fabric-peer' | 'fabric-orderer';
-  /** Of the node's ledgers. */
+  /** The folder of the node's ledgers. */
   readonly folder: string;
   readonly verificationThreads: number;
 }
@@ -59,7 +59,7 @@ export interface NodeContext {
 /**
  * What peers and orderers have in common, started before anything else: a valid identity, the operations
  * service, its records, and the threads that check signatures.
- * @throws MspError, HsmError, GrpcServerError where the operations service cannot listen, what the file system says of the records' place
+ * @throws MspError, HsmError, GrpcServerError where the operations service cannot listen, file system errors for the records' path
  */
 export async function openNodeContext(
   settings: ContextSettings,

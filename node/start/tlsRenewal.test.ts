@@ -51,7 +51,7 @@ function followed(hold?: RenewalHold) {
   return { first, authority, files, issue, mount, poll, inForce, renewal };
 }
 
-it('takes up a certificate behind a replaced symbolic link, once two readings agree', async () => {
+it('loads a certificate behind a replaced symbolic link, once two reads return the same content', async () => {
   const { issue, mount, poll, inForce } = followed();
   expect(await poll()).toEqual([]);
   const next = issue();

@@ -13,7 +13,7 @@ const POLL_MS = 1000;
 /** Why the node must keep its certificate although the next one is valid; null if it need not. */
 export type RenewalHold = (current: KeyPair, next: KeyPair) => string | null;
 
-/** Takes up renewed TLS certificates while a node runs. */
+/** Loads renewed TLS certificates while a node runs. */
 export class TlsRenewal {
   /** The followed files by their paths. Listeners that share the files switch certificates together. */
   readonly #files = new Map<string, FollowedFiles>();
@@ -64,7 +64,7 @@ export class TlsRenewal {
     }
   }
 
-  /** Takes up at once what was held back, if the reason is gone. */
+  /** Applies a certificate that was held back, if the reason for holding it is gone. */
   reconsider(): void {
     const log = this.#log;
     if (log !== null) {

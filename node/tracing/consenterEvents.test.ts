@@ -43,7 +43,7 @@ async function ledBy(leader: number): Promise<void> {
   written.length = 0;
 }
 
-test('records a leader once in each term, and no term that has none', () => {
+test('records the leader once per term, and records no term without a leader', () => {
   for (const [leader, term] of [
     [0, 1],
     [0, 2],

@@ -38,7 +38,7 @@ export class ConsenterEvents {
   }
 
   /**
-   * At the start, and after each configuration block.
+   * Call this at the start, and after each configuration block.
    * @param consenters all of them, with this one
    */
   configure(consenters: readonly ConsenterAddress[], electionTimeoutMs: number): void {
@@ -89,7 +89,7 @@ export class ConsenterEvents {
     }
   }
 
-  /** It pulls blocks that the leader's log no longer has. @param lastBlock null if unknown @param error why the last attempt failed */
+  /** This node pulls blocks that the leader's log has dropped. @param lastBlock null if unknown @param error why the last attempt failed */
   behind(lastBlock: number | null, error?: string): void {
     const blocks = lastBlock === null ? 'blocks' : `the blocks up to ${lastBlock}`;
     this.#behind = `pulling ${blocks} from other orderers${error === undefined ? '' : `: ${error}`}`;
@@ -100,7 +100,7 @@ export class ConsenterEvents {
     this.#problems.works('behind', () => this.#problem('behind'));
   }
 
-  /** It is no longer among the channel's consenters. */
+  /** Call this when this orderer is no longer among the channel's consenters. */
   evicted(): void {
     this.close();
     const error = 'Detected our own eviction from the channel: its configuration no longer lists this orderer';
@@ -121,7 +121,7 @@ export class ConsenterEvents {
     }
   }
 
-  /** A write has worked. Cheap enough for each one. */
+  /** Call this when a write has succeeded. It is cheap enough to call for every write. */
   resumed(): void {
     if (this.#stop !== null) {
       clearInterval(this.#stop.repeat);

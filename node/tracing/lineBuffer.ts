@@ -156,7 +156,7 @@ export class LineBuffer {
       if (this.#inFlight.length === 0) {
         await this.#gather();
         this.#make();
-        // Unless the exit handler has written them.
+        // Stop if the exit handler has already written the lines.
         if (this.#closed || this.#lines.length === 0) {
           break;
         }

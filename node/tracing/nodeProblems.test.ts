@@ -45,14 +45,14 @@ test('records a lasting failure when it begins, every minute, and when it works 
   ]);
 });
 
-test('does not repeat a problem that no attempt confirms', () => {
+test('does not repeat a problem unless a new attempt fails', () => {
   afterFirstSuccess();
   problems.failed('b', PROBLEM, 'refused');
   vi.advanceTimersByTime(200_000);
   expect(written).toEqual(['peer_unreachable began refused']);
 });
 
-test('ignores a reconnect, and a timeout during which something else worked', () => {
+test('ignores a reconnect, and a timeout during which another attempt succeeded', () => {
   afterFirstSuccess();
   problems.failed('b', PROBLEM, 'reset');
   vi.advanceTimersByTime(2000);

@@ -359,7 +359,7 @@ export class NodeTracer implements Tracer {
     this.#transaction({ channelId, txId }, () => ({ point, channel: channelId, sender: this.#self, ...fields }));
   }
 
-  /** What happens to a transaction that this orderer has accepted. A configuration update has no ID, and no trace before its block. */
+  /** Records an event of a transaction that this orderer has accepted. A configuration update has no ID, and no trace before its block. */
   #held(channelId: string, txId: string, fields: Partial<RecordFields>): void {
     const consensus = this.#leaders.get(channelId)?.consensus;
     if (txId !== '') {
@@ -391,7 +391,7 @@ export class NodeTracer implements Tracer {
     if (step.channelId !== '') {
       fields.channel = step.channelId;
     }
-    // A configuration update has none.
+    // A configuration update has no transaction ID.
     if (step.txId !== '') {
       fields.tx_id = step.txId.length > MAX_TX_ID ? step.txId.slice(0, MAX_TX_ID) : step.txId;
     }

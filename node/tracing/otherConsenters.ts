@@ -38,7 +38,7 @@ export class OtherConsenters<Suspicion> {
     return this.#others;
   }
 
-  /** @param consenters all of them, with this one */
+  /** @param consenters all consenters, including this orderer */
   configure(consenters: readonly ConsenterAddress[]): void {
     for (const [id, { key, problem }] of this.#others) {
       if (!consenters.some((one) => one.id === id)) {

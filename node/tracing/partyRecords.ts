@@ -4,7 +4,7 @@ import { identityId, type PartialIdentity } from '#trace/record/identity.ts';
 import type { Party } from './party.ts';
 
 const MAX_CHAINCODES = 256;
-/** For each identity. */
+/** Maximum number of cached addresses per identity. */
 const MAX_ADDRESSES = 32;
 
 interface KnownParty {

@@ -7,7 +7,7 @@ import { type RecordFields, RecordLines } from './recordLines.ts';
 const TRACE_ID = '0123456789abcdef0123456789abcdef';
 const MICROS = Date.UTC(2026, 0, 2, 3, 4, 5) * 1000 + 67_890;
 
-/** The same record by pino alone. */
+/** Formats the same record with pino alone, for comparison. */
 function byPino(fields: RecordFields, nodeName: string): string {
   let text = '';
   const logger = pino(
@@ -57,7 +57,7 @@ const fields = fc.record(
 ) as fc.Arbitrary<RecordFields>;
 
 describe('the line of a transaction', () => {
-  it('is what pino would write, octet for octet', () => {
+  it('equals the line that pino would write, byte for byte', () => {
     fc.assert(
       fc.property(fields, text, (one, nodeName) => {
         const lines = new RecordLines('fabric-peer', nodeName);

@@ -19,7 +19,7 @@ export class RecordLines {
   readonly #base: string;
   /** Cached JSON of parties, because the same few objects occur again and again. */
   readonly #written = new WeakMap<object, string>();
-  /** The last text of each member, because most have the same value as in the record before. */
+  /** The last text of each JSON member, because most members have the same value as in the previous record. */
   readonly #members = new Map<string, { readonly start: string; value: unknown; text: string }>();
   #micros = 0;
   #line = '';

@@ -244,7 +244,7 @@ describe('a destination that does not accept writes', () => {
     expect(writer.statistics.failing).toBe(false);
   });
 
-  it('because it cannot be opened yet loses nothing either', async () => {
+  it('because it cannot be opened yet also loses no records', async () => {
     const first = RecordWriter.open(options(), { signer });
     seen(first, 0, 1);
     await first.close();
@@ -313,7 +313,7 @@ describe('seals', () => {
       const text = `ftl-seal\n${record['service.node.name']}\n${ftl.stream}\n${seq}\n${chain}\n`;
       expect(verify('sha256', Buffer.from(text), certificate, Buffer.from(signature, 'base64'))).toBe(true);
     }
-    // The last seal is over all that was written.
+    // The last seal covers all records that were written.
     const last = records.at(-1)?.ftl;
     expect(last?.seal?.seq).toBe((last?.seq ?? 0) - 1);
   });

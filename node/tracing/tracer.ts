@@ -63,7 +63,7 @@ export interface NodeProblem {
   readonly event: NodeEventKind;
   readonly channelId?: string;
   readonly other?: Party;
-  /** How long the node has not heard the other one. */
+  /** How long this node has received nothing from the other node. */
   readonly silenceMs?: number;
 }
 
@@ -147,7 +147,7 @@ export interface Tracer {
   gossipSend(channelId: string, block: BlockView, receivers: readonly Party[], method?: GossipMethod): void;
   /** A peer received the first copy of a block from another peer. */
   gossipReceive(channelId: string, block: BlockView, sender: Party, method: GossipMethod): void;
-  /** @param count of the block's copies after the first, when no more are counted */
+  /** @param count number of duplicate copies of the block, reported once counting has ended */
   gossipDuplicates(channelId: string, blockNumber: number, count: number): void;
   /** This peer became its organisation's leader, by election or configuration (`static`), or stepped down. */
   leaderGossip(channelId: string, stage: 'elected' | 'static' | 'resigned'): void;
@@ -156,8 +156,8 @@ export interface Tracer {
   /** `ConsenterEvents` decides when to call it. Later records of the channel name this leader. @param leader 0 for none */
   leaderConsensus(channelId: string, node: number, leader: number, raft?: RaftTerm): void;
   /**
-   * This orderer hands an accepted transaction to the current leader, which may be itself. Not for the usual case, the first time and
-   * without a wait for a leader, because the record of the response already names the leader.
+   * This orderer hands an accepted transaction to the current leader, which may be itself. It is not called in the usual case (a first
+   * hand-over that did not wait for a leader), because the record of the response already names the leader.
    */
   orderForward(forward: LateForward): void;
   /** This orderer gives up a transaction that it has accepted and that is in no block. */

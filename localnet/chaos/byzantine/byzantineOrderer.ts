@@ -19,7 +19,7 @@ export function byzantineOrderer({ misbehaviour, mspIds, stateFile }: Misbehavio
   };
 }
 
-/** Configuration updates pass, so that the censor can be removed. */
+/** Configuration updates are not censored, so that the censoring orderer can be removed. */
 function censoring(modules: OrdererModules, mspIds: readonly string[]): OrdererModules {
   return {
     ...modules,

@@ -18,10 +18,10 @@ import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 
 export type Lie = 'equivocate' | 'forge';
 
-/** Field 15 with the value 0. No signature covers it, so the transaction stays valid in a block with another hash. */
+/** An unknown field (15, value 0). No signature covers it, so adding it keeps the transaction valid but changes the block's hash. */
 const UNKNOWN_FIELD = Uint8Array.of(0x78, 0);
 
-/** The second proposal for a view and number. */
+/** The conflicting second proposal that the lying leader makes for one view and sequence. */
 interface Twin {
   readonly honestDigest: string;
   readonly proposal: Proposal;
@@ -34,7 +34,7 @@ export class LyingLink implements BftChannelCluster {
   readonly #link: BftChannelCluster;
   readonly #lie: Lie;
   readonly #signer: Pick<Signer, 'sign'>;
-  /** The followers that get the twin. */
+  /** The followers that receive the conflicting proposal. */
   #deceived: readonly number[] = [];
   #twin: Twin | null = null;
 

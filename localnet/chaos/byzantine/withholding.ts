@@ -45,7 +45,7 @@ function asksForBlocks(request: Uint8Array, mspIds: readonly string[]): boolean 
     const { creator, payload } = EnvelopeView.fromBytes(request);
     return mspIds.includes(creator?.mspId ?? '') && !readSeek(payload.data).headersOnly;
   } catch {
-    // The honest method refuses such a request.
+    // Leave a malformed request to the honest method, which refuses it.
     return false;
   }
 }

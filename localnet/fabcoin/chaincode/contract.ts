@@ -58,7 +58,7 @@ export class Fabcoin extends Contract {
       }
     }
     await iterator.close();
-    // The metadata of an empty range has no bytes, so the shim returns none.
+    // The shim returns no metadata for an empty range, because that metadata is encoded as zero bytes.
     return JSON.stringify({ coins, bookmark: metadata?.bookmark ?? '' } satisfies CoinPage);
   }
 }

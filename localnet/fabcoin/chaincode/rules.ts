@@ -25,7 +25,7 @@ export interface CoinPage {
   readonly bookmark: string;
 }
 
-/** What the signatures of a request cover. */
+/** The part of a request that its signatures cover. */
 export interface Transfer {
   /** The chaincode's function. */
   readonly kind: 'mint' | 'spend';
@@ -35,7 +35,7 @@ export interface Transfer {
 }
 
 export interface Request extends Transfer {
-  /** One for each input, in base64. */
+  /** One signature for each input, in base64. */
   readonly signatures: readonly string[];
 }
 
@@ -105,15 +105,15 @@ export function decodeRequest(kind: string, text: string): Request {
 }
 
 /**
- * What banks and owners sign. The transaction ID is the hash of nonce and creator. With the nonce alone, another client could repeat a
- * mint under its own transaction ID.
+ * Returns the message that banks and owners sign. The transaction ID is the hash of nonce and creator. With the nonce alone, another client
+ * could repeat a mint under its own transaction ID.
  */
 export function signedMessage({ kind, inputs, outputs }: Transfer, { channel, chaincode, txId }: Scope): Buffer {
   const coins = outputs.map(({ amount, owner, label }) => [amount, owner, label]);
   return Buffer.from(JSON.stringify(['fabcoin', channel, chaincode, txId, kind, inputs, coins]));
 }
 
-/** @throws Refusal unless a spend creates exactly what it consumes */
+/** @throws Refusal unless a spend's outputs add up to exactly its inputs */
 export function requireBalanced(inputs: readonly Coin[], outputs: readonly Coin[]): void {
   requireOneLabel([...inputs, ...outputs]);
   const [consumed, created] = [sumOf(inputs), sumOf(outputs)];
@@ -122,7 +122,7 @@ export function requireBalanced(inputs: readonly Coin[], outputs: readonly Coin[
   }
 }
 
-/** Exact, also beyond 2^53. */
+/** Adds up the amounts exactly, even beyond 2^53. */
 export const sumOf = (coins: readonly Coin[]): bigint => coins.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
 
 function requireOneLabel(coins: readonly Coin[]): void {

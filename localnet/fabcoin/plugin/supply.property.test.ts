@@ -25,12 +25,12 @@ const changed = (request: UnsignedRequest, change: (first: Coin) => Partial<Coin
   return { ...request, outputs: [...change(first).map((part) => Object.assign({}, first, part)), ...others] };
 };
 
-/** What a client can do to a request before it is signed. */
+/** The ways in which a client can corrupt a request before it is signed. */
 const REQUEST_FAULTS = {
   inflate: (one) => changed(one, ({ amount }) => [{ amount: amount + 1 }]),
   burn: (one) => changed(one, ({ amount }) => [{ amount: amount - 1 }]),
   negative: (one) => changed(one, () => [{}, { amount: 5 }, { amount: -5 }]),
-  // These add up to 2^64.
+  // These amounts add up to 2^64.
   overflow: (one) => changed(one, () => [{}, { amount: 2 ** 63 }, { amount: 2 ** 63 }]),
   // A small amount that floating-point addition loses in a large sum.
   crumb: (one) => ({ ...one, outputs: [...one.outputs, { ...(one.outputs[0] ?? LOOT), amount: 1 }] }),
@@ -48,7 +48,7 @@ const REQUEST_FAULTS = {
   otherKind: (one) => ({ ...one, kind: one.kind === 'mint' ? 'spend' : 'mint' }),
 } satisfies Record<string, (request: UnsignedRequest) => UnsignedRequest>;
 
-/** What an endorser can do to the result. `victim` is the key of any coin. */
+/** The ways in which an endorser can corrupt the result. `victim` is the key of any coin. */
 const RESULT_FAULTS = {
   addCoin: ({ writes, scope }) => ({ writes: [...writes, { key: coinKey(scope.txId, 9), value: encodeCoin(LOOT) }] }),
   overwrite: ({ writes }, victim) => ({ writes: [...writes, { key: victim, value: encodeCoin(LOOT) }] }),
@@ -138,7 +138,7 @@ function sumsOf(coins: Iterable<Coin>): Record<string, bigint> {
 const isMintOfBanks = ({ request, isSigned }: Attempt): boolean =>
   isSigned && request.kind === 'mint' && BANKS.filter((bank) => request.signers.includes(bank)).length >= 2;
 
-it("lets no sequence of requests, honest or not, change the sum of a label except by the banks' mints", async () => {
+it("lets no sequence of requests, honest or not, change the supply of a currency except through the banks' mints", async () => {
   await using ledger = await coinLedger();
   const outcomes = new Set<string>();
   const blocks = fc.array(fc.array(STEP, { minLength: 2, maxLength: 6 }), { minLength: 3, maxLength: 5 });
@@ -179,7 +179,7 @@ it("lets no sequence of requests, honest or not, change the sum of a label excep
     }
   });
   await fc.assert(property, { numRuns: RUNS });
-  // A plugin that refuses everything would keep the sums too.
+  // Check that there are also valid outcomes, because a plugin that refused everything would keep the supply constant too.
   expect([...outcomes]).toEqual(
     expect.arrayContaining([
       'mint VALID',

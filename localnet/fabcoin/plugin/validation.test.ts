@@ -46,7 +46,7 @@ beforeAll(async () => {
 afterAll(() => ledger[Symbol.asyncDispose]());
 
 describe('a mint of Fabcoin', () => {
-  it('accepts a mint signed by two of three banks, but not by one, by one twice or by a stranger', async () => {
+  it('accepts a mint signed by two of three banks, but not by one bank, by one bank twice, or by a non-bank', async () => {
     const [first, second, third] = BANKS;
     const sets = [[first, third], [second, third], [first], [first, first], [first, stranger.client]];
     const block = await commit(...sets.map((banks) => draft(mintRequest(banks, [coin(1)]))));

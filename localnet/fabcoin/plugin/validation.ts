@@ -27,7 +27,7 @@ const fabcoin: ValidationPlugin = {
       await (request.kind === 'mint' ? checkMint : checkSpend)(request, message, context);
       return context.evaluatePolicy(context.parameter);
     } catch (error) {
-      // An error stops the channel. That is right if the state cannot be read, but no content of a transaction may cause it.
+      // Any other error stops the channel. That is right if the state cannot be read, but a transaction's content must never cause it.
       if (error instanceof Refusal) {
         return error.message;
       }
@@ -67,7 +67,7 @@ function requireWrites({ kind, inputs, outputs }: Request, { view, txId }: Valid
     if (wanted === undefined || (wanted === null ? !isDelete : isDelete || !wanted.equals(value))) {
       throw new Refusal(`the write of key ${JSON.stringify(key.slice(0, 80))} does not follow from the request`);
     }
-    // A second write of this key is refused.
+    // Remove the key from the expected writes, so that a second write to it is refused.
     expected.delete(key);
   }
   const [missing] = expected.keys();
@@ -126,7 +126,7 @@ async function checkSpend(request: Request, message: Buffer, context: Validation
 
 const signatureOf = ({ signatures }: Request, index: number): Buffer => Buffer.from(signatures[index] ?? '', 'base64');
 
-/** What precedes a compressed point of P-256 in a SubjectPublicKeyInfo. */
+/** The bytes that precede a compressed P-256 point in a SubjectPublicKeyInfo. */
 const SPKI_PREFIX = '3039301306072a8648ce3d020106082a8648ce3d030107032200';
 const MAX_KEYS = 4096;
 /** Importing a key costs more than verifying with it. The cache changes no result. */

@@ -16,7 +16,7 @@ export type RequestSigner = Pick<Signer, 'signSync'>;
 
 /** A request before its transaction has an ID. */
 export interface UnsignedRequest extends Transfer {
-  /** One for each input. */
+  /** One signer for each input. */
   readonly signers: readonly RequestSigner[];
 }
 

@@ -32,8 +32,8 @@ export async function deniedBy(path: string, user: ProcessUser | null, access: A
 }
 
 /**
- * Under a umask such as 077, the chaincode's user could not reach its build. This lets others pass through the folders that the process
- * creates from now on. The umask still keeps them from listing these folders and from reading the files.
+ * Under a umask such as 077, the chaincode's user could not reach its build. This function lets other users traverse the folders that the
+ * process creates from now on. The umask still keeps them from listing these folders and from reading the files.
  */
 export function keepFoldersPassable(user: ProcessUser | null): void {
   if (user !== null) {

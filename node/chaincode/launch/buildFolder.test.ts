@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildInto } from './buildFolder.ts';
 
-it('removes what a killed build of the same package left, but not the running build of another package', async () => {
+it('removes the leftovers of a killed build of the same package, but not the running build of another package', async () => {
   const builds = await mkdtemp(join(tmpdir(), 'ftl-builds-'));
   onTestFinished(() => rm(builds, { recursive: true }));
   await mkdir(join(builds, 'basic_1-ab.part-killed', 'node_modules'), { recursive: true });

@@ -31,7 +31,7 @@ export function isOwnBuilder(name: string): boolean {
   return name.startsWith('ftl ');
 }
 
-/** Which builder made a build; null without a build. */
+/** Returns the name of the builder that made the build in this folder, or null if there is no build. */
 export async function builtBy(folder: string): Promise<string | null> {
   try {
     const info: unknown = JSON.parse(await readFile(join(folder, BUILD_INFO), 'utf8'));

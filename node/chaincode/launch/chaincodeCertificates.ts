@@ -26,7 +26,7 @@ export interface KeyPair {
 
 export interface LaunchCertificate {
   readonly pair: KeyPair;
-  /** Revokes it for new streams, because the launch is over. */
+  /** Revokes the certificate when the launch is over, so that it cannot open new streams. */
   revoke(): void;
 }
 

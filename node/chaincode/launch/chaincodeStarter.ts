@@ -32,11 +32,11 @@ export interface StarterModules {
 /** A chaincode that was started: its connection, its process or its container. */
 export interface ChaincodeLaunch {
   readonly isService: boolean;
-  /** Resolves with the reason when it ends, which matters only until it has registered. */
+  /** Resolves with the reason when the launch ends. The reason matters only until the chaincode has registered. */
   readonly over: Promise<string>;
   /** Stops it, and resolves when it has ended. */
   end(): Promise<void>;
-  /** After its stream has broken: waits a moment for the exit that is the reason. Null if there is none. */
+  /** Call it after the chaincode's stream has broken. Waits briefly for the exit that caused the break; null if no exit follows. */
   lastExit(waitMs: number): Promise<ChaincodeExit | null>;
 }
 

@@ -23,7 +23,7 @@ it('ends a program and the processes that it started when the peer is killed', a
   await until(async () => (await running()).length === 0);
 });
 
-it('names a program that does not exist', async () => {
+it('reports the name of a program that does not exist', async () => {
   await expect(ChildSession.start({ ...OPTIONS, command: 'no-such-program', args: [] })).rejects.toMatchObject({
     code: 'launch_failed',
     message: expect.stringMatching(/^failed to start no-such-program: .*ENOENT/) as string,

@@ -27,7 +27,7 @@ export interface ChildOptions {
 /** Time between SIGTERM and SIGKILL. Fabric's external launcher waits as long. */
 const TERM_MS = 5000;
 
-/** Waits for the end of its input, which the peer holds open, and then kills a process group. */
+/** A shell script that waits for the end of its input, which the peer holds open, and then kills a process group. */
 const GUARD = 'read -r _; kill -s KILL -- "-$0"';
 
 /** A program that the peer started, with its child processes. They end together, and also when the peer is killed. */
@@ -44,7 +44,7 @@ export class ChildSession implements RunningChaincode {
     const guard = startGuard(child);
     const exited = new Promise<number | string>((resolve) => {
       child.once('exit', (code, signal) => {
-        // Processes that it left behind end with it, and release its output.
+        // Kill the child processes that the program left behind, so that they release its output pipes.
         this.#signal('SIGKILL');
         this.#hasExited = true;
         guard?.kill('SIGKILL');
@@ -117,7 +117,7 @@ export class ChildSession implements RunningChaincode {
     try {
       process.kill(-this.pid, name);
     } catch {
-      // It has ended in the meantime.
+      // The process has already ended.
     }
   }
 }
@@ -127,7 +127,7 @@ function startGuard({ pid }: ChildProcess): ChildProcess | null {
   if (pid === undefined || process.platform === 'win32') {
     return null;
   }
-  // In a group of its own, so that it outlives a signal to the peer's group.
+  // The guard gets its own process group, so that it survives a signal to the peer's group.
   return spawn('/bin/sh', ['-c', GUARD, String(pid)], {
     cwd: '/',
     env: {},

@@ -60,7 +60,7 @@ const FILES: ReadonlyMap<string, Access> = new Map([
   ['npm_config_globalconfig', Access.Read],
 ]);
 
-/** The variables that a build also inherits: how its tools reach packages, and their files if the build's user can access them. */
+/** The extra variables that a build inherits: its tools' package settings, and their files if the build's user can access them. */
 export async function buildEnvironment(peer: Environment, user: ProcessUser | null): Promise<Record<string, string>> {
   const names = [...BUILDING];
   for (const [name, value] of Object.entries(peer)) {

@@ -43,15 +43,15 @@ const TOOLS: readonly Tool[] = [
 ];
 
 const CONTRACT_ROUTER = 'org.hyperledger.fabric.contract.ContractRouter';
-/** Without a locale, Java before 18 takes ASCII, so `getBytes()` would write `?` where other peers write the character. */
+/** Without a locale, Java before 18 defaults to ASCII, so `getBytes()` would write `?` where other peers write the character. */
 const UTF_8 = '-Dfile.encoding=UTF-8';
 
-/** Whether a folder has a project of Maven or Gradle, or ready jars, by the names of its files. */
+/** Whether a folder's file names show a Maven project, a Gradle project or prebuilt jars. */
 export function isJavaProject(names: readonly string[]): boolean {
   return names.some((name) => name.endsWith('.jar') || TOOLS.some(({ files }) => files.includes(name)));
 }
 
-/** Builds a project of Gradle or Maven, or takes ready jars. @throws ChaincodeError `build_failed`, `bad_package` */
+/** Builds a Gradle or Maven project, or uses prebuilt jars. @throws ChaincodeError `build_failed`, `bad_package` */
 export async function buildJavaProject(code: Uint8Array, scratch: string, options: ProgramOptions): Promise<true> {
   await unpack(code, join(scratch, 'code'));
   const project = await projectIn(scratch);
@@ -94,7 +94,7 @@ async function checkJava(scratch: string, options: ProgramOptions): Promise<void
   });
 }
 
-/** Prefers the installed tool, because a wrapper first downloads its own. */
+/** Prefers the installed build tool, because a wrapper script first downloads its own copy. */
 async function runTool(tool: Tool, folder: string, scratch: string, options: ProgramOptions): Promise<void> {
   const args = await tool.args(await buildEnvironment(options.environment, options.user));
   const run = async (command: string, ...first: readonly string[]): Promise<ChaincodeError | null> => {
@@ -155,7 +155,7 @@ function javaOf({ JAVA_HOME: home = '' }: Environment): string {
   return home === '' ? 'java' : join(home, 'bin', 'java');
 }
 
-/** At the top of the archive, or in `src/`, where Fabric packs it. Null for ready jars. */
+/** Finds the project at the top of the archive or in `src/`, where Fabric packs it. Returns null for prebuilt jars. */
 async function projectIn(build: string): Promise<{ readonly tool: Tool; readonly folder: string } | null> {
   for (const folder of [join(build, 'code'), join(build, 'code', 'src')]) {
     const names = await readdir(folder).catch((): string[] => []);
@@ -167,7 +167,7 @@ async function projectIn(build: string): Promise<{ readonly tool: Tool; readonly
   return null;
 }
 
-/** Relative to the folder `code`, and sorted, so that all peers load the same classes. */
+/** Lists the jars relative to the folder `code`. They are sorted, so that all peers load the same classes. */
 async function jarsIn(build: string): Promise<readonly string[]> {
   return (await readdir(join(build, 'code'), { recursive: true })).filter((name) => name.endsWith('.jar')).toSorted();
 }

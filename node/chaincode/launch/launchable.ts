@@ -8,7 +8,7 @@ export interface PeerConnection {
   /** Null: the listener has no TLS. */
   readonly tls: { readonly client: KeyPair; readonly root: string } | null;
   readonly mspId: string;
-  /** Further variables for a process. Its command's own take precedence. */
+  /** Additional environment variables for a process. The variables of its command take precedence. */
   readonly variables?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -18,11 +18,11 @@ export interface RunningChaincode {
   readonly identity: object;
   /** Resolves with its exit status. */
   readonly exited: Promise<number | string>;
-  /** Resolves when nothing is left of it. */
+  /** Resolves when the process or container has been cleaned up. */
   readonly gone: Promise<unknown>;
   /** The last lines of its output. */
   readonly tail: string;
-  /** Resolves when it is gone. */
+  /** Stops the chaincode, and resolves when it has been cleaned up. */
   stop(): Promise<void>;
 }
 

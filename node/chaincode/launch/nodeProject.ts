@@ -127,7 +127,7 @@ async function readPackage(project: string): Promise<NodePackage> {
     dependencies?: Record<string, string>;
     scripts?: Record<string, string>;
   };
-  // The first is npm's default. A contract that has only run as a service needs no script.
+  // `server.js` is npm's default. A contract that has only run as a service needs no script.
   const fallback = (await exists(join(project, 'server.js'))) ? 'node server.js' : 'fabric-chaincode-node start';
   return { dependencies, start: scripts['start'] ?? fallback };
 }

@@ -22,7 +22,7 @@ export class OutputTail {
     stream.on('error', () => {});
     stream.on('data', (text: string) => {
       const lines = (rest + text).split(/\r?\n/);
-      // Limits the memory that a line without an end takes.
+      // Truncate an unterminated line to limit its memory use.
       rest = (lines.pop() as string).slice(0, MAX_LINE);
       for (const line of lines) {
         this.#take(line.slice(0, MAX_LINE));

@@ -8,7 +8,7 @@ import { shimSettings } from './shimSettings.ts';
 
 /** A command and its working directory. */
 export interface Command extends Pick<ChildOptions, 'command' | 'args' | 'cwd'> {
-  /** In addition to those that every chaincode gets. */
+  /** Environment variables in addition to the ones that every chaincode gets. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 

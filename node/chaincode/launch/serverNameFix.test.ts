@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ChaincodeCertificates } from './chaincodeCertificates.ts';
 import { SERVER_NAME_FIX } from './serverNameFix.ts';
 
-/** A server and a client that names it as gRPC 1.13 does. */
+/** A script with a TLS server, and a client that sets the server name as gRPC 1.13 does. */
 const CLIENT = `
 const tls = require('tls');
 const [key, cert, ca] = process.argv.slice(1);

@@ -73,7 +73,7 @@ export function parseConnection(bytes: Uint8Array, names: Readonly<Record<string
   };
 }
 
-/** In Go's notation, or in nanoseconds. */
+/** Parses a timeout that is given as a Go duration string or in nanoseconds. */
 function dialTimeout(value: unknown): number {
   if (value === undefined || value === null || value === '') {
     return DEFAULT_DIAL_MS;

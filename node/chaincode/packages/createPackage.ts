@@ -38,9 +38,9 @@ export type PackageSource =
       readonly path: string;
     };
 
-/** Rebuilt or fetched again where the package is installed. */
+/** Folders that are not packed, because they are rebuilt or fetched again where the package is installed. */
 const LEFT_OUT = new Set(['node_modules', '.git']);
-/** What Maven and Gradle write. Below `src`, such folders are Java packages. */
+/** Build output folders of Maven and Gradle. Below `src`, folders with these names are Java packages. */
 const JAVA_OUTPUT = /^(?:(?!src\/)[^/]+\/)*(?:target|build|out|\.gradle)\/|\.class$/;
 
 /**

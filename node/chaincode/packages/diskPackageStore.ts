@@ -77,7 +77,7 @@ export class DiskPackageStore implements PackageStore {
     return bytes;
   }
 
-  /** For a package that could not be built. */
+  /** Deletes a package that could not be built. */
   async remove(packageId: string): Promise<void> {
     if (PACKAGE_ID.test(packageId)) {
       await rm(this.#fileOf(packageId), { force: true });

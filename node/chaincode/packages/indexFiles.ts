@@ -16,7 +16,7 @@ export interface IndexFile {
 }
 
 /**
- * The index files of a package, sorted by name, so that of two indexes with one name the same wins on every peer. If an external builder
+ * The index files of a package, sorted by name, so that every peer picks the same index if two have the same name. If an external builder
  * has built the package, only those in its release count, as in Fabric.
  * @param build folder of the package's build
  */

@@ -35,7 +35,7 @@ export async function* readTar(bytes: Uint8Array, limits: TarLimits = TAR_LIMITS
   gunzip.on('error', (error) => entries.destroy(error));
   source.pipe(gunzip).pipe(entries);
   let unpacked = 0;
-  // Counted before tar-stream parses it, so that no part of the format can bypass the limit.
+  // Count the bytes before tar-stream parses them, so that no part of the format can bypass the limit.
   gunzip.on('data', (chunk: Uint8Array) => {
     unpacked += chunk.length;
     if (unpacked > limits.maxBytes) {

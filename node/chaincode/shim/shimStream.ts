@@ -33,7 +33,7 @@ export interface ShimStreamOptions extends BatchOptions {
 
 export interface ShimStreamModules extends RequestModules {
   readonly metrics: ChaincodeMetrics;
-  /** By message type. Default: those of a peer. */
+  /** Request handlers by message type. Default: the handlers of a peer. */
   readonly requests?: ReadonlyMap<number, Request>;
   /** Registers the chaincode under the ID that it sent. @throws ChaincodeError if it is not expected */
   readonly register: (packageId: string, stream: ShimStream) => void;
@@ -86,7 +86,7 @@ export class ShimStream {
     return this.#state === 'ready';
   }
 
-  /** Whether the peer has ended the stream, and not the chaincode. */
+  /** Whether the peer, rather than the chaincode, ended the stream. */
   get wasClosed(): boolean {
     return this.#endedBy !== null;
   }
@@ -188,7 +188,8 @@ export class ShimStream {
         settled();
         reject(new ChaincodeError('timeout', 'error sending: timeout expired while executing transaction'));
         if (this.#lastReceived < startedAt) {
-          // The chaincode has sent nothing in all that time, for this or any other transaction, so it will not answer the next one either.
+          // The chaincode has sent nothing during the whole timeout, for any transaction, so it will not answer the next transaction
+          // either.
           this.close(
             new ChaincodeError(
               'stream_ended',

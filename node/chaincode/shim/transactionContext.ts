@@ -30,7 +30,7 @@ export class TransactionContext {
   readonly invocation: ChaincodeInvocation;
   /** The namespace of its keys. */
   readonly namespace: string;
-  /** Determined once for each transaction and collection. */
+  /** Caches the creator's permissions, which are determined once per transaction and collection. */
   readonly permissions = new Map<string, Promise<CollectionPermission>>();
   /** The request in progress; the shim sends one at a time. */
   request: Promise<void> | null = null;

@@ -29,7 +29,7 @@ import { channelMac, type StateInfo, StateInfos } from './stateInfos.ts';
 
 export interface GossipChannelOptions {
   readonly channelId: string;
-  /** Peers that a message is passed on to. */
+  /** Number of peers that a message is forwarded to. */
   readonly propagatePeers: number;
   readonly pullPeers: number;
   readonly pullIntervalMs: number;
@@ -38,7 +38,7 @@ export interface GossipChannelOptions {
   readonly digestWaitMs: number;
   readonly requestWaitMs: number;
   readonly responseWaitMs: number;
-  /** Recent blocks that are kept for other peers. */
+  /** Number of recent blocks that are kept for other peers. */
   readonly blocks: number;
   /** Blocks that are this far ahead of the ledger are not accepted yet. */
   readonly bufferSize: number;
@@ -152,7 +152,7 @@ export class GossipChannel {
     });
   }
 
-  /** Tells other peers which chaincodes this one can endorse. */
+  /** Announces to other peers which chaincodes this peer can endorse. */
   async setChaincodes(chaincodes: readonly InstalledChaincode[]): Promise<void> {
     this.#chaincodes = chaincodes;
     await this.#tell();
@@ -211,7 +211,7 @@ export class GossipChannel {
     }
   }
 
-  /** The ledger has refused the block, so another one may come in its place. */
+  /** Call this when the ledger has refused a block, so that another block with that number is accepted. */
   forgetBlock(number: number): void {
     this.#blocks.forget(number);
   }
@@ -392,7 +392,7 @@ export class GossipChannel {
     });
   }
 
-  /** Peers of the own organisation that take part in the channel. */
+  /** The peers of this peer's organisation that take part in the channel. */
   #ownMembers(): readonly NetworkMember[] {
     const { mspId } = this.#modules.crypto.self;
     return this.members().flatMap(({ member }) => (member.mspId === mspId ? member : []));

@@ -78,7 +78,7 @@ describe('the state info of a peer', () => {
     expect(infos.all().map(({ pkiId }) => pkiId)).toEqual([SELF.pkiId]);
   });
 
-  test('has a newer time in each message of this peer, also within a millisecond', async () => {
+  test('gets a later timestamp in each message of this peer, even within one millisecond', async () => {
     const properties = { ledgerHeight: 1, leftChannel: false, chaincodes: [] };
     const times = [await infos.create(properties), await infos.create(properties)];
     await clock.run(1);

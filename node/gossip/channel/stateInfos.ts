@@ -42,7 +42,7 @@ export class StateInfos {
   readonly #incarnation: bigint;
   #sequence = 0n;
   #organizations: ReadonlySet<string> = new Set();
-  /** Results under the current configuration, because the gateway lists the peers with each call. */
+  /** Caches the admission results under the current configuration, because the gateway lists the peers on every call. */
   #admitted = new WeakMap<KnownIdentity, boolean>();
 
   constructor(channelId: string, modules: StateInfosModules) {
@@ -59,7 +59,7 @@ export class StateInfos {
       const { pkiId } = info;
       const read = readGossip(info.envelope);
       const isMember = pkiId === this.#modules.crypto.self.pkiId || (read !== null && (await this.#isMember(read)));
-      // A newer one may have arrived while the signature was checked.
+      // A newer state info may have arrived while the signature was checked.
       if (!isMember && this.#infos.get(pkiId) === info) {
         this.#infos.delete(pkiId);
       }
@@ -103,7 +103,7 @@ export class StateInfos {
   async create(properties: ChannelProperties): Promise<StateInfo> {
     const { crypto, clock } = this.#modules;
     const { pkiId } = crypto.self;
-    // Go uses the time here, too. Two messages within a millisecond still differ.
+    // Go also uses the clock as the sequence number. Two messages within one millisecond still get different numbers.
     const now = BigInt(clock.now()) * 1_000_000n;
     this.#sequence = now > this.#sequence ? now : this.#sequence + 1n;
     const content: ContentOf<'stateInfo'> = {

@@ -1,7 +1,7 @@
 import type { Clock } from '#base/clock.ts';
 import type { PkiId } from '#node/gossip/message/gossipMessage.ts';
 
-/** Waits for the answers to messages that ask for one. */
+/** Waits for the acknowledgements of messages that request one. */
 export class Acknowledgements {
   readonly #clock: Clock;
   readonly #waiting = new Map<string, (error: string | null) => void>();

@@ -31,17 +31,17 @@ export interface ConnectionsModules extends HandshakeModules {
   readonly clock: Clock;
   readonly random: Random;
   readonly counters: ConnectionCounters;
-  /** Messages of one connection are passed on one after the other. */
+  /** Receives the messages of each connection one at a time. */
   readonly onMessage: (received: SignedGossip) => Promise<void>;
   readonly onUnreachable: (recipient: Recipient, error: unknown) => void;
-  /** Another peer of the same organisation answers at this address, as after a renewed certificate. */
+  /** Called when another peer of the same organisation answers at this address, for example after a certificate renewal. */
   readonly onReplaced: (before: PkiId, after: PkiId) => void;
   readonly onRefused: (address: string, reason: string) => void;
   /** A message was dropped, since it could not be read or handled. */
   readonly onDropped: (sender: ConnectedPeer, reason: string) => void;
 }
 
-/** How long two connections to the same peer both stay open, so that both sides learn of both. */
+/** How long two connections to the same peer both stay open, so that each side sees both before it closes one. */
 const OVERLAP_MS = 2000;
 /** Maximum number of simultaneous connections to one peer. */
 const MAX_CONNECTIONS = 3;
@@ -57,7 +57,7 @@ export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #modules: ConnectionsModules;
   readonly #acknowledgements: Acknowledgements;
-  /** The last one is used for sending. */
+  /** The open connections to each peer. The last connection in a list is used for sending. */
   readonly #open = new Map<PkiId, Connection[]>();
   readonly #dialling = new Map<PkiId, Dialling>();
   readonly #ending = new AbortController();
@@ -257,7 +257,7 @@ export class Connections {
     }
   }
 
-  /** The new connection is the one in use. */
+  /** Adds a connection, which is used for sending from now on. */
   #add(connection: Connection): void {
     const { pkiId } = connection.peer;
     const before = this.#open.get(pkiId) ?? [];

@@ -1,7 +1,7 @@
 /** SHA-256 of the certificates at both ends of a TLS connection. */
 export interface LinkCertificates {
   readonly own: Uint8Array;
-  /** Null if the other side has shown none. */
+  /** Null if the other side has presented no certificate. */
   readonly remote: Uint8Array | null;
 }
 

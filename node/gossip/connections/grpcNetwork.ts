@@ -16,7 +16,7 @@ export interface GrpcNetworkOptions {
 }
 
 export interface GrpcNetworkModules {
-  /** TLS and limits for a new connection, as the channels' configurations are now. */
+  /** Returns the TLS settings and limits for a new connection, based on the current channel configurations. */
   readonly options: (endpoint: string) => ConnectOptions;
 }
 

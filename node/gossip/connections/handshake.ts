@@ -21,8 +21,8 @@ export class ClosedEarlyError extends Error {
 }
 
 /**
- * Both sides of a new connection send their identity, signed together with the hash of their TLS certificate, so that nobody can pass on a
- * handshake to another connection.
+ * Both sides of a new connection send their identity, signed together with the hash of their TLS certificate, so that nobody can replay a
+ * handshake on another connection.
  *
  * @param messages of the link
  * @param probe whether this peer only probes the remote identity

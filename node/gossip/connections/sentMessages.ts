@@ -14,7 +14,7 @@ export class SentMessages implements AsyncIterable<Uint8Array> {
         });
   }
 
-  /** Ends the call after what was sent before. */
+  /** Ends the call once the messages that are already queued have been sent. */
   close(): void {
     this.#closed = true;
     this.#wake?.();

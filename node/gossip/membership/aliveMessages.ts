@@ -64,7 +64,7 @@ export class AliveMessages {
     };
   }
 
-  /** Null for anything else. */
+  /** Returns null if the bytes are not an alive message. */
   read(bytes: Uint8Array): AliveMessage | null {
     const read = readGossip(bytes);
     return read?.message.content.kind === 'alive' ? this.of(read.message.content, read.envelope) : null;
@@ -89,7 +89,7 @@ export class AliveMessages {
   }
 }
 
-/** The same message without the identity, and in memory of its own: a view would keep all that was received with it. */
+/** Copies the message without the identity. A view instead of a copy would keep the whole received buffer in memory. */
 export function compact({ content, envelope, internalEndpoint }: AliveMessage): AliveMessage {
   const { payload, signature, secret } = envelope;
   return {

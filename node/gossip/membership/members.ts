@@ -22,9 +22,9 @@ import { mayLearnOf } from './disclosure.ts';
 export interface NetworkMember {
   readonly pkiId: PkiId;
   readonly mspId: string;
-  /** For other organisations; may be empty. */
+  /** The address for peers of other organisations; may be empty. */
   readonly endpoint: string;
-  /** For the own organisation; may be empty. */
+  /** The address for peers of the same organisation; may be empty. */
   readonly internalEndpoint: string;
   readonly message: AliveMessage;
 }
@@ -59,7 +59,7 @@ export interface MembersModules {
   readonly clock: Clock;
   readonly random: Random;
   readonly send: (message: GossipMessage, recipients: readonly Recipient[]) => void;
-  /** Passes on an alive message. @param from the peer that sent it; null for this one's own */
+  /** Passes on an alive message. @param from the peer that sent it; null for this peer's own message */
   readonly spread: (message: AliveMessage, from: PkiId | null) => void;
   /** @throws Error */
   readonly identify: (endpoint: string) => Promise<ConnectedPeer>;
@@ -120,7 +120,7 @@ export class Members {
     return this.#entries.get(pkiId)?.member ?? null;
   }
 
-  /** Where other organisations reach a peer, this one included; empty if they do not. */
+  /** The address at which other organisations reach a peer (which may be this peer); empty if there is none. */
   externalEndpointOf(pkiId: PkiId): string {
     return pkiId === this.#modules.crypto.self.pkiId
       ? this.#options.externalEndpoint
@@ -146,7 +146,7 @@ export class Members {
       try {
         const peer = await this.#modules.identify(endpoint);
         if (peer.pkiId === crypto.self.pkiId) {
-          // Another name of this peer's own address.
+          // The address is an alias of this peer's own address.
           break;
         }
         if (mspId !== null && peer.mspId !== mspId) {
@@ -165,7 +165,7 @@ export class Members {
     this.#connecting.delete(endpoint);
   }
 
-  /** The peer cannot be reached. */
+  /** Marks a peer as dead because it cannot be reached. */
   presumeDead(pkiId: PkiId): void {
     const entry = this.#entries.get(pkiId);
     if (entry?.isAlive === true) {
@@ -361,7 +361,7 @@ export class Members {
   }
 }
 
-/** Only peers of the own organisation receive the secret part. */
+/** Only peers of this peer's organisation receive the secret part. */
 export function bytesFor({ envelope }: AliveMessage, isOwnOrganization: boolean): Uint8Array {
   return encodeEnvelope(isOwnOrganization ? envelope : { ...envelope, secret: null });
 }

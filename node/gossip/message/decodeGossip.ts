@@ -14,7 +14,7 @@ import type {
 
 const { varint: VARINT, bytes: BYTES } = WIRE;
 
-/** Reads one kind of content; `fields` holds those of the table beside it. */
+/** Reads one kind of content. `fields` lists the fields of its message. */
 interface ContentReader {
   readonly fields: Readonly<Record<number, number>>;
   readonly read: (fields: FieldSet) => GossipContent;
@@ -168,7 +168,7 @@ export function decodeGossip(payload: Uint8Array): GossipMessage {
     throw new ProtoError('wrong_type', WHAT, 'no content of a known kind');
   }
   if (given.length > 1) {
-    // Go takes the last one, but no marshaller writes several.
+    // Go uses the last content if there are several, but no marshaller writes more than one.
     throw new ProtoError('malformed', WHAT, 'more than one content');
   }
   const reader = CONTENTS[field] as ContentReader;

@@ -12,7 +12,7 @@ export interface SignedBytes {
 
 /** A `gossip.Envelope`: a serialised `GossipMessage`, signed if others forward it. */
 export interface GossipEnvelope extends SignedBytes {
-  /** A `gossip.Secret`, which only peers of the own organisation receive. */
+  /** A `gossip.Secret`, which only peers of the sender's organisation receive. */
   readonly secret: SignedBytes | null;
 }
 
@@ -38,7 +38,7 @@ export function encodeEnvelope({ payload, signature, secret }: GossipEnvelope): 
   return writer.finish();
 }
 
-/** A serialised `gossip.Secret` with the address for peers of the own organisation. */
+/** A serialised `gossip.Secret` with the address for peers of the sender's organisation. */
 export function encodeSecret(internalEndpoint: string): Uint8Array {
   return new WireWriter(64).element(1, Buffer.from(internalEndpoint)).finish();
 }

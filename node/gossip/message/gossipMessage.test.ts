@@ -35,7 +35,7 @@ const officialDigest = (): gossip.PvtDataDigest =>
     SeqInBlock: 2,
   });
 
-/** Each kind of content, and the same message by the official classes. */
+/** Each kind of content, with the same message built from the official protobuf classes. */
 const EXAMPLES: readonly (readonly [GossipContent, string, () => object])[] = [
   [
     { kind: 'alive', pkiId: ID, endpoint: 'peer0:7051', timestamp, identity: bytes('identity') },

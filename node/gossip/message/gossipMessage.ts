@@ -15,7 +15,7 @@ export const TAG = {
 /** What peers pull from each other (`gossip.PullMsgType`). */
 export const PULL = { UNDEFINED: 0, BLOCK: 1, IDENTITY: 2 } as const;
 
-/** Orders the messages of one peer: by its start, then by number. Both exceed 2^53. */
+/** Orders the messages of one peer by the peer's start time, then by sequence number. Both values can exceed 2^53. */
 export interface PeerTime {
   /** Start of the peer, in nanoseconds since 1970. */
   readonly incarnation: bigint;
@@ -42,7 +42,7 @@ export interface BlockPayload {
   readonly privateData: readonly Uint8Array[];
 }
 
-/** Which private data of a transaction is meant. */
+/** Identifies one piece of a transaction's private data. */
 export interface PrivateDataDigest {
   readonly txId: string;
   readonly namespace: string;

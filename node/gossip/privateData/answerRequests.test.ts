@@ -111,7 +111,7 @@ describe('a request for private data', () => {
     ]);
   });
 
-  it('gets nothing of collections that the peer is not a member of, whatever came with the data', async () => {
+  it('gets no data of collections that the peer is not a member of, whatever collection definition came with the data', async () => {
     const peer = new Answering();
     const all = [digest(), digest({ block: 5 }), digest({ collection: 'former' })];
     expect(await peer.ask(org2.node, ...all)).toEqual([]);
@@ -138,7 +138,7 @@ describe('a request for private data', () => {
     await expect.poll(() => asking.received.length).toBe(5);
   });
 
-  it('gets small write sets before large ones, so that nobody can crowd out the right one', async () => {
+  it('gets small write sets before large ones, so that forged write sets cannot displace the real one', async () => {
     const peer = new Answering();
     const large = [1, 2].map((first) => {
       const rwset = new Uint8Array(30 * 1024 * 1024).fill(first, 0, 1);

@@ -21,7 +21,7 @@ export interface AnsweringChannel {
   };
 }
 
-/** Requests of one peer that are answered at a time. Others are dropped, and the peer asks again. */
+/** Maximum number of concurrent requests per peer. Further requests are dropped, and the peer asks again. */
 const MAX_REQUESTS = 4;
 const MAX_DIGESTS = 20_000;
 /** Half of what peers accept in a message by default. A larger write set is sent alone. */
@@ -128,7 +128,7 @@ async function writeSets(digest: PrivateDataDigest, channel: AnsweringChannel): 
   return smallestWithin(MAX_RESPONSE_BYTES, [...found.values()]);
 }
 
-/** A hostile peer may have sent any number of write sets for a transaction. Those of real transactions are small. */
+/** A hostile peer may have sent any number of write sets for a transaction. Real write sets are small, so the smallest are kept. */
 function smallestWithin(maximum: number, rwsets: readonly Uint8Array[]): readonly Uint8Array[] {
   let rest = maximum;
   return rwsets

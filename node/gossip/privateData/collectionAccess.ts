@@ -75,7 +75,7 @@ export class CollectionAccess {
     }
   }
 
-  /** An identity by the channel's MSPs; null if they reject it. */
+  /** Deserialises an identity with the channel's MSPs; null if they reject it. */
   identityOf(identity: Uint8Array): MspIdentity | null {
     try {
       return this.#bundle.mspManager.deserializeIdentity(identity);

@@ -84,7 +84,7 @@ describe('private data at its endorsement', () => {
     });
   });
 
-  it("stays in the organisation for an implicit collection, by the peer's own policy", async () => {
+  it("stays within the organisation for an implicit collection, and follows the peer's own dissemination policy", async () => {
     const network = new Endorsing();
     const own = implicitCollectionConfig('Org1MSP', { requiredPeerCount: 1, maximumPeerCount: 1 });
     await network.distribute(own, implicitCollectionConfig('Org2MSP'));

@@ -38,7 +38,7 @@ export class GossipDistributor implements PrivateDataDistributor {
     try {
       const access = new CollectionAccess(channel);
       const peers = otherPeers(this.#modules.known, data.channelId, access);
-      // All are planned before anything is sent, because a transaction that lacks peers for one collection is not endorsed.
+      // All collections are planned before anything is sent, because a transaction that lacks peers for one collection is not endorsed.
       const plans = data.collections.map((collection) => planFor(collection, peers, access));
       const failures = await Promise.all(plans.map((plan) => this.#send(plan, data)));
       const failed = failures.reduce((sum, one) => sum + one, 0);

@@ -97,7 +97,7 @@ describe('missing private data', () => {
     expect(asked(peer.others)).toEqual([2, 3]);
   });
 
-  it('is accepted only if it is the expected one, and only from the peer that was asked', async () => {
+  it('is accepted only if it is the expected write set, and only from the peer that was asked', async () => {
     const peer = new Pulling();
     const forger = peer.add(forging);
     peer.add(having('a'));
@@ -130,7 +130,7 @@ describe('missing private data', () => {
     expect(await pulled).toEqual(['found', 'found']);
   });
 
-  it('is not asked of members that have removed it or will do so soon, and not waited for then', async () => {
+  it('is neither requested nor awaited from members that have removed it or will do so soon', async () => {
     const expiring = new ExpiringAccess(implicitCollectionsOnly());
     const peer = new Pulling();
     peer.add(having('a'), 20);

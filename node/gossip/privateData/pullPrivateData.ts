@@ -119,7 +119,7 @@ export class PrivateDataPuller {
   }
 }
 
-/** Selects a peer for each open search that has one left. */
+/** Assigns a peer to each unfinished search that still has a peer to ask. */
 function assign(searches: readonly Search[], silent: ReadonlySet<IdentifiedPeer>): Map<IdentifiedPeer, Search[]> {
   const assigned = new Map<IdentifiedPeer, Search[]>();
   for (const search of searches.filter(({ result }) => result === null)) {

@@ -81,7 +81,7 @@ describe('private data that an endorser sends', () => {
     ]);
   });
 
-  it('may belong to a definition that this peer has not committed yet, but not to others', async () => {
+  it('may belong to a chaincode definition that this peer has not committed yet, but not to any other definition', async () => {
     const peer = new Receiving();
     const ours = payload({ collection: 'new', collectionConfigs: definition("OR('Org1MSP.member')") });
     const theirs = payload({ collection: 'new', collectionConfigs: definition("OR('Org2MSP.member')") });
@@ -102,7 +102,7 @@ describe('private data that an endorser sends', () => {
     expect(peer.stored).toEqual([]);
   });
 
-  it('is refused while too much of one sender waits for the disk, or if the disk fails', async () => {
+  it("is refused while too much of the sender's data is waiting to be written, or if the disk fails", async () => {
     const peer = new Receiving();
     const disk = Promise.withResolvers<void>();
     peer.persisted = disk.promise;

@@ -16,9 +16,9 @@ export interface ReceivingChannel {
   hasTransaction(txId: string): Promise<boolean>;
 }
 
-/** Bytes of one sender that may wait for the disk. */
+/** Maximum number of bytes per sender that may be waiting to be written to disk. */
 const MAX_WAITING_BYTES = 64 * 1024 * 1024;
-/** An upper bound of what a small message costs. */
+/** An upper bound for the memory that a small message uses. */
 const MESSAGE_BYTES = 4096;
 const TX_ID = /^[0-9a-f]{64}$/;
 
@@ -71,7 +71,7 @@ export class PrivateDataReceiver {
     }
     const data = encodeTxPrivateData({ tx: 0, collections: [{ namespace, collection, rwset }] });
     const entry = new WireWriter(data.length + 16).bytes(2, data).finish();
-    // The height that the sender claims could keep the data from ever being removed.
+    // Use this peer's height, because a false height from the sender could keep the data from ever being removed.
     await channel.transientStore.persist(txId, channel.height, entry, sender);
     return null;
   }

@@ -132,7 +132,7 @@ describe('private data of older blocks', () => {
     await peer.stop();
   });
 
-  it('leaves the data of blocks that were rolled back until the ledger has them again', async () => {
+  it('postpones the data of rolled-back blocks until the ledger has these blocks again', async () => {
     const peer = new Reconciling(2);
     peer.missing.prioritized = [1, 2, 3];
     await vi.advanceTimersByTimeAsync(MINUTE);

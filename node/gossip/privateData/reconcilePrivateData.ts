@@ -106,7 +106,7 @@ export class PrivateDataReconciler {
     const inVain: MissingEntry[] = [];
     const wanted: { readonly entry: MissingEntry; readonly hashes: ExpectedHashes; readonly want: WantedData }[] = [];
     for (const entry of entries) {
-      // The archive reports a block that it cannot read. The next run tries it again, and this one continues with other blocks.
+      // The archive reports a block that it cannot read. The next run tries it again, and the current run continues with other blocks.
       const hashes = await expectedHashes(entry, ledger).catch((error: unknown) =>
         error instanceof ArchiveError ? null : Promise.reject(error),
       );

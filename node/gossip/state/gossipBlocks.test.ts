@@ -76,7 +76,7 @@ describe('the blocks of a channel', () => {
     expect(chain.height).toBe(4);
   });
 
-  test('come from the orderers again after a wrong one, even if the buffer was full', async () => {
+  test('are requested from the orderers again after an invalid block, even if the buffer was full', async () => {
     order(40);
     source.wrong.set(1, orderedBlock('otherchannel', orderer.blocks[0]!, Buffer.from('wrong')));
     blocks.leads = true;
@@ -95,7 +95,7 @@ describe('the blocks of a channel', () => {
     expect([source.rejected, chain.height]).toEqual([[], 3]);
   });
 
-  test('are passed on after one that could not be checked', async () => {
+  test('are still forwarded after a block that could not be checked', async () => {
     whyNot = async ({ number }) => {
       if (number === 1) {
         throw new Error('a fault');

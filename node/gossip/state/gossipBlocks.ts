@@ -21,7 +21,7 @@ export interface GossipBlocksModules {
   readonly whyNotBlock: (block: BlockView) => Promise<string | null>;
   readonly publish: (block: BlockView) => void;
   readonly onBufferSize: (size: number) => void;
-  /** The ledger has refused a block. It has to come again, and so have those that were dropped. */
+  /** Called when the ledger has refused a block. That block and the dropped blocks must be received again. */
   readonly onRejected: (number: number, dropped: readonly number[]) => void;
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
   /** The channel's configuration has changed. */
@@ -44,7 +44,7 @@ export class GossipBlocks implements BlockSource {
   /** Set while blocks are wanted. */
   #running: AbortSignal | null = null;
   #leading: AbortController | null = null;
-  /** The end of the last stream of the orderers. Never rejects. */
+  /** Resolves when the last stream from the orderers has ended. Never rejects. */
   #led: Promise<void> = Promise.resolve();
 
   constructor(options: GossipBlocksOptions, modules: GossipBlocksModules) {
@@ -137,7 +137,10 @@ export class GossipBlocks implements BlockSource {
     }
   }
 
-  /** The ledger checks the block by itself, but another peer must not get one that this peer would refuse. Never rejects. */
+  /**
+   * Checks the block before it is forwarded, because other peers must not receive a block that this peer's ledger will refuse. Never
+   * rejects.
+   */
   async #publish(block: BlockView, signal: AbortSignal): Promise<void> {
     try {
       if (!signal.aborted && (await this.#modules.whyNotBlock(block)) === null) {

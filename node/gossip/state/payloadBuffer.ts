@@ -1,7 +1,7 @@
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
 import { Waiters } from '#base/waiters.ts';
 
-/** Blocks that wait for their turn, since they arrive in any order. */
+/** Buffers blocks until they are next in line, because they arrive in any order. */
 export class PayloadBuffer {
   readonly #blocks = new Map<number, ReceivedBlock>();
   readonly #changed = new Waiters();

@@ -1,6 +1,6 @@
 import type { Clock } from '#base/clock.ts';
 
-/** Several rounds of pulling at Fabric's intervals. */
+/** Long enough for several pull rounds at Fabric's default intervals. */
 const STALL_MS = 30_000;
 
 export interface Stall {
@@ -20,7 +20,7 @@ export class StallWatch {
   }
 
   /**
-   * @param othersHeight the highest of the peers that this one depends on
+   * @param othersHeight the greatest ledger height among the peers that this peer depends on
    * @param hasNext whether the next block has arrived, and only its commit takes long
    */
   check(height: number, othersHeight: number, hasNext: boolean): Stall | null {

@@ -117,7 +117,7 @@ describe('a peer that lacks blocks', () => {
     expect(rig.asked.slice(4).map(([, ...range]) => range)).toEqual([[45, 55]]);
   });
 
-  test('does not ask for what it has already', async () => {
+  test('does not request blocks that it already has', async () => {
     rig.heights.set('aa', 4);
     BLOCKS.slice(1, 4).forEach((view) => rig.buffer.add({ view }));
     await rig.clock.run(30_000);
@@ -191,7 +191,7 @@ describe('a peer that is asked for blocks', () => {
     expect(await answers()).toEqual([]);
   });
 
-  test('answers three requests of a peer at a time, and does not let it keep others waiting', async () => {
+  test('answers at most three requests per peer at a time, so that one peer cannot keep others waiting', async () => {
     const { block } = rig.chain;
     const slow = Promise.withResolvers<void>();
     rig.chain.block = async (number) => {

@@ -19,7 +19,7 @@ export interface StateTransferOptions {
   readonly enabled: boolean;
   readonly checkIntervalMs: number;
   readonly responseTimeoutMs: number;
-  /** Blocks of one request. */
+  /** Number of blocks per request. */
   readonly batchSize: number;
   readonly maxRetries: number;
   readonly bufferSize: number;
@@ -42,7 +42,7 @@ export interface StateTransferModules {
 
 /** Size limit of a response, so that it fits into a message. The other side asks for the rest. */
 const MAX_ANSWER_BYTES = 32 * 1024 * 1024;
-/** Requests of one peer that wait for their answer. Peers send one at a time, and another if there is no answer in time. */
+/** Maximum number of pending requests per peer. A peer sends one request at a time, and another if it gets no answer in time. */
 const MAX_REQUESTS = 3;
 /** How long a peer is not asked after the ledger has refused one of its blocks. */
 const DISTRUST_MS = 600_000;
@@ -80,7 +80,7 @@ export class StateTransfer {
     this.#background.stop();
   }
 
-  /** The ledger has refused a block. If it came from here, its sender is not asked for a while. */
+  /** Call this when the ledger has refused a block. If the block came by state transfer, its sender is not asked for a while. */
   rejected(number: number): void {
     const sender = this.#senders.get(number);
     if (sender !== undefined) {
@@ -111,7 +111,7 @@ export class StateTransfer {
     } while (!signal.aborted && (await this.#fetch(buffer.firstMissing)));
   }
 
-  /** Gets blocks from this one on. Returns whether there were any. */
+  /** Requests blocks starting at `first`. Returns whether any arrived. */
   async #fetch(first: number): Promise<boolean> {
     const { random, onProblem } = this.#modules;
     for (let attempt = 0; attempt <= this.#options.maxRetries; attempt++) {

@@ -20,7 +20,7 @@ import { hashedNamespace } from '../state/namespaces.ts';
 import { ChunkReader } from './chunkReader.ts';
 import { fetchSnapshot, restoreBlockFiles } from './restore.ts';
 
-/** Twelve blocks that are only in the block files, three to a file, or one that is larger than `fileBytes`. */
+/** Creates twelve blocks that exist only in the block files: three per file, or one per file if it is larger than `fileBytes`. */
 async function generated(store = new MemoryObjects(), { envelopeBytes = 1000, fileBytes = 7000 } = {}) {
   const folder = temporaryFolder();
   const blockFiles = { archive: new ChunkReader(store), maxFileBytes: fileBytes };

@@ -29,8 +29,8 @@ export interface ArchiverModules {
 }
 
 /**
- * Copies closed block files and snapshots into object storage, one at a time and beside the commits, which never wait for it. Beyond
- * `localBytes`, it drops the oldest from the disk, each right after its copy was read back in full.
+ * Copies closed block files and snapshots into object storage, one at a time and in the background, so commits never wait. Above
+ * `localBytes`, it deletes the oldest local files, each right after its copy was read back in full.
  */
 export class Archiver {
   readonly #localBytes: number;
@@ -50,13 +50,13 @@ export class Archiver {
     this.#running = this.#run();
   }
 
-  /** Close the store at the same time, which ends an upload. */
+  /** Stops the archiver. Close the store at the same time, to abort a running upload. */
   stop(): Promise<void> {
     this.#stop.abort();
     return this.#running;
   }
 
-  /** Does all that is due, up to the first failure. Never rejects. @returns whether nothing failed */
+  /** Runs all due uploads and deletions, up to the first failure. Never rejects. @returns whether nothing failed */
   async pass(): Promise<boolean> {
     const { archive, holdings, health, clock } = this.#modules;
     let works = true;

@@ -3,7 +3,7 @@ import type { ArchivedFile, ArchiveReader } from '#fabric/blockFiles/archivedFil
 import type { ObjectStore } from './objectStore.ts';
 import { readVerified } from './verifiedCopy.ts';
 
-/** Enough for several readers that each go through a file. */
+/** Enough chunks for several readers that each read a file sequentially. */
 const CACHED_CHUNKS = 16;
 
 /** Reads archived block files in chunks, and compares each with the hash that the peer kept. Throws ArchiveError. */

@@ -22,16 +22,16 @@ export interface BlockObject extends StoredObject {
 }
 
 export interface ArchivedSnapshot {
-  /** The keys of its files begin with it. */
+  /** The common prefix of the object keys of the snapshot's files. */
   readonly key: string;
   readonly block: number;
   readonly hash: string;
-  /** The snapshot's hash does not cover it. Empty for a channel without commit hashes. */
+  /** The snapshot's hash does not cover the commit hash. Empty for a channel without commit hashes. */
   readonly commitHash: string;
   readonly size: number;
 }
 
-/** So that keys sort by number. */
+/** Pads a block number with zeros, so that object keys sort numerically. */
 const padded = (block: number): string => String(block).padStart(12, '0');
 
 export function blockKey(
@@ -56,7 +56,7 @@ export async function listBlockObjects({ store, prefix }: Archive, channelId: st
   });
 }
 
-/** Only complete ones: `ADDITIONAL_FILE` is uploaded last. @throws ArchiveError */
+/** Lists only complete snapshots, recognised by `ADDITIONAL_FILE`, which is uploaded last. @throws ArchiveError */
 export async function listSnapshots({ store, prefix }: Archive, channelId: string): Promise<ArchivedSnapshot[]> {
   const folder = `${prefix}${channelId}/snapshots/`;
   const byKey = Map.groupBy(await store.list(folder), ({ key }) => key.slice(0, key.lastIndexOf('/') + 1));

@@ -46,7 +46,7 @@ export async function restoreBlockFiles(store: ObjectStore, folder: string): Pro
 
 export interface WantedSnapshot {
   readonly channelId: string;
-  /** From a source that the caller trusts, because nothing else proves the state. */
+  /** The hash must come from a source that the caller trusts, because nothing else authenticates the state. */
   readonly hash: string;
   readonly commitHash?: string | undefined;
 }

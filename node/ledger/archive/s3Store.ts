@@ -19,7 +19,10 @@ const MAX_MESSAGE = 300;
 const MAX_ATTEMPTS = 4;
 const RETRY = { firstMs: 200, maxMs: Infinity, jitter: 0.5 };
 const TRANSIENT_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
-/** Retried errors: S3's with status 400 or 409, and Node's for a broken connection. A store that is down or silent is reported at once. */
+/**
+ * Error codes that are retried: S3 errors with status 400 or 409, and Node errors for a broken connection. A store that is down or silent
+ * is reported at once.
+ */
 const TRANSIENT_CODES = new Set([
   'RequestTimeout',
   'ConditionalRequestConflict',
@@ -67,7 +70,7 @@ export class S3Store implements ObjectStore {
       requestChecksumCalculation: 'WHEN_REQUIRED',
       responseChecksumValidation: 'WHEN_REQUIRED',
       expectContinueHeader: false,
-      // It would write to the console, beside the node's log.
+      // Silence the SDK's logger, which would write to the console and bypass the node's log.
       logger: { debug() {}, info() {}, warn() {}, error() {} },
       requestHandler: { httpsAgent: tlsRoots.length === 0 ? {} : { ca: tlsRoots.map((pem) => Buffer.from(pem)) } },
     });
@@ -123,7 +126,7 @@ export class S3Store implements ObjectStore {
           Key: key,
           Body: body,
           ContentLength: size,
-          // The store refuses damaged bytes, which could never be replaced.
+          // The checksum makes the store refuse damaged bytes. That matters because an object is never replaced.
           ChecksumSHA256: Buffer.from(sha256, 'hex').toString('base64'),
           IfNoneMatch: '*',
         });
@@ -169,7 +172,7 @@ export class S3Store implements ObjectStore {
     if (attempts >= MAX_ATTEMPTS || abortSignal.aborted || !isTransient(error)) {
       throw this.#failure(action, error, abortSignal);
     }
-    // An upload that was refused before its end would keep its connection.
+    // Abort the request, because an upload that was refused midway would keep its connection open.
     failed.abort(error);
     await sleep(backoffDelay(attempts - 1, RETRY), this.#closing.signal, this.#clock);
   }

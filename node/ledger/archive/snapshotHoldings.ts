@@ -19,7 +19,7 @@ export function snapshotHoldings(root: string, channelId: string, archive: Archi
 
   const holding = async (block: number): Promise<Holding> => {
     const path = snapshotFolder(root, channelId, block);
-    // Outside the snapshot, whose folder has exactly Fabric's files.
+    // The marker is kept outside the snapshot's folder, which must contain only Fabric's files.
     const marker = join(root, 'ftlArchived', channelId, String(block));
     const sizes = new Map<string, number>();
     for (const name of await readdir(path)) {

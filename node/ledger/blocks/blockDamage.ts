@@ -16,7 +16,7 @@ interface DamageSearch {
   readonly from?: number;
   /** Called before each block. */
   readonly reached: (block: number) => void;
-  /** Reads what else the caller needs of a block. The block is damaged if that fails. */
+  /** Reads any other parts of the block that the caller needs. If this throws, the block counts as damaged. */
   readonly read?: (block: BlockView) => unknown;
 }
 

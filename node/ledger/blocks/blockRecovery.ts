@@ -149,7 +149,7 @@ async function wholeUpTo(files: BlockFiles, index: LevelBlockIndex, from: number
   return to;
 }
 
-/** An index of other files would return wrong positions. Checking one block is enough to detect it. */
+/** An index that was built from other block files would return wrong positions. Checking one block is enough to detect that. */
 async function expectSame(files: BlockFiles, savepoint: Savepoint): Promise<void> {
   const { place, number } = savepoint;
   const body = await files.read(place.file, place.offset + place.prefix, place.length);

@@ -262,7 +262,7 @@ describe('files with flipped bits', () => {
   });
 });
 
-/** All that happens when a store is opened and read, apart from views and typed errors. */
+/** Opens and reads a store, and returns every outcome other than a block view or a typed error. */
 async function outcomes(open: () => Promise<BlockReader>): Promise<unknown[]> {
   const happened: unknown[] = [];
   try {

@@ -33,7 +33,7 @@ export interface BlockStoreOptions {
   readonly groupBlocks: number;
   /** Size of the block cache in bytes. Default 16 MiB. */
   readonly cacheBytes: number;
-  /** Whether appended transactions can be found by their ID. Default true. An orderer never looks for one. */
+  /** Whether appended transactions can be found by their ID. Default true. An orderer never looks up a transaction by ID. */
   readonly indexesTxIds: boolean;
   /** Reads files that were dropped from the disk. Default: none. */
   readonly archive?: ArchiveReader;
@@ -163,12 +163,12 @@ export class BlockStore extends StoredBlocks {
     return done;
   }
 
-  /** The number of files before the one with the last block. They never change again. */
+  /** The number of block files before the file that holds the last block. These files never change again. */
   async closedFiles(): Promise<number> {
     return this.height > this.firstBlock ? ((await this.#index.place(this.height - 1))?.file ?? 0) : 0;
   }
 
-  /** The description of the file with this block, if that has a copy in object storage. */
+  /** Describes the block file that holds this block, if the file has a copy in object storage. */
   async archivedFileOf(block: number): Promise<ArchivedFile | null> {
     const place = this.files.hasArchived ? await this.#index.place(block) : null;
     const archived = place === null ? null : await this.files.archived(place.file);

@@ -22,7 +22,7 @@ export async function readFormerHeight(folder: string): Promise<number> {
   return Number(text);
 }
 
-/** Keeps a greater height of an earlier reset. Durable when it resolves. */
+/** Stores the height, unless an earlier reset stored a greater height. Durable when it resolves. */
 export async function raiseFormerHeight(folder: string, height: number): Promise<void> {
   if (height > (await readFormerHeight(folder))) {
     await replaceFile(join(folder, FILE), String(height), { mode: 0o640 });

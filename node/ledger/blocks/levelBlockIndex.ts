@@ -20,7 +20,7 @@ const CURRENT_FORMAT = encodeVarints([1]);
 const NOTHING = new Uint8Array(0);
 /** Maximum number of entries in one write. */
 const BATCH = 10_000;
-/** Transaction IDs are prefixed with their length, so they sort as in Fabric's own index, and so as in its snapshots. */
+/** Transaction IDs are prefixed with their length, so that they sort as in Fabric's own index and in its snapshots. */
 const TX = 't';
 
 /** The last indexed block. */
@@ -36,7 +36,7 @@ interface BlockEntry {
   readonly place: RecordPlace;
   readonly hash: Uint8Array;
   readonly previousHash: Uint8Array;
-  /** First byte of the first envelope from the record's start, then lengths and gaps. */
+  /** The envelopes' positions: the offset of the first envelope from the record's start, then lengths and gaps. */
   readonly envelopes: readonly EnvelopePlace[];
 }
 
@@ -226,7 +226,8 @@ export class LevelBlockIndex implements BlockIndex {
   async hasTransactions(txIds: readonly string[]): Promise<readonly boolean[]> {
     const [only] = txIds;
     if (only !== undefined && txIds.length === 1) {
-      // Each endorsement makes this lookup, and memory nearly always answers it. Handing it to another thread costs ten times as much.
+      // Look up synchronously: each endorsement does this, and it is nearly always served from memory. Another thread costs ten times as
+      // much.
       return [this.#db.getSync(txKey(only)) !== undefined];
     }
     return this.#db.hasMany(txIds.map(txKey));

@@ -143,7 +143,7 @@ describe('history', () => {
 });
 
 describe.each(wholeRecordings().map((set) => [set.name, set] as const))('recorded history of %s', (_name, set) => {
-  it('is every valid write of every key, newest first', async () => {
+  it('lists every valid write of every key, newest first', async () => {
     const blocks = set.blocks.map(({ bytes }) => BlockView.fromBytes(bytes));
     await using history = await HistoryDatabase.open(next());
     await commitFrom(history, blocks, 0);

@@ -11,7 +11,7 @@ const updated = { block: 2, tx: 3 };
 const some = new Uint8Array(1);
 const byBytes = (one: string, other: string): number => Buffer.compare(Buffer.from(one), Buffer.from(other));
 
-it('holds what a range would hold if the updates of the block were committed', async () => {
+it("returns the keys that a range would contain if the block's updates were committed", async () => {
   const write = fc.constantFrom('none', 'put', 'delete');
   const bound = fc.constantFrom(...KEYS, 'bb', 'z');
   await fc.assert(

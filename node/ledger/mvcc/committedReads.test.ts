@@ -118,12 +118,12 @@ it.each<readonly [what: string, sets: readonly (readonly NamespaceReadWriteSet[]
   expect(await askedFor(sets)).toMatchObject({ values, versions });
 });
 
-it('asks for every key that is written where keys may have metadata', async () => {
+it('reads every written key if the namespace may have key metadata', async () => {
   const set = [of({ writes: [put('a')], collections: [col({ writes: [putHash('b')] })] })];
   expect(await askedFor([set], { metadata: true })).toMatchObject({ values: ['ns/a', 'ns$$hcol/b'], versions: [] });
 });
 
-it('asks for no versions where no read is checked', async () => {
+it('reads no versions if reads are not checked', async () => {
   expect(await askedFor([read], { readVersions: false })).toMatchObject(NOTHING);
 });
 

@@ -26,7 +26,7 @@ const writes = (
   });
 
 // Fabric, core/ledger/kvledger/txmgmt/pvtstatepurgemgmt: the hashes whose `blockToLive` starts with a block.
-it('a block has written the hashes of its valid transactions, values and metadata', () => {
+it('lists the hashes whose value or metadata the valid transactions of a block wrote', () => {
   const data = [writes(['a'], ['b']), writes(['c'], []), writes(['c'], [], common.HeaderType.CONFIG)];
   const block = BlockView.fromBytes(new BlockMaker(org.node).next(data));
   const written = [...hashesWritten(block, Uint8Array.of(VALID, MVCC_READ_CONFLICT, VALID))];

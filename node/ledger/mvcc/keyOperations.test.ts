@@ -60,8 +60,9 @@ const put = (index: number): Uint8Array => sha256(String(index));
 const described = (index: number): Uint8Array => encodeMetadata(entries(String(index)));
 
 /**
- * By the flags of core/ledger/kvledger/txmgmt/validation/tx_ops.go, which are added up in a byte: a value 1, metadata 2, no metadata 4, a
- * deletion 8. Honest endorsers never repeat an operation on a key, but all peers must still agree on the result.
+ * The cases follow the flags of core/ledger/kvledger/txmgmt/validation/tx_ops.go, which are added up in a byte: 1 for a value, 2 for
+ * metadata, 4 for a metadata delete, 8 for a delete. Honest endorsers never repeat an operation on a key, but all peers must still agree on
+ * the result.
  */
 describe.each([
   ['a public key', false],

@@ -20,7 +20,7 @@ interface KeyOperation {
   metadata: Uint8Array | null;
 }
 
-/** Committed values and metadata of keys that a block writes only in part. */
+/** Committed values and metadata of keys for which a block writes only the value or only the metadata. */
 export interface CommittedValues {
   /** Value and metadata of a public key, or (`collection` not null) of a hash by its key in hex. Null if the key does not exist. */
   latest(

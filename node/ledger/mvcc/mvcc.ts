@@ -5,7 +5,7 @@ import type { StateUpdates } from '../state/stateUpdates.ts';
 export interface MvccOptions {
   /** False if the codes are already final, as for a block that is committed again after a crash. Default true. */
   readonly mvcc?: boolean;
-  /** For a ledger that is validated again: the database whose limits applied to a transaction, if not the given state. */
+  /** Used when a ledger is revalidated: returns the database whose limits applied to a transaction, if it is not the given state. */
   readonly storeOf?: (index: number) => Pick<StateReader, 'writeRefusal'> | null;
 }
 

@@ -76,7 +76,7 @@ describe('private data', () => {
     expect(await state.get(privateNamespace('cc', 'col'), 'k')).toBeNull();
   });
 
-  it('follows its hash when metadata alone raise the version', async () => {
+  it('gets the new version of its hash when only its metadata is written', async () => {
     const state = new MemoryStateDatabase();
     await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     await commit(state, 2, [
@@ -155,7 +155,7 @@ describe('private data', () => {
         }
       },
     ]);
-    // Of key `stale` only the new hash arrives.
+    // For the key `stale`, only the new hash arrives, without the private value.
     const hidden = await simulate(state, (one) => one.setPrivateData('cc', 'col', 'stale', bytes('new')));
     const visible = await simulate(state, (one) => one.setPrivateData('cc', 'col', 'kept', bytes('new')));
     const second = testBlock(2, [{ results: visible.publicBytes }, { results: hidden.publicBytes }]);

@@ -148,7 +148,7 @@ describe('metadata of a private key', () => {
   });
 });
 
-it('purges earlier writes, but not those of the same or a later transaction', () => {
+it('purges earlier writes, but not the writes of the same or a later transaction', () => {
   const updates = new StateUpdates();
   const value = bytes('v');
   for (const [key, tx] of Object.entries({ before: 1, same: 2, later: 3 })) {

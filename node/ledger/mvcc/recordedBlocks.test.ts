@@ -40,7 +40,7 @@ interface Replayed {
   readonly reasons: readonly string[];
 }
 
-/** Every block of a chain in turn, with the codes that the checks before MVCC must have given. */
+/** Replays every block of a chain, starting from the codes that the checks before MVCC must have assigned. */
 async function replay(blocks: readonly RecordedBlock[], state: StateDatabase): Promise<Replayed> {
   const codes: number[][] = [];
   const commitHashes: string[] = [];

@@ -16,11 +16,11 @@ export interface ExpectedPrivateData {
   readonly namespace: string;
   readonly collection: string;
   readonly hash: Uint8Array;
-  /** The data of a conflicting transaction does not change the state. Go's peers store it too, and ask others for it. */
+  /** The data of a conflicting transaction does not change the state. Go peers store such data too, and request it from other peers. */
   readonly isValid: boolean;
 }
 
-/** @param codes final ones */
+/** @param codes the final validation codes */
 export function expectedPrivateData({ envelopes }: BlockView, codes: Uint8Array): readonly ExpectedPrivateData[] {
   const expected: ExpectedPrivateData[] = [];
   for (let tx = 0; tx < envelopes.length; tx++) {

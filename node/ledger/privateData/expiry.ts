@@ -67,9 +67,9 @@ interface PurgeCounts {
   readonly records: number;
 }
 
-/** Learns what is removed because chaincode has purged it. */
+/** Is notified of private data that is removed because chaincode has purged it. */
 export interface PurgeAudit {
-  /** Called before each removal, so that a crash hides none. */
+  /** Called before each removal, so that no removal goes unrecorded after a crash. */
   removing(channelId: string, place: DataPlace, key: string): void;
   removed(channelId: string, counts: PurgeCounts): void;
 }

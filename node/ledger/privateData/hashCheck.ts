@@ -27,8 +27,8 @@ export function isExpectedRwset(rwset: Uint8Array, hash: Uint8Array): boolean {
 }
 
 /**
- * Whether a private write set matches the hash in the block and can be read. A peer commits the block without one that cannot, because a
- * hostile member may have sent it with a transaction of its own.
+ * Whether a private write set matches the hash in the block and can be read. A peer commits the block without an unreadable write set,
+ * because a hostile member may have sent it with its own transaction.
  */
 export function isUsableRwset(rwset: Uint8Array, hash: Uint8Array): boolean {
   if (!isExpectedRwset(rwset, hash)) {
@@ -85,7 +85,7 @@ export function checkReconciled(data: CollectionData, expected: ExpectedHashes):
       kept.add(write.getKey());
     }
   }
-  // The sender has committed purges that this peer has not committed yet. This peer requests the data again once it has.
+  // The sender has committed purges that this peer has not committed yet. It requests the data again after committing them.
   return wanted.size > 0
     ? { accepted: false, reason: 'incomplete' }
     : { accepted: true, data: { ...data, rwset: writesAlone(set, kept) } };

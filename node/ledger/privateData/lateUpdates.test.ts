@@ -11,7 +11,7 @@ function dataOf(tx: number, writes: Readonly<Record<string, string>>) {
 }
 
 describe('private data that arrives late', () => {
-  it('changes only what no later transaction has changed', async () => {
+  it('updates only keys that no later transaction has changed', async () => {
     await using state = new MemoryStateDatabase();
     const committed = new StateUpdates();
     const put = (key: string, value: string, block: number): void => {

@@ -17,7 +17,7 @@ interface LateWrite {
 }
 
 /**
- * The updates of the state by private data that arrives after its block was committed. Writes that a later transaction replaced are left
+ * Computes the state updates for private data that arrives after its block was committed. Writes that a later transaction replaced are left
  * out (Fabric, txmgr `RemoveStaleAndCommitPvtDataOfOldBlocks`).
  * @param found data of valid transactions
  * @throws PrivateDataError `malformed`, StateError

@@ -83,7 +83,7 @@ export function purgedBy(marker: Uint8Array, place: { readonly block: number; re
 export async function expiringBlock(blockToLive: BlockToLive, place: Omit<DataPlace, 'tx'>): Promise<number | null> {
   const blocks = await blockToLive(place.namespace, place.collection);
   const expires = place.block + blocks + 1;
-  // Fabric uses 64-bit numbers. No chain gets beyond the safe integers, so such data never expires in either.
+  // Fabric uses 64-bit numbers. No chain gets beyond the safe integers, so such data never expires, in Fabric or in FTL.
   return blocks === 0 || !Number.isSafeInteger(expires) ? null : expires;
 }
 

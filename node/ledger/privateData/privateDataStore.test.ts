@@ -153,7 +153,7 @@ describe('a purged key', () => {
         [],
         [purge],
       );
-      // The recovery of the state needs the name until the state has the block.
+      // State recovery needs the key's name until the block has been applied to the state.
       expect(await store.keyOf('assets', 'forever', sha256('a'))).toBe('a');
       await store.removePurged(2);
       expect(await keysOf(store, 0)).toEqual([

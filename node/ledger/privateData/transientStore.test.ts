@@ -83,7 +83,7 @@ describe('private data of other organisations', () => {
 });
 
 describe('the history of collections', () => {
-  it('knows the definition that held before a block', async () => {
+  it('returns the definition that was in force before a block', async () => {
     const history = await CollectionHistory.open(folder, 'mychannel');
     await history.add([{ chaincode: 'assets', block: 5, collections: bytes('five') }]);
     await history.add([

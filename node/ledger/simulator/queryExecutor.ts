@@ -291,7 +291,7 @@ export function keyHashOf(key: string): string {
   return hash('sha256', key, 'hex');
 }
 
-/** Formats it as Go does, because clients see the text. */
+/** Formats a value's version as Go does, because clients see the text. */
 function at(found: VersionedValue | null): string {
   return found === null ? '<nil>' : `{BlockNum: ${found.version.block}, TxNum: ${found.version.tx}}`;
 }

@@ -58,7 +58,7 @@ export class QueryLog {
   #add(chaincode: string, one: RecordedQuery): void {
     const all = getOrMake(this.#byChaincode, chaincode, () => new Map<string, RecordedQuery>());
     const own = `${one.collection} ${one.index} ${one.error} ${one.query}`;
-    // The last entry sums up all further shapes.
+    // Beyond the limit, all further query shapes are counted together in the last entry.
     const key = all.has(own) || all.size < MAX_RECORDED_QUERIES - 1 ? own : '';
     const sum = all.get(key);
     if (sum === undefined) {

@@ -22,7 +22,7 @@ function reads(count: number): ReadView[] {
   }));
 }
 
-/** Hash of a group of reads, by the library's own messages. */
+/** Hashes a group of reads, encoded with the official protobuf classes. */
 function leaf(group: readonly ReadView[]): Uint8Array {
   const message = new kvrwset.QueryReads();
   for (const { key, version } of group) {
@@ -67,17 +67,20 @@ function summed(all: readonly ReadView[], degree: number) {
 }
 
 describe('results of a range query', () => {
-  it.each([0, 1, 49, 50])('%i of them are listed', (count) => {
+  it.each([0, 1, 49, 50])('are listed individually if there are %i', (count) => {
     expect(summed(reads(count), 50)).toEqual({ reads: reads(count), merkle: null });
   });
 
-  it.each([51, 52, 102, 2550, 2551, 2600, 2601, 2602, 5500])('%i of them are a tree of degree 50', (count) => {
-    const { reads: listed, merkle } = summed(reads(count), 50);
-    expect(listed).toEqual([]);
-    expect(merkle).toEqual({ maxDegree: 50, ...wholeTree(reads(count), 50) });
-  });
+  it.each([51, 52, 102, 2550, 2551, 2600, 2601, 2602, 5500])(
+    'are summarised in a Merkle tree of degree 50 if there are %i',
+    (count) => {
+      const { reads: listed, merkle } = summed(reads(count), 50);
+      expect(listed).toEqual([]);
+      expect(merkle).toEqual({ maxDegree: 50, ...wholeTree(reads(count), 50) });
+    },
+  );
 
-  it('are the same tree, built step by step or at once, whatever their number and degree', () => {
+  it('give the same Merkle tree whether it is built incrementally or at once, for any count and degree', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 6 }), fc.nat(400), (degree, extra) => {
         const all = reads(degree + 1 + extra);

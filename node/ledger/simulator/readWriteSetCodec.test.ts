@@ -12,7 +12,7 @@ interface Recorded {
   readonly set: ReadWriteSetView;
 }
 
-/** What endorsers of real networks signed. */
+/** The read-write sets that endorsers of real networks signed. */
 const recorded: readonly Recorded[] = wholeRecordings().flatMap(({ name, blocks }) =>
   blocks.flatMap(({ bytes, number, transactions }) =>
     BlockView.fromBytes(bytes).envelopes.flatMap((envelope, index) => {

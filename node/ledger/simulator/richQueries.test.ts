@@ -51,7 +51,7 @@ describe('a rich query in a simulation', () => {
     expect(requests).toEqual([2, 2, 2]);
   });
 
-  it('records the results that were handed out as reads, no range, and allows writes', async () => {
+  it('records the returned results as reads, records no range query, and allows writes', async () => {
     const { one } = await simulator();
     await (await one.executeQuery('cc', ZOES)).next();
     await one.setState('cc', 'x', Buffer.from('1'));
@@ -96,7 +96,7 @@ describe('a rich query in a simulation', () => {
 });
 
 describe('the record of rich queries', () => {
-  it('sums up the runs of one shape, names errors, and has none of the values', async () => {
+  it('aggregates queries of the same shape, records error names, and contains no values', async () => {
     const { one } = await simulator();
     await keysOf(one.executeQuery('cc', ZOES));
     await keysOf(one.executeQuery('cc', '{"selector":{"owner":"Eve"}}}'));

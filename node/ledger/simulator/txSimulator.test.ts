@@ -52,7 +52,7 @@ async function take(iterator: StateIterator, count: number): Promise<(string | n
   return keys;
 }
 
-/** What was noted of namespace `ns`. */
+/** The reads and writes that the simulation recorded for namespace `ns`. */
 function noted(simulated: TxSimulator) {
   const view = ReadWriteSetView.fromBytes(simulated.results().publicBytes).namespace('ns');
   if (view === null) {

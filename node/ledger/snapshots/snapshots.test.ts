@@ -179,7 +179,7 @@ async function small(): Promise<string> {
 }
 
 describe('the files', () => {
-  it('are those of Fabric: format byte, counted entries, JSON as Go prints it', async () => {
+  it("have Fabric's format: a format byte, counted entries, and JSON as Go prints it", async () => {
     const at = await small();
     const txIds = readFileSync(join(at, 'txids.data'));
     expect([txIds[0], txIds[1]]).toEqual([1, 64]);

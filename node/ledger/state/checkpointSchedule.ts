@@ -23,7 +23,7 @@ export interface CheckpointOptions {
 export class CheckpointSchedule {
   readonly #state: MemoryStateDatabase;
   readonly #file: string;
-  /** Numbers of blocks, one a line. Channel IDs contain no underscore. */
+  /** The file with the numbers of blocks that got late private data, one per line. Channel IDs contain no underscore. */
   readonly #lateFile: string;
   readonly #channelId: string;
   readonly #options: CheckpointOptions;

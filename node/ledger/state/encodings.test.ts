@@ -65,7 +65,7 @@ it('metadata is the message that Go keeps', () => {
   expect(decodeMetadata(null).size).toBe(0);
 });
 
-it('nested messages of every length get their length right', () => {
+it('nested messages of any size get the correct length prefix', () => {
   for (const length of [0, 1, 127, 128, 16_383, 16_384, 70_000]) {
     const inner = new Uint8Array(length).fill(7);
     const written = new WireWriter(1)

@@ -13,7 +13,7 @@ function bytesOrder(first: string, second: string): number {
 }
 
 describe('order of keys', () => {
-  it('is that of their UTF-8 bytes', () => {
+  it('is the order of their UTF-8 bytes', () => {
     fc.assert(
       fc.property(key, key, (first, second) => {
         expect(Math.sign(compareKeys(first, second))).toBe(bytesOrder(first, second));
@@ -25,7 +25,7 @@ describe('order of keys', () => {
 });
 
 describe('sorted set', () => {
-  it('holds what a plain set holds, in order', () => {
+  it('contains the same keys as a plain set, in sorted order', () => {
     const step = fc.record({ add: fc.boolean(), key });
     fc.assert(
       fc.property(fc.array(key), fc.array(step), key, key, fc.nat(20), (first, steps, start, end, limit) => {

@@ -1,7 +1,7 @@
 import type { StateDatabase } from './stateDatabase.ts';
 
 export interface RemoteStateChannel {
-  /** For the files that stay with the ledgers, one of them with the channel's name. */
+  /** The folder for local files that are kept with the ledgers. One file is named after the channel. */
   readonly folder: string;
   readonly channelId: string;
   /** The range of blocks in the ledger. With a height of 0, the database starts empty. */

@@ -44,7 +44,7 @@ export interface QueryIndexes {
    * @param definition a JSON file from a chaincode's `META-INF`
    */
   create(namespace: string, definition: string): Promise<void>;
-  /** Removes the indexes of a chaincode and its collections before those of a new package are created. CouchDB keeps them instead. */
+  /** Removes the indexes of a chaincode and its collections before a new package's indexes are created. CouchDB keeps old indexes. */
   forget?(chaincode: string): void;
 }
 

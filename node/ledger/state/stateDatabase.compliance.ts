@@ -42,11 +42,11 @@ export interface StateTraits {
   /** Whether a write completes only after earlier snapshots are closed. */
   readonly writesWaitForSnapshots?: boolean;
   readonly storesEmptyKey?: boolean;
-  /** A namespace that it can store, and that sorts after `b`. */
+  /** A namespace that the database can store, and that sorts after `b`. */
   readonly lastNamespace?: string;
   /** Whether the text after 0x00 in a namespace belongs to the key. Otherwise such a namespace is empty. */
   readonly joinsNamespaceAndKey?: boolean;
-  /** Generated cases of the comparison with a model. */
+  /** Number of generated cases in the comparison with a model. */
   readonly modelRuns?: number;
 }
 
@@ -83,7 +83,7 @@ export function stateDatabaseCompliance(
       expect(await snapshot.get('ns', 'key')).toBeNull();
     });
 
-    it('gives what was written last, with its version', async () => {
+    it('returns the last written value, with its version', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { a: 'one', b: 'two' }, other: { a: 'three' }, '': { config: 'c' } }, 4), {
         block: 1,
@@ -101,7 +101,7 @@ export function stateDatabaseCompliance(
       expect(await db.savepoint()).toEqual({ block: 2, tx: 0 });
     });
 
-    it('answers for many keys in their order', async () => {
+    it('returns the values of many keys in the requested order', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { x: { a: '1' }, y: { b: '2' } }), { block: 1, tx: 0 });
       const keys = [
@@ -156,7 +156,7 @@ export function stateDatabaseCompliance(
       expect(db.mayHaveMetadata('other')).toBe(false);
     });
 
-    it('reads a namespace with 0x00 as Fabric does: what follows belongs to the key', async () => {
+    it('treats the text after 0x00 in a namespace as part of the key, as Fabric does', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { 'x\0a': '1', 'x\0b': '2', y: '3' } }), { block: 1, tx: 0 });
       expect(text((await db.get('ns\0x', 'a'))?.value ?? value(''))).toBe(joinsNamespaceAndKey ? '1' : '');
@@ -263,7 +263,7 @@ export function stateDatabaseCompliance(
   });
 
   describe('snapshots', () => {
-    it('show state as it was', async () => {
+    it('show the state as it was when they were taken', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { a: '1', b: '1', d: '1' } }), { block: 1, tx: 0 });
       await using before = db.snapshot();

@@ -54,7 +54,7 @@ export interface StateReader {
   writeRefusal?(key: string, value: Uint8Array | null): string | null;
 }
 
-/** The state at the time of the snapshot, regardless of later commits. Close it always, and soon: with CouchDB, the next commit waits for that. */
+/** The state at the time of the snapshot, regardless of later commits. Close it promptly: with CouchDB, it blocks the next commit. */
 export interface StateSnapshot extends StateReader, AsyncDisposable {
   /** Savepoint of the snapshot, or null if the state is empty. */
   readonly height: Height | null;

@@ -15,7 +15,7 @@ export interface EgressQueue {
   readonly hasStream: boolean;
 }
 
-/** Fabric's metrics `cluster_comm_*`. Gauges are read from the sets when they are exported, so messages cost them nothing. */
+/** Fabric's metrics `cluster_comm_*`. Gauges are read from the sets when they are exported, so they add no cost per message. */
 export class ClusterMetrics {
   readonly queues = new Set<EgressQueue>();
   readonly connections = new Set<{ readonly isOpen: boolean }>();

@@ -35,7 +35,7 @@ interface TestNode {
   readonly registry: Registry;
   readonly received: string[];
   readonly warnings: string[];
-  /** What the handler returns. */
+  /** The value that the test's handler returns, to simulate backpressure. */
   room: Promise<void> | undefined;
   open(members: readonly BftMember[], channelId?: string): BftChannelCluster;
 }
@@ -168,7 +168,7 @@ describe('messages between BFT consenters', () => {
     await expect(sent.at(-1)).rejects.toThrow('128 envelopes wait already');
   });
 
-  it('are refused by an orderer that has not joined the channel, and the sender says where to look', async () => {
+  it("are refused by an orderer that has not joined the channel, and the sender's error hints at the cause", async () => {
     const [sender, receiver] = [await start(1), await start(2)];
     sender.open([receiver.member]).sendConsensus(2, Buffer.from('a'));
     await until(() => sender.warnings.length > 0);
@@ -257,7 +257,7 @@ describe("an authenticated BFT consenter's stream", () => {
     expect(receiver.received).toEqual(['one 1 says a']);
   });
 
-  it('ends when the member opens four newer ones, also while its handler has no room', async () => {
+  it('ends when the member opens four newer streams, even while its handler applies backpressure', async () => {
     const { sender, receiver } = await twoMembers();
     const client = await dial(receiver);
     const streams: FrameStream[] = [];

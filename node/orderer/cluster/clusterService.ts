@@ -53,7 +53,7 @@ async function receive(
   // Without the port, which differs for each connection.
   const endpoint = hostOf(context.address);
   if (shown === null) {
-    // Go shows its certificate only if the handshake named its CA, which we know only after joining the channel.
+    // A Go orderer presents its certificate only if the handshake names its CA, which this orderer learns only by joining the channel.
     context.retireConnection?.();
     log.warn({ channel: '', endpoint }, 'refused a cluster stream: no TLS certificate sent');
     throw new OrdererError('permission_denied', 'no TLS certificate sent');

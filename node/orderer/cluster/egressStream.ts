@@ -198,7 +198,7 @@ export class EgressStream implements EgressQueue {
       this.#opened = opened;
       this.#flush();
       for await (const _ of opened.stream) {
-        // Fabric's consenters send no responses. Reading notices the end of the stream.
+        // Fabric's consenters send no responses. Reading only serves to detect the end of the stream.
       }
     } catch (error) {
       reason = error;

@@ -25,7 +25,7 @@ class TestNode {
   readonly received: string[] = [];
   readonly failures: string[] = [];
   readonly warnings: string[] = [];
-  /** What `onSubmit` returns. */
+  /** The value that `onSubmit` returns, to simulate backpressure. */
   room: Promise<void> | undefined;
   readonly id: number;
   readonly tls: Issued;
@@ -137,7 +137,7 @@ describe('messages between consenters', () => {
     ]);
   });
 
-  it('wait for each other after a recent write of envelopes, and all leave when the channel closes', async () => {
+  it('are batched if envelopes were written recently, and are all sent when the channel closes', async () => {
     const { channel, receiver } = await pair();
     const submit = (word: string) => channel.submit(2, Buffer.from(word), 0, DAY_MS);
     await submit('first');
@@ -188,7 +188,7 @@ describe('messages between consenters', () => {
     await expect(channel.submit(3, NONE, 0)).rejects.toThrow('node 3 is not a consenter of channel one');
   });
 
-  it('of consensus pass while envelopes wait for room at the receiver', async () => {
+  it('for consensus are delivered while envelopes wait for room at the receiver', async () => {
     const { channel, receiver } = await pair({ rpcTimeoutMs: 600_000 });
     const room = Promise.withResolvers<void>();
     receiver.room = room.promise;
@@ -226,7 +226,7 @@ describe('messages between consenters', () => {
     await expect(unsent).rejects.toThrow('cancelled');
     await channel.submit(2, Buffer.from('b'), 0);
     await until(() => receiver.received.length === 2);
-    // The reset is ahead of a message that is sent now.
+    // The stream reset arrives before any message that is sent from now on.
     say(channel, 'c');
     await until(() => receiver.received.length === 3);
     room.resolve();

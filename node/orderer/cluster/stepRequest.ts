@@ -24,7 +24,7 @@ export type MessageParts = readonly Uint8Array[];
 
 const CONSENSUS = lengthTag(1);
 const SUBMIT = lengthTag(2);
-/** FTL's own member of the `oneof`, with the fields of a consensus request. */
+/** The member that FTL adds to the `oneof`. It has the fields of a consensus request. */
 const PAYLOADS = lengthTag(1000);
 const CHANNEL = lengthTag(1);
 const PAYLOAD = lengthTag(2);

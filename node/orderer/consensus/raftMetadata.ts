@@ -51,7 +51,7 @@ export function checkedRaftMetadata(bundle: ChannelBundle): ConfigMetadata {
   return metadata;
 }
 
-/** Whether a consenter's certificate has the public key of this one. False if it cannot be read. */
+/** Whether a consenter's certificate has the same public key as `own`. False if the certificate cannot be read. */
 export function hasPublicKeyOf(pem: Uint8Array, own: Certificate): boolean {
   try {
     return Buffer.compare(Certificate.fromPem(pem).rawPublicKey, own.rawPublicKey) === 0;

@@ -91,7 +91,7 @@ describe('a block puller', () => {
       },
       'block 3: the data hash',
     ],
-  ])('refuses a block with %s, and takes it from the next orderer that has it', async (_, faulty, reason) => {
+  ])('refuses a block with %s, and pulls it from the next orderer that has it', async (_, faulty, reason) => {
     const behind = holding(good.slice(0, 1));
     const { puller, pulled, append, warnings } = await pulling([holding(await faulty()), behind]);
     const done = append(puller.upTo(4, NEVER));
@@ -162,7 +162,7 @@ describe('a block puller', () => {
     expect(await puller.lastConfig(NEVER)).toBeNull();
   });
 
-  it('does not believe a last configuration block that no orderer of the channel signed', async () => {
+  it('does not trust a last configuration block that no orderer of the channel signed', async () => {
     const { puller } = await pulling([holding(await chainOf([genesis], [renewed.signer, renewed]))]);
     await expect(puller.lastConfig(NEVER)).rejects.toThrow(/cannot pull the last configuration block.*block 1: /);
   });

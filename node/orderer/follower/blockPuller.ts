@@ -70,7 +70,7 @@ export class BlockPuller {
   }
 
   /**
-   * Yields the blocks that one of the orderers has beyond the chain now, without retries.
+   * Yields the blocks that one of the orderers currently has and this chain lacks, without retries.
    * @param more orderers to ask in addition to those in the configuration
    * @throws the signal's reason
    */
@@ -79,8 +79,9 @@ export class BlockPuller {
   }
 
   /**
-   * Yields the blocks that the orderers of a BFT channel have beyond the chain now, without retries. A liar cannot hide a block that an
-   * honest orderer shows, nor make this one wait for a block that does not exist. Orderers take turns, so a slow one costs only its turn.
+   * Yields the blocks that the orderers of a BFT channel currently have and this chain lacks, without retries. A liar cannot hide a block
+   * that an honest orderer shows, nor make this orderer wait for a block that does not exist. Orderers take turns, so a slow one costs only
+   * its turn.
    * @throws the signal's reason
    */
   async *attested(signal: AbortSignal): AsyncGenerator<BlockView, void> {
@@ -126,7 +127,7 @@ export class BlockPuller {
   }
 
   /**
-   * Yields blocks as they are ordered. Ends after a configuration block, after a silence, which may be that of a frozen orderer, or after
+   * Yields blocks as they are ordered. Ends after a configuration block, after a silence, because the orderer may be frozen, or after
    * a pause if no orderer delivers.
    * @throws the signal's reason
    */
@@ -165,7 +166,8 @@ export class BlockPuller {
     for (const source of sources.toSorted((one, other) => other.newest.number - one.newest.number)) {
       try {
         const config = await this.#configOf(source, signal);
-        // An orderer without a later configuration, such as this one, does not disprove one that could not be verified.
+        // An orderer without a later configuration, such as this orderer, does not disprove a later configuration that could not be
+        // verified.
         if (config !== null || !hasUnverified) {
           return config;
         }
@@ -187,7 +189,7 @@ export class BlockPuller {
     return bundle === null ? [] : shuffled(ordererEndpoints(bundle), Math.random);
   }
 
-  /** @returns whether an orderer gave all that it has, up to `last` */
+  /** @returns whether an orderer delivered all its blocks up to `last` */
   async *#fromOneAhead(
     last: number,
     problems: Problems,
@@ -317,11 +319,11 @@ export class BlockPuller {
   }
 }
 
-/** A BFT consenter shows the signatures of its last block in a view change, where Go's orderers refuse it for a single invalid one. */
+/** A BFT consenter sends its last block's signatures in a view change. Go's orderers refuse the block if one signature is invalid. */
 async function verifyPulledSignatures(block: BlockView, bundle: ChannelBundle): Promise<void> {
   const consenters = bundle.orderer?.consensusType === 'BFT' ? bundle.orderer.consenters : null;
   const unsigned = new Set(consenters?.map(({ id }) => id));
-  // This is checked first, so that no orderer can make this one verify more signatures than there are consenters.
+  // Check this first, so that no other orderer can make this orderer verify more signatures than there are consenters.
   const isPadded =
     consenters !== null && !block.signatures.every(({ consenterId }) => unsigned.delete(consenterId ?? 0));
   if (isPadded || ((await verifyBlockSignatures(block, bundle)).rejected.length > 0 && consenters !== null)) {

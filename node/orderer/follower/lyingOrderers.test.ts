@@ -122,7 +122,7 @@ describe('a block puller among BFT orderers', () => {
     });
   });
 
-  it('takes a genesis block only if more orderers show it than can lie', async () => {
+  it('accepts a genesis block only if more orderers serve it than may be faulty', async () => {
     const others = ['a', 'b', 'c'].map((name) => [genesisWith([`${name}.invalid:7050`])]);
     expect(await pulled([], [good, ...others], onboard)).toEqual({
       hashes: [],

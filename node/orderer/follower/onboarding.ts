@@ -24,7 +24,7 @@ export interface Join {
 
 /**
  * Pulls a channel's blocks up to the join block, from the orderers that the join block names. It continues from whatever the store has, so
- * a crash costs nothing. Until the last block has matched the join block, nothing vouches for the blocks, and nobody gets them.
+ * a crash costs nothing. Until the last block has matched the join block, nothing vouches for the blocks, and they are not served.
  */
 export class Onboarding implements Participant, PulledChain {
   readonly channelId: string;

@@ -28,7 +28,7 @@ export class OrdererProbes {
     this.#modules = modules;
   }
 
-  /** Returns the first orderer without a problem to answer that it has the next block. A frozen orderer therefore delays nothing. */
+  /** Returns the first orderer that reports having the next block and has had no problem. A frozen orderer therefore delays nothing. */
   async firstAhead(
     endpoints: readonly OrdererEndpoint[],
     height: number,

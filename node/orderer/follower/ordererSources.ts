@@ -29,7 +29,7 @@ export async function* blocksFrom(
 ): AsyncGenerator<BlockView, void> {
   signal.throwIfAborted();
   const client = connect(dialer.connectOptions(endpoint));
-  // Not AbortSignal.any, because it would leave something behind on the caller's long-lived signal with every call.
+  // Avoid AbortSignal.any, because it would leak memory on the caller's long-lived signal with every call.
   const call = new AbortController();
   const stop = (): void => call.abort(signal.reason);
   const watch = (): NodeJS.Timeout =>

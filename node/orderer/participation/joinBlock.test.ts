@@ -58,7 +58,7 @@ it.each<readonly [what: string, bytes: Uint8Array, message: string]>([
   expect(messageOf(() => readJoinBlock(bytes))).toContain(message);
 });
 
-// The same file, `ValidateUpdateConfigEnvelope`.
+// The cases follow `ValidateUpdateConfigEnvelope` in Fabric's channelparticipation/validator.go.
 it.each<readonly [what: string, bytes: Uint8Array, message: string]>([
   ['no envelope', Uint8Array.of(255), 'cannot unmarshal file part config-update-envelope into an envelope'],
   ['no header', Uint8Array.of(0x0a, 2, 0x12, 0), 'invalid config update envelope: bad header'],

@@ -78,7 +78,7 @@ export async function checkChannel(
   if (!existsSync(channelFolder(options.folder, channelId))) {
     return unchanged;
   }
-  // One of Go's tools has indexed our ledger. The block store checks whatever was appended.
+  // A Go tool has indexed FTL's own ledger. The block store checks any blocks that the tool appended.
   if (existsSync(ownIndexFolder(options.folder, channelId)) && (await handOver.isDone())) {
     return unchanged;
   }
@@ -175,7 +175,7 @@ async function checkRaftLog(
   };
 }
 
-/** The committed blocks must be those of the ledger, or continue it. A snapshot may be far ahead, because its blocks are pulled. */
+/** The blocks committed in the log must match the ledger or continue it. A snapshot may be far ahead, because its blocks are pulled. */
 async function checkSameChain(restored: Restored, store: ReadOnlyBlockStore, walFolder: string): Promise<void> {
   const { snapshot, entries, hardState } = restored;
   const committed = entries.filter(

@@ -11,7 +11,7 @@ import { checkConsecutive, corruptAt, filesIn, GO_BFT_LOG, isZero } from './goFi
 
 interface WalRecord {
   readonly type: number;
-  /** Whether all earlier records are obsolete. Each accepted proposal says so. */
+  /** Whether all earlier records are obsolete. The record of each accepted proposal sets this flag. */
   readonly supersedes: boolean;
   readonly data: Uint8Array;
 }
@@ -30,7 +30,7 @@ const SAVED = { proposed: 1, commit: 2, newView: 3, viewChange: 4 } as const;
 const MESSAGE = { prePrepare: 1, viewChange: 4 } as const;
 
 /**
- * Reads the promises that a Go orderer's SmartBFT has made for a channel, as records of our own log. Writes nothing.
+ * Reads the votes and view changes that a Go orderer's SmartBFT has saved for a channel, as records of our own log. Writes nothing.
  * @throws OrdererError `corrupt`; ProtoError; errors of the file system
  */
 export async function readGoBftLog(folder: string): Promise<readonly SavedRecord[]> {

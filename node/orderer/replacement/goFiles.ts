@@ -5,7 +5,7 @@ import { OrdererError } from '../ordererError.ts';
 export const GO_RAFT_LOG = /^[\da-f]{16}-[\da-f]{16}\.wal$/u;
 export const GO_BFT_LOG = /^[\da-f]{16}\.wal$/u;
 
-/** What to do about a Go orderer's log that is found without its ledger folder, and so without its lock. */
+/** The remedy for a Go orderer's log that is found without its ledger folder, and therefore without its lock. */
 export const TAKE_OVER =
   "To replace the Go orderer, set FileLedger.Location to its ledger folder, with the folder 'index' in it";
 

@@ -171,7 +171,7 @@ describe("the start on a Go orderer's folders", () => {
   });
 });
 
-describe("the promises of Go's Raft", () => {
+describe("the saved state of Go's Raft", () => {
   it('keeps term, vote, snapshot and the entry that is in no block, and refuses a second vote in that term', async () => {
     using go = copyOf('raft-leader');
     const expected = await goRaftLog(go);
@@ -239,7 +239,7 @@ describe("the promises of Go's Raft", () => {
     expect(failures).toBeGreaterThan(10);
   });
 
-  it('keeps its own later vote if Go has made a new index', async () => {
+  it('keeps its own later vote if a Go program has created a new block index', async () => {
     using go = copyOf('raft-leader');
     const { term, vote } = (await goRaftLog(go)).hardState;
     const orderer = await go.open();
@@ -255,7 +255,7 @@ describe("the promises of Go's Raft", () => {
   });
 });
 
-describe("the promises of Go's SmartBFT", () => {
+describe("the saved votes of Go's SmartBFT", () => {
   it('keeps the view that it has entered, and its signature of a block that the ledger has lost', async () => {
     using go = copyOf('bft-new-view');
     const types = (await readGoBftLog(go.walFolder)).map(({ type }) => type);

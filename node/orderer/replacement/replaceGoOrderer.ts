@@ -12,7 +12,7 @@ import { lockGoFolder } from './goFolder.ts';
 
 /**
  * Turns the folders of a stopped Go orderer into ours, in place. The block files and pending operations have the same format, the index is
- * rebuilt from them, and the logs are converted. Go's index goes last, so a start that finds it repeats whatever is not done.
+ * rebuilt from them, and the logs are converted. Go's index is deleted last, so a start that finds it repeats whatever is not done.
  *
  * @throws OrdererError `unavailable` while Go's orderer runs, `corrupt` if a channel cannot be taken over. Nothing is written then
  */

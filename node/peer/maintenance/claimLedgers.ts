@@ -22,7 +22,7 @@ export async function claimLedgers(
   await completePlan({
     folders,
     log,
-    // The other channels must not wait for this.
+    // Catch errors here, because the other channels must not wait for CouchDB.
     dropRemoteState: (channel) =>
       dropRemoteState(channel, state, { folders, log }).catch((error: unknown) =>
         log.warn({ channel, err: error }, "failed to delete the channel's databases in CouchDB. Delete them manually"),

@@ -28,7 +28,7 @@ import { RebuildGate } from './rebuildGate.ts';
 
 const members = "OR('Org1MSP.member')";
 const writing = (collections: readonly ReturnType<typeof hashed>[]) => transaction([{ ...put('a'), collections }]);
-/** Blocks 0 to 5. The peer has all private data but that of block 5. That of `brief` expires with block 4. */
+/** Blocks 0 to 5. The peer has all private data except for block 5. The data of the collection `brief` expires with block 4. */
 const ENVELOPES = [
   genesisEnvelope(CHANNEL, channelConfig([org1, org2], orderers)),
   defineCollections([
@@ -50,7 +50,7 @@ function chainOf(envelopes: readonly Uint8Array[]): Uint8Array[] {
 }
 const BLOCKS = chainOf(ENVELOPES);
 
-/** A peer with all blocks. After a start it gets no further ones until `deliver`. */
+/** A peer with all blocks. After a restart it gets no further blocks until `deliver` is called. */
 async function fullPeer(options: Pick<JoinedChannelsOptions, 'state' | 'blockFiles'> = {}) {
   const onMissingPrivateData = vi.fn<() => void>();
   const peer = await joinedPeer([], options, { onMissingPrivateData });
@@ -112,7 +112,7 @@ describe.each(['leveldb', 'memory'] as const)('with the state in %s', (state) =>
 });
 
 describe('after a rollback', () => {
-  it('the gate stays closed until the greatest former height, also through a second rollback', async () => {
+  it('the rebuild gate stays closed until the greatest former height is reached, even after a second rollback', async () => {
     await using own = await fullPeer();
     await own.run(ROLLBACK);
     await own.run({ name: 'reset' });
@@ -192,7 +192,7 @@ describe('a command that was interrupted', () => {
   it.each(['repetition', 'start'])('is completed by a %s', async (way) => {
     await using own = await fullPeer({ blockFiles: { maxFileBytes: 1 } });
     const before = await own.contents();
-    // It cannot be removed like a file, so the command ends between two block files.
+    // A folder cannot be removed like a file, so the command fails between two block files.
     const obstacle = join(own.folders.blockFiles(CHANNEL), 'blockfile_000004.partial');
     mkdirSync(obstacle);
     await expect(own.run(ROLLBACK)).rejects.toThrow(`peer node rollback -c ${CHANNEL} -b 2 is incomplete`);
@@ -239,7 +239,7 @@ describe('a command changes nothing', () => {
   });
 });
 
-it('block files in object storage are read for a rebuild, and have to be restored for a cut', async () => {
+it('block files in object storage are read for a rebuild, but must be restored before blocks are removed', async () => {
   const store = new MemoryObjects();
   await using own = await fullPeer({ blockFiles: { archive: new ChunkReader(store), maxFileBytes: 1 } });
   const before = await own.contents();

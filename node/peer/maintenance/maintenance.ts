@@ -21,7 +21,7 @@ export interface MaintenanceModules extends PlanModules {
 }
 
 /**
- * Runs a command. Whatever it refuses, it refuses before it changes anything.
+ * Runs a command. A refusal always comes before the first change.
  * @throws MaintenanceError, BlockStoreError, file system errors
  */
 export async function maintain(command: Maintenance, modules: MaintenanceModules): Promise<void> {

@@ -20,7 +20,7 @@ const channelId = z.string().regex(CHANNEL_ID);
  */
 const Plan = z.object({
   format: z.literal(1),
-  /** With its flags. */
+  /** The command line, including its flags. */
   command: z.string(),
   steps: z.array(
     z.discriminatedUnion('action', [

@@ -10,7 +10,7 @@ interface WatchedChannel {
 
 /**
  * Closed after a reset or rollback, until each channel that is not paused has its former height. An endorsement on an earlier state could
- * approve what the peer has already seen spent.
+ * approve a double spend.
  */
 export class RebuildGate {
   readonly #heights: Map<string, number>;

@@ -59,7 +59,7 @@ export async function createFromGoState(
   await storeBlocks(blocks, stateBlock + 1, options, modules);
 }
 
-/** The hashes of the private keys that were written before the first block: those in the state, and those whose data Go has. */
+/** The hashes of the private keys written before the first block: keys in the state, and keys whose data the Go peer has. */
 async function* hashesBefore(firstBlock: number, channelId: string, go: GoLedgers): AsyncGenerator<SnapshotHash> {
   for await (const hash of snapshotHashesOf(go.state(channelId, isHashedNamespace))) {
     if (hash.block < firstBlock) {

@@ -30,7 +30,7 @@ afterAll(async () => {
 
 it("a peer takes over a Go peer's folder at its first start, and does not open a paused channel", async () => {
   using folder = await GoPeerFolder.of('late');
-  // An open channel would call the orderer of the recording.
+  // Pause the channel, because an open channel would call the orderer of the recorded network.
   await folder.pauseInGo();
   for (const _ of ['first start', 'second start']) {
     const peer = await nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root });

@@ -49,7 +49,7 @@ describe("the takeover of a Go peer's folder", () => {
     expect(JSON.parse(readFileSync(folder.folders.snapshotRequests(CHANNEL), 'utf8'))).toEqual([1000]);
   });
 
-  it('asks other peers for what Go lacked, and adds what Go has received since at the next takeover', async () => {
+  it('asks other peers for private data that Go lacked, and at the next takeover adds data that Go has received since', async () => {
     using folder = await GoPeerFolder.of('early');
     await folder.takeOver();
     expect(await folder.contents()).toMatchObject({ snapshot: goSnapshot(14), missing: ['9 later'] });
@@ -67,7 +67,7 @@ describe("the takeover of a Go peer's folder", () => {
     expect(await folder.contents()).toEqual(LATE_CONTENTS);
   });
 
-  it('is pending exactly while Go has run last', async () => {
+  it('is pending exactly when the Go peer was the last to run in the folder', async () => {
     using folder = await GoPeerFolder.of('early');
     await expect(refusePendingTakeover(folder.root)).rejects.toThrow('Run ftl peer node start first');
     await folder.takeOver();
@@ -221,7 +221,7 @@ function around<T extends object>(owner: T, method: keyof T & string, tell: (tar
   });
 }
 
-/** What FTL's transient store has of the transactions in Go's. */
+/** The entries of FTL's transient store for the transactions in the Go peer's transient store. */
 async function endorsedData(folder: GoPeerFolder): Promise<readonly string[]> {
   await using go = await GoLedgers.open(folder.go);
   const store = await TransientStore.open(folder.folders.root, CHANNEL);

@@ -62,7 +62,7 @@ export class ChaincodeContainers {
     return this.#leftoversRemoved;
   }
 
-  /** Removes the containers that are left, such as that of an interrupted build. Images stay. */
+  /** Removes the remaining containers, such as the container of an interrupted build. Images are kept. */
   async close(): Promise<void> {
     await this.#leftoversRemoved?.then(() => this.#removeAll()).catch((error: unknown) => this.#notRemoved(error));
   }
@@ -128,7 +128,7 @@ export class ChaincodeContainers {
         Cmd: ['/bin/sh', '-c', platform.script],
         Labels: { [OWNER_LABEL]: this.#options.owner },
         variables: platform.variables,
-        // As in Fabric, a build has no resource limits. It uses the host's network, because the chaincode's may not reach package
+        // As in Fabric, a build has no resource limits. It uses the host's network, because the chaincode's network may not reach package
         // registries.
         hostConfig: this.#options.hostConfig.NetworkMode === 'host' ? { NetworkMode: 'host' } : {},
       },
@@ -212,7 +212,7 @@ export class ChaincodeContainers {
     }
   }
 
-  /** Fabric's name, unless another peer uses it. Otherwise the two would remove each other's container at each launch. */
+  /** Returns Fabric's container name, unless another peer uses it: two peers would remove each other's container at each launch. */
   async #freeName(name: string, signal: AbortSignal): Promise<string> {
     const { owner } = this.#options;
     const found = await this.#engine.find(name, signal);

@@ -61,7 +61,7 @@ export class Engine {
   }
 
   async ping(signal: AbortSignal): Promise<void> {
-    // The client's types lack the options.
+    // The type declarations of Docker's client omit the options parameter.
     const ping = this.#docker.ping.bind(this.#docker) as (options: object) => Promise<unknown>;
     await this.#call(signal, (abortSignal) => ping({ abortSignal }));
   }
@@ -197,7 +197,7 @@ export class Engine {
     return (await this.#call(signal, () => this.#docker.listContainers(options))).map(({ Id }) => Id);
   }
 
-  /** Docker has deprecated requests without a version. A proxy may hide the header, and requests then have none. */
+  /** Docker has deprecated requests without a version. A proxy may hide the header, and requests are then sent without a version. */
   async #askVersion(abortSignal: AbortSignal): Promise<string> {
     const request = { path: '/_ping', method: 'GET', isStream: true, statusCodes: { 200: true }, abortSignal };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {

@@ -32,7 +32,7 @@ afterEach(() => {
 
 /** An engine without containers. */
 const answer: RequestListener = (_, response) => void response.setHeader('Connection', 'close').end('[]');
-/** Ends like the socket of Fabric's sample files. */
+/** This path ends like the Docker socket path in Fabric's sample files. */
 const sampleSocket = (): string => join(folder.path, 'var/run/docker.sock');
 
 async function listen(socket: string): Promise<Server> {
@@ -84,7 +84,7 @@ it('says what to do if another endpoint is unreachable, and ignores DOCKER_HOST'
   expect(findCause(message ?? '')?.id).toBe('docker_unreachable');
 });
 
-it('reaches an engine with the certificates of vm.docker.tls, and refuses one of another authority', async () => {
+it('reaches an engine with the certificates of vm.docker.tls, and refuses an engine whose certificate is from another CA', async () => {
   const { ca, server, client } = tlsMaterial();
   await using engine = createTlsServer({ ...server, ca, requestCert: true }, answer).listen(0, '127.0.0.1');
   await once(engine, 'listening');

@@ -66,7 +66,9 @@ async function instanceId(buildsFolder: string): Promise<string> {
   return id;
 }
 
-/** A peer keeps its first choice. Otherwise an engine that starts late would make it run chaincode without isolation. */
+/**
+ * A peer keeps its first choice between containers and processes. Otherwise a late engine would make it run chaincode without isolation.
+ */
 async function reasonForProcesses(socketPath: string, buildsFolder: string): Promise<string | null> {
   if (await exists(join(buildsFolder, MARKER))) {
     return null;

@@ -118,7 +118,7 @@ export function unknownType(type: string): ChaincodeError {
 }
 
 /**
- * The names that a Go peer gives, so that scripts find the containers, and a peer that replaces a Go peer finds its images.
+ * Returns the same names as a Go peer, so that scripts find the containers, and a peer that replaces a Go peer finds its images.
  * @throws ChaincodeError `build_failed` if Docker does not allow the image's name
  */
 export function namesOf(prefix: string, packageId: string): { readonly container: string; readonly image: string } {

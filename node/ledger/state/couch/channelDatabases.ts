@@ -10,7 +10,7 @@ import { createDatabase, dropDatabase, restrictDatabase } from './serverDatabase
 const SAVEPOINT = 'statedb_savepoint';
 const METADATA = 'channel_metadata';
 
-/** Whether a document is a design document or one of the peer's, rather than a key of the state. */
+/** Whether a document is a design document or one of the peer's internal documents, rather than a key of the state. */
 export function isOwnDocument(namespace: string, id: string): boolean {
   return id.startsWith('_') || (namespace === CONFIG_NAMESPACE && (id === SAVEPOINT || id === METADATA));
 }
@@ -73,7 +73,7 @@ export class ChannelDatabases {
   readonly #revisions: Record<string, string | undefined>;
   #savedWithMetadata: number;
   #savepoint: Height | null;
-  /** The block of the savepoint that is being written, or else of the last one. */
+  /** The block number of the savepoint that is being written, or else of the last savepoint. */
   #newestBlock: number;
   #changes: Promise<unknown> = Promise.resolve();
   #confirmedEpoch: number;
@@ -206,14 +206,14 @@ export class ChannelDatabases {
     return done;
   }
 
-  /** A database is listed after it is created and before it is written to. So one that exists without being listed is a leftover. */
+  /** A database is listed after it is created and before it is written to. So an unlisted database is a leftover. */
   async #create(namespace: string): Promise<void> {
     if (this.has(namespace)) {
       return;
     }
     const database = this.nameOf(namespace);
     if (database !== metadataDatabase(this.#channel)) {
-      // The name could be another peer's if the server was replaced.
+      // Check the server first: if it was replaced, a database of this name could belong to another peer.
       await this.#compare();
       if (!(await createDatabase(this.client, database))) {
         await dropDatabase(this.client, database);

@@ -16,8 +16,8 @@ export interface Claim {
 }
 
 /**
- * Takes a channel's databases for this peer. Those that are its own but incomplete or outdated are replaced by empty ones, which the
- * ledger fills from its blocks.
+ * Takes a channel's databases for this peer. Databases that are the peer's own but incomplete or outdated are replaced by empty ones, which
+ * the ledger fills from its blocks.
  * @throws CouchError, StateError `refused`
  */
 export async function claimChannel(client: CouchClient, claim: Claim): Promise<ChannelDatabases> {
@@ -55,7 +55,7 @@ export async function claimChannel(client: CouchClient, claim: Claim): Promise<C
     await dropDatabase(client, metadata);
   }
   const databases = await ChannelDatabases.create(client, channel, owner);
-  // They may contain private data that has expired since.
+  // Drop the old databases, because they may contain private data that has expired since.
   await dropNamespaces(client, channel, stored, existing);
   return databases;
 }
@@ -79,7 +79,7 @@ async function dropNamespaces(
 ): Promise<void> {
   const metadata = metadataDatabase(channel);
   const listed = new Set(stored?.namespaces.map((namespace) => namespaceDatabase(channel, namespace)));
-  // Names of channels have no underscore, so these are not another channel's.
+  // Channel names contain no underscore, so these databases cannot belong to another channel.
   for (const name of existing.filter((one) => one !== metadata && (one.startsWith(metadata) || listed.has(one)))) {
     await dropDatabase(client, name);
   }

@@ -29,7 +29,7 @@ export interface CouchRequest {
   readonly retries?: number;
   /** Default `requestTimeout`. */
   readonly timeoutMs?: number;
-  /** A longer answer is broken off. */
+  /** A response with more bytes than this is aborted. */
   readonly maxAnswerBytes?: number;
 }
 
@@ -115,7 +115,7 @@ export class CouchClient {
     }
   }
 
-  /** The same, but null if the database or document does not exist. */
+  /** Like `request`, but returns null if the database or document does not exist. */
   async find<Answer>(request: CouchRequest): Promise<Answer | null> {
     try {
       return await this.request<Answer>(request);

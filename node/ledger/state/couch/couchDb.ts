@@ -20,7 +20,7 @@ import { StateCaches } from './stateCache.ts';
 const RETRY = { firstMs: 250, maxMs: 2000 };
 /** Minimum time between two requests for the server's list of databases, which may be long. */
 const LIST_MS = 10_000;
-/** Names of channels have no underscore. */
+/** Channel names contain no underscore, so this file name cannot clash with a channel's file. */
 const ID_FILE = 'peer_id';
 
 export interface CouchDbObserver extends CouchObserver {
@@ -57,7 +57,7 @@ export class CouchDb implements RemoteState {
       this.#observer.onChannel?.(channel.channelId, null);
       return state;
     } catch (error) {
-      // A join that fails leaves nothing to wait for.
+      // Report only channels that have blocks. After a failed join there is no channel to wait for.
       if (channel.height > 0) {
         this.#observer.onChannel?.(channel.channelId, error);
       }

@@ -1,12 +1,12 @@
 import { StateError } from '../stateError.ts';
 
-/** Not CouchDB's own: the answer exceeds the request's `maxAnswerBytes`. */
+/** FTL's own error name, not CouchDB's: the response exceeds the request's `maxAnswerBytes`. */
 export const ANSWER_TOO_LARGE = 'answer_too_large';
 
-/** With status 503, for a text index on a server without a search service. All other requests work. */
+/** CouchDB's error (status 503) for a text index on a server without a search service. All other requests still work. */
 const NO_INDEX_SERVICE = 'required index service unavailable';
 
-/** With status 500, from a server that is overloaded or lacks a node. A bad index file has that status too, with other names. */
+/** Error names (status 500) of a server that is overloaded or lacks a node. A bad index file also gives 500, but with other names. */
 const OVERLOADED = new Set(['timeout', 'nodedown', 'all_dbs_active', 'internal_server_error']);
 
 /** A request to CouchDB failed. The messages begin as Go's do, because chaincodes and clients receive them. */

@@ -70,7 +70,7 @@ async function whole({ client, database }: CouchNamespace, { _id: id }: CouchDoc
   return document;
 }
 
-/** Never rejects, because only the record needs it. */
+/** Finds the index that serves a query. Never rejects, because only the trace record needs the result. */
 async function indexOf(
   { client, database }: CouchNamespace,
   request: JsonObject,
@@ -80,7 +80,7 @@ async function indexOf(
   EXPLAINED.set(client, known);
   const shape = queryShape(body);
   const key = `${database} ${shape} ${writeGoJson(request['use_index'] ?? null).slice(0, 500)}`;
-  // The values of `$exists` and of unreadable shapes also decide on the index.
+  // The choice of index also depends on the values of `$exists`, and may depend on any value of a query whose shape is unknown.
   const isReusable = shape !== '?' && !shape.includes('"$exists"');
   const before = isReusable ? known.get(key) : undefined;
   if (before !== undefined) {

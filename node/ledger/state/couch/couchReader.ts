@@ -64,7 +64,7 @@ export abstract class CouchReader implements StateReader {
     return (await this.read((generation) => this.#states(generation, keys, false))).map(({ version }) => version);
   }
 
-  /** Like Go's, it does not use the cache. */
+  /** Like a Go peer's range query, this does not use the cache. */
   async *range(namespace: string, start: string, end: string): AsyncIterable<VersionedEntry> {
     const [from, to] = [documentId(namespace, start), documentId(namespace, end)];
     const pending = await this.read((generation) => this.#pendingIn(generation, namespace, from, to));
@@ -162,7 +162,7 @@ export abstract class CouchReader implements StateReader {
           withValues,
         );
         for (const [at, { index, key }] of wanted.entries()) {
-          // Another reader may have been faster.
+          // Another reader may have cached the key in the meantime.
           const cached = cache.get(namespace, key);
           const state = cached?.value === undefined ? stateOf(namespace, documents[at] ?? null, withValues) : cached;
           cache.set(namespace, key, state);

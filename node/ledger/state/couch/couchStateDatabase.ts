@@ -205,7 +205,7 @@ export class CouchStateDatabase extends CouchReader implements StateDatabase {
     pending.written();
   }
 
-  /** Can be repeated. The savepoint comes last. */
+  /** Writes a batch to CouchDB. It is safe to repeat. The savepoint is written last. */
   async #send({ height, withMetadata, writes }: RedoRecord): Promise<void> {
     const { databases } = this.parts;
     withMetadata.forEach((namespace) => databases.withMetadata.add(namespace));

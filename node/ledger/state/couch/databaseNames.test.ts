@@ -7,7 +7,7 @@ it('names of databases have no capitals and no dots', () => {
   expect([metadataDatabase('my.channel'), namespaceDatabase('my.channel', '')]).toEqual(['my$channel_', 'my$channel_']);
 });
 
-it('names of databases above 238 characters keep 50 of each part, and a hash of the whole', () => {
+it('database names longer than 238 characters keep 50 characters of each part, plus a hash of the whole name', () => {
   const [channel, namespace] = ['c'.repeat(100), `${'N'.repeat(40)}$$h${'o'.repeat(60)}`];
   expect(namespaceDatabase(channel, namespace)).toBe(
     `${'c'.repeat(50)}_${'$n'.repeat(25)}$$h${'o'.repeat(49)}(${hash('sha256', `${channel}_${namespace}`)})`,

@@ -19,7 +19,7 @@ export function namespaceDatabase(channel: string, namespace: string): string {
   return withoutDots(`${shortened(channel)}_${kept}(${hash('sha256', `${channel}_${namespace}`)})`);
 }
 
-/** The database with a channel's savepoint and its list of namespaces. Unless its name is shortened, it is that of the empty namespace. */
+/** The database with a channel's savepoint and its list of namespaces. Unless shortened, its name equals the empty namespace's. */
 export function metadataDatabase(channel: string): string {
   return withoutDots(
     channel.length < MAX_LENGTH ? `${channel}_` : `${shortened(channel)}(${hash('sha256', channel)})_`,

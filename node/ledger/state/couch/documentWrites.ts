@@ -31,7 +31,7 @@ export async function writeDocuments(
   await settleAll(chunks, (chunk) => writeChunk(databases, namespace, chunk));
 }
 
-/** A conflict follows a request that was repeated although CouchDB had carried it out. */
+/** A conflict occurs when a request is retried although CouchDB had already carried it out. */
 async function writeChunk(
   databases: ChannelDatabases,
   namespace: string,

@@ -37,10 +37,10 @@ export function keyRefusal(key: string): string | null {
   return key === '' ? 'invalid key. Empty string is not supported as a key by couchdb' : null;
 }
 
-/** The same for a key and its value. */
+/** Like `keyRefusal`, but checks both a key and its value. */
 export function writeRefusal(key: string, value: Uint8Array | null): string | null {
   const refusal = keyRefusal(key);
-  // A reserved name needs one of these characters, if only as an escape.
+  // A reserved field name needs one of these characters, even if it is written as an escape.
   if (refusal !== null || value === null || !(value.includes(0x5f) || value.includes(0x7e) || value.includes(0x5c))) {
     return refusal;
   }
@@ -64,7 +64,7 @@ export function encodeDocument({ value, metadata, version }: StateUpdate): Encod
   const object = readGoObject(value);
   const json = object === null ? '{}' : writeGoJson(object.fields, isReservedField);
   const members = json === '{}' ? head : `${json.slice(1, -1)},${head}`;
-  // Validation does not see private values. One with a reserved field becomes an attachment, where Go panics.
+  // Validation does not see private values. A private value with a reserved field is stored as an attachment; a Go peer panics instead.
   if (object !== null && !object.overflows && !Object.keys(object.fields).some(isReservedField)) {
     return { members, json };
   }
@@ -73,7 +73,7 @@ export function encodeDocument({ value, metadata, version }: StateUpdate): Encod
   return { members: `${members},"_attachments":{"${ATTACHMENT}":${attachment}}`, json: null };
 }
 
-/** Very small and very large numbers, and -0. How CouchDB writes them depends on its release. */
+/** Matches very small and very large numbers, and -0. How CouchDB writes them depends on its release. */
 const REWRITTEN_NUMBER = /[:,[](?:-?[\d.]+e[+-]|-?0\.000|-0[,}\]])/;
 
 /** Whether JSON that Go has written certainly comes back from CouchDB unchanged. */

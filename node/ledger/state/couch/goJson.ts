@@ -23,7 +23,7 @@ export interface ReadObject {
 const MAX_DEPTH = 10_000;
 const [QUOTE, BACKSLASH] = [0x22, 0x5c];
 const NUMBER = /[\d.eE+-]+/y;
-/** Escapes are matched from the left, so that the second half of `\\` starts none. */
+/** Escapes are matched from the left, so that the second backslash of `\\` does not start an escape. */
 const ESCAPE = /\\ud[89ab][\da-f]{2}\\ud[c-f][\da-f]{2}|(\\ud[89a-f][\da-f]{2})|\\\\/gi;
 
 /** Null unless the bytes are a JSON object. Broken characters become U+FFFD, and the last of two equal names wins. */

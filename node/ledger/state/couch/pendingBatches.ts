@@ -66,7 +66,7 @@ export class PendingBatches {
     for (const [namespace, changes] of updates.namespaces()) {
       const own = new Map<string, PendingWrite>();
       for (const [key, update] of changes) {
-        // Validation does not see private keys. One that CouchDB cannot store cannot be read either, so it is left out. Go panics.
+        // Validation does not see private keys. A key that CouchDB cannot store cannot be read either, so it is left out. A Go peer panics.
         if (keyRefusal(documentId(namespace, key)) === null) {
           own.set(key, this.#writeOf(namespace, key, update, written.promise));
         }
@@ -90,7 +90,7 @@ export class PendingBatches {
     }
   }
 
-  /** The oldest batch is in CouchDB. */
+  /** Call this when the oldest batch has been written to CouchDB. */
   written(): void {
     const batch = this.#batches.shift();
     for (const [namespace, writes] of batch?.writes ?? []) {

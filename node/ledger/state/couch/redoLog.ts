@@ -56,7 +56,7 @@ export class RedoLog {
     await this.#file.datasync();
   }
 
-  /** It may contain private data, which must not outlive a purge. */
+  /** Empties the log, because it may contain private data, which must not outlive a purge. */
   clear(): Promise<void> {
     return this.#file.truncate(0);
   }

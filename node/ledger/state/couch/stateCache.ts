@@ -24,7 +24,7 @@ const ENTRY_BYTES = 500;
 /** Go's cache drops an entry of 64 KB. This leaves room for its version, revision and framing. */
 const GO_ENTRY_BYTES = 65_536 - 56;
 
-/** The caches of a peer, which its channels share. As in Fabric, that of the system chaincodes cannot be turned off. */
+/** The caches of a peer, which its channels share. As in Fabric, the cache for system chaincodes cannot be disabled. */
 export class StateCaches {
   readonly system = lruOf(SYSTEM_BYTES);
   readonly user: LRUCache<string, KeyState> | null;

@@ -18,7 +18,7 @@ export interface QueryPlan {
 }
 
 /**
- * Takes the index that CouchDB takes. It decides on the order of the results, and leaves out documents that lack one of its fields.
+ * Chooses the same index as CouchDB. The index determines the order of the results, and omits documents that lack one of its fields.
  * @throws CouchError if none serves the sort
  */
 export function chooseIndex(query: MangoQuery, indexes: readonly MangoIndex[]): QueryPlan {
@@ -51,7 +51,7 @@ export function chooseIndex(query: MangoQuery, indexes: readonly MangoIndex[]): 
   return { index: null, ranges };
 }
 
-/** The tests that every result passes. */
+/** The field tests that every result of the selector must pass. */
 function testsOfAll(selector: Selector | null): FieldTest[] {
   return selector?.kind === 'test' ? [selector] : selector?.kind === 'all' ? selector.parts.flatMap(testsOfAll) : [];
 }

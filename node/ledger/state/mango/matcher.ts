@@ -14,7 +14,7 @@ import {
   valueAt,
 } from './values.ts';
 
-/** The peer does nothing else while it tests one document. A step is one instruction of a regular expression for one byte. */
+/** Limits the work for one document, which blocks the peer. A step is one instruction of a regular expression for one byte. */
 const MAX_STEPS = 2_000_000;
 const STEPS_PER_VALUE = 10;
 

@@ -102,7 +102,7 @@ function plainJson(text: string): JsonObject {
   return json;
 }
 
-/** Go rounds the numbers of documents to float64, but passes those of a query on as they are. Only for JSON of a checked depth. */
+/** Go rounds the numbers of documents to float64, but not those in queries. Check the depth of the JSON first. */
 function withExactIntegers(text: string): JsonObject {
   return JSON.parse(text, (_, value: unknown, { source = '' }: { source?: string } = {}) =>
     typeof value === 'number' && /^-?\d{16,}$/.test(source) && source !== String(value) ? BigInt(source) : value,
@@ -159,7 +159,7 @@ function parseFields(fields: readonly unknown[]): (readonly string[])[] {
   if (fields.length > MAX_FIELDS) {
     throw unsupported(`more than ${MAX_FIELDS} fields`);
   }
-  // No result contains these.
+  // Leave out the fields that results never contain.
   return fields.filter((field) => !['_id', '_rev', VERSION_FIELD].includes(field)).map(pathOf);
 }
 

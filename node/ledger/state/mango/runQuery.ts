@@ -157,7 +157,7 @@ function project(document: JsonObject, paths: readonly (readonly string[])[]): J
     let parent = isValue(value) ? result : null;
     for (const name of path.slice(0, -1)) {
       const next = parent === null ? null : (parent[name] ??= make());
-      // Anything else is a part of the document, and has the value already.
+      // Any other object belongs to the document itself, and already contains the value.
       parent = made.has(next) ? (next as JsonObject) : null;
     }
     if (parent !== null) {
@@ -175,7 +175,7 @@ function decodeBookmark(bookmark: string): Position {
   try {
     parts = JSON.parse(Buffer.from(bookmark, 'base64url').toString());
   } catch {
-    // Refused below.
+    // An invalid bookmark is refused below.
   }
   const [key, ...values] = Array.isArray(parts) ? (parts as unknown[]) : [];
   if (typeof key !== 'string') {

@@ -2,7 +2,7 @@ import { RE2JS } from 're2js';
 import { sortedKeys } from '../keyOrder.ts';
 import { badRequest, isObject, pathOf, unsupported } from './values.ts';
 
-/** A selector as a tree. Outside `$elemMatch` and its like, negations are part of the tests. */
+/** A selector as a tree. Outside `$elemMatch` and similar operators, negations are part of the tests. */
 export type Selector =
   | { readonly kind: 'all' | 'any'; readonly parts: readonly Selector[] }
   | { readonly kind: 'not'; readonly part: Selector }
@@ -10,7 +10,7 @@ export type Selector =
 
 export interface FieldTest {
   readonly kind: 'test';
-  /** With dots. Empty for the element of an array itself. */
+  /** The field name in dot notation. Empty if the test applies to an array element itself. */
   readonly field: string;
   readonly path: readonly string[];
   readonly operator: string;
@@ -67,7 +67,7 @@ const MAX_INSTRUCTIONS = 20_000;
 interface Place {
   readonly field: string;
   readonly isNegated: boolean;
-  /** In the argument of `$elemMatch` or its like, where `$not` also matches an element without the field. */
+  /** True inside `$elemMatch` or a similar operator, where `$not` also matches an element without the field. */
   readonly isInner: boolean;
   /** Shared by the whole selector. */
   readonly regexes: { instructions: number };
@@ -149,7 +149,7 @@ function check(operator: string, isValid: boolean): void {
   }
 }
 
-/** CouchDB matches bytes, so `.` is a third of a Chinese character. */
+/** CouchDB matches regular expressions against bytes, so `.` matches one of the three bytes of a Chinese character. */
 export const asBytes = (text: string): string => Buffer.from(text).toString('latin1');
 
 /** RE2 does not backtrack, so its time is linear in the text. */

@@ -5,7 +5,7 @@ import { QueryError } from '../richQueries.ts';
 
 /** English has no rules of its own, so this is the root order of ICU, which CouchDB uses. */
 const COLLATOR = new Intl.Collator('en');
-/** Selectors and the values that they compare are handled by recursion. */
+/** Limits nesting, because selectors and the values that they compare are processed recursively. */
 export const MAX_DEPTH = 100;
 
 export const isObject = (value: unknown): value is JsonObject =>
@@ -73,7 +73,7 @@ function membersOf(value: unknown): readonly unknown[] {
 
 /** The last object on the path lacks the name. */
 export const MISSING = Symbol('missing');
-/** The path leads through something else than an object, or beyond an array. `$exists: false` does not match this. */
+/** The path leads through something other than an object, or beyond an array. `$exists: false` does not match this. */
 export const UNREACHABLE = Symbol('unreachable');
 
 /** Splits `a.b` at the dots that no backslash escapes. */

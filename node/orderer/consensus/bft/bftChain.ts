@@ -143,7 +143,7 @@ export class BftChain {
     }
   }
 
-  /** Every input passes here, so that it has the current time and its output is taken. @returns null if the chain has stopped */
+  /** Wraps every input to the state machine: sets the time and collects the output. @returns null if the chain has stopped */
   #input<T>(give: () => T): T | null {
     const { signal, clock, fail } = this.#context;
     if (signal.aborted) {
@@ -213,7 +213,7 @@ export class BftChain {
     }
   }
 
-  /** A forward that is lost ends in a complaint, after which the next leader gets the request. */
+  /** If a forwarded request is lost, this node complains about the leader, and the next leader then gets the request. */
   #forward(to: number, { bytes }: BftRequest): Promise<void> {
     return this.#link.submit(to, bytes).catch(() => {});
   }

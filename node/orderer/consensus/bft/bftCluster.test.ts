@@ -10,7 +10,7 @@ import { until } from '#test/kit/until.ts';
 const idOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
 
 describe('four BFT orderers', () => {
-  it('order what only a stopping follower has, one block for an update that all get, and what the leader censors', async () => {
+  it('order a request that only a stopping follower has, an update sent to all (once), and a censored request', async () => {
     const censored = new Set<string>();
     await using cluster = await OrdererCluster.start({
       size: 4,
@@ -44,7 +44,7 @@ describe('four BFT orderers', () => {
     expect(await orderedUpTo(orderer, idOf(lonely))).toEqual([idOf(unwanted), idOf(lonely)]);
   });
 
-  it('let one catch up with the replication policy simple, and let it serve the block that removes it', async () => {
+  it('let an orderer catch up with the replication policy simple, and serve the block that removes it', async () => {
     const bftLog = chainLines();
     await using cluster = await OrdererCluster.start({
       size: 4,
@@ -68,7 +68,7 @@ describe('four BFT orderers', () => {
     expect((await late.orderer.registrar.fetchBlock('mychannel', 'config')).number).toBe(3);
   });
 
-  it('migrate from Raft without a restart, also one that is down meanwhile, and only with the same consenters', async () => {
+  it('migrate from Raft without a restart, including an orderer that is down meanwhile, and only with the same consenters', async () => {
     await using cluster = await OrdererCluster.start({ size: 4, channel: { v3: true } });
     await cluster.joinAll();
     const { nodes } = cluster;
@@ -92,7 +92,7 @@ describe('four BFT orderers', () => {
     await cluster.reconfigure(nodes, { bft: {} });
     await late.start();
     await until(() => late.chain.bundle.sequence === 3);
-    // The three that remain need the late one's signature.
+    // The three remaining orderers need the signature of the orderer that migrated late.
     await cluster.node(2).kill();
     sent.push(...(await cluster.send(late, 1)));
     expect(await orderedUpTo(late.orderer, sent[1]!)).toEqual(sent);

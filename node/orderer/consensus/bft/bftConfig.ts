@@ -26,7 +26,7 @@ const NO_CONSENTERS = 'bft consenters are missing. List them in consenter_mappin
 export function checkedBftConfig(bundle: ChannelBundle): BftConfig {
   const section = bundle.orderer as OrdererSection;
   if (!bundle.isBft) {
-    // Go accepts this. But without the capability nobody verifies a BFT signature, not even that of the block that would enable it.
+    // Go accepts this. But without the capability nobody verifies a BFT signature, not even on the block that would enable it.
     throw rejected(
       'consensus type BFT needs the channel capability V3_0. Enable it first, or peers could verify no later block',
     );

@@ -39,7 +39,7 @@ describe('a BFT consenter', () => {
     folder.remove();
   });
 
-  it("refuses a request that it has, has ordered or finds too large in Go's words, and exports Fabric's metrics", async () => {
+  it("refuses a pending, already ordered or oversized request with Go's messages, and exports Fabric's metrics", async () => {
     const registry = new Registry();
     await start({ maxMessageCount: 2, bft: { requestBatchMaxInterval: '1h', requestMaxBytes: 5000 } }, { registry });
     const [first, large] = [network.transaction(), network.transaction({ bytes: 5000 })];
@@ -94,7 +94,7 @@ describe('a BFT consenter', () => {
     ]);
   });
 
-  it('accepts a message of a type that no block may hold as Go does, warns once, and orders the next ones', async () => {
+  it('accepts, as Go does, a message of a type that no block may hold, warns once, and orders later messages', async () => {
     const bftLog = chainLines();
     await start({ maxMessageCount: 1 }, { bftLog });
     const { payload } = EnvelopeView.fromBytes(network.transaction());

@@ -66,7 +66,7 @@ export class BftConsenter implements Consenter {
     return this.order(envelope, sequence);
   }
 
-  /** A full pool delays `order` instead. */
+  /** Does not wait for room, because a full pool delays `order` instead. */
   async waitReady(): Promise<void> {
     this.#accepting();
   }

@@ -8,7 +8,7 @@ import type { BftRecords } from './records/bftRecords.ts';
 /** Decides whether a request from a client or another consenter enters the pool. A dropped request is still answered as accepted. */
 export type BftIntake = (channelId: string, envelope: EnvelopeView) => boolean;
 
-/** `General.Cluster.ReplicationPolicy`: whether an orderer that pulls blocks compares the others' heights, or takes the first that is ahead. */
+/** `General.Cluster.ReplicationPolicy`: whether a pulling orderer compares the others' heights, or uses the first orderer that is ahead. */
 export type ReplicationPolicy = 'consensus' | 'simple';
 
 /** What all parts of one channel's consenter share. `signal` aborts when it has halted or failed for good. */

@@ -23,9 +23,9 @@ export interface LedgerListener {
   readonly onPulled: (requestIds: readonly string[]) => void;
 }
 
-/** Under load the others are always a little ahead, so a synchronisation does not wait for a round without blocks. */
+/** Limits the rounds of a sync, because under load the other orderers are always a little ahead and every round brings blocks. */
 const MAX_SYNC_ROUNDS = 10;
-/** How much of the ledger a start reads for the IDs of ordered requests. */
+/** Maximum number of ledger bytes that are read at startup to recover the IDs of ordered requests. */
 const MAX_RECALL_BYTES = 512 * 1024 * 1024;
 
 /** The ID under which a configuration lists the key with which this orderer signs; null if it does not. */
@@ -126,7 +126,7 @@ export class BftLedger {
     }
   }
 
-  /** Gives the requests of the blocks that the ledger has now, newest block first, until `onBlock` returns false. It never rejects. */
+  /** Passes the request IDs of each block in the ledger to `onBlock`, newest first, until it returns false. Never rejects. */
   async recall(onBlock: (requestIds: readonly string[]) => boolean): Promise<void> {
     const { support, signal, log } = this.#context;
     try {
@@ -136,7 +136,7 @@ export class BftLedger {
           return;
         }
         bytes += block.bytes.length;
-        // A read may resolve at once, and consensus must continue meanwhile.
+        // Yield to the event loop, because a read may resolve at once and consensus must keep running.
         await setImmediate();
       }
     } catch (error) {

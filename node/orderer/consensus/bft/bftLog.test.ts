@@ -24,7 +24,7 @@ it('keeps the records of a BFT consenter over restarts until a later save supers
   expect(await restartAndSave(5, false)).toEqual([complaint(3), complaint(4)]);
 });
 
-it("refuses the log of a Go BFT orderer in a cluster, and ignores that of Go's Raft", async () => {
+it('refuses the log of a Go BFT orderer in a cluster, and ignores the log of a Go Raft orderer', async () => {
   using folder = temporaryFolder();
   const warn = vi.fn<(message: string) => void>();
   writeFileSync(join(folder.path, '0000000000000000-0000000000000000.wal'), '');

@@ -19,7 +19,7 @@ interface Waiting extends PromiseWithResolvers<void> {
   readonly timer: Timer;
 }
 
-/** The forwards of one consenter that are not in the pool yet. */
+/** The requests that one consenter has forwarded and that are not in the pool yet. */
 interface Forwards {
   count: number;
   bytes: number;
@@ -30,7 +30,7 @@ interface Forwards {
 
 /** How long a request waits for room in the pool, as in Fabric. */
 const SUBMIT_TIMEOUT_MS = 5000;
-/** When either limit is exceeded, a consenter's next forward waits. */
+/** When either limit is exceeded, a consenter's next forwarded request has to wait. */
 const MAX_FORWARDS = 64;
 const MAX_FORWARD_BYTES = 4 * 1024 * 1024;
 const WARN_INTERVAL_MS = 10_000;
@@ -115,7 +115,7 @@ export class Intake {
     const { pooled, verifier } = this.#modules;
     const { clock, log } = this.#context;
     try {
-      // A copy, because the pool would keep the network's whole buffer.
+      // Copy the bytes, because otherwise the pool would keep the whole network buffer in memory.
       const envelope = EnvelopeView.fromBytes(new Uint8Array(bytes));
       return pooled(requestIdOf(envelope)) === undefined ? await verifier.request(envelope) : null;
     } catch (error) {

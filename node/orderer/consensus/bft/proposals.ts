@@ -112,7 +112,7 @@ export function blockOfDecision({ proposal, signatures }: Decision): BlockView {
 
 /**
  * A block of the ledger as a decision, byte for byte as Go's orderers encode it, because a view change compares them.
- * @param sequence that of the configuration in force after the block
+ * @param sequence the sequence of the configuration in force after the block
  * @throws ProtoError
  */
 export function decisionOfBlock(block: BlockView, sequence: number): Decision {

@@ -8,7 +8,7 @@ export interface BftRequest extends Request {
   readonly envelope: EnvelopeView;
 }
 
-/** @param sequence that of the configuration under which the envelope was verified @throws ProtoError, ChannelError */
+/** @param sequence the sequence of the configuration under which the envelope was verified @throws ProtoError, ChannelError */
 export function requestOf(envelope: EnvelopeView, sequence: number): BftRequest {
   const { bytes } = envelope;
   return { id: requestIdOf(envelope), bytes, isolated: isConfig(envelope), verificationSequence: sequence, envelope };

@@ -75,7 +75,7 @@ const listOf = (all: readonly Uint8Array[]) =>
   all.reduce((list, one) => list.element(1, one), new WireWriter()).finish();
 
 describe("blocks of Go's BFT orderers", () => {
-  it('verify as proposals, with their commit signatures, and are assembled and written to the byte', async () => {
+  it('verify as proposals with their commit signatures, and are assembled and written byte for byte', async () => {
     let [previous, bundle] = [recorded(0), ChannelBundle.fromBlock(recorded(0))];
     expect(checkedBftConfig(bundle).nodes).toEqual([1, 2, 3, 4]);
     expect(decisionOfBlock(previous, 0)).toMatchObject({ proposal: { verificationSequence: -1 }, signatures: [] });
@@ -186,7 +186,7 @@ describe('the verifier of a BFT consenter', () => {
     await expect(pooling.proposal(propose(blockOf([forged])))).rejects.toThrow('permission denied');
   });
 
-  it('accepts a configuration only alone, and only if its update leads to it', async () => {
+  it('accepts a configuration only alone in its block, and only if it results from its update', async () => {
     const update = await network.update(bundle, { ...channel, maxMessageCount: 3 });
     const [config, copy] = [await configFrom(update), await configFrom(update)];
     expect(await verifier.proposal(propose(blockOf([config.bytes])))).toEqual([requestIdOf(copy)]);

@@ -143,7 +143,8 @@ export class Verifier {
     if (refusal !== null) {
       throw new OrdererError('unsupported_type', refusal);
     }
-    // Ignores expiry and maintenance mode. A request that Broadcast accepted just before either must not make its leader a suspect.
+    // Ignores expiry and maintenance mode. A request that Broadcast accepted just before either took effect must not make the leader a
+    // suspect.
     if (this.#creators?.bundle !== bundle) {
       const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
       this.#creators = { bundle, check };
@@ -155,7 +156,7 @@ export class Verifier {
   }
 
   async #checkConfig(envelope: EnvelopeView): Promise<void> {
-    // Two joined envelopes read as the second one, and have the data hash of a block with both.
+    // Two concatenated envelopes decode as the second envelope, but have the same data hash as a block that contains both.
     const malformed = envelopeNotWellFormed(envelope);
     if (malformed !== null) {
       throw invalid(`the configuration ${malformed}`);

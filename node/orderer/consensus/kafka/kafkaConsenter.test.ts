@@ -26,7 +26,7 @@ const answerOf = async ({ cluster }: KafkaChannel, node: ClusterNode, bytes = 10
   (await broadcast(node.orderer, [cluster.network.transaction({ bytes })]))[0];
 
 describe('a topic that does not continue the ledger', () => {
-  it('takes no transactions for a new channel until all consenters have connected, and names the missing one', async () => {
+  it('accepts no transactions for a new channel until all consenters have connected, and names the missing consenter', async () => {
     const kafka = new MemoryKafka();
     await using channel = await KafkaChannel.start({ size: 2, partitions: () => kafka.partitions() });
     const [first, second] = channel.cluster.nodes as [ClusterNode, ClusterNode];
@@ -41,7 +41,7 @@ describe('a topic that does not continue the ledger', () => {
     expect(await channel.agreed()).toEqual([]);
   });
 
-  it('cuts no second block 1 from a new topic while the orderer that has the first one is down', async () => {
+  it('does not cut a second block 1 from a new topic while the orderer that has the original block 1 is down', async () => {
     await using channel = await onKafka(2);
     const { kafka, first, second } = channel;
     await second.stop();
@@ -76,7 +76,7 @@ describe('a topic that does not continue the ledger', () => {
     await channel.agreed([second, first]);
   });
 
-  it('cuts no second block 1 on an adopted topic when its only founder is joined again with the genesis block', async () => {
+  it('does not cut a second block 1 on an adopted topic when the only founding consenter rejoins with the genesis block', async () => {
     const kafka = new MemoryKafka();
     await using channel = await KafkaChannel.start({ size: 1, partitions: () => kafka.partitions() });
     const node = channel.cluster.node(0);
@@ -94,7 +94,7 @@ describe('a topic that does not continue the ledger', () => {
     expect(node.chain.height).toBe(1);
   });
 
-  it('cuts no second block 1 when its only founder is joined again with the genesis block after a migration emptied the topic', async () => {
+  it('cuts no second block 1 if the only founder rejoins with the genesis block after a migration emptied the topic', async () => {
     const kafka = new MemoryKafka();
     await using channel = await KafkaChannel.start({ size: 1, partitions: () => kafka.partitions() });
     const node = channel.cluster.node(0);

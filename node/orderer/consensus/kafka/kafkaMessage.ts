@@ -4,7 +4,7 @@ import { WireWriter } from '#fabric/protos/wireWriter.ts';
 /** An envelope that an orderer has checked, or a reference to one (`PayloadCarrier`). */
 export interface RegularMessage {
   readonly kind: 'normal' | 'reference' | 'config';
-  /** Tag of the orderer that accepted it from the client. It decides only who counts a drop. */
+  /** The tag of the orderer that accepted the message from the client. It only decides which orderer counts a dropped message. */
   readonly origin: number;
   /** The sequence of the configuration that the message was checked under. */
   readonly sequence: number;

@@ -17,7 +17,7 @@ import { decodeMessage } from './kafkaMessage.ts';
 
 type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
 
-/** On a slow machine, an envelope whose answers come late would go in full. */
+/** A clock with long timeouts. Otherwise a slow machine would order an envelope in full, not by ID, when answers come late. */
 const PATIENT_CLOCK: Clock = {
   now: () => Date.now(),
   after: (ms, run) => FOREGROUND_CLOCK.after(ms === ANSWER_MS ? 25_000 : ms, run),
@@ -82,7 +82,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await until(async () => (await consensusTraffic(c)).byId === 3);
   });
 
-  it('order a transaction whose orderer is killed, with the payload of the one that has it', async () => {
+  it('order a transaction whose orderer is killed, using the payload that another orderer holds', async () => {
     await using cluster = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const [a, b, c] = cluster.trio;
     await c.kill();
@@ -94,7 +94,7 @@ describe('three orderers that order by ID on Kafka', () => {
     expect((await consensusTraffic(c)).fetched).toBeGreaterThan(0);
   });
 
-  it('wait while all that have a payload are down, and order in full while no majority runs', async () => {
+  it('wait while all holders of a payload are down, and order whole envelopes while no majority is running', async () => {
     await using cluster = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const [a, b, c] = cluster.trio;
     await c.kill();
@@ -131,12 +131,12 @@ describe('three orderers that order by ID on Kafka', () => {
     expect((await consensusTraffic(a)).inFull).toBe(1);
   });
 
-  it('order a transaction once whose reference comes after a configuration that its orderer had not read', async () => {
+  it('order a transaction once if its reference follows a configuration that its orderer had not read yet', async () => {
     await using cluster = await three();
     const [a, b] = cluster.trio;
     const stall = Promise.withResolvers<void>();
     cluster.stalled.set(b, stall);
-    // A fetch that had begun may still bring this one.
+    // A fetch that is already in flight may still deliver this transaction.
     const ids = await cluster.send(a, 1);
     await expectOrdered([a], ids);
     await cluster.reconfigure(cluster.nodes, { maxMessageCount: 5 }, a);

@@ -52,7 +52,7 @@ export class PayloadCarrier {
     this.#modules = modules;
     this.#link = modules.cluster.open(modules.support.channelId, {
       onConsensus: nothing,
-      // After a migration to Raft, from an orderer that is ahead. It hands the message over again.
+      // Such a message comes from an orderer that has already migrated to Raft. That orderer will hand the message over again.
       onSubmit: () => undefined,
       onPayloads: (from, message) => this.#payloads.receive(from, message),
       onStreamFailure: (to) => this.#payloads.streamFailed(to),

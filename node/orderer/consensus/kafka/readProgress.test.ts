@@ -47,14 +47,14 @@ async function onFlakyKafka(options: TestChannelOptions) {
   });
 }
 
-it('cuts a block that has more records than Kafka gives between two failures', async () => {
+it('cuts a block that has more records than Kafka delivers between two failures', async () => {
   await using channel = await onFlakyKafka({ maxMessageCount: 12, batchTimeout: '1h' });
   channel.limits.fetch = 1;
   const sent = channel.append(24);
   expect([...(await channel.idsIn(1)), ...(await channel.idsIn(2))]).toEqual(sent);
 });
 
-it('cuts a batch by its timeout although Kafka fails more often than that', async () => {
+it('cuts a batch by its timeout although Kafka fails at shorter intervals than that timeout', async () => {
   await using channel = await onFlakyKafka({ batchTimeout: '500ms' });
   channel.limits.fetch = 2;
   const sent = channel.append(1);

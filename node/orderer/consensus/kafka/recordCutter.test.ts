@@ -53,7 +53,7 @@ it('stores the offset before a message that starts the next batch, and reads tha
   expect(blocks.map((block) => decodeOffsets(consenterMetadataOf(block))?.lastOffsetPersisted)).toEqual([1, 3, 4]);
 });
 
-it('orders stale messages once and everywhere, although the orderers judge and sign them differently', async () => {
+it('orders stale messages exactly once on every orderer, although the orderers validate and sign them differently', async () => {
   const kafka = new MemoryKafka();
   let isLate = false;
   await using channel = await KafkaChannel.joined({
@@ -75,7 +75,7 @@ it('orders stale messages once and everywhere, although the orderers judge and s
   expect(offsets).toMatchObject({ lastOriginalOffsetProcessed: 4, lastResubmittedConfigOffset: 4 });
 });
 
-it('orders a message once whose copies are stale again', async () => {
+it('orders a message only once even if its reposted copies are stale again', async () => {
   const kafka = new MemoryKafka();
   await using channel = await KafkaChannel.joined({ size: 3, partitions: () => kafka.partitions(), channel: ALONE });
   const { cluster } = channel;
@@ -154,7 +154,7 @@ it.each([null, ...simulationSeeds(1)])(
       await until(() => cluster.node(0).chain.bundle.sequence > sequence);
     }
     isFaulty = false;
-    // A stale message comes after those that were posted before its copy.
+    // A stale message is ordered after the messages that were posted before its reposted copy.
     await channel.agreed();
     const ordered = await channel.agreed();
     expect(accepted.length).toBeGreaterThan(0);

@@ -85,7 +85,7 @@ export class Session {
     this.#end.abort(reason);
   }
 
-  /** The blocks of other orderers come first: the topic may no longer have their records. */
+  /** Pull blocks from other orderers first, because the topic may no longer have their records. */
   async #pull(): Promise<void> {
     const { support, tracer, carrier } = this.#context;
     let started = performance.now();

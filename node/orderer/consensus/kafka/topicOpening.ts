@@ -45,7 +45,7 @@ export class TopicOpening {
     return `waiting for these consenters to connect to Kafka topic ${channelId} at block ${lastBlock.number}: ${[...this.#missing.values()].join(', ')}. ${remedy}`;
   }
 
-  /** @throws OrdererError `corrupt` if another chain connected first, or this one at a later block */
+  /** @throws OrdererError `corrupt` if another chain connected first, or this chain connected at a later block */
   connected({ consenter, genesisHash, blockNumber, blockHash }: ConnectMessage): void {
     if (sameBytes(genesisHash, this.#own.genesisHash)) {
       this.#isClaimed = true;

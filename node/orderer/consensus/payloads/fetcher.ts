@@ -8,7 +8,7 @@ interface Question {
   readonly to: number;
   readonly request: number;
   readonly missing: Set<string>;
-  /** Restarts the timeout. */
+  /** Call this when an answer arrives. It restarts the timeout. */
   readonly heard: () => void;
   readonly end: () => void;
 }
@@ -81,7 +81,7 @@ export class Fetcher {
     }
   }
 
-  /** Payloads came for the store. An ID can overtake its payload on the way to a consenter outside the majority. */
+  /** Call this when payloads arrive for the store. A consenter outside the majority can receive an ID before its payload. */
   arrived(payloads: readonly Payload[]): void {
     const question = this.#question;
     if (question === null) {

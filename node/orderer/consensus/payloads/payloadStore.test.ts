@@ -38,7 +38,7 @@ describe('the payload store', () => {
     expect(store.get(payload(2).hash)).toEqual(payload(2).bytes);
   });
 
-  it('deletes a payload only when its longest lease has ended, also after a restart', async () => {
+  it('deletes a payload only when its longest lease has ended, even after a restart', async () => {
     await store.put([payload(1)], 10);
     await store.put([payload(2)], 30);
     await store.put([payload(2)], 20);

@@ -23,7 +23,7 @@ interface Put {
 const MAX_UNWRITTEN_BYTES = 128 * 1024 * 1024;
 const REMEDY = 'Delete the file and restart. The orderer then fetches what it needs from the other consenters';
 
-/** The same for each consensus type, so that a migration keeps the payloads. */
+/** The folder is the same for every consensus type, so that a migration keeps the payloads. */
 export function payloadFolder(walFolder: string, channelId: string): string {
   return join(walFolder, channelId, 'payloads');
 }

@@ -7,7 +7,7 @@ import { ANSWER_MS, encodePayloadMessage, firstRequest, MESSAGE_BYTES } from './
 import { type Lease, type Payload, payloadOf, type Reference } from './reference.ts';
 
 export interface ReplicatorModules extends Ordering, Pick<PayloadContext, 'link' | 'support' | 'clock' | 'log'> {
-  /** Null while envelopes go in full. */
+  /** Null while the channel orders whole envelopes instead of IDs. */
   readonly holders: () => Holders | null;
   /** Stores payloads on this orderer. @returns whether they are durable */
   readonly keep: (payloads: readonly Payload[], until: number) => Promise<boolean>;
@@ -34,7 +34,7 @@ interface Round {
 }
 
 const MIN_LEASE_BLOCKS = 32;
-/** After a batch without a majority, envelopes go in full for this time, so that they do not each wait for the same timeout. */
+/** After a batch fails to reach a majority, envelopes are ordered in full for this long, so that each does not wait for the timeout. */
 const PAUSE_MS = 2000;
 /** A consenter that is slower than the majority is skipped while this many bytes are queued for it. It fetches them later. */
 const MAX_UNSENT_BYTES = 128 * 1024 * 1024;
@@ -93,7 +93,7 @@ export class Replicator {
     }
   }
 
-  /** Waits for no more answers. The envelopes that lack a majority go in full. */
+  /** Stops waiting for answers. Envelopes that no majority has stored are ordered in full. */
   giveUp(): void {
     for (const { round, lease, done } of this.#batches.splice(0)) {
       round?.timer.cancel();

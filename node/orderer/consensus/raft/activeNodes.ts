@@ -6,8 +6,8 @@ import { NO_DATA, NO_NODE } from './core/messages.ts';
 const REPEAT_TICKS = 4;
 
 /**
- * The consenters that the leader hears. It tells its followers in the metadata of consensus messages (`etcdraft.ClusterMetadata`), so that
- * each of them can refuse a configuration update that would cost the quorum.
+ * The consenters that the leader receives messages from. The leader sends this list to its followers in the metadata of consensus messages
+ * (`etcdraft.ClusterMetadata`), so that each of them can refuse a configuration update that would cost the quorum.
  */
 export class ActiveNodes {
   readonly #id: number;

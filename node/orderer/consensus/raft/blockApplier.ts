@@ -21,7 +21,7 @@ export interface BlockApplierModules {
   /** A block is in the ledger, and its configuration is in force. */
   readonly onBlock: (block: BlockView, isConfig: boolean) => void;
   readonly onConfChange: (change: ConfChange) => void;
-  /** The ledger has reached a block that did not come as an entry. */
+  /** Called when the ledger has reached a block that was pulled instead of arriving as a Raft entry. */
   readonly onCaughtUp: () => void;
   readonly takeSnapshot: (snapshot: Snapshot) => void;
 }
@@ -30,8 +30,8 @@ export interface BlockApplierModules {
 const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
 
 /**
- * Applies what Raft has committed to the ledger, one step after the other. After a restart the entries come again. Those whose block the
- * ledger has are recognised by the block's number, so `raft_index` is only written, for Go's orderers.
+ * Applies what Raft has committed to the ledger, one step after the other. After a restart the entries are replayed. Entries that are
+ * already in the ledger are recognised by block number, so `raft_index` is written only for Go's orderers.
  */
 export class BlockApplier {
   /** Index and term of the last applied entry. */
@@ -157,7 +157,7 @@ export class BlockApplier {
     });
   }
 
-  /** Pulls the blocks that another orderer has now. */
+  /** Pulls the blocks that another orderer currently has and this ledger lacks. */
   pullAvailable(): void {
     const { support, signal } = this.#context;
     const { height } = this;

@@ -30,7 +30,7 @@ export interface BlockProposerModules {
   readonly isSettled: () => boolean;
   /**
    * @param ids for each envelope that may be ordered by its ID; null for the others
-   * @returns false if Raft takes no entry now
+   * @returns false if Raft currently accepts no proposals
    */
   readonly propose: (block: BlockView, ids: readonly (PayloadId | null)[]) => boolean;
   /** Called before a configuration block is proposed. The leadership may end meanwhile. */
@@ -75,7 +75,7 @@ export class BlockProposer {
     });
   }
 
-  /** Whether every message that it took is in the ledger. */
+  /** Whether every message that this proposer accepted is in the ledger. */
   get isIdle(): boolean {
     const isEmpty = this.#queue.length === 0 && this.#cutter.pending === 0;
     return this.#isWaiting && isEmpty && this.#modules.ledger.height >= this.#proposedHeight;

@@ -3,7 +3,7 @@ import { parseGoDuration } from '#fabric/channel/goDuration.ts';
 import type { BatchSize, OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#fabric/protos/blockView.ts';
 
-/** What a channel's configuration says about ordering with Raft. */
+/** The Raft options in a channel's configuration. */
 export interface ChannelOptions {
   readonly tickMs: number;
   readonly electionTick: number;

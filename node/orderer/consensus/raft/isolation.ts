@@ -49,7 +49,7 @@ export class Isolation {
     this.#isStopped = true;
   }
 
-  /** A leader that is heard but cannot be reached is as useless as none. */
+  /** Call this when sending to the leader fails. A leader that sends messages but cannot be reached counts as no leader. */
   leaderUnreachable(): void {
     this.#sendFailedAt = this.#now;
   }
@@ -66,7 +66,8 @@ export class Isolation {
     const { applier, isListed, evict } = this.#modules;
     const hasFailed = ++this.#now - this.#sendFailedAt <= this.#context.timing.electionTick;
     this.#ticks = hasLeader && !hasFailed ? 0 : this.#ticks + 1;
-    // A removed consenter may miss the second step. It leaves early unless the only remaining consenter needs its vote for that step.
+    // A removed consenter may miss the second step of its removal (the Raft voter change). It leaves early unless the only remaining
+    // consenter needs its vote for that step.
     if (this.#ticks >= this.#refusalTicks && applier.membership.members.length > 1 && !isListed()) {
       evict();
     } else if (this.#ticks > 0 && this.#ticks % this.#suspicionTicks === 0) {

@@ -28,7 +28,7 @@ export class LeaderDuties {
   #proposer: BlockProposer | null = null;
   #term = 0;
   #running: Promise<void> = Promise.resolve();
-  /** The membership whose second step this leader has proposed, and the voters before that step. */
+  /** The membership for which this leader has proposed the Raft voter change (the second step), and the voters before it. */
   #proposed: { readonly membership: Membership; readonly voters: readonly number[] } | null = null;
   #isTransferring = false;
 
@@ -142,7 +142,7 @@ export class LeaderDuties {
     if (!isAlone || node.role === 'candidate' || node.leader !== NO_NODE || applier.index < node.status.commit) {
       return;
     }
-    // The other of two consenters left between the two steps of its removal. Every commit needed this node, so it has missed no entry.
+    // The only other consenter left between the two steps of its removal. Every commit needed this node, so it has missed no entry.
     if (node.voters.length === 2 && node.voters.includes(id)) {
       node.applyConfChange({ type: 'remove', nodeId: node.voters.find((voter) => voter !== id) as number });
     }

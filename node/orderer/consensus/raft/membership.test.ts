@@ -80,7 +80,7 @@ it.each([
   expect(losesQuorum(changeMembership(founded(from), listed(to)), active)).toBe(loses);
 });
 
-it("derives the second step of a change from the ledger's consenters and Raft's voters", () => {
+it("derives the pending Raft voter change from the ledger's consenters and Raft's voters", () => {
   expect(pendingConfChange(founded('abc'), [1, 2, 3])).toBeNull();
   expect(pendingConfChange(founded('abc'), [1, 2])).toEqual({ type: 'add', nodeId: 3 });
   expect(pendingConfChange(founded('ab'), [1, 2, 3])).toEqual({ type: 'remove', nodeId: 3 });

@@ -104,7 +104,7 @@ export function losesQuorum({ next, step }: MembershipChange, active: readonly n
   return active.filter((id) => id !== step.nodeId).length <= next.members.length / 2;
 }
 
-/** The second step of a change: what Raft's voters lack to equal the consenters in the ledger. */
+/** The second step of a membership change: the voter change that makes Raft's voters equal the consenters in the ledger. */
 export function pendingConfChange({ members }: Membership, voters: readonly number[]): ConfChange | null {
   const missing = members.find(({ id }) => !voters.includes(id));
   if (missing !== undefined) {

@@ -36,7 +36,7 @@ const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).ma
 const txIdOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
 
 describe('a Raft cluster that orders by ID', () => {
-  it('takes less than 100 bytes of the log for a transaction of any size, even alone in its block', async () => {
+  it('uses less than 100 bytes of the Raft log for a transaction of any size, even if it is alone in its block', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b] = nodes;
@@ -69,7 +69,7 @@ describe('a Raft cluster that orders by ID', () => {
     expect(await ticked.ordered(a, [b], ids)).toEqual([ids]);
   });
 
-  it('deletes payloads, also one that is never ordered, and serves an orderer that was away from the blocks', async () => {
+  it('deletes payloads, even if never ordered, and serves payloads from the blocks to an orderer that was down', async () => {
     const blocks = { ...ORDERER_DEFAULTS.blocks, durability: 'each' } as const;
     await using ticked = await three({}, { blocks, payloads: { maxBytes: 1e9, segmentBytes: 1 } });
     const { cluster, nodes } = ticked;
@@ -87,14 +87,14 @@ describe('a Raft cluster that orders by ID', () => {
     }
     expect(ids.length).toBeGreaterThan(32);
     expect(stores.map((store) => store.get(orphan.hash))).toEqual([null, null]);
-    // Payloads that wait for the next attempt to connect would otherwise reach it unasked.
+    // Otherwise payloads that are queued for the next connection attempt would reach the orderer without a fetch.
     await Promise.allSettled(sending.mock.results.map(({ value }) => value));
     await c.start();
     expect(await ticked.ordered(a, [c], ids)).toEqual([ids]);
     expect((await consensusTraffic(c)).fetched).toBeGreaterThan(32);
   });
 
-  it('orders in full what no majority stores, and what the lease or the consenters of a reference do not cover', async () => {
+  it('orders the whole envelope if no majority stores it, or if the lease or the consenters of its reference no longer apply', async () => {
     await using ticked = await three({ maxMessageCount: 3, batchTimeout: '1h' });
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -126,7 +126,7 @@ describe('a Raft cluster that orders by ID', () => {
     const tick = Reflect.get(HandOverTracker.prototype, 'tick');
     const ids = await ticked.cluster.send(b, 1);
     await until(() => lost.mock.calls.length === 1);
-    // So that the wait ends within fewer ticks than an election takes.
+    // Speed up the tracker, so that its wait ends in fewer ticks than an election takes.
     vi.spyOn(HandOverTracker.prototype, 'tick').mockImplementation(function (this: HandOverTracker<Trackable>) {
       tick.call(this, SILENT_LOSS_MS, 0);
     });
@@ -151,7 +151,7 @@ describe('a Raft cluster that orders by ID', () => {
     await until(() => b.chain.unavailable === null);
   });
 
-  it('starts and stops ordering by ID with a configuration update, which itself goes in full', async () => {
+  it('starts and stops ordering by ID with a configuration update, which is itself ordered as a whole envelope', async () => {
     await using ticked = await three({ orderById: false });
     const { cluster, nodes } = ticked;
     const [a, b] = nodes;

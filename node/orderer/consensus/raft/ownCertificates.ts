@@ -4,7 +4,7 @@ import { hasPublicKeyOf } from '../raftMetadata.ts';
 import type { ListedConsenter } from './membership.ts';
 
 type Pem = string | Uint8Array | null;
-/** Null without TLS. A function returns the one in force, if it may be renewed. */
+/** Null without TLS. If the certificate can be renewed, a function that returns the current certificate. */
 export type ServerCertificate = Pem | (() => Pem);
 
 /** The TLS certificates by which an orderer finds itself among the consenters. Only the public keys count, so a renewal may keep the key. */

@@ -95,7 +95,7 @@ describe('a Raft cluster of three', () => {
     expect(ticked.log.filter((line) => line.startsWith('Transferring leadership'))).toEqual([]);
   });
 
-  it('passes on an envelope that a Go orderer submits to a follower, and drops one that its sender has kept', async () => {
+  it('forwards an envelope that a Go orderer submits to a follower, and drops an envelope whose sender keeps a copy', async () => {
     const open = vi.spyOn(GrpcCluster.prototype, 'open');
     await using ticked = await three();
     const { cluster, nodes } = ticked;
@@ -112,7 +112,7 @@ describe('a Raft cluster of three', () => {
     expect(ordered).toHaveLength(4);
   });
 
-  it('lets a leader that is cut off accept, refuse once it steps down, stay healthy, and order what it accepted once', async () => {
+  it('lets a partitioned leader accept messages until it steps down, stay healthy, and later order them once', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -287,7 +287,7 @@ describe('the consenters of a Raft channel', () => {
     expect(await raftMetric(last, 'cluster_size')).toBe(1);
   });
 
-  it('keep the ID when the leader gets a new key, and another consenter leads meanwhile', async () => {
+  it('keep the Raft ID when the leader gets a new key, while another consenter leads', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -303,7 +303,7 @@ describe('the consenters of a Raft channel', () => {
     expect(await lastMetadata(a)).toMatchObject({ consenterIdsList: [1, 2, 3], nextConsenterId: 4 });
   });
 
-  it('refuse an update that costs the quorum, and one that was removed while it was down finds out', async () => {
+  it('refuse an update that would lose the quorum, and a consenter that was removed while down learns of its removal', async () => {
     await using ticked = await three({}, { evictionSuspicionMs: 200 });
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -338,7 +338,7 @@ describe('the consenters of a Raft channel', () => {
     ]);
   });
 
-  it('finish a removal without the other of two, which left between the two steps', async () => {
+  it('finish a removal in a cluster of two although the removed consenter left between the two steps', async () => {
     await using ticked = await TickedCluster.start(2);
     const { cluster } = ticked;
     const [a, b] = cluster.nodes as unknown as Three;

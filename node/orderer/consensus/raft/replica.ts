@@ -194,7 +194,7 @@ export class Replica {
         onQuorumLost();
       }
       this.#startsElection &&= node.leader === NO_NODE;
-      // A candidate is left alone, or slow disks would never finish an election.
+      // Do not restart a candidate's election, or nodes with slow disks would never finish an election.
       if (
         this.#startsElection &&
         node.role !== 'candidate' &&

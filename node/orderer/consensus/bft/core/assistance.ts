@@ -3,7 +3,7 @@ import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
 import { AnswerLimit } from './resendTimer.ts';
 
-/** Votes that arrive sooner after a decision come from a consenter that is merely slower. */
+/** Votes that arrive within this time after a decision come from a consenter that is merely slower, and needs no help. */
 const LATE_MS = 250;
 
 /** Repeats this node's votes for the last decision to a consenter that still works on it. */

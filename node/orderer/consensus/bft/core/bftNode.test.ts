@@ -31,7 +31,7 @@ describe('a BFT channel with an honest leader', () => {
     }
   });
 
-  it("signs only what a quorum has locked, and takes the commit of one of Go's consenters for a lock", () => {
+  it("signs only a proposal that a quorum has locked, and counts a Go consenter's commit as a lock", () => {
     const cluster = new ScriptedCluster();
     const proposal = firstProposal('a');
     const vote = { view: 0, seq: 1, digest: commitOf(1, proposal).digest };
@@ -143,7 +143,7 @@ describe('a BFT node whose log has a commit without a lock, as in its first form
 });
 
 describe('the request pool of a BFT node', () => {
-  it('refuses a request that it has, has ordered, or that is too large', () => {
+  it('refuses a request that is already pending, already ordered or too large', () => {
     const cluster = new ScriptedCluster();
     cluster.submit('a');
     expect(cluster.node(2).submit(requestOf('a'))).toBe('exists');
@@ -185,14 +185,14 @@ describe('a BFT follower', () => {
     expect(cluster.chain(1)).toEqual(['other', 'censored']);
   });
 
-  it('does not report a leader as active that may still wait for a full batch', () => {
+  it('does not report a leader as active if it may still be waiting for a full batch', () => {
     const cluster = new ScriptedCluster(4, { requestBatchMaxInterval: 10 * OVERDUE_MS });
     cluster.submit('a');
     cluster.run(1000 + OVERDUE_MS);
     expect(cluster.events(3, 'complained')[0]).toMatchObject({ reason: 'requestTimeout', leaderActive: false });
   });
 
-  it('does not report a leader as active that was down for both forwards and has returned', () => {
+  it('does not report a leader as active if it was down both times the request was forwarded, and has since returned', () => {
     const cluster = new ScriptedCluster(4, { leaderHeartbeatTimeout: 10_000, leaderHeartbeatCount: 50 });
     cluster.silent.add(1);
     cluster.submit('a', [2, 3, 4]);
@@ -226,7 +226,7 @@ describe('a BFT follower', () => {
     expect(cluster.node(3).status()).toMatchObject({ view: 1, seq: 1 });
   });
 
-  it('ignores a proposal of another consenter than the leader', () => {
+  it('ignores a proposal from a consenter that is not the leader', () => {
     const cluster = new ScriptedCluster();
     cluster.inject(2, [3, 4], prePrepareOf(firstProposal('a')));
     expect(cluster.node(3).status().phase).toBe('idle');

@@ -94,7 +94,7 @@ export class CommitPhase<R extends Request> {
     return null;
   }
 
-  /** Once a quorum has locked the proposal in one view, every later view must finish it. So no signature is in vain. */
+  /** Once a quorum has locked the proposal in one view, every later view must finish it. So every signed proposal gets decided. */
   #sign(): void {
     const state = this.#state;
     const { inFlight, nodes, quorum } = state;

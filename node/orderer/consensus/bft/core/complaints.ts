@@ -9,10 +9,10 @@ import { AnswerLimit, ResendTimer } from './resendTimer.ts';
 const MAX_BACKOFF = 8;
 
 export interface ComplaintHooks {
-  /** Why this node wants another leader now, if it does. */
+  /** Returns the reason why this node wants to replace the leader now, or null. */
   grievance(): ComplaintReason | null;
   complained(reason: ComplaintReason): void;
-  /** The complaint had no result so far. Perhaps this node has missed something. */
+  /** Called when the complaint has had no effect so far, which may mean that this node has missed messages. */
   unanswered(timedOut: boolean): void;
 }
 
@@ -129,8 +129,7 @@ export class Complaints<R extends Request> {
   }
 
   /**
-   * Without `speedUpViewChange`, a node that does not complete the quorum waits. It still joins, or the complainers
-   * could be stranded.
+   * Without `speedUpViewChange`, a node that does not complete the quorum waits. It joins later, or the complaining nodes could be stuck.
    */
   #join(): void {
     const { now, options, quorum } = this.#state;

@@ -113,7 +113,7 @@ function octets(reader: DerReader): Uint8Array {
   return reader.expect(DER.octetString).content;
 }
 
-/** Like Go, it ignores what follows the known fields. An honest Go leader passes on a liar's padded signature. */
+/** Like Go, it ignores what follows the known fields. An honest Go leader may forward a signature that a faulty node has padded. */
 function readSequence<T>(encoded: Uint8Array, what: string, read: (reader: DerReader) => T): T {
   try {
     return read(new DerReader(encoded).sequence());

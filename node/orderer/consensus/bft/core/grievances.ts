@@ -12,7 +12,7 @@ export interface Evidence<R extends Request> {
   readonly round: Round<R>;
 }
 
-/** Why this node wants another leader, if it does. */
+/** Returns the reason why this node wants to replace the leader, if there is one. */
 export function grievanceOf<R extends Request>({ pool, leaderWatch, round }: Evidence<R>): ComplaintReason | null {
   if (round.refused) {
     return 'invalidProposal';

@@ -4,8 +4,8 @@ import { firstProposal } from '#test/kit/bft/scriptedMessages.ts';
 import { chooseInFlight } from './inFlightChoice.ts';
 
 /**
- * A letter names a proposal, in upper case if it is prepared. A dash says that nothing is in flight. Digits are the views
- * of the vote, the lock and the last other vote, which Go's consenters do not tell.
+ * A letter names a proposal, in upper case if it is prepared. A dash means that nothing is in flight. Digits are the views of the vote, the
+ * lock and the last vote for another proposal, which Go's consenters do not report.
  */
 function choose(testimonies: string): string {
   const parsed = Array.from(testimonies.matchAll(/([a-zA-Z-])(\d{3})?/g), ([, letter = '', views]) => {

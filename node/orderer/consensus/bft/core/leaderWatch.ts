@@ -70,7 +70,8 @@ export class LeaderWatch<R extends Request> {
     if (view !== state.view || from !== state.leader || seq !== state.seq) {
       return;
     }
-    // This node lacks one block, unless the leader is a Go orderer that has decided nothing since it started. One request tells which.
+    // This node lacks one block, unless the leader is a Go orderer that has decided nothing since it started. A state request shows which
+    // case applies.
     this.#sync.ask();
     if (state.decisionsInView === 0 || this.#doubtedSeq === seq) {
       return;

@@ -15,7 +15,7 @@ const MIN_POOL_BYTES = 256 * 1024 * 1024;
 /** Room for a block's header and metadata, and the signatures that accompany it. */
 const PROPOSAL_OVERHEAD_BYTES = 256 * 1024;
 const FRAMING_BYTES_PER_REQUEST = 8;
-/** Counted for each signature in a list, so that empty ones are not free. */
+/** An overhead that is counted for each signature in a list, so that empty signatures also count towards the size limit. */
 const SIGNATURE_OVERHEAD_BYTES = 256;
 
 export function maxProposalBytes(options: BftOptions): number {

@@ -39,7 +39,7 @@ function voter(size: number) {
   };
 }
 
-/** The votes for one block in many views without a network. Liars lead, say anything, and join each quorum. */
+/** Simulates the votes for one block over many views. Byzantine nodes lead, send arbitrary votes, and join every quorum. */
 function run(seed: number, size: number): Record<string, number> {
   const dice = new Dice(seed);
   const [quorum, faults] = [quorumSize(size), toleratedFaults(size)];
@@ -90,10 +90,13 @@ function run(seed: number, size: number): Record<string, number> {
 }
 
 describe('the locks of BFT consenters over many views', () => {
-  it.each([4, 7])('always let a view start, and keep what a quorum has locked, with %i consenters', (size) => {
-    const seeds = simulationSeeds(RUNS);
-    const totals = totalsOfRuns(seeds, (seed) => run(seed, size));
-    // A small number of runs may not reach these states.
-    expect(seeds.length < RUNS ? [] : ['final', 'rivalLocks'].filter((name) => !totals.get(name))).toEqual([]);
-  });
+  it.each([4, 7])(
+    'always let a view start, and keep the proposal that a quorum has locked, with %i consenters',
+    (size) => {
+      const seeds = simulationSeeds(RUNS);
+      const totals = totalsOfRuns(seeds, (seed) => run(seed, size));
+      // A small number of runs may not reach these states.
+      expect(seeds.length < RUNS ? [] : ['final', 'rivalLocks'].filter((name) => !totals.get(name))).toEqual([]);
+    },
+  );
 });

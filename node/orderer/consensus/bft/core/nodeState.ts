@@ -24,7 +24,7 @@ export class NodeState<R extends Request> {
   #last!: Decision;
   #metadata = NO_METADATA;
   #view: number;
-  /** A sequence at which this node was in that view. */
+  /** A sequence number at which this node was in the current view. */
   #viewSeq: number;
   #target: number;
   #inFlight: InFlight | null;
@@ -127,9 +127,9 @@ export class NodeState<R extends Request> {
   }
 
   /**
-   * Whether this node may vote for another proposal than the one in flight. It has one vote in each view. And a commit
-   * signature is valid in every view, so a second one for the same sequence could complete a second block. A lock binds
-   * it only through its view data.
+   * Whether this node may vote for another proposal than the one in flight. It has one vote in each view. And a commit signature is valid
+   * in every view, so a second one for the same sequence could complete a second block. A lock restricts the node only through its view
+   * data.
    */
   get unbound(): boolean {
     const { inFlight } = this;
@@ -154,7 +154,7 @@ export class NodeState<R extends Request> {
     // A view has ended if a proposal of an earlier view is decided after its start. This node must then no longer vouch for it.
     const { viewId, latestSequence } = this.#metadata;
     const view = latestSequence >= this.#viewSeq ? viewId : Math.max(this.#view, viewId);
-    // View data for the target follows. That promise must be saved, also if only a block had shown the view.
+    // View data for the target view is sent next. The promise to leave earlier views must be saved, even if only a block revealed the view.
     if (view < this.#view) {
       this.out.save(this.#left());
     }

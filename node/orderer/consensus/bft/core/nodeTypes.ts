@@ -205,10 +205,7 @@ export type BftEvent<R extends Request = Request> =
       readonly leaderActive: boolean;
       /** The blocks decided since the request was forwarded. */
       readonly decisionsSince: number;
-      /**
-       * Whether a request was ordered that arrived here after this one was forwarded. A mere backlog does not cause
-       * that.
-       */
+      /** Whether a request was ordered that arrived here after the overdue request was forwarded. A mere backlog does not cause that. */
       readonly overtaken: boolean;
       /** The time since the request arrived here. */
       readonly waitedMs: number;
@@ -248,7 +245,7 @@ export type BftEvent<R extends Request = Request> =
     })
   /** The leader sent this node two proposals. Nothing signed proves it. */
   | (Slot & { readonly type: 'secondProposal'; readonly leader: number; readonly digests: readonly [string, string] })
-  /** `from` voted for another proposal than the leader sent to this node. Either of them may be the liar. */
+  /** `from` voted for a different proposal from the one that the leader sent to this node. Either `from` or the leader may be lying. */
   | (Slot & {
       readonly type: 'digestMismatch';
       readonly leader: number;

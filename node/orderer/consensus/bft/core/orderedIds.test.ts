@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { OrderedIds } from './orderedIds.ts';
 
-it('a consenter that has restarted at any place remembers the same ordered requests as one that has not', () => {
+it('a consenter that restarts at any point remembers the same ordered requests as a consenter that keeps running', () => {
   const chain = 'a b c d e f g h i j k'.split(' ');
   for (let restart = 0; restart <= chain.length; restart++) {
     const ids = new OrderedIds(3);

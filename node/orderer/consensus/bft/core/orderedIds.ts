@@ -2,7 +2,7 @@ import { REMEMBERED_REQUESTS } from './limits.ts';
 
 /**
  * The IDs of the last ordered requests. All consenters must forget an ID at the same place in the chain: followers that accept a request
- * which their leader refuses as a duplicate would take it for a censor.
+ * which their leader refuses as a duplicate would suspect the leader of censorship.
  */
 export class OrderedIds {
   readonly #limit: number;
@@ -27,7 +27,7 @@ export class OrderedIds {
     this.#newer.set(id, this.#next++);
   }
 
-  /** Adds the request before the oldest one. @returns whether there is room for more */
+  /** Adds a request that is older than all remembered requests. @returns whether there is room for more */
   addEarlier(id: string): boolean {
     this.#first--;
     if (!this.#older.has(id)) {

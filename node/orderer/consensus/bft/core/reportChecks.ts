@@ -6,9 +6,9 @@ import { sameBlock } from './proposals.ts';
 import type { ViewReport } from './viewReport.ts';
 
 export interface ReportHooks {
-  /** Another consenter has the next decision. */
+  /** Called when another consenter's view data contains the next decision. */
   deliver(decision: Decision, requestIds: readonly string[]): void;
-  /** A consenter says that it has decided this sequence. */
+  /** Called when a consenter claims to have decided this sequence. */
   claimed(by: number, seq: number): void;
 }
 
@@ -47,7 +47,7 @@ export class ReportChecks<R extends Request> {
     return valid.filter((report) => report.lastSeq < lastSeq || (report.lastSeq === lastSeq && agrees(report)));
   }
 
-  /** False while its prepared proposal is being verified. If that is invalid, so is the report. */
+  /** False while the report's prepared proposal is being verified. If that proposal is invalid, the report is invalid too. */
   hasValidLock(report: ViewReport): boolean {
     const { inFlight, lastSeq } = report;
     if (!inFlight?.prepared || lastSeq !== this.#state.seq - 1 || this.#withValidLock.has(report)) {

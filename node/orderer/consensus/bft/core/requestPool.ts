@@ -52,7 +52,7 @@ export class RequestPool<R extends Request> {
     return this.#overdue.values().next().value;
   }
 
-  /** Whether a request was ordered that arrived here after this one was forwarded. */
+  /** Whether a request was ordered that arrived here after the given request was forwarded. */
   overtaken(entry: Pooled<R>): boolean {
     return this.#newestOrdered > entry.forwardedAt;
   }
@@ -178,7 +178,7 @@ export class RequestPool<R extends Request> {
       out.forward(leader, entry.request);
       out.report({ type: 'requestForwarded', view, leader, request: entry.request });
     }
-    // One lost message must not get an honest leader replaced.
+    // Forward the request again, because a single lost message must not get an honest leader replaced.
     for (const entry of this.#expired(this.#forwarded, options.requestComplainTimeout / 2)) {
       this.#move(entry, this.#forwardedTwice);
       out.forward(leader, entry.request);

@@ -42,7 +42,7 @@ export class Round<R extends Request> {
     this.#proposedAt = state.now;
     this.#resend = new ResendTimer(state.now);
     const { inFlight } = state;
-    // A proposal that a view change brought only claims its view. This round's leader may never have made it.
+    // The view number in a proposal from a view change is only a claim. This round's leader may never have made the proposal.
     if (inFlight?.prePrepare.view === this.view && inFlight.votedIn === this.view) {
       this.commitPhase = new CommitPhase(state, votes, inFlight.prePrepare, inFlight.digest);
     }

@@ -34,18 +34,23 @@ describe('the BFT core in a simulation with liars and faults', () => {
   it.each([
     { size: 4, runs: 100 },
     { size: 7, runs: 60 },
-  ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
-    const seeds = simulationSeeds(runs);
-    // The simulation checks safety at every step, and throws.
-    const totals = totalsOfRuns(seeds, (seed) =>
-      runToRecovery(new BftSimulation(seed, { size, rotation: seed % 2 === 0 })),
-    );
-    if (IS_LONG) {
-      process.stdout.write(`${seeds.length} runs with ${size} nodes: ${JSON.stringify(Object.fromEntries(totals))}\n`);
-    }
-    // A small number of runs may not include every kind of fault.
-    expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
-  });
+  ])(
+    'decides one block per block number, and orders accepted requests once the faults end, with $size nodes',
+    ({ size, runs }) => {
+      const seeds = simulationSeeds(runs);
+      // The simulation checks safety at every step, and throws.
+      const totals = totalsOfRuns(seeds, (seed) =>
+        runToRecovery(new BftSimulation(seed, { size, rotation: seed % 2 === 0 })),
+      );
+      if (IS_LONG) {
+        process.stdout.write(
+          `${seeds.length} runs with ${size} nodes: ${JSON.stringify(Object.fromEntries(totals))}\n`,
+        );
+      }
+      // A small number of runs may not include every kind of fault.
+      expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
+    },
+  );
 
   it('repeats a run exactly from its seed', () => {
     const [one, other] = [1, 1].map((seed) => {

@@ -113,7 +113,7 @@ export class Synchronizer<R extends Request> {
     return Math.max(reachedBy(witnesses, claims), changingView ? 0 : (this.#claims.get(leader) ?? 0));
   }
 
-  /** An honest consenter has entered the view, and has the same blocks and so the same consenters as this node. */
+  /** Joins a view once an honest consenter has entered it and has the same blocks, and thus the same consenters, as this node. */
   #joinView(): void {
     const { view, seq, witnesses, others } = this.#state;
     for (const [from, answer] of this.#answers) {

@@ -100,7 +100,7 @@ describe('a BFT view change', () => {
     expect(cluster.node(3).status()).toMatchObject({ view: 0, seq: 2 });
   });
 
-  it('no longer vouches for a view once a configuration of an earlier one is decided, also after a restart', () => {
+  it('no longer vouches for a view once a configuration from an earlier view is decided, even after a restart', () => {
     const cluster = alone(4);
     const config = firstProposal(configRequestId(0, [1, 2, 3, 4]));
     const inFlight = { nextView: 2, inFlightProposal: config, inFlightPrepared: true };
@@ -161,7 +161,7 @@ describe('a BFT view change', () => {
 
   it("gives its leader's commit to the consenters that have signed in the old view", () => {
     const cluster = new ScriptedCluster();
-    // 2 misses the proposal, and 1 fails when its commit has reached only 2.
+    // Node 2 misses the proposal, and node 1 fails when its commit has reached only node 2.
     cluster.loses = ({ from, to, message: { type } }) =>
       (type === 'prePrepare' && to === 2) || (type === 'commit' && from === 1 && to !== 2);
     cluster.submit('a', [1]);
@@ -250,7 +250,7 @@ describe('BFT consenters that have locked different proposals for one block', ()
     'finish the later proposal while the fourth consenter is down (all restart: %s)',
     (restarts) => {
       const cluster = new ScriptedCluster();
-      // Only 4 locks the proposal of view 0, and view 1 starts without its view data. Only 3 locks the proposal of view 1.
+      // Only node 4 locks the proposal of view 0, and view 1 starts without its view data. Only node 3 locks the proposal of view 1.
       cluster.loses = ({ from, to, message }) => {
         if (message.type === 'prepare') {
           return message.view === 0 ? to !== 4 : to !== 3;
@@ -305,7 +305,7 @@ describe("a BFT node among Go's consenters", () => {
     expect([cluster.chain(2), signedDigests(cluster, 2).size]).toEqual([['a'], 0]);
   });
 
-  it("accepts, as they do, a new view in which a liar's vote history is malformed", () => {
+  it("accepts a new view in which a liar's vote history is malformed, as Go's consenters do", () => {
     const cluster = alone(3);
     const malformed = signViewData(4, Buffer.concat([viewDataOf(4).rawViewData, Buffer.of(0xa2, 0x06, 1, 0xff)]));
     cluster.inject(2, [3], newViewOf(viewDataOf(1), viewDataOf(2), malformed));

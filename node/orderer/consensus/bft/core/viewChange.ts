@@ -20,10 +20,7 @@ export interface ViewChangeHooks extends ReportHooks {
   enter(view: number, inFlight: boolean): void;
 }
 
-/**
- * The second half of a view change: view data goes to the next leader, whose new view message tells all where to
- * resume.
- */
+/** The second half of a view change: view data goes to the next leader, whose new view message tells all consenters where to resume. */
 export class ViewChange<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #votes: VoteBuffer<R>;

@@ -162,8 +162,8 @@ export function encodeViewData(viewData: ViewData): Uint8Array {
 }
 
 /**
- * What a consenter signs for a block ends in the block's data hash. View data is signed with the same key and repeats bytes of others, so
- * it ends in 32 bytes that are not the hash of any data.
+ * The bytes that a consenter signs for a block end in its data hash. View data is signed with the same key and contains bytes from other
+ * nodes. To keep it from passing as a block signature, it ends in 32 bytes that are not the hash of any data.
  */
 export function encodeOwnViewData(viewData: ViewData): Uint8Array {
   const noDataHash = new WireWriter().bytes(EXTENSION + 1, new Uint8Array(32)).finish();

@@ -103,7 +103,7 @@ export class Reader extends WireScanner {
     return textIn(value, 0, value.length, this.#what);
   }
 
-  /** A view would keep its whole buffer in memory, so a sender could hide 100 MB of padding behind a small field. */
+  /** Copies the bytes. A view would keep its whole buffer in memory, so a sender could hide 100 MB of padding behind a small field. */
   ownBytes(): Uint8Array {
     const view = this.bytes();
     return 2 * view.length >= view.buffer.byteLength ? view : new Uint8Array(view);

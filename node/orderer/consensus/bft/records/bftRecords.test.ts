@@ -169,7 +169,7 @@ test('records the complaint about a silent leader and the view change, and has n
   expect(problems).toEqual(['no_leader began', 'no_leader ended']);
 });
 
-test('records a turn of the rotation only before a complaint', () => {
+test('records a leader rotation only before a complaint', () => {
   start(4, 3);
   for (const leader of [2, 3]) {
     records.event({ type: 'leaderChanged', ...SLOT, leader, previous: leader - 1, cause: 'rotation' });
@@ -182,14 +182,14 @@ test('records a turn of the rotation only before a complaint', () => {
   ]);
 });
 
-/** The consenters in the returned set answer each question. */
+/** The consenters in the returned set answer every probe. */
 function answering(...ids: readonly number[]): Set<number> {
   const running = new Set(ids);
   records.watchConsenters((id) => running.has(id) && queueMicrotask(() => records.heard(id, 'stateTransferResponse')));
   return running;
 }
 
-test('reports a consenter of an idle channel as unreachable 5 seconds after a question that it does not answer', async () => {
+test('reports a consenter of an idle channel as unreachable 5 seconds after an unanswered probe', async () => {
   start(2);
   const running = answering(1, 3, 4);
   await vi.advanceTimersByTimeAsync(120_000);
@@ -203,7 +203,7 @@ test('reports a consenter of an idle channel as unreachable 5 seconds after a qu
   expect(problems.slice(1)).toEqual(['consenter_unreachable c/4 ended']);
 });
 
-test('asks no consenter whose votes arrive, and counts the silence from its last vote', async () => {
+test('does not probe a consenter whose votes arrive, and measures its silence from its last vote', async () => {
   start(2);
   const asked: number[] = [];
   records.watchConsenters((id) => asked.push(id));
@@ -215,7 +215,7 @@ test('asks no consenter whose votes arrive, and counts the silence from its last
   expect(problems).toEqual(['consenter_unreachable c/4 began']);
 });
 
-test('does not take an answer about its state for the return of a leader whose heartbeats have ceased', () => {
+test('does not treat a state response as the return of a leader whose heartbeats have stopped', () => {
   start(2);
   records.event(complained('heartbeatTimeout'));
   records.heard(1, 'stateTransferResponse');
@@ -249,7 +249,7 @@ const signed = (byte: number) => ({
   }),
 });
 
-test('limits what a liar can make it write, and still records the proof against it', () => {
+test('limits the records that a lying consenter can cause, and still records the proof against it', () => {
   start(2);
   for (let seq = 0; seq < 3100; seq++) {
     const slot = { view: 0, seq, leader: 1, signature: { signer: 4, msg: Uint8Array.of(0xff), value: NONE } };

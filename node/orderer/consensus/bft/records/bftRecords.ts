@@ -60,7 +60,7 @@ export class BftRecords {
     this.#misbehaviour = new MisbehaviourRecords(this.#context);
   }
 
-  /** Before the first event, and after each configuration block. @param consenters all consenters, including this one */
+  /** Call this before the first event, and after each configuration block. @param consenters all consenters, including this one */
   configure(
     consenters: readonly ConsenterAddress[],
     options: Pick<BftOptions, 'decisionsPerLeader' | 'requestForwardTimeout'>,
@@ -124,13 +124,13 @@ export class BftRecords {
   heard(id: number, type: Message['type']): void {
     const isOfState = type === 'stateTransferRequest' || type === 'stateTransferResponse';
     this.#others.heard(id, isOfState || type === 'heartBeat');
-    // A leader that only answers questions does not lead.
+    // A leader that only answers state requests does not count as leading.
     if (!isOfState) {
       this.#leaders.heard(id);
     }
   }
 
-  /** Starts to report consenters that are silent. @param ask sends one of them a question for its state */
+  /** Starts to report consenters that are silent. @param ask sends a state request to a consenter */
   watchConsenters(ask: (id: number) => void): void {
     this.#others.watch(ask);
   }

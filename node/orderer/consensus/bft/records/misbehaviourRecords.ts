@@ -45,7 +45,7 @@ export class MisbehaviourRecords {
 
   digestMismatch(event: EventOf<'digestMismatch'>): void {
     const { leader, from, expected, received, signature } = event;
-    // A commit may be half of a proof, so the prepare before it must not use up its report.
+    // A commit may be half of an equivocation proof, so it is counted separately from the prepare that came before it.
     const cause = signature === null ? from : `${from} signed`;
     this.#report('differing_digest', leader, cause, event, () => ({
       voter: from,

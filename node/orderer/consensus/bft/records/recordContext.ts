@@ -9,7 +9,7 @@ export interface RecordContext {
   /** This orderer's consenter ID. */
   readonly node: number;
   readonly write: (fields: ConsensusFields) => void;
-  /** The number of the block with a sequence. They differ in a channel that was migrated to BFT. */
+  /** Converts a sequence to its block number. The two differ in a channel that was migrated to BFT. */
   readonly numberOf: (seq: number) => number;
 }
 

@@ -2,12 +2,12 @@ import { NodeProblems } from '#node/tracing/nodeProblems.ts';
 import { type ConsenterAddress, OtherConsenters } from '#node/tracing/otherConsenters.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 
-/** A consenter is asked after this silence, and has this long to answer. */
+/** A consenter is probed after it has been silent for this long, and has the same time to answer. */
 const QUIET_MS = 2000;
 
 /**
- * Reports the consenters that this one does not hear. Followers send nothing while they wait for a proposal, so a quiet consenter is
- * probed. Both ends of a broken connection then report it, which distinguishes it from a frozen process.
+ * Reports the consenters from which this consenter receives no messages. Followers send nothing while they wait for a proposal, so a quiet
+ * consenter is probed. Both ends of a broken connection then report it, which distinguishes it from a frozen process.
  */
 export class SilentConsenters {
   readonly #problems: NodeProblems;
@@ -42,7 +42,7 @@ export class SilentConsenters {
     }
   }
 
-  /** A stopped consenter receives no votes, by its own fault. */
+  /** Call this when the consenter stops. It then receives no votes, which is not the other consenters' fault. */
   stopped(): void {
     this.#isStopped = true;
     this.#others.forget();

@@ -67,7 +67,7 @@ export function protocolError(error: unknown): string | null {
   return unwrapped(error).findLast(({ apiId }) => apiId !== undefined)?.apiId ?? null;
 }
 
-/** Translates an error of the client library. Only its cause contains the broker's response, and nothing contains a request. */
+/** Translates an error of the client library. Only the cause contains the broker's response, and no part contains a request. */
 export function brokerFailure(error: unknown, broker: string, topic: string): PartitionError {
   const own = unwrapped(error).find((one) => one instanceof PartitionError);
   if (own !== undefined) {

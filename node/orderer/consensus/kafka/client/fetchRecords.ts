@@ -94,7 +94,7 @@ function recordsOf({ firstOffset, attributes, records, crc }: RecordsBatch): Par
   return records.map(({ offsetDelta, value }) => ({
     offset: first + offsetDelta,
     value: isMarker ? NOTHING : (value ?? NOTHING),
-    // The checksum covers the producer's ID, its sequence number and the time.
+    // The checksum identifies the write, because it covers the producer's ID, its sequence number and the time.
     writeTag: crc,
   }));
 }

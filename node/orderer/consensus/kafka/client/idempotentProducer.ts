@@ -34,7 +34,7 @@ export class IdempotentProducer {
   async send(leader: BrokerConnection, values: readonly Uint8Array[], confirm: () => Promise<void>): Promise<void> {
     const startsEpoch = this.#inDoubt === null ? this.#sequence > MAX_SEQUENCE : !isSame(this.#inDoubt, values);
     if (startsEpoch) {
-      // The broker then refuses the batch in doubt, should it arrive after this one.
+      // With a new epoch, the broker refuses the in-doubt batch if it arrives after the current batch.
       [this.#epoch, this.#sequence, this.#inDoubt] = [this.#epoch + 1, 0, null];
     }
     if (this.#id === null || this.#epoch > MAX_EPOCH) {

@@ -173,7 +173,7 @@ describe('the accepted messages', () => {
     expect(accepted.size).toBe(1);
   });
 
-  it('try an unreachable leader with one message a tick, and then follow in order', async () => {
+  it('probe an unreachable leader with one message per tick, and are then all sent in order', async () => {
     isReachable = false;
     await accept('a', 'b');
     await turn();
@@ -197,7 +197,7 @@ describe('the accepted messages', () => {
     expect(events).toEqual(['duplicate of a in block 0']);
   });
 
-  it('push back when they fill the queue, until a block makes room', async () => {
+  it('apply backpressure when they fill the queue, until a block makes room', async () => {
     const large = envelopeOf(TRANSACTION, 'large', new Uint8Array(8 << 20));
     await open({ durability: 'none' });
     accepted.leaderReady(2, 1);

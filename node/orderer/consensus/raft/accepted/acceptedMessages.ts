@@ -40,7 +40,7 @@ export class AcceptedMessages {
   /** The number of the next block to search for accepted messages. */
   #height: number;
   #leader: { readonly id: number; readonly term: number } | null = null;
-  /** After a hand-over that did not leave this node, one message per tick probes whether the leader is reachable again. */
+  /** After a hand-over has failed to leave this node, one message per tick probes whether the leader is reachable again. */
   #flow: 'open' | 'blocked' | 'trying' = 'open';
   #writing: Promise<void> | null = null;
   #room: PromiseWithResolvers<void> | null = null;
@@ -77,7 +77,8 @@ export class AcceptedMessages {
     try {
       const accepted = new AcceptedMessages(modules, opened, term);
       if (opened.height === null && opened.entries.length > 0) {
-        // A release without Raft wrote the log. With the next block, `raft_index` stops saying which of its messages are settled.
+        // The log is from a release without Raft. Record progress now: after the next block, `raft_index` no longer shows the settled
+        // messages.
         await opened.log.append([], accepted.#progress());
         await opened.log.sync();
       }
@@ -143,7 +144,7 @@ export class AcceptedMessages {
     await this.#writing;
   }
 
-  /** Takes each block that is written or pulled, in order, after its configuration took effect. */
+  /** Call this for each block that is written or pulled, in order, after its configuration has taken effect. */
   blockWritten(block: BlockView): void {
     this.#lookThrough(block);
     if (this.#size > 0 && isConfigBlock(block)) {
@@ -194,7 +195,7 @@ export class AcceptedMessages {
 
   /** @param isBehind whether this node has entries or a snapshot from before the last tick that it has not applied */
   tick(elapsedMs: number, isBehind: boolean): void {
-    // While this node is stuck or catches up, a message that it does not see may well be in a block.
+    // While this node is stuck or catching up, a message that seems lost may be in a block that it has not applied yet.
     if (!isBehind) {
       this.#tracker.tick(elapsedMs, this.#section.batchTimeoutMs);
     }

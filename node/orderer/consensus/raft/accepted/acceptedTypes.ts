@@ -11,7 +11,7 @@ export interface AcceptedOptions {
   readonly durability: PendingDurability;
   /** `raft_index` of the last block. */
   readonly raftIndex: number;
-  /** The term in the restored hard state, or 0. No message was handed over in a later one. */
+  /** The term in the restored hard state, or 0. No message was handed over in a later term. */
   readonly term: number;
   /** Size after which a new file starts. Default 16 MiB. */
   readonly segmentBytes?: number;
@@ -25,7 +25,7 @@ export interface AcceptedMessage extends Omit<PendingEntry, 'envelope'> {
 }
 
 export interface HandedMessage extends AcceptedMessage {
-  /** 1, plus the earlier hand-overs that may have left this node. */
+  /** The attempt number: 1, plus the number of earlier hand-overs that may have left this node. */
   readonly attempt: number;
   /** Null for a first hand-over without delay. `waitedUs` counts from the acceptance, the restart or the last hand-over. */
   readonly late: { readonly reason: LateReason; readonly waitedUs: number } | null;

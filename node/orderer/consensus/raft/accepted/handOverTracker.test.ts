@@ -55,14 +55,14 @@ describe('the hand-over tracker', () => {
     ]);
   });
 
-  it('hands over the messages that a later one has overtaken, and no others', () => {
+  it('hands over again only the messages that a later message has overtaken', () => {
     const tracker = handed(1, 2, 3, 4);
     tracker.ordered(contentOf(3));
     expect(after(tracker, SUSPECTED_LOSS_MS - 1)).toEqual([]);
     expect(after(tracker, 0)).toEqual([1, 2]);
   });
 
-  it('hands over only the oldest message when nothing arrives, and the rest once that one has', () => {
+  it('resends only the oldest message when no message reaches a block, and the rest once the oldest is in a block', () => {
     const tracker = handed(1, 2, 3);
     expect(after(tracker, SILENT_LOSS_MS - 1)).toEqual([]);
     expect(after(tracker, 0)).toEqual([1]);
@@ -85,7 +85,7 @@ describe('the hand-over tracker', () => {
     tracker.add({ sequence: 3, content: contentOf(3) });
     expect(sequences(tracker.take())).toEqual([2, 3]);
     const repeated = after(tracker, SUSPECTED_LOSS_MS);
-    // The copy from before the restart.
+    // The copy that was sent before the restart reaches a block.
     tracker.ordered(contentOf(1));
     expect([...repeated, ...after(tracker, SUSPECTED_LOSS_MS)]).toEqual([]);
   });
@@ -104,7 +104,7 @@ describe('the hand-over tracker', () => {
     expect([1, 2, 3].map(() => tracker.ordered(contentOf(7)))).toMatchObject([{ sequence: 1 }, { sequence: 2 }, null]);
   });
 
-  it('does not settle a message by another with the same signature, nor before it has left this node', () => {
+  it('does not settle a message because of another message with the same signature, or before it has left this node', () => {
     const tracker = handed(1);
     expect(tracker.ordered({ ...contentOf(1), payloadBytes: Buffer.from('2') })).toBeNull();
     tracker.add({ sequence: 2, content: contentOf(2) });
@@ -112,7 +112,7 @@ describe('the hand-over tracker', () => {
     expect(tracker.size).toBe(2);
   });
 
-  it('ignores the failure of a hand-over that a later one has replaced', () => {
+  it('ignores the failure of a hand-over that a later hand-over has replaced', () => {
     const tracker = handed();
     tracker.add({ sequence: 1, content: contentOf(1) });
     const [first] = tracker.take() as [HandOver<Message>];
@@ -255,14 +255,14 @@ describe('the hand-over tracker in a simulation', () => {
   const first = seed === 'random' ? Math.floor(Math.random() * 2 ** 31) : Number(seed);
   const seeds = Array.from({ length: seed === 'random' ? 1000 : 15 }, (_, offset) => first + offset);
 
-  it('has each message ordered once and in order through elections', () => {
+  it('gets each message ordered exactly once and in order despite elections', () => {
     for (const one of seeds) {
       const { accepted, ordered } = new Simulation(one).run(['election']);
       expect(ordered, `seed ${one}`).toEqual(accepted);
     }
   });
 
-  it('has each message ordered once through elections, lost forwards and restarts', () => {
+  it('gets each message ordered exactly once despite elections, lost forwards and restarts', () => {
     let repeats = 0;
     for (const one of seeds) {
       const run = new Simulation(one).run(['election', 'brokenStream', 'silentLoss', 'refusal', 'restart']);

@@ -7,13 +7,13 @@ export interface Trackable {
   readonly content: Content;
 }
 
-/** Why a message goes to the leader later than at its acceptance, or again. */
+/** Why a message is sent to the leader late (not when it is accepted), or is sent again. */
 export type LateReason = 'no_leader' | 'leader_changed' | 'retry' | 'restart';
 
 /** One hand-over of a message to the leader. */
 export interface HandOver<M> {
   readonly message: M;
-  /** 1, plus the earlier hand-overs of the message that may have left this node. */
+  /** The attempt number: 1, plus the number of earlier hand-overs of the message that may have left this node. */
   readonly attempt: number;
   /** Null for a first hand-over that did not wait for a leader. */
   readonly reason: LateReason | null;
@@ -23,7 +23,7 @@ export interface HandOver<M> {
 
 /** How long the oldest message in flight may stay out of the blocks, beyond the batch timeout, if something indicates its loss. */
 export const SUSPECTED_LOSS_MS = 2000;
-/** The same limit if nothing indicates a loss. It exceeds an election at Fabric's defaults, which resolves it without a duplicate. */
+/** The same limit without a sign of loss. It is longer than an election at Fabric's defaults, which resolves a loss without duplicates. */
 export const SILENT_LOSS_MS = 10_000;
 
 interface Item<M> {
@@ -64,7 +64,7 @@ export class HandOverTracker<M extends Trackable> {
   #lastOrdinal = 0;
   /** The latest hand-over whose message is in a block. */
   #orderedOrdinal = 0;
-  /** The hand-overs up to this one went out on a stream that has broken. */
+  /** The hand-overs up to this ordinal were sent on a stream that has since broken. */
   #suspectedOrdinal = 0;
   #oldest = { ordinal: 0, isOvertaken: false, waitedMs: 0 };
 
@@ -173,7 +173,7 @@ export class HandOverTracker<M extends Trackable> {
     }
   }
 
-  /** Lets time pass in which this node would have seen new blocks. */
+  /** Advances the timers. Count only time in which this node would have seen new blocks. */
   tick(elapsedMs: number, batchTimeoutMs: number): void {
     this.#duplicates.tick(elapsedMs);
     const [oldest] = this.#inFlight;

@@ -17,7 +17,7 @@ describe('an orderer that is removed from the consenters', () => {
     const [a, b, c] = cluster.nodes as [ClusterNode, ClusterNode, ClusterNode];
     await cluster.joinAll();
     await ticked.elect(a);
-    // The leader loses the forwards, as Go's does with those that wait behind the configuration.
+    // The leader drops the forwarded messages, as a Go leader does with messages that are queued behind the configuration.
     const submitted = vi.spyOn(MessageRouter.prototype, 'submitted').mockReturnValue(undefined);
     const late = cluster.network.transaction();
     expect(await broadcast(c.orderer, [late])).toMatchObject([{ status: 'SUCCESS' }]);

@@ -25,8 +25,8 @@ const RETRY_MS = 1000;
 
 /**
  * Gets the accepted messages ordered after this orderer is removed from the consenters, when the leader refuses its forwards. It follows
- * the chain while the leader may still order what it had received, and then gives the rest to another orderer, as a client would. What no
- * orderer takes stays in `accepted`.
+ * the chain while the leader may still order what it had received, and then gives the rest to another orderer, as a client would. Messages
+ * that no orderer accepts stay in `accepted`.
  */
 export async function passOn(modules: PassOnModules, signal: AbortSignal): Promise<void> {
   const { accepted } = modules;

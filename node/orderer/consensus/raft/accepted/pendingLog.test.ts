@@ -30,7 +30,7 @@ async function found(applied: number): Promise<readonly PendingEntry[]> {
 
 describe('a log of pending messages', () => {
   it.each(['written', 'synced'] as const)(
-    'gives back what was appended and is in no block (%s)',
+    'returns the appended messages that are not in a block (%s)',
     async (durability) => {
       const { log, entries: none } = await PendingLog.open({ folder, durability }, 0);
       expect(none).toEqual([]);

@@ -109,7 +109,8 @@ export class PendingLog {
 
   /**
    * Appends all or nothing. Resolves when the messages are as durable as the options require.
-   * @param progress the state before these messages. Pass it with each call, because `forget` keeps only the last one for certain
+   * @param progress the state before these messages. Pass it with each call, because only the last progress record is sure to survive
+   * `forget`
    * @throws errors of the file system
    */
   append(entries: readonly PendingEntry[], progress?: Progress): Promise<void> {

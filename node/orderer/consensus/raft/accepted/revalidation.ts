@@ -10,7 +10,7 @@ export interface RevalidationModules extends Pick<AcceptedModules, 'support'> {
 
 /**
  * Checks accepted messages again under a later configuration. A leader silently drops messages that a new configuration forbids, so this
- * node must come to the same result itself. What passes is handed over under the new sequence from then on, which no leader checks again.
+ * node must come to the same result itself. Messages that pass are handed over under the new sequence, so no leader checks them again.
  */
 export class Revalidation {
   readonly #modules: RevalidationModules;
@@ -22,7 +22,7 @@ export class Revalidation {
     this.#modules = modules;
   }
 
-  /** Starts a pass in the background, after the running one. */
+  /** Starts a revalidation pass in the background, after the running pass has ended. */
   request(): void {
     this.#isDue = true;
     this.#running ??= this.#run();

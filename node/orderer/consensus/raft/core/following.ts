@@ -41,7 +41,7 @@ function followAppend(log: RaftLog, { from, index, logTerm, entries, commit }: M
 function followSnapshot(log: RaftLog, { from, to, snapshot }: Message): MessageFields {
   if (snapshot !== null && snapshot.index > log.commit && snapshot.voters.includes(to)) {
     if (log.termAt(snapshot.index) === snapshot.term) {
-      // The entries after it may be confirmed already, so they have to stay.
+      // Do not install the snapshot: the entries after it may already be acknowledged, so they must be kept.
       log.commitTo(snapshot.index);
     } else {
       log.install(snapshot);

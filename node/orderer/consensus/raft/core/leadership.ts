@@ -11,7 +11,7 @@ interface LeaderContext {
   readonly send: (message: MessageFields) => void;
 }
 
-/** What a node does as the leader of one term: it replicates, commits, sends heartbeats and hands over. */
+/** The leader's role for one term: replicating and committing entries, sending heartbeats, and transferring leadership. */
 export class Leadership {
   readonly #options: RaftOptions;
   readonly #term: number;
@@ -26,7 +26,7 @@ export class Leadership {
   #ticks = 0;
   #transfer: { readonly to: number; readonly deadline: number } | null = null;
 
-  /** Starts the term with an empty entry, because entries of earlier terms only commit together with one of this term. */
+  /** Starts the term with an empty entry, because entries of earlier terms only commit together with an entry of this term. */
   constructor({ options, term, log, send }: LeaderContext, voters: readonly number[]) {
     this.#options = options;
     this.#term = term;
@@ -172,7 +172,7 @@ export class Leadership {
     if (progress.state === 'probe' || (progress.state === 'replicate' && progress.match < this.#log.lastIndex)) {
       this.#sendAppend(from, progress);
     }
-    // The first request may be lost, or may have found the transferee with a change of membership still to apply.
+    // Repeat the transfer request: the first may be lost, or may have arrived while the transferee had an unapplied membership change.
     this.#handOverIfCaughtUp(from, progress);
   }
 
@@ -247,7 +247,7 @@ export class Leadership {
     if (snapshot === null || !progress.recentActive) {
       return;
     }
-    // A node refuses a snapshot that does not list it, and a snapshot from before it was added does not.
+    // A node refuses a snapshot that does not list it as a voter, so add the node to a snapshot from before it joined.
     const voters = snapshot.voters.includes(to) ? snapshot.voters : this.#voters;
     this.#send({ type: 'snapshot', to, snapshot: { ...snapshot, voters } });
     progress.sentSnapshot(snapshot.index);

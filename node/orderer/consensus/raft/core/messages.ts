@@ -49,7 +49,7 @@ export type MessageType =
 export interface Message {
   readonly type: MessageType;
   readonly to: number;
-  /** The sender. In `transferLeader`, the node that is to lead. */
+  /** The sender. In `transferLeader`, the node that should become the leader. */
   readonly from: number;
   /** The sender's term. In a pre-vote and in its grant, the term that the candidate would start. */
   readonly term: number;

@@ -20,8 +20,8 @@ export interface RaftOptions {
 }
 
 /**
- * What a node finds on its disk. All committed entries after the snapshot are handed out again, because the membership follows from
- * them. The caller skips those whose effect it already has.
+ * The state that a node restores from its disk. All committed entries after the snapshot are handed out again, because the membership
+ * follows from them. The caller skips those whose effect it already has.
  */
 export interface Restored {
   readonly hardState: HardState;

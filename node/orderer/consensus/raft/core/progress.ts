@@ -64,7 +64,7 @@ export class Progress {
     this.#sentCommit = index;
   }
 
-  /** The voter answered a heartbeat, so an unanswered probe is presumed lost. */
+  /** Call this when the voter has answered a heartbeat. An unanswered probe is then presumed lost. */
   retryProbe(): void {
     if (this.#state === 'probe') {
       this.#inflight = [];

@@ -41,7 +41,7 @@ export class RaftLog {
     this.#takenToApply = this.#commit;
     this.commitTo(hardState.commit);
     if (hardState.term > 0) {
-      // A leader proposes a change of membership only after the one before is committed. If a crash tore off the commit index that came
+      // A leader proposes a change of membership only after the previous change is committed. If a crash lost the commit index that came
       // with it, this node would campaign among voters that are two changes old, and whose majority need not overlap the current one.
       this.commitTo(this.#entries.filter(({ type }) => type === 'confChange').at(-2)?.index ?? 0);
     }
@@ -100,7 +100,7 @@ export class RaftLog {
     return candidate;
   }
 
-  /** Whether a log that ends as given lacks nothing that may be committed in this one. */
+  /** Whether a log that ends at this index and term is at least as up to date as this log. */
   isCoveredBy(lastIndex: number, lastTerm: number): boolean {
     return lastTerm === this.lastTerm ? lastIndex >= this.lastIndex : lastTerm > this.lastTerm;
   }
@@ -159,7 +159,7 @@ export class RaftLog {
   }
 
   compact(snapshot: Snapshot, keep: number): void {
-    // The leader's snapshot may have overtaken this one while it was written.
+    // A snapshot from the leader may have superseded this snapshot while it was being written.
     if (this.#isSnapshotNew || snapshot.index < (this.#snapshot?.index ?? 0)) {
       return;
     }

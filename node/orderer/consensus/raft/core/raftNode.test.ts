@@ -115,7 +115,7 @@ describe('the start of a RaftNode', () => {
     expect(drain(node)).toMatchObject([{ type: 'preVote', to: 2, index: 12 }]);
   });
 
-  it('treats a change of membership as committed if a later one follows, although the commit index was lost', () => {
+  it('treats a membership change as committed if another change follows it, although the commit index was lost', () => {
     const node = follower({
       entries: [change(11, { type: 'add', nodeId: 4 }), change(12, { type: 'add', nodeId: 5 })],
     });
@@ -144,7 +144,7 @@ describe('a RaftNode that follows', () => {
     expect([node.role, node.term]).toEqual(['preCandidate', 1]);
   });
 
-  it('answers a heartbeat at once, but an append only with the Ready that saves it', () => {
+  it('answers a heartbeat at once, but answers an append only in the Ready that saves it', () => {
     const node = follower();
     receive(node, { type: 'append', index: 10, logTerm: 1, entries: [entry(1, 11)] });
     receive(node, { type: 'heartbeat' });
@@ -216,7 +216,7 @@ describe('a RaftNode that follows', () => {
 });
 
 describe('a RaftNode that leads', () => {
-  it('sends entries before it has saved them, but counts itself only afterwards', () => {
+  it('sends entries before it has saved them, but counts itself towards the quorum only afterwards', () => {
     const node = leader();
     expect(node.propose(DATA)).toBe(12);
     expect(node.takeEarlyMessages()).toMatchObject([{ type: 'append', to: 2, entries: [{ index: 12 }] }]);
@@ -227,7 +227,7 @@ describe('a RaftNode that leads', () => {
     expect(node.status.commit).toBe(12);
   });
 
-  it('commits an entry of an earlier term only with one of its own', () => {
+  it('commits an entry of an earlier term only together with an entry of its own term', () => {
     const node = elect(follower({ entries: [entry(1, 11)] }));
     receive(node, { type: 'appendResponse', index: 11 });
     expect(node.status.commit).toBe(10);
@@ -254,7 +254,7 @@ describe('a RaftNode that leads', () => {
     expect(node.status.commit).toBe(11);
   });
 
-  it('takes one change of membership at a time, and never removes the last voter', () => {
+  it('accepts one membership change at a time, and never removes the last voter', () => {
     const node = leader();
     expect(node.proposeConfChange({ type: 'remove', nodeId: 3 })).toBe(12);
     receive(node, { type: 'appendResponse', index: 12 });
@@ -304,7 +304,7 @@ describe('a RaftNode that leads', () => {
     expect(drain(node).map(({ type }) => type)).toEqual(['append', 'timeoutNow', 'timeoutNow']);
   });
 
-  it('takes proposals again if a transfer has not finished within an election timeout', () => {
+  it('accepts proposals again if a transfer has not finished within an election timeout', () => {
     const node = leader();
     node.transferLeadership(3);
     tick(node, 9);

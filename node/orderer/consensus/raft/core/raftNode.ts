@@ -278,7 +278,7 @@ export class RaftNode {
       if ((type === 'preVote' || type === 'vote') && this.#hasLiveLeader && !TRANSFER.equals(context)) {
         return false;
       }
-      // The term of a pre-vote and of its grant has not begun.
+      // A pre-vote and its grant name a term that has not begun, so that term is not adopted.
       if (type !== 'preVote' && (type !== 'preVoteResponse' || reject)) {
         this.#term = term;
         this.#vote = NO_NODE;

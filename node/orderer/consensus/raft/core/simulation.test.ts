@@ -34,7 +34,7 @@ function simulate(seed: number, size: number): RaftSimulation {
 
 describe('the Raft core in a simulation with faults', () => {
   it.each([3, 5])(
-    'has one leader a term and one entry an index, and progresses after healing, with %i nodes',
+    'has one leader per term and one entry per index, and makes progress once the faults end, with %i nodes',
     (size) => {
       const totals = totalsOfRuns(SEEDS, (seed) => {
         const { counts, history, invariants } = simulate(seed, size);

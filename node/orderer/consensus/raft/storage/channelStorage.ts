@@ -94,7 +94,7 @@ async function startLog(
       );
     }
     if (lastBlock.number > 0) {
-      // So that the next start does not have to decide again.
+      // Save an empty hard state, so that the next start does not have to decide again.
       await storage.save({
         hardState: { term: 0, vote: NO_NODE, commit: 0 },
         entries: [],

@@ -108,7 +108,7 @@ describe('the Raft storage', () => {
     await storage.close();
   });
 
-  it('keeps the vote and the later entries, and deletes what precedes its last four snapshots', async () => {
+  it('keeps the vote and the later entries, and deletes the log before its last four snapshots', async () => {
     await save(...largeSaves(8));
     const { storage } = await RaftStorage.open(options);
     await Promise.all([1, 2, 3, 4, 6, 5].map((index) => storage.saveSnapshot(snapshotAt(index))));
@@ -182,7 +182,7 @@ describe('the Raft storage', () => {
     expect((await restore())?.entries).toEqual(entries(1, 3));
   });
 
-  it('drops a last save of which a power failure left a sector empty', async () => {
+  it('drops the last save if a power failure left one of its sectors empty', async () => {
     await save(
       { entries: entries(1, 1), hardState: hard(1, 1) },
       { entries: entries(2, 3, 1, 1500), hardState: hard(1, 2) },
@@ -257,7 +257,7 @@ describe('the Raft storage', () => {
     await expect(restore()).rejects.toThrow('written by a later release');
   });
 
-  it('leaves nothing of a save whose sync failed, and takes the next one', async () => {
+  it('rolls back a save whose sync failed, and accepts the next save', async () => {
     const { storage } = await RaftStorage.open(options);
     await storage.save(ready({ entries: entries(1, 1), hardState: hard(1, 0) }));
     vi.spyOn(await fileHandlePrototype(), 'datasync').mockRejectedValueOnce(new Error('ENOSPC'));
@@ -271,7 +271,7 @@ describe('the Raft storage', () => {
     });
   });
 
-  it('reports a write that the disk took only in part, and takes the next one', async () => {
+  it('reports a partial write to the disk, and accepts the next save', async () => {
     const script = `
       const { RaftStorage } = await import(${JSON.stringify(new URL('raftStorage.ts', import.meta.url).href)});
       const { storage } = await RaftStorage.open(${JSON.stringify(options)});
@@ -281,7 +281,7 @@ describe('the Raft storage', () => {
       await save(1, 8);
       await save(2, 1_000_000).catch((error) => console.log(error.code));
       await save(2, 8);`;
-    // A limit on the size of files stands for a full disk.
+    // A file size limit simulates a full disk.
     const command = ['-c', 'ulimit -f 100; exec "$0" "$@"', process.execPath, '--input-type=module', '-e', script];
     expect(execFileSync('sh', command, { encoding: 'utf8' })).toBe('EFBIG\n');
     expect((await restore())?.entries).toEqual([...entries(1, 1), ...entries(2, 2)]);
