@@ -54,7 +54,7 @@ export interface RunningCollector {
    * was stopped.
    */
   readonly ended: Promise<void>;
-  /** Resolves when `caughtUp` holds, also for what followed logs contained at the call; rejects if `signal` is aborted before. */
+  /** Resolves when `caughtUp` holds, including all that the followed logs contained at the call. Rejects if `signal` aborts first. */
   untilCaughtUp(signal?: AbortSignal): Promise<void>;
   /**
    * Stops reading, writes the remaining records and checkpoints, and closes the files. If `signal` aborts (for example, because the
@@ -65,7 +65,7 @@ export interface RunningCollector {
 
 const CAUGHT_UP_POLL_MS = 20;
 const MASK_POLL_MS = 1000;
-/** Earlier blocks wait for a source that is this far behind. */
+/** The backfill of earlier blocks pauses while a source is this far behind. */
 const YIELD_AT_LAG_SECONDS = 2;
 
 /**

@@ -22,9 +22,9 @@ export interface CollectorOptions extends ProfileOptions, CommonOptions {
   readonly deliver?: readonly DeliverTarget[];
   /** Whether to find the network among the containers of Docker. */
   readonly docker?: boolean;
-  /** Whether to find it among the pods of `namespace` (default: that of the context). */
+  /** Whether to find the network among the pods of `namespace` (default: the context's namespace). */
   readonly kubernetes?: boolean;
-  /** Several are separated by commas. */
+  /** Several namespaces are separated by commas. */
   readonly namespace?: string;
   /** Whether a peer's own key may be used to pull its blocks. */
   readonly useNodeKeys?: boolean;

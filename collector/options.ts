@@ -78,7 +78,7 @@ export interface CollectorModules {
   readonly platform?: Platform;
 }
 
-/** Returns an object with those of the named options that are set. */
+/** Returns an object with the named options, leaving out unset options. */
 export function pick<T extends object, K extends keyof T>(
   options: T,
   keys: readonly K[],

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CollectorRig, range } from '#test/kit/collector/collectorRig.ts';
 
-/** The other side of a source. Its items (lines, blocks or spans) have the numbers 0 to 5, and are offered in this order. */
+/** Feeds input to a source. Its items (lines, blocks or spans) have the numbers 0 to 5, and are offered in this order. */
 export interface SourceFeed {
   /** Offers the items [from, to) to the running collector. If the source acknowledges items, it resolves after that. */
   offer(from: number, to: number): Promise<unknown> | void;

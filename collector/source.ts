@@ -11,7 +11,9 @@ export interface Source {
   readonly carries: 'logs' | 'blocks' | 'spans';
   /** Identifies what the source reads, if its options do not. It separates the heartbeats of collectors on one host. */
   readonly scope?: string;
-  /** Discovers its input, also what appears later, and resumes from the stored positions. After the start, it retries what fails. */
+  /**
+   * Discovers its input, including input that appears later, and resumes from the stored positions. After the start, it retries failures.
+   */
   start(): Promise<void> | void;
   /** Resolves when it adds no more records. Also called if its start failed. */
   stop(): Promise<void>;

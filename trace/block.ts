@@ -2,7 +2,10 @@ import type { BftAgreement } from './bftOrdering.ts';
 import type { CommitStages } from './commitStages.ts';
 import type { BlockSignatures, GossipMethod } from './record/record.ts';
 
-/** `record`: it logged the creation, or BFT orderers name it. `block`: the block's metadata names it (BFT). `leader`: it led when the block was written. */
+/**
+ * How the proposer is known. `record`: it logged the creation, or BFT orderers name it. `block`: the block's metadata names it (BFT).
+ * `leader`: it led when the block was written.
+ */
 export type ProposerSource = 'record' | 'block' | 'leader';
 
 export interface BlockSummary {
@@ -41,7 +44,7 @@ export interface BlockPath {
     readonly method: 'deliver' | GossipMethod | null;
     readonly sentAt: string | null;
     readonly receivedAt: string | null;
-    /** The peer had the block from another node. */
+    /** The peer already had the block from another node. */
     readonly redundant: boolean;
     /** `derived`: no record shows this delivery, but it follows from others. */
     readonly source: 'record' | 'derived';
@@ -60,7 +63,7 @@ export interface CommitTiming {
   readonly delayUs: number | null;
   /** The peer was down, joined later or was behind. */
   readonly catchUp: boolean;
-  /** Number of transactions by the peer's own validation codes; null if its records do not list them. */
+  /** The number of transactions for each validation code that the peer recorded; null if its records do not list them. */
   readonly outcomes: Readonly<Record<string, number>> | null;
   /** Absent unless the peer is one of FTL's and validated the block itself. */
   readonly stagesUs?: CommitStages;

@@ -16,12 +16,12 @@ test('quotes and excludes the names of a scope', () => {
   expect(searchOf('total', { endorsedby: 'My Org', '-org': ['A', 'B'] })).toBe('endorsedby:"My Org" -org:A,B');
 });
 
-test('shows a share as 0 % only for none, and as 100 % only for all', () => {
+test('shows a share as 0 % only if it is zero, and as 100 % only if it is complete', () => {
   const shares = [0, 0.000_001, 0.004, 0.05, 0.213, 0.999, 1].map((share) => formatShare(share));
   expect(shares).toEqual(['0 %', '<0.1 %', '0.4 %', '5.0 %', '21 %', '>99 %', '100 %']);
 });
 
-test('leaves queries out of the share of failures, and gives none without a known outcome', () => {
+test('leaves queries out of the share of failures, and gives no share without a known outcome', () => {
   expect([failedShare({ valid: 3, lost: 1, query: 9 }), failedShare({ unknown: 4 })]).toEqual(['25 %', '–']);
 });
 

@@ -2,7 +2,7 @@ import { withToken } from './search/tokens.ts';
 import { FAILED_STATES, TX_STATES, type TxState } from './states.ts';
 import type { StateCounts } from './statistics.ts';
 
-/** The counts that join several states. Each state is a count too, such as `lost`. docs/reference/figures.md comes from here. */
+/** The counts that combine several states. Each state is a count too, such as `lost`. docs/reference/figures.md comes from here. */
 export const COUNTS = {
   total: { states: TX_STATES, filter: '', meaning: 'All transactions, including queries.' },
   decided: {
@@ -40,7 +40,7 @@ export const figureOf = (name: CountName, states: StateCounts, scope: Scope) => 
   search: searchOf(name, scope),
 });
 
-/** A whole percentage that is 0 only for none, and 100 only for all. */
+/** A whole percentage that is 0 only if the part is zero, and 100 only if the part equals the total. */
 export function wholePercent(part: number, all = 1): number {
   return part <= 0 || all === 0 ? 0 : part >= all ? 100 : Math.min(99, Math.max(1, Math.round((100 * part) / all)));
 }

@@ -24,11 +24,11 @@ export interface Changes {
 
 /** The transactions whose summaries wait for a refresh. */
 export interface Backlog {
-  /** Their number. It is an estimate until a change that affects many transactions has been examined, but is 0 only if nothing waits. */
+  /** The count. It is an estimate until a change that affects many transactions has been examined, but is 0 only if nothing waits. */
   readonly transactions: number;
   /** When the store received the change that has waited longest (ISO 8601); null if nothing waits or the store cannot tell. */
   readonly oldestAt: string | null;
-  /** The old transactions among them, which are refreshed last, and the time of the newest of these. `oldestAt` ignores them. */
+  /** The number of old waiting transactions, which are refreshed last, and the time of the newest. `oldestAt` ignores them. */
   readonly past?: { readonly transactions: number; readonly until: string };
 }
 
@@ -59,11 +59,11 @@ export interface TraceLookup {
   /** The records of the trace, sorted by time. */
   records(key: TraceKey): Promise<readonly StoredRecord[]>;
   /**
-   * The spans of OpenTelemetry that belong to the transaction, whichever came first. These are all spans of the traces
+   * The spans of OpenTelemetry that belong to the transaction, whether the spans or the transaction arrived first. These are all spans of
+   * the traces
    *
-   * - that its client sent with it (`traceparent`),
-   * - in which a span names its ID, and its channel if it names one,
-   * - with the trace ID that FTL derives (`traceIdOf`).
+   * - that its client sent with it (`traceparent`), - in which a span names its ID, and its channel if it names one, - with the trace ID
+   * that FTL derives (`traceIdOf`).
    *
    * They are claims of the applications, so they do not change the trace.
    */
@@ -74,10 +74,10 @@ export interface TraceLookup {
 export interface ContentsLookup {
   /**
    * The stored contents of at most 1,000 transactions, sorted by channel, block and position. A transaction that is in the ledger twice has
-   * an entry for each copy. A limited reader returns only those of transactions that its organisations started.
+   * an entry for each copy. A limited reader returns only the contents of transactions that its organisations started.
    */
   contents(keys: readonly TraceKey[]): Promise<readonly Contents[]>;
-  /** Whether any contents are stored that this visibility shows. A limited reader uses its own. */
+  /** Whether any contents are stored that this visibility shows. A limited reader uses its own visibility. */
   hasContents(visibility?: Visibility): Promise<boolean>;
 }
 
@@ -105,7 +105,7 @@ export interface TraceSearch {
   /** Who took part in transactions, and what they called, as far as the view shows it. */
   activity(view?: View): Promise<Activity>;
   statistics(query: StatisticsQuery): Promise<Statistics>;
-  /** The periods in which logs show transactions, in ascending order. Only transactions from logs have a duration, so that is the test. */
+  /** The periods in which logs show transactions, ascending. Such transactions are recognised by their duration, which only logs give. */
   loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]>;
 }
 
@@ -169,7 +169,7 @@ export interface LimitedReader extends TraceReader {
   readonly visibility: Visibility;
   /** Returns the collectors' heartbeats. Other checkpoints are not available, because they contain file names. */
   heartbeats(): Promise<Map<string, string>>;
-  /** As `readRetentionMark`. */
+  /** Returns the same as `readRetentionMark`. */
   retentionMark(): Promise<number>;
   hasMasks(): Promise<boolean>;
   /** How far FTL is behind, without numbers of transactions and bytes; null while FTL keeps up. */

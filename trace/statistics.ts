@@ -11,7 +11,7 @@ export interface StatisticsQuery {
   readonly bucketUs?: number;
   /** Adds `breakdown` with these parts. */
   readonly by?: readonly Breakdown[];
-  /** Counts the transactions that the view shows, as it shows them. Only `edges` name all clients. */
+  /** Counts only visible transactions, in the form that the view shows. Only `edges` name all clients. */
   readonly view?: View;
 }
 
@@ -20,7 +20,7 @@ export interface LoggedQuery extends Pick<StatisticsQuery, 'from' | 'to' | 'chan
   readonly maxPauseUs: number;
 }
 
-/** The starts of its first and its last transaction, in microseconds. */
+/** The starts of the period's first and last transaction, in microseconds. */
 export interface LoggedPeriod {
   readonly first: number;
   readonly last: number;
@@ -31,7 +31,7 @@ export const BREAKDOWNS = ['function', 'organization', 'node', 'finding'] as con
 
 export type Breakdown = (typeof BREAKDOWNS)[number];
 
-/** Each part of a breakdown contains at most this many groups, those with the most transactions. */
+/** Each part of a breakdown contains at most this many groups. The groups with the most transactions are kept. */
 export const MAX_GROUPS = 200;
 
 export interface Percentiles {
@@ -116,7 +116,7 @@ export interface NodeFigures {
   readonly commit: Percentiles;
 }
 
-/** How often something occurs in transactions. Times are those at which a transaction started; null if they are unknown. */
+/** How often something occurs in transactions. Times are the start times of transactions; null if they are unknown. */
 export interface ActivityFigures {
   readonly count: number;
   readonly firstAt: string | null;

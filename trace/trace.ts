@@ -38,7 +38,7 @@ export type Finding = z.infer<typeof Finding>;
 /** A finding whose text is not a sentence yet. */
 export interface BareFinding extends Omit<Finding, 'message' | 'translations'> {
   readonly text: Text;
-  /** The error messages that it quotes. The catalogue explains them when the trace is read. */
+  /** The error messages that the finding quotes. The catalogue explains them when the trace is read. */
   readonly errors?: readonly QuotedError[];
 }
 
@@ -83,7 +83,7 @@ export const Edge = z.object({
   held: z.object({ reason: z.enum(FORWARD_REASONS), durationUs: z.number() }).optional(),
   /** For a `forward`: the orderer had to forward the transaction again afterwards. */
   repeated: z.literal(true).optional(),
-  /** The peer had the block from another node; this copy arrived later or is not known to have arrived. */
+  /** The peer already had the block from another node; this copy arrived later or is not known to have arrived. */
   redundant: z.literal(true).optional(),
   /** Time before clock correction, if it differs. */
   rawAt: z.string().optional(),
@@ -134,7 +134,7 @@ export const PolicyPart = z.object({
   satisfied: z.boolean(),
   /** The endorser whose endorsement counts for this principal. */
   endorser: z.string().optional(),
-  /** The policy does not need this part, because the others of its group are enough. */
+  /** The policy does not need this part, because the other parts of its group are enough. */
   spare: z.literal(true).optional(),
 });
 export type PolicyPart = z.infer<typeof PolicyPart>;

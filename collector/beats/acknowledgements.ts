@@ -42,7 +42,7 @@ export class Acknowledgements {
     this.#last = this.#acknowledge(window, this.#last);
   }
 
-  /** Acknowledges the received part of an incomplete window if it is stored. */
+  /** Acknowledges the received part of an incomplete window, if that part is stored. */
   async closeOff(window: Window): Promise<void> {
     // In version 1, any acknowledgement covers the whole window.
     if (window.version === 1 || window.received === 0 || !window.isThrough) {

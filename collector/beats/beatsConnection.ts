@@ -36,7 +36,7 @@ export interface BeatsConnectionModules {
   readonly onClosed: () => void;
 }
 
-/** Maximum number of windows per connection that wait for the store. Then reading pauses. */
+/** Maximum number of windows per connection that wait for the store. Above it, reading pauses. */
 const MAX_WAITING_WINDOWS = 64;
 const LEAVE_MS = 1000;
 /** Connections with an incomplete event up to this size are never closed because of the total limit. */
@@ -103,7 +103,7 @@ export class BeatsConnection implements Progress {
     this.#ticker = setInterval(() => this.#tick(), options.keepAliveMs);
   }
 
-  /** Received events without acknowledgement. */
+  /** The number of received events that are not acknowledged yet. */
   get waiting(): number {
     let events = this.#window?.received ?? 0;
     for (const window of this.#acks.windows) {

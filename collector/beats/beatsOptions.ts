@@ -27,7 +27,7 @@ export interface BeatsOptions extends BeatsListen {
   /** Maximum size of a compressed frame (256 MiB) and of its content (2 GiB). Neither is held in memory completely. */
   readonly maxCompressedBytes: number;
   readonly maxInflatedBytes: number;
-  /** Maximum size of events per connection that wait for the store (16 MiB). Then reading pauses. */
+  /** Maximum size of events per connection that wait for the store (16 MiB). Above it, reading pauses. */
   readonly maxWaitingBytes: number;
   /** Maximum total size of incomplete events (256 MiB). Above it, connections with a long event are closed. */
   readonly maxHeldBytes: number;

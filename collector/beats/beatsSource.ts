@@ -32,7 +32,7 @@ export interface BeatsStatus {
   readonly port: number;
   readonly tls: boolean;
   readonly connections: number;
-  /** Received events without acknowledgement. */
+  /** The number of received events that are not acknowledged yet. */
   readonly waiting: number;
 }
 

@@ -20,14 +20,14 @@ export const StreamCheckpoint = z.object({
   /** `agent.id` of the last sender, and hashes of the first lines of the latest files. They identify a sender that was renamed. */
   agent: z.string().optional(),
   heads: z.array(z.number()).optional(),
-  /** Present while the decoder holds lines back, so that the stream can be opened without a further line. */
+  /** Present while the decoder holds lines back, so that the stream can be opened without waiting for a further line. */
   holding: StreamOrigin.optional(),
   decoder: z.unknown(),
 });
 export type StreamCheckpoint = z.infer<typeof StreamCheckpoint>;
 export type StreamPosition = Omit<StreamCheckpoint, 'decoder'>;
 
-/** Number of files whose first line is remembered: the current one and those that rotation keeps. */
+/** Number of files whose first line is remembered: the current file and the rotated files. */
 const MAX_HEADS = 16;
 
 /** Returns null for an invalid checkpoint. Repeated lines are then decoded again, which adds no records. */
@@ -131,8 +131,8 @@ export class BeatsStream {
         isNew = false;
         this.#options.onRepeated();
       } else {
-        // These are lines of another file, a rewritten file, or old lines. They may be older than the previous ones.
-        // Filebeat names a file by its inode until it is long enough for a fingerprint, so the next line may have another name.
+        // These are lines of another file, a rewritten file, or old lines. They may be older than the previous lines. Filebeat names a file
+        // by its inode until it is long enough for a fingerprint, so the next line may have another name.
         if (isBack || (file !== this.#file && offset !== this.#end) || (this.#end === null && offset === 0)) {
           this.#intake.newFile();
         }

@@ -142,7 +142,7 @@ export class BeatsStreams {
     return stream;
   }
 
-  /** Finds the key of the stream that a line belongs to. That is the line's own, unless its host was renamed. */
+  /** Finds the key of the stream that a line belongs to. That is the line's own key, unless its host was renamed. */
   async #resolve(key: string, line: ShippedLine): Promise<string> {
     const { store, pipeline, logger } = this.#modules;
     const text = await this.#stored(key);

@@ -151,7 +151,7 @@ describe('over TLS', () => {
     const client = await rig.connect({ tls: { ...trusting, ...ours.client } });
     await client.send(events(0, 10));
     for (const certificate of [{}, strangers.client]) {
-      // With TLS 1.3 the client believes itself connected before the server has looked at its certificate.
+      // With TLS 1.3 the client considers itself connected before the server has checked its certificate.
       const refusal = await rig.connect({ tls: { ...trusting, ...certificate } }).catch(() => null);
       refusal?.write(lumberjack.batch(events(10, 20)));
       await refusal?.gone;

@@ -70,7 +70,7 @@ describe('LineOrder', () => {
     expect(bed.came).toEqual(range(0, 5));
   });
 
-  it('does not wait for gaps if no earlier line can arrive on another connection', () => {
+  it('does not wait at a gap if no earlier line can arrive on another connection', () => {
     const bed = new Bed(FOREVER);
     bed.take([3, 4, 9, 12], false);
     expect(bed.came).toEqual([3, 4, 9, 12]);
@@ -167,7 +167,7 @@ describe('LineOrder', () => {
     expect(bed.came).toEqual([0, 1, 3, 5]);
   });
 
-  it('does not wait for the acknowledged lines between a repeated window and a new one', () => {
+  it('does not wait for the acknowledged lines between a repeated window and a new window', () => {
     const bed = new Bed(FOREVER, 0);
     bed.take([0, 1, 2, 0, 3]);
     expect(bed.came).toEqual([0, 1, 2, 0, 3]);

@@ -35,7 +35,8 @@ const FIRST_GAP_PATIENCE = 40;
 /**
  * Restores the order of lines if the sender uses several connections (Filebeat's `worker`, `loadbalance`), because a later part of the file
  * may arrive first. A line after a gap waits until the gap is filled, or for a short time, and until the sender's current windows are
- * received. The time is short because senders may filter lines. Until a sender has done so, a gap more likely means a slow connection.
+ * received. The time is short because senders may filter lines. Until a sender has filtered a line, a gap more likely means a slow
+ * connection.
  */
 export class LineOrder {
   readonly #options: OrderOptions;
@@ -92,14 +93,14 @@ export class LineOrder {
 
   #pass(arrival: Arrival): void {
     const { offset, size } = arrival.line;
-    // The sender does not repeat the acknowledged lines that follow a repeated one, so nothing must wait for them.
+    // The sender does not repeat the acknowledged lines that follow a repeated line, so nothing must wait for them.
     if (this.#release(arrival) && offset !== undefined) {
       this.#next = offset + (size ?? 1);
       this.#lastWindow = arrival.window;
     }
   }
 
-  /** Whether the line follows the last one, or is an earlier one (repeated, or from a new file). */
+  /** Whether the line follows the last line, or is an earlier line (repeated, or from a new file). */
   #comesNow(offset: number): boolean {
     if (this.#next === null) {
       return offset === 0;

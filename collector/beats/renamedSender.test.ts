@@ -58,7 +58,7 @@ describe('a recorded log whose Filebeat gets a new host name halfway', () => {
     expect([...rig.store.records.values()]).toEqual(expected);
   });
 
-  it('continues a checkpoint that has neither agent nor first lines, and keeps the new name across a restart', async () => {
+  it('continues a checkpoint that has no agent ID and no first lines, and keeps the new host name across a restart', async () => {
     await ship(rig, first);
     const key = `beats:lines:${OLD_CONTAINER}:${LOG}`;
     const { v, name, file, next, lines, sent, decoder } = JSON.parse(rig.store.saved.get(key)!);

@@ -25,7 +25,7 @@ export function continuesStream(line: ShippedLine, host: string, position: Strea
   if (CONTAINER_LOG.test(line.path)) {
     return true;
   }
-  // Filebeat keeps its ID beside its read positions. With another ID, it has no position and begins at the start of the file.
+  // Filebeat stores its ID together with its read positions. With another ID, it has no position and begins at the start of the file.
   const isSameAgent = line.agent !== '' && line.agent === position.agent;
   const isOtherAgent = line.agent !== '' && (position.agent ?? '') !== '' && !isSameAgent;
   if (isSameAgent && EPHEMERAL_HOST.test(host)) {

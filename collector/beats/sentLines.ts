@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 
-/** Maximum number of lines and windows to remember. A sender only repeats windows without acknowledgement. */
+/** Maximum number of lines and windows to remember. A sender only repeats unacknowledged windows. */
 const MAX_LINES = 4096;
 const MAX_WINDOWS = 32;
 /** Length of a hash. The probability of a collision among a few thousand lines is about 1 to 10^11. */

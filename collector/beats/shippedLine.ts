@@ -14,7 +14,7 @@ export interface ShippedLine {
   readonly path: string;
   /** Distinguishes files at the same path (device and inode, or fingerprint); empty if the sender does not provide this. */
   readonly file: string;
-  /** `agent.id`, which a Filebeat keeps as long as its data folder; empty if the event has none. */
+  /** `agent.id`, which a Filebeat keeps as long as its data folder exists; empty if the event has none. */
   readonly agent: string;
   /** The node's name from `service.node.name`, if the sender is configured to add it. */
   readonly node: string | undefined;

@@ -103,7 +103,7 @@ function blockOfJson(text: string): BlockView {
   }
   // The transactions of Fabric-X cannot be restored either. The caller refuses them by name.
   if (dialectOf(block) === null && !holdsConfigurations(block) && !isFabricX(block, true)) {
-    // JSON also loses unknown fields, and the empty ones that some SDKs encode, so this does not prove a change.
+    // JSON also loses unknown fields, and the empty fields that some SDKs encode, so a mismatch does not prove tampering.
     throw new BlockError(
       'data_hash_mismatch',
       `block ${block.number}: FTL cannot restore the block from this JSON, so it cannot check the data hash. JSON does not keep every client's encoding, so the file may be intact or edited. Use the original block from \`peer channel fetch\``,
@@ -116,7 +116,7 @@ type Envelope = BlockView['envelopes'][number];
 
 export const isConfiguration = (of: Envelope): boolean => typeNameOf(of) === 'CONFIG';
 
-/** Whether a block holds only configurations: its channel's own or, in a system channel, that of a new channel. */
+/** Whether a block holds only configurations: that of its own channel or, in a system channel, the configuration of a new channel. */
 export const holdsConfigurations = ({ envelopes }: BlockView): boolean =>
   envelopes.every((one) => isConfiguration(one) || typeNameOf(one) === 'ORDERER_TRANSACTION');
 

@@ -25,7 +25,7 @@ export class BlockError extends CodedError<BlockErrorCode> {
   override readonly name = 'BlockError';
 }
 
-/** Decodes a block that is read ahead of its turn. If it is invalid, it becomes a dead letter only when its turn comes. */
+/** Decodes a block that is read out of order. An invalid block becomes a dead letter only when it is later read in order. */
 export function recordsOrNone(decode: () => StoredRecord[]): StoredRecord[] {
   try {
     return decode();

@@ -9,7 +9,7 @@ const known = new WeakMap<IdentityView, Map<string, PartialIdentity>>();
 const views = new WeakMap<PartialIdentity, IdentityView>();
 
 /**
- * Converts an identity in a block to a participant without an address. An Idemix identity has only its MSP and what it discloses, so
+ * Converts an identity in a block to a participant without an address. An Idemix identity has only its MSP and its disclosed attributes, so
  * that its pseudonym never counts as a client. The same view returns the same object.
  */
 export function identityOf(view: IdentityView, kind: ParticipantKind, dialect: Dialect = 'fabric'): PartialIdentity {
@@ -39,7 +39,7 @@ export function identityOf(view: IdentityView, kind: ParticipantKind, dialect: D
   return identity;
 }
 
-/** Returns what `identityOf` has converted to this participant. */
+/** Returns the identity view that `identityOf` converted to this participant. */
 export function viewOf(identity: PartialIdentity): IdentityView | undefined {
   return views.get(identity);
 }

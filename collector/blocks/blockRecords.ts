@@ -47,7 +47,7 @@ export class BlockMemory {
   readonly lastViews = new BoundedMap<string, ViewMetadata & { readonly block: number }>(MAX_REMEMBERED_FACTS);
   readonly bundles = new ChannelBundles();
 
-  /** Returns whether the holder of a certificate is new, and remembers it. Costs less than `isNew`, because each transaction has holders. */
+  /** Returns whether a certificate's holder is new, and remembers it. Cheaper than `isNew`, because it runs for every transaction. */
   isNewHolder(identity: PartialIdentity): boolean {
     if (this.#holders.has(identity)) {
       return false;
@@ -160,7 +160,7 @@ class Writer {
       block: {
         number: block.number,
         hash: this.#hash,
-        // The schema only allows valid hashes. Fabric never writes other ones.
+        // The schema only allows valid hashes. Fabric never writes invalid hashes.
         ...(block.previousHash.length === 32 || block.previousHash.length === 0
           ? { previous_hash: hex(block.previousHash) }
           : {}),
@@ -221,7 +221,7 @@ class Writer {
     }
     for (const endorser of fields.endorsers ?? []) {
       this.#identity(endorser);
-      // Orderers only verify the creator, so an invalid transaction may contain any certificate as an endorser's.
+      // Orderers only verify the creator, so an invalid transaction may contain any certificate as an endorser's certificate.
       if (code === 'VALID') {
         this.#holder(endorser);
       }
@@ -369,7 +369,7 @@ class Writer {
   }
 }
 
-/** A transaction in the list of the header. */
+/** Returns a transaction's entry for the list in the `block.header` record. */
 function listed({
   fields: { tx_id: id, tx_type: type, code },
 }: DecodedTransaction): NonNullable<FtlFields['txs']>[number] {

@@ -263,7 +263,7 @@ const CONTENTS: ReadonlyMap<unknown, Shape> = new Map([
   [CONFIG, configuration],
   [CONFIG_UPDATE, configUpdate],
   [ENDORSER_TRANSACTION, transaction],
-  // A system channel creates a channel with it.
+  // A system channel uses this transaction type to create a channel.
   [ORDERER_TRANSACTION, () => envelope()],
 ]);
 

@@ -63,7 +63,7 @@ describe('after a migration from Raft to BFT', async () => {
   it.each([
     ['a block that names the old configuration', EnvelopeView.fromBytes(network.transaction())],
     ['a configuration that claims to follow the old one', config],
-  ])('the signature of one orderer is invalid for %s', async (_what, envelope) => {
+  ])("treats a single orderer's signature as invalid for %s", async (_what, envelope) => {
     const next = await after(migration, envelope);
     const afterGap = await after(next, envelope);
     for (const forged of [next, afterGap]) {
@@ -73,7 +73,7 @@ describe('after a migration from Raft to BFT', async () => {
     }
   });
 
-  it('a configuration with invalid signatures verifies no later block', async () => {
+  it('does not use a configuration with invalid signatures to verify later blocks', async () => {
     const source = new BlockSource();
     const forged = BlockView.create({ number: 2, previousHash: migration.hash }, genesis.envelopes);
     const named = await new BlockWriter(migration, network.signer).finish(forged, Uint8Array.of(8, 1), true);
@@ -115,7 +115,7 @@ function configOf(network: OrdererNetwork, sequence: number): Uint8Array {
   return envelope.serializeBinary();
 }
 
-it("configurations of another network with the channel's name do not make its blocks invalid", async () => {
+it("does not mark a channel's blocks invalid because of another network's configuration with the same channel name", async () => {
   const [genesis, ...own] = await chainOf([null, null, null, 1, null]);
   const [, ...foreign] = await chainOf([7, 8]);
   const source = new BlockSource();
@@ -139,7 +139,7 @@ describe('the configuration in force', async () => {
     expect(lastState(genesis, one, replacing, await signedAfter(one, first, undefined, 4))).toBe('invalid');
   });
 
-  it('prefers the verified configuration of two with the same block number', async () => {
+  it('prefers the verified configuration if two have the same block number', async () => {
     const foreign = await signedAfter(await signedAfter(second.genesis(), second), second, configOf(second, 7));
     const own = await signedAfter(one, first, configOf(first, 1));
     expect(lastState(foreign, genesis, one, own, await signedAfter(own, first))).toBe('verified');

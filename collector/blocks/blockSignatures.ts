@@ -7,7 +7,7 @@ import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
 import type { BlockSignatures } from '#trace/record/record.ts';
 import { printable } from './printable.ts';
 
-/** A configuration that has a later one in its channel is only needed for peers that are behind. */
+/** A configuration that has been superseded in its channel is only needed for peers that are behind. */
 const MAX_OUTDATED_CONFIGS = 64;
 const MAX_CONFIGS = 1024;
 const MAX_REASON = 300;
@@ -42,7 +42,7 @@ export function configurationOf(block: BlockView): Configuration {
 export class ChannelBundles {
   #known: readonly Known[] = [];
 
-  /** @param own what the block contains, if it is a configuration block */
+  /** @param own the configuration in the block, if it is a configuration block */
   check(channel: string, block: BlockView, own: Configuration | null): BlockSignatures {
     const namedNumber = configurationNumber(block);
     const inForce = this.#inForce(channel, block, own, namedNumber);

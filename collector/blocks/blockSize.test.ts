@@ -4,7 +4,7 @@ import { realBlock } from '#test/kit/blocks/changedBlock.ts';
 import { openStore } from '#store/openStore.ts';
 import { BlockSource } from './blockSource.ts';
 
-test('a collected block has the size of its transactions, unless an earlier release collected it', async () => {
+test("records the size of a collected block's transactions, unless an earlier release collected the block", async () => {
   const envelopes = common.Block.deserializeBinary(realBlock(37)).getData()?.getDataList_asU8() ?? [];
   const store = await openStore('sqlite::memory:');
   await store.append(new BlockSource().decode(realBlock(37)));

@@ -44,7 +44,7 @@ export function timestampOf(date: Date): string | null {
   return year >= 0 && year <= 9999 ? date.toISOString() : null;
 }
 
-/** Converts a name from OpenSSL's format, one attribute a line, to that of RFC 4514. */
+/** Converts a name from OpenSSL's format, one attribute per line, to the format of RFC 4514. */
 export function distinguishedName(lines: string | undefined): string {
   return printable((lines ?? '').split('\n').toReversed().join(','));
 }

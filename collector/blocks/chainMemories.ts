@@ -7,13 +7,13 @@ const MAX_CHANNELS = 10_000;
 const MAX_BLOCKS = 10_000;
 const MAX_FURTHER_CHAINS = 64;
 
-/** Gives the chain of each further genesis block of a channel its own memory, so that its blocks are checked with its own configuration. */
+/** If a channel has several genesis blocks, each chain gets its own memory, so that its blocks are checked with its own configuration. */
 export class ChainMemories {
   readonly #first = new BlockMemory();
   readonly #firstGenesis = new BoundedMap<string, string>(MAX_CHANNELS);
   /** By the hash of the genesis block. */
   readonly #further = new BoundedMap<string, BlockMemory>(MAX_FURTHER_CHAINS);
-  /** The genesis block of each block of a further chain. */
+  /** Maps each block of an additional chain to its genesis block. */
   readonly #roots = new BoundedMap<string, string>(MAX_BLOCKS);
 
   of(block: BlockView, channel: string): BlockMemory {

@@ -7,12 +7,12 @@ import { fabricXError, isFabricX } from './fabricX.ts';
 
 const MAX_CHANNELS = 10_000;
 
-/** Checks data hashes. A Fabric channel keeps its dialect, so that a forged block cannot evade its signature check by using another. */
+/** Checks data hashes. A Fabric channel keeps its dialect, so a forged block cannot evade its signature check by switching dialect. */
 export class ChannelDialects {
   readonly #known = new LRUCache<string, Dialect>({ max: MAX_CHANNELS });
 
   /**
-   * @param isRestored it comes from JSON, from which the bytes of a configuration cannot be restored
+   * @param isRestored the block comes from JSON, from which the bytes of a configuration cannot be restored
    * @returns the dialect to read the block in
    * @throws BlockError `data_hash_mismatch`, `fabric_x`
    */

@@ -12,7 +12,7 @@ const ARMA = 'arma';
 /**
  * Recognises a block of Fabric-X by its data hash, or by its content, because early releases hash some blocks as Fabric does. The header
  * type MESSAGE alone is no proof, because a client of Fabric can submit any type.
- * @param isExpected the channel had such a block. Those without a committed transaction may have no proof of their own
+ * @param isExpected the channel already had a Fabric-X block. Blocks without a committed transaction may not be recognisable by themselves
  */
 export function isFabricX(block: BlockView, isExpected = false): boolean {
   return (
@@ -44,7 +44,7 @@ function isOfFabricX(envelope: EnvelopeView, isCommitted: boolean, isExpected: b
   }
 }
 
-/** No configuration and a nonce of zeros (fabric-x-orderer, `EmptyGenesisBlock`). */
+/** An empty genesis block has no configuration and a nonce of zeros (fabric-x-orderer, `EmptyGenesisBlock`). */
 function isEmptyGenesis({ config, signatureHeader }: EnvelopeView): boolean {
   return config.root.groups.size === 0 && Buffer.alloc(24).equals(signatureHeader.nonce);
 }

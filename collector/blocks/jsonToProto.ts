@@ -24,7 +24,7 @@ export type Kind =
 export type Shape = () => Readonly<Record<string, readonly [field: number, kind: Kind]>>;
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Deeper than all messages of Fabric. */
+/** The nesting limit, which is deeper than any message of Fabric. */
 const MAX_DEPTH = 64;
 const [VARINT, LENGTH] = [0, 2];
 

@@ -10,7 +10,7 @@ const READ_BYTES = 256 * 1024;
 
 /**
  * The start of a record in hex: its length, the block's number, the data hash, the previous hash (empty in block 0), the number of
- * envelopes, and the length and first tag of the first one. No block is shorter than 128 bytes, so the length has several bytes.
+ * envelopes, and the length and first tag of the first envelope. No block is shorter than 128 bytes, so the length has several bytes.
  */
 const MORE = '[89a-f].';
 const VARINT = `(?:${MORE}){0,7}[0-7].`;
@@ -115,7 +115,7 @@ class ByteSource {
     return this.#held.subarray(0, length);
   }
 
-  /** Returns a copy, so that a block that is kept does not keep a whole chunk; null if the file ends earlier. */
+  /** Returns a copy, so that a block that is kept does not keep a whole chunk in memory; null if the file ends earlier. */
   async take(length: number): Promise<Uint8Array | null> {
     const bytes = Buffer.allocUnsafeSlow(length);
     for (let size = 0; ; ) {

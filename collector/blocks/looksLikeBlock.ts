@@ -16,7 +16,7 @@ export function looksLikeBlock(bytes: Uint8Array): boolean {
   }
   const length = bytes[1] ?? 0;
   const end = 2 + length;
-  // Block 0: 34 bytes; number of up to 10 bytes and two hashes: 79.
+  // The header has 34 bytes in block 0, and at most 79 with a 10-byte number and two hashes.
   if (length < HASH_BYTES + 2 || length > 79 || bytes.length < end + 1) {
     return false;
   }

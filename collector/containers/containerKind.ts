@@ -20,7 +20,7 @@ const IMAGES: readonly (readonly [ContainerKind, RegExp])[] = [
   ['microfab', /microfab$/],
   ['couchdb', /couchdb$/],
 ];
-/** The images of nodes also serve as command lines. */
+/** Matches tool commands, because node images are also used for CLI containers. */
 const TOOL =
   /^(?:\S*\/)?(?:(?:ba)?sh$|(?:(?:ba)?sh -c )?(?:sleep \S+$|tail -f |fabric-ca-client |osnadmin |peer (?:channel|chaincode|lifecycle|version)\b))/;
 

@@ -97,7 +97,7 @@ it('reports a log without timestamps as missing, also after a restart, until a l
   await rig.until(() => lack() === undefined);
 });
 
-it('lists what each node lacks, leaves out the CouchDB of another application, and stores no password', async () => {
+it("lists the data that is missing for each node, ignores another application's CouchDB, and stores no password", async () => {
   const platform = connect(rig, 'kubernetes');
   platform.add({ ...PEER, name: 'pod/peer' });
   platform.kill(platform.add({ name: 'pod/db', image: 'couchdb', env: { COUCHDB_PASSWORD: 'hunter22' } }));
@@ -147,7 +147,7 @@ it('keeps nodes apart whose certificates have the same common name', async () =>
     ]);
 });
 
-it('records the certificate of each orderer, and stops naming the first by a name that a later one shares', async () => {
+it("records each orderer's certificate, and stops using a name for the first orderer once another shares it", async () => {
   const platform = connect(rig);
   const ca = authority('ca');
   const fingerprints = new Map<string, string>();
@@ -208,7 +208,7 @@ const readUntil = async () => {
 };
 
 describe('a platform that stalls', () => {
-  it("marks only that kubelet's nodes as unobserved, and stops the read position once all nodes are", async () => {
+  it("marks only that kubelet's nodes as unobserved, and stops the read position once all nodes are unobserved", async () => {
     const platform = Object.assign(connect(rig, 'kubernetes'), { forwardsPorts: true });
     let now = Date.UTC(2026, 1, 1);
     rig.modules = { platform, clock: () => now };
@@ -258,7 +258,7 @@ describe('a platform that stalls', () => {
   });
 });
 
-/** While it waits for its next start, the kubelet serves the log of its last run also as the previous one. */
+/** While a container waits for its next start, the kubelet serves the log of its last run as both the current and the previous log. */
 async function crashed(...restarts: readonly number[]) {
   const platform = connect(rig, 'kubernetes');
   const peer = platform.add(PEER);

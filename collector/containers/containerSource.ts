@@ -158,7 +158,7 @@ export class ContainerSource implements Source {
     ];
   }
 
-  /** Without the watch, an address may be that of a replaced container. Inside a cluster, the route to a pod does not need its kubelet. */
+  /** Without the watch, an address may belong to a replaced container. Inside a cluster, the route to a pod does not need its kubelet. */
   #outageOf({ machine }: Container) {
     const { problem, isInDoubt } = this.#machines.get(machine) ?? {};
     const isDirect = machine !== undefined && this.#context?.platform.forwardsPorts !== true;

@@ -38,7 +38,7 @@ export interface FollowedPeer {
 /** A container of the network, from its discovery to its removal. */
 export class FollowedContainer {
   container: Container;
-  /** The peer that its CouchDB or chaincode serves. */
+  /** The peer that this CouchDB or chaincode container serves. */
   served: FollowedPeer | undefined;
   /** How many records of its log were about blocks, and of which channels. */
   blockRecords = 0;
@@ -54,7 +54,7 @@ export class FollowedContainer {
   readonly #stop = new AbortController();
   readonly #sink: LogSink | null;
   readonly #running: Promise<void>;
-  /** Undefined until a line shows whether the format of its log has all that records need. */
+  /** Undefined until a line shows whether the format of its log has all the fields that records need. */
   #isDecodable: boolean | undefined;
 
   constructor(container: Container, nodes: readonly ContainerNode[], context: ContainerContext, served?: FollowedPeer) {
@@ -135,7 +135,7 @@ export class FollowedContainer {
     };
   }
 
-  /** Reads the last lines, and empties the checkpoint, because the ID never returns. */
+  /** Reads the last lines, and empties the checkpoint, because the container ID is never reused. */
   async remove(): Promise<void> {
     const timer = setTimeout(() => this.#stop.abort(), DRAIN_MS);
     this.log.remove();

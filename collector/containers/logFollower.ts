@@ -7,7 +7,7 @@ import { advance, linesAfter, type LogPosition, reachesBack } from './logPositio
 import type { Container, LogLine, Run } from './platform.ts';
 import { TEXTS } from './texts.ts';
 
-/** Takes each line of a container once. The follower's position already covers the line. */
+/** Receives each line of a container once. The follower's position already covers the line. */
 export interface LogSink {
   line(line: LogLine): void;
   endChunk(): void;
@@ -17,7 +17,7 @@ export interface LogSink {
 
 /** The platform may search a long log before it sends the first line. In units of `pollMs`. */
 const FIRST_LINE_POLLS = 20;
-/** After this many failures in a row, a log no longer delays statements about the other nodes. */
+/** After this many failures in a row, a log no longer holds back the diagnosis of the other nodes. */
 const MAX_FAILURES = 6;
 /** The log of a crashed run may be gone for good. */
 const PREVIOUS_RETRIES = 2;
@@ -58,7 +58,7 @@ export class LogFollower {
     this.failure = new Failure(context);
   }
 
-  /** A busy log is never silent, so it is enough to have read what it held when it was requested. */
+  /** A busy log is never silent, so it is enough to have read the lines that it held when it was requested. */
   get caughtUp(): boolean {
     return this.#isAtEnd || this.failure.count > this.#previousFailures || (this.#readUntil ?? 0) >= this.#requestedAt;
   }
@@ -67,7 +67,7 @@ export class LogFollower {
     return (this.#hasCaughtUp ||= this.caughtUp);
   }
 
-  /** Since when the platform has not delivered the log. It lasts until FTL has read what it missed. */
+  /** The time since which the platform has not delivered the log. It stays set until FTL has read the missed lines. */
   get blindSince(): number | null {
     const hasRecovered = !this.#isAway && this.failure.count === 0 && this.caughtUp;
     return hasRecovered ? null : this.#blindSince;
@@ -125,7 +125,7 @@ export class LogFollower {
         if (run?.exit) {
           this.#drainedRun = restarts;
         }
-        // A log may end although the container counts as running. With nothing new, it was not cut short.
+        // A log may end although the container counts as running. If it had no new lines, it was not cut short.
         if (this.position === before) {
           this.#readUntil = this.#requestedAt;
         }
@@ -221,7 +221,7 @@ export class LogFollower {
     this.#context.deadLetters.add({ origin: { file: name }, code: 'log_gap', reason: english(this.gap), line: '' });
   }
 
-  /** Whether a log begins with this line because it is that of a later process, and not because it was rotated. */
+  /** Whether a log begins with this line because it belongs to a later process, and not because it was rotated. */
   #beginsRun(first: LogLine, position: LogPosition): boolean {
     const { run, previousRun, restarts } = this.#container;
     const isItsStart = (one: Run | null) =>

@@ -14,13 +14,13 @@ export const Writers = z.array(
 type Writers = z.infer<typeof Writers>;
 
 /**
- * Joins what a container and its log say about a node. Settings may be unreadable or changed by a script, so the log takes precedence. A
- * rotated log lacks the start of the node, so the settings supply what is missing.
+ * Combines the facts about a node from its container and from its log. Settings may be unreadable or changed by a script, so the log takes
+ * precedence. A rotated log lacks the start of the node, so the settings supply what is missing.
  */
 export class LogWriters {
   readonly #nodes: readonly ContainerNode[];
   readonly #writers: Map<string, Writers[number][1]>;
-  /** Nodes whose common name another node has had too. */
+  /** Nodes whose common name is or was shared with another node. */
   readonly #sharing = new Set<ContainerNode>();
 
   constructor(nodes: readonly ContainerNode[], writers: Writers = []) {

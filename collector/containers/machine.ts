@@ -11,7 +11,7 @@ const PING_POLLS = 8;
 /** Even a busy machine answers within this time. It is well below the time after which a collector counts as stopped. */
 const GIVE_UP_MS = 12_000;
 
-/** The engine or kubelet that serves some containers. One that hangs leaves their logs open and silent, so it is pinged. */
+/** The engine or kubelet that serves some containers. It is pinged, because if it hangs, their logs stay open and silent. */
 export class Machine {
   /** The container that the ping asks about. */
   container: Container;

@@ -7,7 +7,7 @@ import type { Container, Platform } from './platform.ts';
 export interface NodeSettings {
   readonly text: (key: string) => string | undefined;
   readonly isOn: (key: string) => boolean;
-  /** Absolute. */
+  /** Returns an absolute path. */
   readonly path: (key: string, fallback: string) => string;
 }
 

@@ -11,7 +11,7 @@ export interface Container {
   readonly image: string;
   readonly command: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
-  /** A variable of its environment. A function, so that no log or store can get the passwords among them. */
+  /** Returns an environment variable. This is a function, so that passwords in the environment cannot end up in a log or store. */
   readonly variable: (name: string) => string | undefined;
   /** The Kubernetes node that runs it. */
   readonly machine?: string;
@@ -40,9 +40,9 @@ export interface Run {
 }
 
 export interface LogLine {
-  /** When the platform received it: RFC 3339 in UTC with nine decimals, so that texts compare like times. */
+  /** When the platform received the line: RFC 3339 in UTC with nine decimals, so that string order equals time order. */
   readonly time: string;
-  /** Whole, and without its line break. */
+  /** The whole line, without its line break. */
   readonly text: string;
 }
 
@@ -80,7 +80,7 @@ export interface Platform {
   readonly name: string;
   /** Whether each run has a log of its own. */
   readonly hasLogPerRun: boolean;
-  /** Whether its addresses lead through its API, so that they fail when that does. */
+  /** Whether container addresses are forwarded through the platform's API, so that they fail when the API does. */
   readonly forwardsPorts?: boolean;
   /** Limitations of the platform, such as a missing right, each with its remedy. */
   readonly problems?: readonly Text[];
@@ -88,11 +88,11 @@ export interface Platform {
   watch(signal: AbortSignal): AsyncIterable<readonly Container[]>;
   /** Follows a log. It ends with the process or the connection, and may end at a rotation. */
   logs(container: Container, request: LogRequest): AsyncIterable<readonly LogLine[]>;
-  /** Resolves if the engine or the kubelet of the container responds, whatever the container does. */
+  /** Resolves if the engine or the kubelet of the container responds, regardless of the container's state. */
   ping(container: Container, signal: AbortSignal): Promise<void>;
   /** `HOST:PORT` at which FTL reaches a port of the container. */
   addressOf(container: Container, port: number): Promise<string>;
-  /** If that address is a forwarded port: `POD:PORT`, and why the last connection did not get there. */
+  /** If the address from `addressOf` is a forwarded port, returns `POD:PORT` and why the last connection failed. */
   tunnelOf?(
     container: Container,
     port: number,
@@ -102,7 +102,7 @@ export interface Platform {
   localPath?(container: Container, path: string): Promise<string | null>;
   /** Null if the path does not exist. */
   stat?(container: Container, path: string): Promise<{ readonly size: number; readonly changedAt: number } | null>;
-  /** A file, or all files below a folder; none if the path does not exist. Kubernetes has only those of ConfigMaps and allowed Secrets. */
+  /** A file, or all files below a folder; none if the path does not exist. Kubernetes serves only ConfigMaps and allowed Secrets. */
   files(container: Container, path: string): AsyncIterable<ContainerFile>;
   close(): Promise<void>;
 }

@@ -96,7 +96,7 @@ async function certificateIn(
   }
 }
 
-/** As in blocks, where the CA's signature has the low-S form. A CA nearly always uses the curve of its certificates. */
+/** The fingerprint as in blocks, where the CA's signature has the low-S form. A CA nearly always uses the curve of its certificates. */
 function fingerprintOf({ raw }: X509Certificate): string {
   try {
     const certificate = Certificate.fromDer(raw);

@@ -7,7 +7,7 @@ interface Peer {
   readonly node: ContainerNode;
 }
 
-/** The peer that a CouchDB or a chaincode serves; undefined unless exactly one fits. */
+/** The peer that a CouchDB or a chaincode serves; undefined unless exactly one peer matches. */
 export function servedPeer<T extends Peer>(service: Container, kind: string, peers: readonly T[]): T | undefined {
   const serves = ({ host, node }: Peer) =>
     (podOf(service) !== undefined && podOf(service) === podOf(host.container)) ||

@@ -24,8 +24,8 @@ interface Modules {
 }
 
 /**
- * Reads earlier blocks again when contents are switched on, or their settings change. It runs beside the sources, so that new blocks do
- * not wait, and writes only contents, so that records which retention has deleted do not return.
+ * Reads earlier blocks again when contents are switched on, or their settings change. It runs beside the sources, so that new blocks do not
+ * wait, and writes only contents, so that records which retention has deleted are not restored.
  */
 export class ContentsBackfill {
   readonly #options: CollectorOptions;

@@ -28,7 +28,7 @@ export function parseMask(mask: string): { readonly chaincode: string | null; re
   return /^[\w-]+$/.test(chaincode) ? { chaincode, path } : { chaincode: null, path: chaincode === '*' ? path : mask };
 }
 
-/** Earlier releases took a mask literally. Where it now hides more, its fingerprint differs, so that stored contents are replaced. */
+/** Earlier releases matched a mask literally. If a mask now hides more, its fingerprint differs, so that stored contents are replaced. */
 const withReading = (mask: string) => (comparable(mask) === mask.toLowerCase() ? mask : [mask, comparable(mask)]);
 
 export class ContentsSettings {
@@ -54,7 +54,7 @@ export class ContentsSettings {
     return this.chaincodes.includes(chaincode) || (this.chaincodes.includes('*') && !SYSTEM_CHAINCODES.has(chaincode));
   }
 
-  /** A value can pass from one chaincode of a transaction to another, so the masks of each apply to all. */
+  /** A value can pass from one chaincode of a transaction to another, so each chaincode's masks apply to all of them. */
   maskedPaths(chaincodes: readonly string[]): string[] {
     return this.#masks.flatMap((mask) => this.#pathsOf(mask, chaincodes));
   }

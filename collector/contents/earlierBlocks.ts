@@ -19,7 +19,7 @@ export type Progress = Omit<ContentsMark, 'settings' | 'began'>;
 /** The blocks that one source delivered before this run. */
 export interface EarlierBlocks {
   readonly key: string;
-  /** How much the source has delivered, in its own unit; 0 if it has delivered nothing. */
+  /** The amount that the source has delivered, in its own unit; 0 if it has delivered nothing. */
   total(): Promise<number>;
   /** Reads from `from` to the end, or throws. The progress of the last step is complete. */
   read(from: Progress, blocks: BlockSource, signal: AbortSignal): AsyncGenerator<Step, void>;

@@ -11,7 +11,7 @@ const timeOf = ({ record }: StoredRecord): number => Date.parse(record['@timesta
 
 /**
  * The contents to store of a block that is read again. Contents from before `since` or the retention time only replace stored contents. A
- * new mask must reach those too, because the retention may be on hold and be corrected later.
+ * new mask must also apply to those stored contents, because retention may be paused and its setting corrected later.
  */
 export async function keptContents(
   records: readonly StoredRecord[],

@@ -18,7 +18,7 @@ export class MaskWatch implements MaskObserver {
     this.#pipeline = pipeline;
   }
 
-  /** Reads what earlier runs have noted, and notes the masks. Call it before logs are read, so that no reader shows the values in them. */
+  /** Loads the marks of earlier runs, and records the masks. Call it before logs are read, so that no reader shows values from the logs. */
   async resume(store: Pick<RecordStore, 'checkpoints'>): Promise<void> {
     if (this.#masks.length > 0) {
       this.#marks = new Set((await store.checkpoints(MASK_MARK_PREFIX)).keys());

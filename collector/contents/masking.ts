@@ -106,7 +106,7 @@ export class Masking {
   }
 }
 
-/** What masks can match: the paths of all members, and the texts that may quote JSON. */
+/** The data that masks can match: the paths of all members, and the texts that may quote JSON. */
 type Fields = Readonly<Record<'endings' | 'quoting', readonly string[]>>;
 
 function fieldsOf(values: Iterable<ContentValue>): Fields {
@@ -122,12 +122,12 @@ function fieldsOf(values: Iterable<ContentValue>): Fields {
   };
 }
 
-/** Nearly all names are like this, and need no more than lower case. */
+/** Nearly all names match this, and only need to be converted to lower case. */
 const PLAIN = /^[\w.]*$/;
 
 /**
- * In lower case, because Go's chaincodes accept names of fields in any case. Without the differences between keyboards, and without the
- * quotes and brackets that a list of masks drops.
+ * Normalises a name. It is lower-cased, because Go's chaincodes accept field names in any case. Full-width characters become half-width,
+ * and the quotes and brackets that a list of masks drops are removed.
  */
 export const comparable = (text: string): string =>
   (PLAIN.test(text) ? text : halfWidth(text).replaceAll(/["'“”‘’「」【】[\]]/g, '')).toLowerCase();
@@ -145,7 +145,7 @@ const endingsOf = (path: string): string[] =>
     .split(SEPARATOR)
     .map((part) => `.${part.trim()}`);
 
-/** The last name of a path as it ends in JSON that is quoted in a string. */
+/** The forms in which the last name of a path appears in JSON that is embedded in a string. */
 const quotedForms = (path: string): string[] => ['"', '\\'].map((end) => `${path.split('.').at(-1)}${end}`);
 
 function quotesAny(text: string, quoted: readonly string[]): boolean {

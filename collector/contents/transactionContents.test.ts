@@ -213,7 +213,7 @@ it.each([
   ['姓名', true],
   ['basic:"Owner"', false],
   ['basic：Owner', false],
-])('keeps the fingerprint of earlier releases only if the mask %s hides the same: %s', (mask, isKept) => {
+])('keeps the fingerprint of earlier releases only if the mask %s hides the same fields: %s', (mask, isKept) => {
   const earlier = hash('sha256', JSON.stringify([['*'], [mask], 8192])).slice(0, 16);
   expect(new ContentsSettings({ chaincodes: ['*'], masks: [mask] }).fingerprint === earlier).toBe(isKept);
 });

@@ -12,12 +12,13 @@ import { Masking } from './masking.ts';
 
 const MAX_ARGUMENTS = 100;
 const MAX_WRITES = 1000;
-/** Bytes of all values of a transaction. Later values are cut to nothing, and keep their size. */
+/** The byte limit for all values of a transaction. Values beyond it are stored empty, with their original size. */
 const MAX_TOTAL_BYTES = 256 * 1024;
 
 /**
- * Returns what a transaction did, masked and cut. Null if it touches no chaincode whose contents are collected, and if it cannot be decoded.
- * @param chaincode the one that the client called
+ * Returns the contents of a transaction, masked and truncated. Null if it touches no chaincode whose contents are collected, and if it
+ * cannot be decoded.
+ * @param chaincode the chaincode that the client called
  */
 export function transactionContents(
   action: TransactionActionView,

@@ -11,7 +11,7 @@ export interface DeadLetter {
 /** The result of decoding a line: records, a dead letter, or nothing for an irrelevant line. */
 export interface Decoded {
   readonly records: readonly TraceRecord[];
-  /** Number of records, from the first, that belong to earlier entries, which were completed by this line. */
+  /** The number of leading records that belong to earlier entries, which this line completed. */
   readonly earlier?: number;
   readonly dead?: DeadLetter;
   /** The record of an unrecognised warning or error that is not stored because of the rate limit. File reports count it. */
@@ -33,7 +33,7 @@ export interface LineOrigin {
 /** Lines that are neither an entry nor its continuation: output of other programs, or entries in a form that was not recognised. */
 export interface StrayLines {
   count: number;
-  /** The start of the first one. */
+  /** The start of the first stray line. */
   first: string;
 }
 
@@ -65,7 +65,7 @@ export interface StreamDecoder {
   line(text: string, origin?: LineOrigin): Decoded;
   /** Must be called at the end or at a pause of the stream. Completes an entry that was waiting for continuation lines. */
   flush(): Decoded;
-  /** Whether lines are held back because later ones may show that they are forged. */
+  /** Whether lines are held back because later lines may show that they are forged. */
   isHolding?(): boolean;
   /** Decodes held lines, though the latest may stay held. Must be called after a short wait, because a crashed node logs no more. */
   release?(): Decoded;

@@ -216,7 +216,7 @@ describe('the fast check', () => {
     'constructor',
   ];
 
-  it('accepts all that nodes write, up to the limits of each field', () => {
+  it('accepts everything that nodes write, up to the limits of each field', () => {
     const others: readonly Readonly<Record<string, unknown>>[] = [
       ...[1, 256].map((length) => ({ tx_id: 'a'.repeat(length) })),
       ...[4, 63].map((length) => ({ tx_id_prefix: 'a'.repeat(length) })),

@@ -14,12 +14,12 @@ export function hasOwnMark(line: string): boolean {
   return text.endsWith(IN_TEXT) || text.endsWith(IN_JSON);
 }
 
-/** Whether the line looks like an entry of FTL's nodes in any format. Some have Go's words, but their events are in records. */
+/** Whether the line looks like an entry of FTL's nodes in any format. Some use Go Fabric's wording, but records cover their events. */
 export function mayBeOwnEntry(line: string): boolean {
   return hasOwnMark(line) || DEFAULT_FORMAT.test(withoutColour(line));
 }
 
-/** Whether the parts of an entry outside its message name FTL. No request's text gets there. */
+/** Whether the parts of an entry outside its message name FTL. Text from a request cannot appear in those parts. */
 export function namesFtl(outsideMessage: string): boolean {
   return AS_WORD.test(withoutColour(outsideMessage));
 }
@@ -29,7 +29,7 @@ export function isOwnEntry(line: string): boolean {
   if (!hasOwnMark(line)) {
     return false;
   }
-  // A request's text may end a console entry of Go Fabric, which it must not hide.
+  // Text from a request may put FTL's mark at the end of a Go Fabric console entry. That must not hide the entry.
   const head = consoleHead(line);
   const located = head === -1 ? undefined : locateConsole(line, head);
   return located === undefined || 'code' in located || namesFtl(line.slice(0, located.arrow));

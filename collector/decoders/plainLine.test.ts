@@ -7,7 +7,7 @@ import { chooseDecoder } from './registry.ts';
 const ENTRY = '2026-11-21 01:24:48.082 UTC 0001 INFO [endorser] callChaincode -> finished chaincode: a duration: 5ms';
 const json = recordedLogs('fabric-v3.1.5')[0]!.lines.slice(0, 200);
 
-/** The quick check spares nearly all lines the full parser, and must give the same result. */
+/** The quick check lets nearly all lines skip the full parser, and must give the same result. */
 describe("the quick check of a line's format", () => {
   it('recognises every default format of a node', () => {
     const printed = (['2.2', '2.5'] as const).flatMap((order) =>

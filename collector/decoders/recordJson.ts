@@ -14,7 +14,7 @@ interface List {
   readonly value: unknown;
 }
 
-/** The size is that of the lines in characters, because a part of a string keeps the whole in memory. */
+/** The cache size counts the characters of whole lines, because a substring keeps its whole string in memory. */
 const lists = new LRUCache<string, List>({ max: 512, maxSize: 2_000_000 });
 
 /**

@@ -220,7 +220,7 @@ class AnyDecoder implements StreamDecoder {
     return joined(this.#all.map((node) => this.#release(node, false)));
   }
 
-  /** Holds back a line that may be forged until later entry numbers decide it. Returns undefined if it can be decoded now. */
+  /** Holds back a line that may be forged until later entry numbers show whether it is real. Returns undefined if it can be decoded now. */
   #holdIfSuspect(writer: NodeDecoder, line: Line): Decoded | undefined {
     // FTL's own nodes write records between their numbered entries and escape line breaks, so their lines need no such check.
     if ((!writer.counter.isInDoubt && isOwnEntry(line.text)) || writer.counter.admits(line)) {
@@ -362,7 +362,7 @@ class NodeDecoder {
     if (!isEvidence(text)) {
       return this.#fabric.line(text);
     }
-    // Such lines have no entry number, so this one may be real. It is safe to drop, because real errors of this kind repeat.
+    // Such lines have no entry number, so this line may be real. It is safe to drop, because real errors of this kind repeat.
     if (isHttpServerLine(text)) {
       return NOTHING;
     }

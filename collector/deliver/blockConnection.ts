@@ -8,7 +8,7 @@ import { askChannels, askPeers, type ChannelPeer } from './peerQueries.ts';
 import { type DeliverTarget } from './targets.ts';
 import { DeliverFault, explain } from './explain.ts';
 
-/** A connection to a node's Deliver service. Certificates and keys are read for each connection, so renewals take effect at the next one. */
+/** A connection to a node's Deliver service. Each connection reads the certificates and keys again, so it picks up renewals. */
 export class BlockConnection implements Disposable {
   readonly #target: DeliverTarget;
   readonly #client: GrpcClient;

@@ -195,7 +195,7 @@ describe('the blocks of a peer', () => {
     expect(headers()).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  it('reads earlier blocks again for their contents, beside the new ones', async () => {
+  it('reads earlier blocks again for their contents, while it streams new blocks', async () => {
     const { chain, next } = ledger(4);
     const target = targetOf(await peer(chain));
     const first = await collect(target);
@@ -244,7 +244,7 @@ describe('the blocks of a peer', () => {
     const { chain, blocks } = ledger(7);
     const target = targetOf(await peer(chain));
     const moments: MemoryRecords[] = [];
-    // A kill leaves what was appended until then, with the checkpoints of that step.
+    // A kill leaves the records appended so far, with the checkpoints of that step.
     store.before = () => {
       moments.push(copyOf(store));
     };
@@ -360,7 +360,7 @@ describe('the blocks of a peer', () => {
     expect(store.records.size).toBe(size);
   });
 
-  it('starts over with a genesis block that was created after the last block, unless a fallback continues', async () => {
+  it('starts over at a genesis block that is newer than the last block, unless a fallback continues the chain', async () => {
     const { bundle } = ledger(1).chain;
     const old = new MemoryChain(CHANNEL, recorded('fabric-incidents', 4), { bundle });
     const [server, fallback] = [await peer(old), await peer(old)];

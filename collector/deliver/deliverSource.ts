@@ -82,7 +82,7 @@ type Checkpoint = z.infer<typeof Checkpoint>;
 
 type Nodes = readonly [DeliverTarget, ...DeliverTarget[]];
 
-/** A channel of a target. It outlasts the target, because the follower knows the position. */
+/** A channel of a target. It outlives the target, because the follower knows the position. */
 interface Subscription {
   readonly follower: ChannelFollower;
   /** The nodes that have the channel; none while the target is gone. */
@@ -113,7 +113,7 @@ export class DeliverSource implements Source {
     this.#subscribe();
   }
 
-  /** Replaces all targets. One that is unchanged keeps its connections, and one that changes or returns keeps its position. */
+  /** Replaces all targets. An unchanged target keeps its connections, and a changed or returning target keeps its position. */
   setTargets(targets: readonly DeliverTarget[]): void {
     const before = this.#watches;
     this.#watches = new Map();
@@ -137,7 +137,7 @@ export class DeliverSource implements Source {
   }
 
   inventories(): readonly Inventory[] | null {
-    // A list has only addresses. A node that discovery has not named would appear a second time beside its name in traces.
+    // A deliver list has only addresses. A node that discovery has not named would appear twice: by address, and by its name in traces.
     const { nodes = [], unnamed = [] } = Object.groupBy(this.nodes(), ({ msp }) =>
       msp === null ? 'unnamed' : 'nodes',
     );
@@ -301,7 +301,7 @@ class ChannelFollower {
         const isNormal = PASSING.has(fault.code) || this.#target !== this.#targets[0];
         const isPassing = isNormal && Date.now() - this.#faultSince < PATIENCE_MS;
         this.#target = this.#targets[this.#targets.indexOf(this.#target) + 1] ?? this.#targets[0];
-        // Log each error only once, and temporary ones only if they persist.
+        // Log each error only once, and temporary errors only if they persist.
         if (!isPassing && this.#told !== fault.message) {
           this.#told = fault.message;
           logger.warn(
@@ -381,7 +381,7 @@ class ChannelFollower {
     }
   }
 
-  /** Starts over if no node continues the chain, and this one has a genesis block that was created after the chain's end. */
+  /** Starts over if no node continues the chain, and this node has a genesis block that was created after the chain's end. */
   async #takeNewGenesis(connection: BlockConnection, signal: AbortSignal): Promise<void> {
     const endedAt = this.#last?.at;
     if (endedAt === undefined || this.#failures < this.#targets.length) {

@@ -4,7 +4,7 @@ import type { BlockConnection } from './blockConnection.ts';
 
 const BLOCK_TIMEOUT_MS = 30_000;
 
-/** The ledger behind a connection. Its requests fail once that is closed. */
+/** The ledger behind a connection. Its requests fail once the connection is closed. */
 export function deliveredLedger(connection: BlockConnection, about: Omit<Ledger, 'blocks' | 'counter'>): Ledger {
   const { channel } = about;
   return {

@@ -34,7 +34,7 @@ export class DeliverFault extends CodedError<DeliverFaultCode> {
   override readonly name = 'DeliverFault';
 }
 
-/** The gRPC library adds it. With it, each retry would be reported as a new fault. */
+/** The gRPC library adds this timestamp to errors. If it were kept, each retry would be reported as a new fault. */
 const TIME_OF_ATTEMPT = / \(\d{4}-[\d-]+T[\d:.]+Z\)/;
 
 const reasonOf = (error: unknown, { address, via = address }: DeliverTarget): string =>
@@ -76,7 +76,7 @@ export const channelsRefused = (target: DeliverTarget): Text =>
 const identityOf = ({ msp, mspId }: DeliverTarget): string =>
   `${typeof msp === 'string' ? msp : (msp.certificate.subject.commonName ?? '')} (${mspId})`;
 
-/** A node that was found has no entry in a deliver list, so the remedies that name its keys do not apply. */
+/** A discovered node has no entry in a deliver list, so the remedies that name its keys do not apply. */
 function textOfFound(code: DeliverFaultCode, target: DeliverTarget, channel: string, reason: string): Text | null {
   const { address } = target;
   switch (code) {

@@ -25,7 +25,7 @@ interface Modules {
   readonly onChange: () => void;
 }
 
-/** Keeps track of the channels of one node, and of their peers. A node whose channels are configured is asked nothing. */
+/** Keeps track of the channels of one node, and of their peers. A node whose channels are configured is not queried. */
 export class NodeWatch {
   readonly target: DeliverTarget;
   /** By channel. */

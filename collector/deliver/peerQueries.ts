@@ -20,7 +20,7 @@ export interface ChannelPeer {
   readonly name: string;
   /** Empty if it has no external endpoint. */
   readonly address: string;
-  /** Go's peer passes on the signed alive messages of the others, and does not sign its own. */
+  /** Go's peer passes on the signed alive messages of other peers, and does not sign its own. */
   readonly isUnsigned: boolean;
 }
 

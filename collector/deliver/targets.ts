@@ -23,7 +23,7 @@ export interface Endpoint {
         readonly isAlias?: boolean;
       }
     | undefined;
-  /** URL of its operations service. Its metrics name its channels if the identity may not ask for them. */
+  /** URL of its operations service. Its metrics name its channels if the identity may not list them. */
   readonly operations?: string | undefined;
   /** The channels to read if the node does not list its own. */
   readonly expectedChannels?: readonly string[] | undefined;

@@ -11,7 +11,7 @@ export interface ContainerEvent {
 }
 
 /**
- * The containers of an engine. An inspection is later than the event that caused it: a restart policy may have started the next run, or
+ * The containers of an engine. An inspection happens after the event that caused it: a restart policy may have started the next run, or
  * `--rm` removed the container. The event then supplies the start or the exit.
  */
 export class ContainerStates {
@@ -69,7 +69,7 @@ export class ContainerStates {
     const before = this.#known.get(inspection.Id)?.container;
     const isSameRun = before?.run?.startedAt === run?.startedAt;
     const previous = (isSameRun ? before?.previousRun : before?.run) ?? null;
-    // An exit never changes, so that it is not counted twice.
+    // A recorded exit is never changed, so that it is not counted twice.
     const current = isSameRun && before?.run?.exit ? before.run : run;
     this.#known.set(inspection.Id, {
       inspection,

@@ -21,7 +21,7 @@ async function watch(environment: NodeJS.ProcessEnv) {
 const event = (Action: string, second: number, exitCode?: string, signal?: string) =>
   `${JSON.stringify({ Action, timeNano: second * 1e9, Actor: { ID: 'a', Attributes: { exitCode, signal } } })}\n`;
 
-/** An engine whose container is already in its third run when the events of the first arrive. */
+/** An engine whose container is already in its third run when the events of the first run arrive. */
 const lateEngine: RequestListener = ({ url = '' }, response) => {
   const State = { Status: 'running', StartedAt: new Date(6000).toISOString() };
   const events = [
@@ -43,7 +43,7 @@ const lateEngine: RequestListener = ({ url = '' }, response) => {
   response.end(answers[url.split('?')[0]!]);
 };
 
-it('takes the stop requests and exits that an inspection misses from the event stream, over mutual TLS', async () => {
+it('reads the stop requests and exits that an inspection misses from the event stream, over mutual TLS', async () => {
   using folder = temporaryFolder();
   const { ca, server: own, client } = tlsMaterial();
   await using server = createTlsServer({ ...own, ca, requestCert: true }, lateEngine);

@@ -20,7 +20,7 @@ import { DOCKER_TEXTS } from './texts.ts';
 import { type Stats, usageOf } from './usageOf.ts';
 import { watchContainers } from './watchContainers.ts';
 
-/** The engine sends each line by itself. After a read of less than `FULL_READ_BYTES`, lines gather for this long. */
+/** The engine sends each line separately. After a read of less than `FULL_READ_BYTES`, FTL waits this long for more lines. */
 const GATHER_MS = 100;
 const FULL_READ_BYTES = 16_384;
 /** A teardown usually removes a container within this time of its exit. */
@@ -61,7 +61,7 @@ class DockerPlatform implements Platform {
     if (driver === 'none' || driver === 'passthrough') {
       throw unreadable();
     }
-    // A second earlier, because Podman gives each part of a line its own time, and would begin inside a line.
+    // Start a second earlier, because Podman gives each part of a line its own time, and would begin inside a line.
     const from = since === null ? {} : { since: Math.floor(Date.parse(since) / 1000) - 1 };
     // Podman cuts a followed log short when the process has ended. The request after the exit gets the rest.
     const follow = run?.exit === null;
@@ -157,7 +157,7 @@ class DockerPlatform implements Platform {
       return null;
     }
     const local = join(mount.Source, posix.relative(mount.Destination, wanted));
-    // The node may create it later.
+    // The node may create the path later.
     return [null, 'ENOENT'].includes(await readError(local)) ? local : null;
   }
 
@@ -190,7 +190,7 @@ class DockerPlatform implements Platform {
           yield { path: name.split('/').slice(1).join('/'), size, content };
         }
         while ((await chunks.next()).done !== true) {
-          // Skips what was not read.
+          // Skips the content that was not read.
         }
       }
     } catch (error) {

@@ -42,14 +42,14 @@ export class Engine {
     try {
       this.#docker = new Docker(options);
     } catch (error) {
-      // It reads the files of DOCKER_CERT_PATH.
+      // dockerode reads the files in DOCKER_CERT_PATH.
       throw new SourceProblem(DOCKER_TEXTS.tls({ engine: endpoint.name, reason: connectionErrorText(error) }));
     }
   }
 
   /**
-   * Agrees on a version: the newest that both sides know, or the engine's own if it no longer accepts that. Requests have no version
-   * only where a proxy hides or refuses it. Call it for each connection, because the engine may have been replaced.
+   * Agrees on a version: the newest that both sides know, or the engine's own version if the engine no longer accepts that one. Requests
+   * have no version only where a proxy hides or refuses it. Call it for each connection, because the engine may have been replaced.
    */
   async negotiate(signal: AbortSignal): Promise<void> {
     const ping = (prefix: string) =>

@@ -5,7 +5,7 @@ const KEPT_TIMES = 2048;
 
 /**
  * After a rotation, Docker 20.10 sends the first lines of the new file twice, and may then skip lines or stall. Returns a test for the
- * lines of one request, which is true when a new request must take over. Docker gives each line a unique time.
+ * lines of one request, which is true when the request must be replaced. Docker gives each line a unique time.
  */
 export function repeatDetector(since: string | null): (line: LogLine) => boolean {
   let [recent, older] = [new Set<string>(), new Set<string>()];

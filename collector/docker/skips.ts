@@ -29,15 +29,15 @@ export function engineClock(date: string | undefined, requestedAt: number, answe
  * Docker follows a log file to its end, and then opens the current file. If the reader is a whole file behind, the files in between are
  * skipped, and only the engine's own log says so. A new request reads all files that are kept, and reveals a gap if they are gone.
  *
- * Returns a test for the lines of one request, which is true where a new request must take over. A skip needs a pause between two lines
- * in which a file can be filled, and the earlier line must have arrived after the later one was written. All times are the engine's.
+ * Returns a test for the lines of one request, which is true when the request must be replaced. A skip needs a pause between two lines in
+ * which a file can be filled, and the earlier line must have arrived after the later one was written. All times are the engine's.
  */
 export function skipDetector(fileTimeMs: number, requestedAt: number): (line: LogLine, arrivedAt: number) => boolean {
   let last = { writtenAt: Infinity, arrivedAt: -Infinity };
   return ({ time }, arrivedAt) => {
     const [before, writtenAt] = [last, Date.parse(time)];
     last = { writtenAt, arrivedAt };
-    // The engine opens all files at the start of a request, so it skips nothing that they held then.
+    // The engine opens all files at the start of a request, so it skips no line that they contained at that time.
     return writtenAt > requestedAt && writtenAt - before.writtenAt >= fileTimeMs && before.arrivedAt > writtenAt;
   };
 }

@@ -14,7 +14,7 @@ const FILTERS = {
   type: ['container'],
   event: ['create', 'start', 'pause', 'unpause', 'kill', 'oom', 'die', 'died', 'destroy', 'remove', 'rename', 'update'],
 };
-/** A list reveals a dead connection, and changes whose event the engine has dropped. */
+/** Listing the containers reveals a dead connection, and changes whose event the engine has dropped. */
 const LIST_INTERVAL_MS = 30_000;
 /** `docker stop` and `docker restart` begin with one of these signals. `docker kill` does not. */
 const STOP_SIGNALS = new Set(['15', 'SIGTERM', '2', 'SIGINT']);
@@ -109,7 +109,7 @@ export async function* watchContainers(
     for await (const event of queue as AsyncIterable<ContainerEvent | 'list'>) {
       if (event === 'list') {
         const { changed } = await list();
-        // An event knows more about a change, and may still be on its way.
+        // An event has more detail about a change, and may still be on its way.
         const missed = [...awaitingEvent.intersection(new Set(changed))];
         awaitingEvent = new Set(changed);
         if (missed.length === 0) {

@@ -135,7 +135,7 @@ export class Backfill {
 
   /** Recomputes which blocks are left out, because the options or the ledger may have changed. */
   async #applyCutoff(range: Range): Promise<void> {
-    // Retention has deleted the blocks after these, so reading these would leave an unexplained gap.
+    // Retention has deleted the blocks after this range, so reading the range would leave an unexplained gap.
     if (range.leftOut !== undefined && range.before <= this.#modules.deletedBefore) {
       return;
     }

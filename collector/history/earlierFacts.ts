@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 
-/** Whether a record is a sighting, whose ID does not depend on the block, and whose time is that of the first block that showed it. */
+/** Whether a record is a sighting, whose ID does not depend on the block, and whose time comes from the first block that showed it. */
 export const isSighting = ({ record: { ftl } }: StoredRecord): boolean =>
   ftl.point === 'node.identity' || ftl.point === 'certificate.seen';
 

@@ -11,7 +11,7 @@ import type { Ledger } from './ledger.ts';
 type ReadFile = (path: string, from: number) => AsyncIterable<LedgerBlock>;
 
 export interface PlacedBlock extends LedgerBlock {
-  /** Index of its file among the ledger's. */
+  /** Index of the block's file among the ledger's files. */
   readonly file: number;
 }
 
@@ -65,7 +65,7 @@ export class FileLedger implements Ledger {
     }
   }
 
-  /** @param number of a block that it has returned */
+  /** @param number the number of a block that this ledger has returned */
   async placeOf(number: number): Promise<PlacedBlock> {
     const [place] = await Array.fromAsync(this.#places(number, number));
     if (place === undefined) {
@@ -107,7 +107,7 @@ export class FileLedger implements Ledger {
     return Infinity;
   }
 
-  /** The readable blocks of a file, from the nearest known one at or before a number. */
+  /** The readable blocks of a file, from the nearest known block at or before a number. */
   async *#scan(file: number, from: number): AsyncGenerator<PlacedBlock, void> {
     const offsets = this.#offsets.get(file) ?? [0];
     let head = this.#heads.get(file);

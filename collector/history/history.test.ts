@@ -59,7 +59,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(comparable(rig.store.records.values())).toEqual(oldestFirst(ALL));
   });
 
-  it('skips blocks before `since`, and fills them in for an earlier value', async () => {
+  it('skips blocks before `since`, and backfills them when `since` is moved earlier', async () => {
     await using rig = new HistoryRig(place);
     rig.write(BLOCKS);
     for (const first of [50, 30]) {
@@ -70,7 +70,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(rig.blocksWith('chaincode.definition')).toEqual(expect.arrayContaining([3, 13]));
   });
 
-  it('masks stored contents from before a later `since`, and adds none that were left out', async () => {
+  it('masks stored contents from before a later `since`, and adds no contents for skipped blocks', async () => {
     await using rig = new HistoryRig(place);
     const stored = () => [...rig.store.records.values()].flatMap(({ record }) => contentsOf(record) ?? []);
     Object.assign(rig.store, {
@@ -130,7 +130,7 @@ it('skips a missing and a truncated file, and reads them at the next start if th
   expect(rig.history).toBeUndefined();
 });
 
-it('checks each link of the hash chain in the past once, also between segments', async () => {
+it('checks each link of the hash chain in backfilled blocks once, also between segments', async () => {
   await using rig = new HistoryRig('folder');
   const previousHash = new Uint8Array(32);
   rig.write(
@@ -141,7 +141,7 @@ it('checks each link of the hash chain in the past once, also between segments',
   expect(await rig.run({ sliceTransactions: 1 })).toBe(19);
 });
 
-it('imports a ledger from `since` with its definitions, and is complete after an import of all', async () => {
+it('imports a ledger from `since` with its definitions, and is complete after a full import', async () => {
   await using rig = new HistoryRig('folder');
   rig.write(BLOCKS);
   const { blocks, blockReports } = await rig.import({ since: at(45) });
@@ -168,7 +168,7 @@ it('reports blocks with damaged data as unavailable, and reads them once they ar
   expect(rig.history).toBeUndefined();
 });
 
-it.each([2001, 2999])('does not date the unread blocks by a client whose clock is in %i', async (year) => {
+it.each([2001, 2999])('does not date unread blocks by a client clock set to the year %i', async (year) => {
   await using rig = new HistoryRig('folder');
   rig.backlog = Infinity;
   rig.write(ledgerOf(30, (number) => (number % 5 === 0 ? Date.UTC(year) : START) + number * 1000));
@@ -178,7 +178,7 @@ it.each([2001, 2999])('does not date the unread blocks by a client whose clock i
   expect(unread().map(({ before }) => before - START)).toEqual(unread().map(({ to }) => to * 1000));
 });
 
-it('reads the past of a peer before that of an orderer, which has no validation codes', async () => {
+it('backfills from a peer before an orderer, which has no validation codes', async () => {
   await using rig = new HistoryRig('folder');
   const blocks = ledgerOf(30);
   rig.write(blocks.slice(0, -1).map((one) => altered(one, { metadata: one.metadata.with(2, new Uint8Array()) })));
@@ -193,7 +193,7 @@ it('reads the past of a peer before that of an orderer, which has no validation 
   expect(copies.map(({ record }) => record.ftl.code)).toEqual(['VALID', undefined]);
 });
 
-it('leaves blocks out once retention has deleted those after them', async () => {
+it('leaves blocks out once retention has deleted the blocks after them', async () => {
   await using rig = new HistoryRig('folder');
   rig.write(BLOCKS);
   await rig.run({ since: at(40) });
@@ -202,7 +202,7 @@ it('leaves blocks out once retention has deleted those after them', async () => 
   expect(rig.blocksWith()).toEqual(range(40, 60));
 });
 
-it('stays complete, with one mark, if imports with `since` follow an import of all', async () => {
+it('stays complete, with one mark, if imports with `since` follow a full import', async () => {
   await using rig = new HistoryRig('folder');
   const blocks = ledgerOf(215);
   rig.write(blocks.slice(0, 205));

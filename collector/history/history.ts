@@ -68,7 +68,7 @@ export class History {
     this.#running = this.#run();
   }
 
-  /** Whether blocks are to be left out, or the store lacks some. */
+  /** Whether blocks are to be left out, or the store lacks some blocks. */
   get isPartial(): boolean {
     return this.#options.since !== undefined || joinHistory(this.#marks, this.#modules.clock()).length > 0;
   }
@@ -166,7 +166,7 @@ export class History {
     }
   }
 
-  /** At most one slice is ahead of new records in the queue to the store, and a few in the queue of summaries. */
+  /** At most one slice is ahead of new records in the queue to the store, and at most a few slices wait for summaries. */
   async #pace(signal: AbortSignal): Promise<void> {
     const { pipeline, store } = this.#modules;
     await pipeline.written();

@@ -8,7 +8,7 @@ export interface HistoryOptions {
   readonly longTransactions: number;
   /** How many of the newest transactions are read first, and how many earlier transactions are then stored at a time. */
   readonly sliceTransactions: number;
-  /** Earlier blocks in memory. A container's file is copied from its start for each such batch. */
+  /** The size of a batch of earlier blocks in memory. A container's file is copied from its start for each such batch. */
   readonly batchBytes: number;
   /** The backfill pauses while more transactions than this wait for summaries. It is low enough that FTL does not fall behind. */
   readonly maxBacklog: number;

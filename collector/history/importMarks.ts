@@ -9,12 +9,12 @@ export interface ImportedRun {
   readonly last: number;
 }
 
-/** Checkpoints cannot be deleted. */
+/** An empty mark, because checkpoints cannot be deleted. */
 const NO_MARK = 'null';
 
 /**
  * The checkpoints that end an import. They keep later runs from calling its blocks unread, and repeated imports from piling up marks.
- * @param ownKeys of the marks of its ledgers
+ * @param ownKeys the keys of the marks of the import's ledgers
  */
 export function marksAfterImport(
   saved: ReadonlyMap<string, string>,

@@ -26,7 +26,7 @@ export const timeOf = (block: BlockView): number =>
 
 /**
  * The time of a boundary between read and unread blocks. One wrong clock moves it neither back nor beyond the limit.
- * @param near the blocks up to the first one after the seam
+ * @param near the blocks up to the first one after the boundary
  */
 export function seamTime(near: readonly BlockView[], limit: number): number {
   return Math.max(0, ...near.map(timeOf).filter((time) => time <= limit)) || limit;
@@ -75,7 +75,7 @@ export class LedgerReader {
     return [...earlier, block];
   }
 
-  /** The first block of a range that is not older than a time; `to + 1` if all are. */
+  /** The first block of a range that is not older than a time; `to + 1` if all blocks are older. */
   async firstSince(time: number, from: number, to: number): Promise<number> {
     const isRecent = async (number: number) => {
       const near = await this.upTo(number);

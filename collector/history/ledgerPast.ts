@@ -34,11 +34,11 @@ export interface Position {
 
 /** The size of a ledger is estimated from its newest blocks. */
 const SAMPLE_BLOCKS = 10;
-/** Clients can name any block as that of a definition. */
+/** A limit is needed, because clients can claim that any block contains a definition. */
 export const MAX_WANTED = 500;
 const SAVE_EVERY_BLOCKS = 100;
 
-/** Readers of the store need not learn paths and addresses. */
+/** The name is hashed, so that readers of the store do not see paths and addresses. */
 export const keyOf = ({ channel, name }: Ledger): string => historyKey(channel, hash('sha256', name).slice(0, 16));
 
 /** Decides which blocks of a ledger its source skips, and tracks them. */
@@ -93,7 +93,7 @@ export class LedgerPast {
     return this.#inSegment(records);
   }
 
-  /** Asks for the definitions and configurations in these blocks. Returns whether one is new. */
+  /** Asks for the definitions and configurations in these blocks. Returns whether any request is new. */
   want(numbers: Iterable<number>): boolean {
     const { unread, wanted, fetched } = this.state;
     const added = [...numbers]

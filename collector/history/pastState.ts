@@ -12,7 +12,7 @@ const Range = UnreadRange.extend({
 });
 export type Range = z.infer<typeof Range>;
 
-/** A history mark with what only the collector needs. */
+/** A history mark, extended with fields that only the collector needs. */
 export const PastState = HistoryMark.extend({
   unread: z.array(Range),
   genesis: z.string().optional(),
@@ -22,7 +22,7 @@ export const PastState = HistoryMark.extend({
   lacksCodes: z.boolean().optional(),
   /** The length of the first segment. */
   sliceBlocks: z.int().min(1),
-  /** Unread blocks with a definition or configuration that must be fetched early, and the blocks that already were. */
+  /** Unread blocks with a definition or configuration that must be fetched early, and the blocks that were already fetched. */
   wanted: z.array(z.int()),
   fetched: z.array(z.int()),
 });

@@ -6,7 +6,7 @@ import { StoreError } from '#store/errors.ts';
 import type { Inbox, InboxPage, InboxProgress } from '#store/inbox.ts';
 import { sourceCompliance } from '../source.compliance.ts';
 
-/** The real one is tested in test/elasticsearch/inbox.test.ts. */
+/** The real inbox is tested in test/elasticsearch/inbox.test.ts. */
 class MemoryInbox implements Inbox {
   readonly events: object[] = [];
   isContinued = false;

@@ -64,7 +64,7 @@ export class ApiClient {
       namespace === '' ? (config.getContextObject(config.currentContext)?.namespace ?? 'default') : namespace;
   }
 
-  /** The kubeconfig is read again after a failure, so that a new token needs no restart. The context stays even if kubectl's changes. */
+  /** The kubeconfig is read again after a failure, so a new token needs no restart. FTL keeps its context even if kubectl switches. */
   get config(): KubeConfig {
     if (this.#hasFailed) {
       const before = this.#plugin;

@@ -14,7 +14,7 @@ import { KUBERNETES_TEXTS } from './texts.ts';
 
 /** How long a request waits before FTL reports the plugin. A plugin that has printed something is probably waiting for the user. */
 const PATIENCE_MS = { afterOutput: 2000, further: 8000 };
-/** Device codes expire by then, and a new run gets a new one. */
+/** Device codes expire by then, and a new run gets a new code. */
 const RUN_MS = 15 * MINUTE_MS;
 const MAX_OUTPUT = 2000;
 
@@ -93,7 +93,7 @@ export class CredentialPlugin {
     // FTL prints on the terminal too, so only a plugin that cannot do without the terminal gets it.
     const interactive = interactiveMode === 'Always' && isatty(0);
     const info = { apiVersion, kind: 'ExecCredential', spec: { cluster: this.#cluster, interactive } };
-    // A group of its own lets FTL end the children of a script. On a terminal, Ctrl-C does that, and the plugin may need /dev/tty.
+    // A separate process group lets FTL end the children of a script. On a terminal, Ctrl-C does that, and the plugin may need /dev/tty.
     const detached = process.platform !== 'win32' && !isatty(0);
     const child = spawn(command, args, {
       env: {

@@ -7,7 +7,7 @@ import { ANSWER_MS, type ApiClient, type ApiProblem, hasStatus } from './apiClie
 import { KUBERNETES_TEXTS } from './texts.ts';
 
 const RESOURCE = 'pods/portforward';
-/** A slower tunnel leaves the node too little of a probe's time. */
+/** A slower tunnel leaves the node too little time to answer a probe. */
 const SLOW_MS = 2000;
 
 /** The part of the client's WebSocket that is used. */
@@ -54,7 +54,7 @@ export class ForwardedPort {
 
   async #listen(): Promise<string> {
     const { signal } = this.#closed;
-    // Test the right with a plain request, which the API server answers with 400. A real connection would log an error on the node.
+    // Test the permission with a plain request, which the API server answers with 400. A real connection would log an error on the node.
     await this.#api
       .read({ verb: 'get', resource: RESOURCE, path: `/pods/${this.#pod}/portforward`, signal })
       .catch((error: unknown) => {

@@ -52,7 +52,7 @@ current-context: x`,
     expect(config.getContextObject('x')?.namespace).toBeUndefined();
   });
 
-  it('accepts what kubectl accepts: yes and no, an empty extension, and a token beside a missing file', async () => {
+  it('accepts the same input as kubectl: yes and no, an empty extension, and a token beside a missing file', async () => {
     const config = load(`
 clusters:
   - name: c
@@ -74,7 +74,7 @@ current-context: x`;
     );
   });
 
-  it('refuses a file without a context, and a broken one without quoting it', () => {
+  it('refuses a file without a context, and refuses a broken file without quoting it', () => {
     expect(() => load('clusters: []')).toThrow('kubectl config use-context');
     expect(() => load('token: [hunter2')).toThrow(/^(?!.*hunter2).*cannot be read/s);
   });

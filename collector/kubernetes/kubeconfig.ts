@@ -41,7 +41,7 @@ const setting = optional(text);
 /** kubectl reads YAML 1.1, which also has `yes` and `no`. */
 const flag = optional(z.union([z.boolean(), z.stringbool()]));
 
-/** The entries are checked when they are selected, so that a broken one does not affect the other contexts. */
+/** The entries are checked when they are selected, so that a broken entry does not affect the other contexts. */
 const entries = optional(z.array(z.looseObject({ name: setting })));
 const FILE = optional(z.object({ 'current-context': setting, clusters: entries, users: entries, contexts: entries }));
 
@@ -104,7 +104,7 @@ export interface KubeContext {
   readonly user: UserEntry;
 }
 
-/** Merges the files as kubectl does: the first one that has a name wins. The official client drops several fields when it reads them. */
+/** Merges the files as kubectl does: the first file that has a name wins. The official client drops several fields when it reads them. */
 export function readContext(paths: readonly string[], chosen?: string): KubeContext {
   const files = paths.map((path) => ({ path, ...checked(FILE, parseFile(path), path, '') }));
   function find<Entry>(kind: keyof Schemas, name: string | undefined, schemaOf: (all: Schemas) => z.ZodType<Entry>) {

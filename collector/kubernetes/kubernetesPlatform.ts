@@ -18,7 +18,7 @@ import { watchPods } from './watchPods.ts';
 const REQUESTS_AT_ONCE = 8;
 
 export interface KubernetesOptions {
-  /** Empty or absent: that of the context, or of FTL's own pod. */
+  /** If this is empty or absent, the namespace of the context or of FTL's own pod is used. */
   readonly namespace?: string | undefined;
   /** Whether workloads are named `NAME.NAMESPACE`, because the same names occur in other namespaces that are read. */
   readonly qualifiesNames?: boolean;
@@ -99,7 +99,7 @@ class KubernetesPlatform implements Platform {
     }
   }
 
-  /** The API server passes a request for a log on to the kubelet, which asks the container runtime. It needs no further right. */
+  /** The API server passes a request for a log on to the kubelet, which asks the container runtime. It needs no further permission. */
   async ping({ id }: Container, signal: AbortSignal): Promise<void> {
     const known = this.#known.get(id);
     if (known) {

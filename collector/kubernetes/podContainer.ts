@@ -42,7 +42,7 @@ function withStopRequest(run: Run, { metadata }: V1Pod, known: Run | null): Run 
   return at < Infinity && at <= (run.exit?.at ?? at) ? { ...run, stopRequestedAt: at } : run;
 }
 
-/** The Deployment. Pods of a StatefulSet keep their names. */
+/** Returns the name of the pod's Deployment. Pods of a StatefulSet keep their names. */
 function ownerOf({ metadata }: V1Pod): string {
   const replicaSet = metadata?.ownerReferences?.find(({ kind }) => kind === 'ReplicaSet');
   return replicaSet?.name.replace(`-${metadata?.labels?.['pod-template-hash']}`, '') ?? metadata?.name ?? '';
@@ -60,7 +60,7 @@ function runOf({ running, terminated }: V1ContainerState = {}): Run | null {
   if (startedAt === null) {
     return null;
   }
-  // The termination message is left out, because it can contain the end of the log, which needs its own right.
+  // The termination message is left out, because it can contain the end of the log, which needs its own permission.
   const reason = terminated?.reason === 'OOMKilled' ? 'out_of_memory' : 'exited';
   return { startedAt, exit: terminated ? { at: at ?? startedAt, code: terminated.exitCode, reason } : null };
 }

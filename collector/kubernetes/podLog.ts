@@ -23,7 +23,7 @@ export function parseLogLine(line: string): LogLine | null {
   return { time: `${utc}.${fraction.padEnd(9, '0')}Z`, text: line.slice(stamp.length) };
 }
 
-/** Asks for no lines. A refusal or a missing container is an answer too. */
+/** Requests zero lines of a log. A refusal or a missing container also counts as a response. */
 export async function pingLog(
   api: ApiClient,
   { pod, container }: { readonly pod: string; readonly container: string },
@@ -62,7 +62,7 @@ export async function* podLog(
     if (lines.length > 0) {
       yield lines;
     }
-    // A kubelet that has sent its status already ends the body with its error, such as "too many open files".
+    // A kubelet that has already sent its status ends the body with its error, such as "too many open files".
     if (parsed.at(-1) === null) {
       throw api.problem(RIGHT, 500, texts.at(-1)!);
     }

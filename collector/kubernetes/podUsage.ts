@@ -6,7 +6,7 @@ import { parseQuantity } from './quantity.ts';
 /** The metrics server measures every 15 s at best. */
 const FRESH_MS = 10_000;
 
-/** CPU and memory from the metrics server, with one request for all pods. Throttling and disks would need rights on the cluster's nodes. */
+/** CPU and memory from the metrics server, with one request for all pods. Throttling and disks would need access to cluster nodes. */
 export class PodUsage {
   readonly #api: Pick<ApiClient, 'read'>;
   #latest: { readonly at: number; readonly pods: Promise<readonly PodMetric[]> } | null = null;

@@ -35,7 +35,7 @@ export async function* watchPods(api: ApiClient, signal: AbortSignal): AsyncGene
   }
 }
 
-/** A watch that ends is resumed at its version, until the server no longer has that. */
+/** A watch that ends is resumed at its version, until the server no longer has that version. */
 async function* changesAfter(list: V1PodList, api: ApiClient, signal: AbortSignal): AsyncGenerator<readonly V1Pod[]> {
   const pods = new Map(list.items.map((pod) => [pod.metadata?.uid, pod]));
   let resourceVersion = list.metadata?.resourceVersion ?? '';
@@ -54,7 +54,7 @@ async function* changesAfter(list: V1PodList, api: ApiClient, signal: AbortSigna
           return;
         }
         resourceVersion = object.metadata?.resourceVersion ?? resourceVersion;
-        // The last state of a deleted pod may be the only one with its exit.
+        // The last state of a deleted pod may be the only state that shows its exit.
         if (type !== 'BOOKMARK') {
           yield [...pods.set(object.metadata?.uid, object).values()];
         }

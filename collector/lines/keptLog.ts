@@ -22,7 +22,7 @@ const State = z.object({
 
 export interface ChunkSink {
   readonly secrets: Secrets;
-  /** Takes a chunk that still grows, and calls `seal` before it writes it. */
+  /** Accepts a chunk that is still growing, and calls `seal` before writing the chunk. */
   add(chunk: Chunk, seal: () => void): void;
   /** Called after a chunk has become full. */
   filled(): void;
@@ -51,7 +51,7 @@ export class KeptLog {
     this.#writer = writer;
   }
 
-  /** @param time milliseconds since 1970; null for that of the line before */
+  /** @param time milliseconds since 1970; null to use the time of the previous line */
   line(text: string, time: number | null): void {
     if (text.includes('\n')) {
       text.split('\n').forEach((part) => this.line(part, time));

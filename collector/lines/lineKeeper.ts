@@ -16,12 +16,12 @@ export interface LinesOptions {
 const FLUSH_MS = 2000;
 const RETRY_MS = 5000;
 const FULL_CHUNKS_PER_WRITE = 4;
-/** Chunks that wait while the file cannot be written. Further ones are dropped. */
+/** Chunks that wait while the file cannot be written. Further chunks are dropped. */
 const MAX_WAITING = 256;
 
 /**
- * Keeps the lines of all logs. The pipeline flushes it before it stores checkpoints, so a restart loses no line, and the file ignores those
- * that come again. It never throws, because tracing must not depend on it.
+ * Keeps the lines of all logs. The pipeline flushes it before it stores checkpoints, so a restart loses no line, and the file ignores
+ * repeated lines. It never throws, because tracing must not depend on it.
  */
 export class LineKeeper implements ChunkSink {
   /** Add the secrets of a container before its lines. */
@@ -42,7 +42,7 @@ export class LineKeeper implements ChunkSink {
     this.#clock = clock;
   }
 
-  /** Streams of the pipeline are kept anyway. This is also for logs that are not decoded: of chaincode, CouchDB and CAs. */
+  /** Opens a raw log, for a stream of the pipeline or for a log that is not decoded (chaincode, CouchDB, CAs). */
   open(writer: LineWriter, snapshot?: unknown): KeptLog {
     return new KeptLog(this, writer, snapshot);
   }

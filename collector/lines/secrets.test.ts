@@ -57,7 +57,7 @@ it.each([
   expect(kept(line.replaceAll(/[«»]/g, ''))).toBe(line.replace(/«.*»/, '(removed)'));
 });
 
-it('removes known values in any place, and still finds others if one of them is "password"', () => {
+it('removes known secret values anywhere, and still finds other secrets if a known value is "password"', () => {
   expect(kept('tried a+b c and a%2Bb%20c, then password=other', ['a+b c', 'password'])).toBe(
     'tried (removed) and (removed), then (removed)=(removed)',
   );

@@ -6,7 +6,7 @@ export const REMOVED = '(removed)';
 const MIN_SECRET = 4;
 const MAX_SECRETS = 1000;
 
-/** Matches a part of everything that the rules match. Few lines contain it, so most lines are scanned only once. */
+/** A prefilter that matches a part of every rule. Few lines match it, so most lines are scanned only once. */
 const HINT =
   /pass|pwd|secret|token|pin\b|auth[os]|api.?key|private.?key|bearer|:\/\/|eyJ| -[bu] |--boot|--user|@tcp|LS0tLS1|ftl_/i;
 
@@ -37,7 +37,7 @@ const RULES: readonly RegExp[] = [
   /((?: -[bu]|--boot|--user)[ =]"?[^\s:]{1,200}:)(?!\/\/)[^\s"]+/g,
   /(\bBearer )[\w.~+/=-]{8,}/gi,
   /()(?<![\w-])eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g,
-  // FTL's own tokens. Its metrics have no capitals.
+  // FTL's own tokens. Its metric names have no capitals.
   /(\bftl_)(?=[\w-]{0,42}[A-Z])[\w-]{40,}/g,
 ];
 
@@ -74,7 +74,7 @@ export class Secrets {
   }
 }
 
-/** Whether a private key begins in this line and continues in the next ones. */
+/** Whether a private key begins in this line and continues in the next lines. */
 export const opensKey = (text: string): boolean => /-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----(?!.*-----END)/.test(text);
 
 /** Removes key material from a line of a private key. Such a line has a prefix if a peer relays a chaincode's output. */

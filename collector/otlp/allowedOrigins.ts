@@ -4,8 +4,8 @@ import { OtlpError } from './otlpError.ts';
 type Headers = Readonly<Record<string, string>>;
 
 /**
- * Browsers name the origin of the page that sends a request. Other origins than the allowed ones are refused, also if FTL listens only on
- * this machine, because any page in a browser on this machine can send requests to it.
+ * Browsers name the origin of the page that sends a request. Origins that are not allowed are refused, also if FTL listens only on this
+ * machine, because any page in a browser on this machine can send requests to it.
  */
 export class AllowedOrigins {
   readonly #origins: ReadonlySet<string>;
@@ -32,7 +32,7 @@ export class AllowedOrigins {
   }
 }
 
-/** Returns further headers of the response to the request with which a browser asks whether it may send spans. */
+/** Returns the additional response headers for a browser's CORS preflight request. */
 export function preflightHeaders(request: IncomingHttpHeaders): Headers {
   return {
     'access-control-allow-methods': 'POST',

@@ -64,7 +64,7 @@ function integerOf(value: Int64): number | string {
 function withoutSecrets(url: string): string {
   const parsed = url.includes('@') ? URL.parse(url) : null;
   if (parsed?.password === '' && parsed.href.search(URL_PASSWORD) === parsed.protocol.length - 1) {
-    // Port and path may be a password. What follows the @ may be the host, or part of a query.
+    // The port and path may really be a password. The text after the @ may be the host, or part of a query.
     return `${parsed.protocol}//${parsed.hostname}:***`;
   }
   return url.replace(/[?#].*$/s, '').replace(/^([a-z][a-z0-9+.-]*:)?\/\/[^/]*@/i, '$1//');

@@ -18,7 +18,7 @@ const MAX_NAME = 256;
 /** Applications use few names. */
 const MAX_KNOWN = 10_000;
 
-/** How much of a span or resource can still be stored. */
+/** The number of characters of a span or resource that can still be stored. */
 export class TextBudget {
   /** Whether anything was left out because of a limit. */
   truncated = false;
@@ -37,7 +37,7 @@ export class TextBudget {
   }
 }
 
-/** Reads attributes without those that must not be stored, and within the limits. */
+/** Reads attributes within the limits, and leaves out the attributes that must not be stored. */
 export class AttributeReader {
   readonly #options: AttributeOptions;
   readonly #omitted: RegExp;

@@ -9,7 +9,7 @@ export const CONTENT_TYPES: Readonly<Record<Encoding, string>> = {
   json: 'application/json',
 };
 
-/** Seconds after which a sender may repeat a request. SDKs give up after ten seconds with all repetitions. */
+/** Seconds after which a sender may retry a request. SDKs give up after ten seconds, including all retries. */
 export const RETRY_SECONDS = 1;
 
 const { root } = protobuf.parse(DEFINITIONS);

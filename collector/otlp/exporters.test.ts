@@ -15,7 +15,7 @@ import type { RecordStore } from '../pipeline/storeWriter.ts';
 const txId = 'ab'.repeat(32);
 const key = { channel: 'mychannel', txId };
 const START = Date.UTC(2026, 0, 1, 12);
-/** After a failed handshake, the SDK tries again until then. */
+/** After a failed handshake, the SDK retries until this timeout. */
 const timeoutMillis = 500;
 const SUCCESS = { code: ExportResultCode.SUCCESS };
 

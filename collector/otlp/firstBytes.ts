@@ -14,7 +14,7 @@ export interface FirstBytesModules {
 }
 
 /**
- * Lets a server for HTTP/1.1 pass the connections that use HTTP/2 to another one.
+ * Lets a server for HTTP/1.1 pass the connections that use HTTP/2 to another server.
  * @param event with which the server gets new connections. It must not have further listeners yet.
  */
 export function separateHttp2(
@@ -32,7 +32,7 @@ export function separateHttp2(
     const timer = setTimeout(close, BEGIN_MS);
     socket.once('close', () => clearTimeout(timer));
     socket.once('end', close);
-    // The servers handle the errors only of connections that they have.
+    // Handle errors here, because the servers only do so once they own the connection.
     socket.on('error', () => {});
     const look = () => {
       const start = socket.read(HTTP2_START.length) as Buffer | null;

@@ -7,8 +7,8 @@ const MAX_MARKS = 2_000_000;
 const MAX_DEPTH = 256;
 
 /**
- * `JSON.parse` cannot pause, and needs 100 bytes for the 3 of `{},`. So the values are counted first, without building any. Invalid JSON
- * is left to the parser.
+ * `JSON.parse` cannot pause, and needs 100 bytes of memory for the 3 bytes of `{},`. So the values are counted first, without building any.
+ * Invalid JSON is left to the parser.
  * @throws OtlpError `too_large`; RangeError if it is nested too deeply
  */
 export function checkJsonLimits(json: Uint8Array): void {

@@ -32,7 +32,7 @@ export type TextAttributes = ReadonlyMap<string, string>;
 export const textAttributes = (sent: readonly KeyValue[] | null | undefined): TextAttributes =>
   new Map(sent?.flatMap(({ key, value }) => (key && value?.stringValue ? [[key, value.stringValue] as const] : [])));
 
-/** The filelog receiver puts the file into the record's attributes, and processors put the container into those of the resource. */
+/** The filelog receiver puts the file into the record's attributes, and processors put the container into the resource's attributes. */
 export function logOrigin(record: TextAttributes, resource: TextAttributes): LogOrigin {
   const get = (key: string) => (record.get(key) ?? resource.get(key))?.slice(0, MAX_VALUE);
   const [host, node, file] = [get('host.name'), get('service.node.name'), get('log.file.path') ?? get('log.file.name')];

@@ -13,7 +13,7 @@ import { type LogPart, markOf } from './requestLines.ts';
 
 const KEY_PREFIX = 'otlp-log:';
 const MAX_STREAMS = 1024;
-/** A sender repeats only requests without an answer. */
+/** A sender retries only requests that got no response. */
 const MAX_REMEMBERED_PARTS = 64;
 /** Lines at each end of a part that decide whether an unknown log is a node's. */
 const PROBED_LINES = 50;

@@ -161,14 +161,14 @@ test('needs the token for logs if one address is open to other machines', () => 
 
 const postAs = (token: string) => post(requestOf(BATCHES.flat()), { authorization: `Bearer ${token}` });
 
-test('reads logs with their own token, and not with that of applications', async () => {
+test('accepts logs with the logs token, but not with the application token', async () => {
   await rig.start({ ...PATIENT, token: 'application', logsToken: 'shipper' });
   expect([await postAs('other'), await postAs('application'), await linesRead()]).toEqual([401, 403, 0]);
   expect(await postAs('shipper')).toBe(200);
   await expectRecordsOfFiles();
 });
 
-test('refuses logs with a wrong or missing token if only logs have one, over HTTP and gRPC', async () => {
+test('refuses logs with a wrong or missing token if only logs have a token, over HTTP and gRPC', async () => {
   await rig.start({ ...PATIENT, logsToken: 'shipper' });
   const request = requestOf(BATCHES[0]!);
   expect([await postAs('other'), await post(request)]).toEqual([401, 401]);

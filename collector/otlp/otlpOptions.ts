@@ -36,7 +36,7 @@ export interface OtlpOptions {
   readonly maxCount: number;
   /** Maximum length of a name or attribute (4,096 characters). */
   readonly maxLength: number;
-  /** Maximum total size of requests that wait for the store (64 MiB). Above it, senders have to repeat them. */
+  /** Maximum total size of requests that wait for the store (64 MiB). Above it, senders have to retry. */
   readonly maxHeldBytes: number;
   readonly maxConnections: number;
   /** Time for the body of a request to arrive, in milliseconds (60,000). */
@@ -67,7 +67,7 @@ export const isLocalOnly = ({ listen, allowedOrigins }: Pick<OtlpOptions, 'liste
 export interface OtlpAddress {
   readonly host: string;
   readonly port: number;
-  /** Null if the address does not say it. */
+  /** Null if the address has no scheme. */
   readonly scheme: 'http' | 'https' | null;
 }
 

@@ -131,7 +131,7 @@ describe('with a token and allowed origins', () => {
     expect(await statusOf({ authorization: `bearer ${SECRET}` })).toBe(200);
   });
 
-  it('a browser learns that its page may send spans, and that others may not', async () => {
+  it('tells a browser that an allowed page may send spans, and that other pages may not', async () => {
     const ask = (from: string) =>
       fetch(`http://${guarded.address}/v1/traces`, {
         method: 'OPTIONS',

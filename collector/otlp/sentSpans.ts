@@ -14,7 +14,7 @@ export interface WithSource<T> {
   readonly scope: string;
 }
 
-/** Requests with logs have the same form and field numbers as those with spans, under other names. */
+/** Requests with logs have the same form and field numbers as requests with spans, under other names. */
 const FORMS = {
   span: { request: 'ExportTraceServiceRequest', resources: 'resourceSpans', scopes: 'scopeSpans', items: 'spans' },
   log: { request: 'ExportLogsServiceRequest', resources: 'resourceLogs', scopes: 'scopeLogs', items: 'logRecords' },
@@ -23,7 +23,7 @@ type Kind = keyof typeof FORMS;
 
 /** A span with many small attributes takes long to decode. */
 const MAX_SPAN_BYTES = 1024 * 1024;
-/** Resources, scopes and spans of a request together. Ten times the spans that are stored, because even an empty one takes time. */
+/** The limit for all resources, scopes and spans of a request: ten times the span limit, because even an empty part takes time. */
 const MAX_PARTS = 200_000;
 
 /** Counts the parts of one request. @throws OtlpError `too_large` */
@@ -61,7 +61,7 @@ function* sentItems<T>(kind: Kind, body: Buffer, encoding: Encoding): Generator<
 function* itemsInProtobuf<T>(kind: Kind, body: Buffer, limited: Limit): Generator<WithSource<T>> {
   const lastIn = (bytes: Uint8Array) => [...limited(messagesIn(bytes, 1))].at(-1) ?? new Uint8Array();
   for (const resourceSpans of limited(messagesIn(body, 1))) {
-    // Decoded for its first span, after which the caller can pause.
+    // The resource is decoded at its first span, after which the caller can pause.
     let resource: SentResource | undefined;
     for (const scopeSpans of limited(messagesIn(resourceSpans, 2))) {
       const { name: scope } = PROTOBUF.scope.decode(lastIn(scopeSpans)) as { readonly name?: string };

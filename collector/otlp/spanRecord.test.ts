@@ -11,7 +11,7 @@ import { sentSpans } from './sentSpans.ts';
 
 const reader = new AttributeReader({ ...OTLP_DEFAULTS, omittedAttributes: OPTIONS.otlpOmittedAttributes.fallback });
 
-/** The fields of FTL in the records of what an application records. */
+/** Returns the `ftl` fields of the records for the spans that an application creates. */
 async function recorded(record: (tracer: Tracer) => void, resource: Record<string, string> = {}) {
   const found = new RequestRecords(OTLP_DEFAULTS.maxSpans, reader);
   const request = JsonTraceSerializer.serializeRequest(await recordSpans(record, { resource })) ?? new Uint8Array();

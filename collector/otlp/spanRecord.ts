@@ -79,7 +79,7 @@ export function spanRecord(span: SentSpan, from: SpanResource, reader: Attribute
         point: 'span',
         source: 'otlp',
         ...transactionOf(attributes),
-        // Clocks can be set back in between.
+        // The clock may have been set back between the start and the end.
         ...(end !== null && end >= start && { duration_us: Number((end - start) / 1000n) }),
         ...(error !== '' && { error }),
         span: recorded,

@@ -3,12 +3,10 @@ import type { Attributes } from './attributes.ts';
 /**
  * The attributes with which spans name their transaction, and its channel:
  *
- * - FTL's own names
- * - Go nodes with OpenTelemetry (hyperledger/fabric, pull request 5535)
- * - Java chaincode (fabric-chaincode-java)
- * - Go chaincode, such as that of anoideaopen/foundation
+ * - FTL's own names - Go nodes with OpenTelemetry (hyperledger/fabric, pull request 5535) - Java chaincode (fabric-chaincode-java) - Go
+ * chaincode, such as that of anoideaopen/foundation
  *
- * The first one that is there counts.
+ * The first attribute that is present is used.
  */
 export const TRANSACTION_ATTRIBUTES = [
   { txId: 'fabric.transaction.id', channel: 'fabric.channel' },

@@ -48,7 +48,7 @@ describe('Batcher', () => {
     ]);
   });
 
-  it('waits longer after a large batch, and no longer after a small one', async () => {
+  it('waits longer after a large batch, but not after a small batch', async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const batcher = new Batcher({ maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 });

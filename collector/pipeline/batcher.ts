@@ -27,7 +27,7 @@ export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxDelayMs: 
  * equally long, because each write has a fixed cost, and summaries then follow only once a second.
  */
 const LONG_DELAY_FACTOR = 5;
-/** A batch with this many records means load, which then lasts for one long delay. */
+/** A batch with this many records indicates load, which is then assumed to last for one long delay. */
 const LOAD_RECORDS = 100;
 /** Maximum number of streams per batch, because all their checkpoints are created synchronously. */
 const MAX_STREAMS = 250;
@@ -196,7 +196,7 @@ export class Batcher {
     return this.#room.promise;
   }
 
-  /** Accepts no more records. The queued ones can still be taken. */
+  /** Accepts no more records. Queued records can still be taken. */
   close(): void {
     this.seal();
     this.#closed = true;

@@ -46,7 +46,7 @@ describe('DeadLetters', () => {
     });
   });
 
-  it('begins a new file when one is full and keeps the last ones', async () => {
+  it('starts a new file when the current file is full, and keeps the latest files', async () => {
     const path = join(folder, 'dead.ndjson');
     const { letters: dead } = letters(path, 1000, 3);
     for (let index = 0; index < 40; index++) {

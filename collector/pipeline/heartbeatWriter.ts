@@ -4,7 +4,7 @@ import type { ReadMarkerOptions } from './readMark.ts';
 
 type HeartbeatOptions = Pick<ReadMarkerOptions, 'id' | 'readUntil' | 'clock' | 'write'> & { readonly since: number };
 
-/** Saves in the store that the collector runs. */
+/** Saves a heartbeat in the store, which shows that the collector is running. */
 export class HeartbeatWriter implements CheckpointSource {
   readonly #options: HeartbeatOptions;
   #timer: NodeJS.Timeout | undefined;

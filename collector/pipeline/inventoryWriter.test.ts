@@ -39,7 +39,7 @@ it('lets an inventory expire unless its collector renews it', () => {
   expect(read()).toMatchObject([DOCKER]);
 });
 
-it('clears an inventory that its source no longer has, and all when the collector stops', () => {
+it('clears an inventory that its source no longer has, and all inventories when the collector stops', () => {
   const { state, writer, read } = started();
   state.inventories = [{ ...DOCKER, name: 'other' }];
   writer.tick();

@@ -15,7 +15,7 @@ interface InventoryWriterOptions extends Pick<ReadMarkerOptions, 'id' | 'clock' 
 
 const EVERY_MS = 500;
 
-/** Saves in the store what the sources have discovered, for the servers and the terminal. */
+/** Saves the sources' inventories in the store, for the servers and the terminal. */
 export class InventoryWriter {
   readonly #options: InventoryWriterOptions;
   readonly #saved = new Map<string, { readonly content: string; readonly at: number }>();

@@ -181,7 +181,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     this.#holdTimer = setTimeout(() => {
       this.#holdTimer = undefined;
       const { batcher } = this.#modules;
-      // The last checkpoint has the lines.
+      // The last checkpoint already contains the held lines.
       if (batcher.closed) {
         return;
       }

@@ -45,7 +45,7 @@ it('keeps the mark of an earlier collector while blocks from before the start ar
   expect(written([0, 0, 0], { earlier: '{}', oldBlocksUntil: 2 })).toEqual([mark(1000), mark(2000), 'cleared']);
 });
 
-it('continues the lag of the collector that it replaces, and starts none if that collector kept up', () => {
+it('continues the lag of the collector that it replaces, and reports no lag if that collector kept up', () => {
   const earlier = JSON.stringify({ at: -500, behindSince: -60_000, bytes: 90 });
   expect(written([0.9], { earlier, isRelief: true })).toEqual([{ at: 1000, behindSince: -60_000, bytes: 70 }]);
   expect(written([0.9], { isRelief: true })).toEqual([null]);

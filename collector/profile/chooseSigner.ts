@@ -12,14 +12,14 @@ export interface SignerWish {
   readonly label?: string | undefined;
   /** The MSP's root and intermediate CAs (PEM), if known. They tell whether an identity without an MSP ID belongs to it. */
   readonly issuers?: Uint8Array | undefined;
-  /** Without `issuers`, an identity is preferred whose CA names the same organisation as these (PEM). */
+  /** Without `issuers`, prefers an identity whose CA names the same organisation as these certificates (PEM). */
   readonly tlsRoots?: Uint8Array | undefined;
 }
 
 const MAX_LABELS = 20;
 
 /**
- * Chooses an identity of an MSP that can sign: a user before an administrator, and a node's only by its label.
+ * Chooses an identity of an MSP that can sign: a user before an administrator, and a node's identity only if its label is given.
  * @throws SourceProblem
  */
 export function chooseSigner(identities: readonly WalletIdentity[], wish: SignerWish): Signer {

@@ -10,7 +10,7 @@ export interface ProfilePeer {
   readonly name: string;
   readonly msp: string | null;
   readonly endpoint: (Endpoint & { readonly tlsRoots?: Uint8Array }) | SourceProblem;
-  /** The channels that the profile lists it in. */
+  /** The channels in which the profile lists this peer. */
   readonly channels: readonly string[];
   /** For mutual TLS: the identity, or its label in the wallet. */
   readonly tlsIdentity: ProfileIdentity | string | undefined;
@@ -19,7 +19,7 @@ export interface ProfilePeer {
 export interface ConnectionProfile {
   /** The organisations' MSP IDs. The client's own organisation comes first, and organisations without peers last. */
   readonly mspIds: readonly string[];
-  /** Whether it says which organisation is the client's. */
+  /** Whether the profile says which organisation is the client's. */
   readonly hasClient: boolean;
   readonly peers: readonly ProfilePeer[];
   readonly identities: () => readonly ProfileIdentity[];
@@ -66,7 +66,9 @@ export function parseProfile(document: unknown, locate: Locate): ConnectionProfi
   };
 }
 
-/** Fablo lists the peers of all organisations under the client's. Its own are in the domain of its CA. */
+/**
+ * Fablo lists the peers of all organisations under the client's organisation. That organisation's own peers are in the domain of its CA.
+ */
 function ownPeers(document: unknown, organization: unknown): string[] {
   const [ca] =
     textAt(document, 'name')?.startsWith('fablo-') === true ? namesAt(organization, 'certificateAuthorities') : [];

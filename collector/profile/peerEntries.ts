@@ -8,7 +8,7 @@ const GROUP_REFERENCE = /\$\{(\w+)\}|\$(\w+)/g;
 
 export interface PeerEntry {
   readonly name: string;
-  /** Entries like those of `peers`. A setting comes from the first one that has it. */
+  /** Entries in the format of `peers`. Each setting comes from the first entry that has it. */
   readonly layers: readonly unknown[];
 }
 
@@ -55,7 +55,7 @@ function patternOf(rule: unknown, position: number): RE2JS {
   }
 }
 
-/** A template with references replaces the matches, as Go's `ReplaceAllString` does. Any other replaces the whole name. */
+/** A template with references replaces the matches, as Go's `ReplaceAllString` does. Any other template replaces the whole name. */
 function substitute(pattern: RE2JS, name: string, template: string | undefined): string | undefined {
   if (template?.includes('$') !== true) {
     return template;

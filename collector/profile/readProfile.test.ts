@@ -264,7 +264,7 @@ describe('connection profiles', () => {
   const otherCa = authority('ca.a');
   const otherPeer = { url: 'grpcs://localhost:1', tlsCACerts: { pem: certificateOf(otherCa) } };
 
-  it("leaves out the other organisations' peers that Fablo lists under the client's", () => {
+  it("leaves out other organisations' peers that Fablo lists under the client's organisation", () => {
     const peers = { 'peer0.a.com': otherPeer, 'peer0.org1.com': PEER };
     const files = {
       profile: { name: 'fablo-test-network-org1', ...profileOf(peers, { certificateAuthorities: ['ca.org1.com'] }) },
@@ -275,7 +275,7 @@ describe('connection profiles', () => {
     expect(reading(files).targets[0]?.fallbacks).toEqual([]);
   });
 
-  it("takes the identity's organisation, and one with peers, if the profile names no client", () => {
+  it("uses the identity's organisation, and an organisation with peers, if the profile names no client", () => {
     const profile = {
       client: { organization: '' },
       organizations: { Orderer: { mspid: 'OrdererMSP' }, A: { mspid: 'AMSP', peers: ['a'] }, ...PROFILE.organizations },

@@ -40,7 +40,7 @@ export function readProfile(file: string, { wallet = '', identity }: ProfileOpti
     if (profiles.length === 0) {
       throw new SourceProblem(PROFILE_TEXTS.noPeers({ path }));
     }
-    // With a wallet, the identities in the profile stay unused: they are usually those of administrators.
+    // With a wallet, the identities in the profile stay unused: they usually belong to administrators.
     const given = wallet === '' ? null : readWallet(wallet);
     const results = profiles.map((profile) =>
       attempt(() =>
@@ -82,7 +82,7 @@ function openProfile(file: string, report: Report): { readonly path: string; rea
   return { path: profile, document: readDocument(profile) };
 }
 
-/** The peers of the identity's organisation, as fallbacks of each other. An organisation without peers uses those of the others. */
+/** The peers of the identity's organisation, as fallbacks of each other. An organisation without peers uses other organisations' peers. */
 function targetsOf(
   profile: ConnectionProfile,
   found: readonly ProfileIdentity[],
@@ -115,7 +115,7 @@ function targetsOf(
     : [{ ...first, fallbacks, service: 'peer', mspId, msp: signer, from: 0, clientCertificate }];
 }
 
-/** An identity of the client's organisation, or else of another one in the profile. */
+/** An identity of the client's organisation, or else of another organisation in the profile. */
 function signerFor(
   { mspIds, hasClient, peers }: ConnectionProfile,
   identities: readonly WalletIdentity[],

@@ -11,7 +11,7 @@ export interface WalletIdentity {
   readonly mspId: string | null;
   /** PEM. */
   readonly certificate: string;
-  /** The keys (PEM) that may be the certificate's. A function, so that no log can get them. @throws SourceProblem */
+  /** The keys (PEM) that may belong to the certificate. This is a function, so that keys cannot end up in a log. @throws SourceProblem */
   readonly keys: () => readonly string[];
 }
 
@@ -58,7 +58,7 @@ export function readWallet(wallet: string): WalletIdentity[] {
   return identities;
 }
 
-/** The identities in a parsed file, which has one or a list. */
+/** The identities in a parsed file, which contains one identity or a list. */
 export function identitiesIn(document: unknown, path: string): WalletIdentity[] {
   return [document].flat().flatMap((entry) => {
     const pems = (...fields: readonly string[]) => fields.flatMap((field) => pemBlocks(at(entry, ...field.split('.'))));

@@ -9,7 +9,7 @@ interface Telling {
   count: number;
   from: string;
   to: string;
-  /** Time when the last of them was resolved. */
+  /** Time when the last of these events was resolved. */
   over: string | null;
   /** Channels and nodes for which the problem persists. */
   readonly open: Set<string>;

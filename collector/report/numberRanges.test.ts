@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NumberRanges } from './numberRanges.ts';
 
-test('joins adjacent numbers in any order, and counts a repeated one once', () => {
+test('merges adjacent numbers in any order, and counts a repeated number once', () => {
   const numbers = new NumberRanges();
   for (const number of [5, 6, 9, 3, 4, 4, 2, 0, 9, 6]) {
     numbers.add(number);

@@ -2,7 +2,7 @@
 export class NumberRanges {
   readonly #ranges: [from: number, to: number][] = [];
 
-  /** Ascending, and no two are adjacent. */
+  /** The ranges in ascending order. No two ranges are adjacent. */
   get ranges(): readonly (readonly [from: number, to: number])[] {
     return this.#ranges;
   }

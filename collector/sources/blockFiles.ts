@@ -227,7 +227,7 @@ export class BlockFiles implements Source {
     this.#save(path, [], { state, last });
   }
 
-  /** Returns the last block that was read, unless the file was replaced, for example by that of a new network. */
+  /** Returns the last block that was read, unless the file was replaced, for example by the file of a new network. */
   async #resumeAt(path: string): Promise<(Checkpoint['last'] & { readonly number: number }) | undefined> {
     const last = this.#read.get(path)?.last;
     const block = last === undefined ? null : await ledgerBlockAt(path, last.offset);
@@ -272,7 +272,7 @@ interface Checkpoint {
   readonly last?: { readonly offset: number; readonly hash: string } | undefined;
 }
 
-/** The state of a full ledger file that is left to `History`. It has no time, so that a restored copy is not read in its order. */
+/** The state of a full ledger file that is left to `History`. It has no time, so that a restored copy is not read again from its start. */
 const passedState = (state: string): string => `${state.split(' ')[0]} passed`;
 const isPassed = (checkpoint: Checkpoint | undefined): boolean => checkpoint?.state.endsWith(' passed') === true;
 

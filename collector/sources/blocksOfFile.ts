@@ -17,7 +17,7 @@ export type BlockResult = { readonly place?: LedgerBlock } & (
 );
 
 /**
- * Decodes the blocks of a file. An invalid block in a ledger file does not affect the following ones.
+ * Decodes the blocks of a file. An invalid block in a ledger file does not affect the following blocks.
  * @param from the position in a ledger file to start at
  */
 export async function* blocksOfFile(

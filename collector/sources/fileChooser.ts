@@ -58,7 +58,7 @@ export class FileChooser {
   async begin(): Promise<boolean> {
     const checkpoint = this.#options.checkpoint;
     if (checkpoint?.file?.offset === 0) {
-      // Less than a line does not identify a file, and nothing of it has been read. Its time may be later than that of an unread copy.
+      // Less than a line does not identify a file, and nothing of it has been read. Its time may be later than the time of an unread copy.
       if (!this.#modules.history.hasBegun) {
         this.#modules.history.passOver(BigInt(checkpoint.file.mtime));
       }

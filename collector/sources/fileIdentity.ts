@@ -16,7 +16,7 @@ export interface FileMark {
   readonly ino: string;
   /** Number of hashed bytes: up to 1,024, fewer for a shorter file. */
   readonly head: number;
-  /** The first 16 hex digits of their SHA-256 hash. */
+  /** The first 16 hex digits of the SHA-256 hash of those bytes. */
   readonly hash: string;
 }
 
@@ -67,7 +67,7 @@ export function isSameOrCopy(rotated: FileInfo, live: FileInfo): boolean {
 /** A file as it was when it was found. */
 export type FoundFile = FileMark & Pick<FileInfo, 'mtimeNs'>;
 
-/** Whether `now` is that file, unchanged or grown. */
+/** Whether `now` is the same file as `found`, unchanged or grown. */
 export function isAsFound(found: FoundFile, now: FileInfo): boolean {
   return sameInode(now, found) && (now.mtimeNs === found.mtimeNs || sameContent(found, now.head));
 }

@@ -511,7 +511,7 @@ describe.each(WAYS)('compressed files, $name', ({ openFiles }) => {
     const kept = rig.store.sequence;
     expect(kept.length).toBeGreaterThan(500);
     expect(kept).toEqual(range(0, kept.length));
-    // It was being written after all.
+    // The file was not damaged, only still being written.
     writeFileSync(rig.path('peer0.log.gz'), whole);
     expect(await rig.untilSequence(2000)).toEqual(range(0, 2000));
     await rig.stop();

@@ -68,7 +68,7 @@ const DISCOVERY_SAMPLES = 5;
 const MAX_DELETED_STREAMS = 1000;
 /** Number of files to process before yielding to other tasks. */
 const PAUSE_EVERY = 200;
-/** Noting a file opens it, and thousands may be found at once. */
+/** Recording a file's identity opens the file, and thousands may be found at once. */
 const NOTED_AT_ONCE = 16;
 export const TAIL_KEY_PREFIX = 'tail:';
 

@@ -105,7 +105,7 @@ export class FollowedStream {
     return true;
   }
 
-  /** Notes the file of a new stream, which may wait long for its first read. Errors are reported then. */
+  /** Records the identity of a new stream's file, which may wait long for its first read. Errors are reported then. */
   async noteFile(): Promise<void> {
     if (this.#open === null && this.#checkpoint === undefined) {
       this.#found ??= await readFileInfo(this.path).then(

@@ -3,7 +3,9 @@ import { readFileSync } from 'node:fs';
 /** More open files would save little work, but need memory for their decoders. */
 const MAX_OPEN_FILES = 2000;
 
-/** Returns the maximum number of open files: at most half of the process limit, because the store and the server also need some. */
+/**
+ * Returns the maximum number of open files: at most half of the process limit, because the store and the server also need file descriptors.
+ */
 export function openFilesAllowed(): number {
   try {
     // Node raises its soft limit to the hard limit. Other systems do not have this file and have higher limits.

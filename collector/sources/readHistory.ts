@@ -80,7 +80,7 @@ export class ReadHistory {
     const index = rotated.findIndex((look) => sameInode(look, packed));
     const next = index < 0 ? [] : rotated.slice(index + 1);
     const end = next.reduce((least, { mtimeNs }) => (mtimeNs < least ? mtimeNs : least), packed.mtimeNs);
-    // More files than are remembered would be read again and again.
+    // If there were more files than can be remembered, they would be read again and again.
     return rotated.filter(({ mtimeNs }) => mtimeNs >= end).length < MAX_DONE ? end : packed.mtimeNs;
   }
 
@@ -92,7 +92,7 @@ export class ReadHistory {
   /** Returns the rotated files that have not been read, oldest first; null if files are being renamed. */
   async unread(current: FileInfo | null): Promise<FileInfo[] | null> {
     const began = this.hasBegun || current !== null;
-    // Thousands of new files would each list their folder in vain.
+    // Thousands of new files would each list their folder needlessly.
     const rotated = began || this.#options.members.size > 0 ? await this.rotated() : [];
     if (rotated === null) {
       return null;

@@ -22,9 +22,7 @@ const MAX_COMPARED = 64;
 
 /** Determines the node that writes each imported stream, from the configuration, an overlapping log, or the file name. */
 export class StreamWriters {
-  /**
-   * Indexes of the streams in reading order. A log must be read after the one that it overlaps with, because that one determines its node.
-   */
+  /** Indexes of the streams in reading order. A log must be read after the log that it overlaps, because that log determines its node. */
   readonly order: readonly number[];
   readonly #names: readonly string[];
   readonly #overlaps: ReadonlyMap<number, Overlap>;

@@ -11,7 +11,7 @@ const config = (block: number, timeoutMs: number, size: number, more: Partial<Ch
 });
 const CONFIGS = [config(0, 2000, 100)];
 
-/** Blocks 1 to 20. In each, a second transaction starts a second after the first, and loses to it. */
+/** Blocks 1 to 20. In each, a second transaction starts a second after the first, and gets an MVCC conflict with it. */
 const pairs = (change: (sketch: Sketch) => Sketch = (sketch) => sketch) =>
   Array.from({ length: 40 }, (_, n) => {
     const [block, index] = [1 + Math.floor(n / 2), n % 2];

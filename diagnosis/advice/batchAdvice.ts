@@ -9,9 +9,9 @@ import { type Arrival, type BatchSettings, replayBatches } from './replayBatches
 const MIN_BLOCKS = 5;
 const MIN_TRANSACTIONS = 20;
 const TIMEOUTS_US = [1_000_000, 500_000, 250_000, 100_000];
-/** Below this, little is left to gain, and each block still has its cost. */
+/** A shorter batch timeout than this gains little, and each block still has its cost. */
 const MIN_TIMEOUT_US = 250_000;
-/** Without a known commit time. */
+/** The timeout to advise if the commit time is unknown. */
 const CAUTIOUS_TIMEOUT_US = 500_000;
 /** Even if a block follows each timeout, peers spend at most a quarter of their time on commits. */
 const COMMITS_PER_TIMEOUT = 4;

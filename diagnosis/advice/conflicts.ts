@@ -56,7 +56,7 @@ export const ConflictAnalysis = z.object({
 export type ConflictAnalysis = z.infer<typeof ConflictAnalysis>;
 
 /**
- * Counts conflicts by key, by prefix and by pair of functions. A transaction that lost on several keys counts once in each group.
+ * Counts conflicts by key, by prefix and by pair of functions. A transaction that had conflicts on several keys counts once in each group.
  * @param conflicts the newest first
  */
 export function analyseConflicts(conflicts: readonly Conflict[]): ConflictAnalysis {

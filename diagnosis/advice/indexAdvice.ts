@@ -10,7 +10,7 @@ const MAX_QUERIES = 5;
 export type QueryingTrace = Pick<Trace, 'channel' | 'txId' | 'startedAt' | 'richQueries'>;
 
 /**
- * Proposes an index for each query that lacked one. Queries that differ only in their values are one.
+ * Proposes an index for each query that lacked one. Queries that differ only in their values count as one query.
  * @param events with the warnings of Go peers
  * @param traces with the queries of FTL's peers, the newest first
  */

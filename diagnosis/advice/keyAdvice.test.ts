@@ -8,7 +8,7 @@ import { submittedQueries } from './submittedQueries.ts';
 
 type InBlock = Omit<Sketch, 'block' | 'index'>;
 
-/** Twelve blocks with the same transactions. `previous` is the version that the first one of the previous block wrote. */
+/** Twelve blocks with the same transactions. `previous` is the version that the first transaction of the previous block wrote. */
 const repeated = (inBlock: (previous: string) => readonly InBlock[]) =>
   Array.from({ length: 12 }, (_, n) =>
     inBlock(`${n}:0`).map((sketch, index) => ordered({ ...sketch, block: n + 1, index })),
@@ -26,13 +26,13 @@ const counting = (version: string) => ({ ...buy(version), reads: { price: versio
 describe('reorderAdvice', () => {
   const setPrice = { function: 'SetPrice', writes: ['price'] };
 
-  it('saves a reader that came after the writer in the same block', () => {
+  it('avoids the conflict of a reader that came after the writer in the same block', () => {
     expect(reorderOf((previous) => [setPrice, buy(previous)])).toMatchObject([
       { saved: 12, conflicts: 12, first: { function: 'Buy' }, second: { function: 'SetPrice' } },
     ]);
   });
 
-  it('saves only one of two readers that also update a common key', () => {
+  it('avoids the conflict of only one of two readers that also update a common key', () => {
     expect(reorderOf((previous) => [setPrice, counting(previous), counting(previous)])).toMatchObject([
       { saved: 12, conflicts: 24 },
     ]);
@@ -57,7 +57,7 @@ describe('reorderAdvice', () => {
         buy(at),
       ],
     ],
-  ])('saves no reader when %s', (_, inBlock) => {
+  ])('avoids no conflict when %s', (_, inBlock) => {
     expect(reorderOf(inBlock)).toEqual([]);
   });
 
@@ -118,7 +118,7 @@ describe('submittedQueries', () => {
     ]);
   });
 
-  it.each([{ writes: ['a'] }, { truncated: true }])('ignores a function of which one call has %o', (other) => {
+  it.each([{ writes: ['a'] }, { truncated: true }])('ignores a function if one of its calls has %o', (other) => {
     expect(submittedQueries([...repeated(() => [{}]), ordered({ block: 20, index: 0, ...other })])).toEqual([]);
   });
 });

@@ -70,7 +70,7 @@ function readCurrentState({ keys }: OrderedTransaction, writers: ReadonlyMap<str
 
 /** A set of transactions of one block that can be ordered so that all are valid. A range query counts as a read of its whole namespace. */
 class BlockOrder {
-  /** By key and by namespace. */
+  /** The transactions that write each key and each namespace. */
   readonly #writers = new Map<string, UsedKeys[]>();
 
   constructor(valid: readonly UsedKeys[]) {

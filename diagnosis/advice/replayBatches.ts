@@ -25,8 +25,9 @@ export interface Replay {
 }
 
 /**
- * Cuts blocks as a Raft orderer does: the timer starts with the first transaction of a block, and a full block is cut at once. A transaction
- * conflicts if a valid one before it wrote a key that it read, and the peers had not committed that write when they endorsed it.
+ * Cuts blocks as a Raft orderer does: the timer starts with the first transaction of a block, and a full block is cut at once. A
+ * transaction conflicts if an earlier valid transaction wrote a key that it read, and the peers had not committed that write when they
+ * endorsed it.
  * @param arrivals sorted by `arrivedAt`
  * @param commitDelayUs from the cut until the endorsers have committed the block
  */

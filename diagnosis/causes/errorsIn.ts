@@ -52,7 +52,7 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
       .toReversed();
   const [exits, problems] = [latestFirst('exit', 'fatal'), latestFirst('error', 'warning', 'printed')];
   const ofProblems = problems.flatMap(explained);
-  // Some reasons are only logged at level info.
+  // Some causes of errors are only logged at level info.
   const ofOthers = explained({
     text: latestFirst('info')
       .map(({ text }) => text)
@@ -78,7 +78,7 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
 
 /**
  * Puts the latest error first. If that error only says that a call failed, an earlier error that can be the reason comes first instead: a
- * fault, a TLS error, or one of the last lines.
+ * fault, a TLS error, or an error in the last lines.
  */
 function reasonFirst(errors: readonly FoundError[], lastLines: readonly (string | null)[]): readonly FoundError[] {
   const reason = errors.find(
@@ -133,7 +133,7 @@ const MAX_ENTRY = 8000;
 
 function entriesOf(text: string): LogEntry[] {
   const entries: LogEntry[] = [];
-  // A later start says nothing about the lines before it, because the node may have been upgraded.
+  // The release that a later start logs says nothing about the lines before it, because the node may have been upgraded.
   let release: string | undefined;
   for (const line of text.split(BEFORE_ENTRY)) {
     release = soleReleaseIn(line) ?? release;

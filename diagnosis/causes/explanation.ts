@@ -87,7 +87,7 @@ export function transactionIdsIn(text: string): string[] {
   return [...new Set([...whole, ...short])].slice(0, MAX_IDS);
 }
 
-/** The transactions with these IDs. A store may know only the first 8 characters of one that was never ordered. */
+/** The transactions with these IDs. A store may know only the first 8 characters of the ID of a transaction that was never ordered. */
 export async function transactionsOf(store: Pick<TraceReader, 'traces'>, ids: readonly string[]) {
   if (ids.length === 0) {
     return [];

@@ -93,7 +93,7 @@ describe('findCause', () => {
   });
 });
 
-it("knows each message in the manual's table of failures of FTL's orderer", () => {
+it("recognises each message in the manual's table of failures of FTL's orderer", () => {
   const [, table = ''] = readFileSync('docs/nodes/ordering-cluster.md', 'utf8').split(/^## (?:Failures|Monitor)$/m);
   const messages = [...table.matchAll(/^\| (`.*?) \|/gm)]
     .flatMap(([, cell]) => cell!.match(/(?<=^`| `)[^`]+ [^`]+(?=`)/g) ?? [])
@@ -130,7 +130,7 @@ it.each([
   '[channel: %] Could not get message processor for serving 127.0.0.1:1: channel does not exist',
   'chaincode response 500, Requested function % not found.',
   'chaincode response 500, asset % does not exist',
-])('finds no fault of a node in any example that a client puts into “%s”', (message) => {
+])('blames no node when a client puts any example message into “%s”', (message) => {
   const kinds = ENTRIES.filter(([, { incident }]) => incident !== undefined).map(
     ([, { example }]) => findCause(message.replaceAll('%', () => example))?.incident ?? null,
   );

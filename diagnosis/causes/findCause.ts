@@ -163,7 +163,7 @@ export function findCause(message: string, release?: string): Cause | null {
   return best === undefined ? null : causeOf(best.entry, best.match, text, release);
 }
 
-/** An entry's texts without a message. @param values what stands for the words that a message would name; `…` by default */
+/** An entry's texts without a message. @param values the replacements for the placeholders; `…` by default */
 export function causeInGeneral(id: string, values: Values = {}): Cause {
   return causeOf(ENTRIES.find((entry) => entry.id === id)!, { groups: values }, '');
 }

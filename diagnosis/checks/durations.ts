@@ -1,9 +1,9 @@
 import { REPORT_VALIDITY_US } from '#trace/record/nodeEvents.ts';
 import { MINUTE, SECOND } from '../signals/time.ts';
 
-/** Work that is under way when a fault begins still ends within this time, such as a block that was agreed. */
+/** Work that is under way when a fault begins still ends within this time, such as writing a block that was already agreed. */
 export const IN_FLIGHT_MS = 2 * SECOND;
-/** A working node takes at most this long for a step, such as a response or the opening of its channels. */
+/** A working node takes at most this long for a step, such as responding or opening its channels. */
 export const BRIEF_MS = 3 * SECOND;
 /** Nodes may notice the same event this far apart, so a shorter absence proves nothing. */
 export const APART_MS = 5 * SECOND;

@@ -130,6 +130,6 @@ export function nodeList(ids: readonly string[]): ListValue {
   return { list: count > 1 ? [...nodes.slice(0, MAX_NAMES - 1), TEXTS.others({ count })] : nodes };
 }
 
-/** The IDs, sorted and without duplicates. */
+/** Returns the IDs, sorted and without duplicates. */
 export const uniqueIds = (ids: Iterable<string | null>): string[] =>
   [...new Set(ids)].filter((id) => id !== null).toSorted();

@@ -15,7 +15,7 @@ export interface Repetition<T> {
 const MAX_RATIO = 2.5;
 const isApart = (a: number, b: number) => Math.max(a, b) > Math.max(NOTICE_MS, MAX_RATIO * Math.min(a, b));
 
-/** Events that come at a steady pace. Three quick ones are a pattern; the slower they come, the more it takes, up to six. */
+/** Finds events that recur at steady intervals. Short intervals need three events, and longer intervals need up to six. */
 export function repetitionsOf<T extends Moment>(all: readonly T[], now: number): Repetition<T>[] {
   const gaps = all.slice(1).map(({ at }, index) => ({ index, ms: at - all[index]!.at }));
   return runsOf(gaps, (a, b) => isApart(a.ms, b.ms)).flatMap((run) => {

@@ -1,8 +1,8 @@
 import type { Text } from '#trace/texts/text.ts';
 
 /**
- * A value of a text that changes while its incident lasts. A `total` is the sum over the parts of the incident, like its restarts and
- * unlike its number of nodes. A `pace` may be taken from the latest part alone.
+ * A value of a text that changes while its incident lasts. A `total` can be summed over the parts of the incident, such as the number of
+ * restarts, but not the number of nodes. A `pace` may be taken from the latest part alone.
  */
 type RunningFigure = 'total' | 'pace';
 type RunningFigures = Readonly<Record<string, RunningFigure | undefined>>;

@@ -40,7 +40,7 @@ interface Field {
   readonly shown: (approval: ChaincodeApproval) => string;
   /** The value that peers compare, if `shown` covers only a part of it. */
   readonly compared?: (approval: ChaincodeApproval) => string;
-  /** The value of `shown` if the command omits the field. */
+  /** The default value of `shown`, which applies if the command omits the field. */
   readonly usual?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Stable codes of findings about the network itself. Those about one transaction are in trace/findings/codes.ts. */
+/** Stable codes of findings about the network itself. The codes of findings about one transaction are in trace/findings/codes.ts. */
 export const NETWORK_FINDING_CODES = [
   'certificate_changed',
   'certificate_expired',

@@ -73,7 +73,7 @@ function absenceOf(
         normal?.pairs.has(pairOf(starter, organization)) === true ? count : 0,
       ),
     );
-  // Transactions that need no other organisation are not evidence, nor are those of clients that never ask this organisation.
+  // Transactions that need no other organisation are not evidence, nor are transactions of clients that never ask this organisation.
   const missed = slots
     .slice(first, end)
     .map(({ measured }) => Math.min(ofPartners(measured), sum([...measured.endorsers.values()])))

@@ -8,7 +8,7 @@ const DEFAULT_MS = 2 * SECOND;
 type Setting = { readonly at: number; readonly channel: string | undefined; readonly ms: number };
 const SETTINGS = new WeakMap<Network, Setting[]>();
 
-/** The batch timeout at a time, and the lowest one that clients may still be used to. Milliseconds. */
+/** The batch timeout at a time, and the lowest recent timeout, which clients may still expect. Both are in milliseconds. */
 export function batchTimeoutsAt(network: Network, channel: string, at: number): { current: number; usual: number } {
   const all =
     SETTINGS.get(network) ??

@@ -38,7 +38,7 @@ function extentOf(harm: Harm): (Text | null)[] {
   const { stage } = harm.place;
   const own = located.filter((one) => one.stage === harm.step);
   const isInStage = harm.step !== null && own.length >= located.length / 2;
-  // Medians taken over different calls could make one stage longer than the whole call.
+  // Medians taken over different sets of calls could make one stage longer than the whole call.
   const typical = isInStage && own.length > 0 ? own.map(({ transaction }) => transaction) : transactions;
   const usualMs = median(typical.map(({ summary }) => usualDuration(summary, normal) ?? 0));
   const usual = durationValue(usualMs);

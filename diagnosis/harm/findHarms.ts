@@ -13,7 +13,7 @@ import { type Call, SLOT_MS } from './traffic.ts';
 
 /** The minimum log-likelihood ratio of a fault against a healthy network, given the observed calls. */
 export const MIN_EVIDENCE = 9;
-/** A harm has ended after this time and this many unharmed calls. Without any calls, it ends after the longer time. */
+/** A harm has ended after this time and `QUIET_CALLS` unaffected calls. Without any calls, it ends after `IDLE_MS`. */
 const QUIET_MS = 20 * SECOND;
 const QUIET_CALLS = 10;
 const IDLE_MS = 15 * MINUTE;
@@ -25,7 +25,7 @@ const MANY_CALLS = 100;
 /** The baseline share of an outcome that hardly ever occurs. */
 const RARE = 0.02;
 
-/** What harmed clients, whatever the cause. @param transactions sorted by start */
+/** Finds the failures, losses and delays that clients experienced, whatever the cause. @param transactions sorted by start */
 export function findHarms(timeline: Timeline, transactions: readonly ReadTransaction[]): Harm[] {
   const harms = [...Map.groupBy(transactions, (one) => harmfulOutcome(timeline, one))].flatMap(([outcome, alike]) => {
     if (outcome === null) {

@@ -137,7 +137,7 @@ test.for<[string, Effects]>([
 });
 
 test.for(['failures without a cause', 'an organisation that drops out'])(
-  'finds %s in the blocks alone',
+  'finds %s from the blocks alone',
   async (name) => {
     const blocks = recordsOf(FAULTS[name]!).filter(({ record }) => record.ftl.source === 'block');
     expect((await incidentsOf(blocks)).incidents).toMatchObject([{ place: { organization: P02.msp } }]);
@@ -165,7 +165,7 @@ test('notices two long waits for the same peer of another organisation', async (
   expect(incidents).toMatchObject([{ certainty: 'unknown', place: { party: 'other', nodes: [P02.id] } }]);
 });
 
-test('names no function if the failed calls are of all functions', async () => {
+test('names no function if calls of all functions failed', async () => {
   const incidents = await found({ fault: ({ index }) => (index % 3 === 0 ? REFUSED : {}) });
   expect(incidents.map(wordsOf)).toEqual([expect.stringContaining('do not name the function')]);
 });
@@ -249,7 +249,7 @@ test('keeps a lasting delay open at one call a minute', async () => {
   expect(await found({ ...slow, rate: () => 1 / 60, until: 80 * 60 })).toMatchObject([{ to: null }]);
 });
 
-test('reports no missing organisation when two that only trade with each other stop for the day', async () => {
+test('reports no missing organisation when two organisations that only trade with each other stop for the day', async () => {
   const partners = [3, 4].map((n) => exampleNode('peer', `Org${n}MSP`, `peer0.org${n}.example.com`, 7051));
   const scenario = always(({ index, second }) => {
     const usual = second < 60 ? {} : { endorsers: [] };

@@ -93,7 +93,7 @@ function wasEndorsed(
 
 export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]): Located[] {
   const { traffic } = timeline.evidence;
-  // Slow Endorse calls that overlap hide each other's duration, except for the first call.
+  // Slow Endorse calls that overlap hide each other's duration, except for the duration of the first call.
   const waiting = new Set(run.filter((one) => one.endorseCallMs >= 2 * LATE_MS).map(({ gateway }) => gateway));
   return run.map((transaction) => {
     const { at, summary, gateway, pauseMs } = transaction;
@@ -102,7 +102,7 @@ export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]
     if (located.stage !== 'endorse' || pauseMs < NEARLY_ALL * located.ms || waiting.has(gateway)) {
       return located;
     }
-    // Go logs queries only in the access log. That shows a slow call too, unless a quick one ran at the same time.
+    // Go logs queries only in the access log. That log also shows a slow call, unless a quick call ran at the same time.
     const { query, endorse = LATE_MS } = normal.ms;
     const concurrent = traffic.count({ channel: summary.channel, chaincode: null }, at, at + endorse);
     return wasEndorsed(transaction, query !== undefined && concurrent < 0.5)

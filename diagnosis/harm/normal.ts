@@ -21,11 +21,11 @@ export interface Normal {
   /** How many valid transactions each organisation started, and how many it endorsed for others. */
   readonly starters: ReadonlyMap<string, number>;
   readonly endorsers: ReadonlyMap<string, number>;
-  /** The same endorsements by `pairOf`. */
+  /** The same endorsements, counted by the key that `pairOf` returns. */
   readonly pairs: ReadonlyMap<string, number>;
 }
 
-/** A call is slow if it takes this many times as long as normal, and `FELT_MS` longer. */
+/** A call is slow if it takes this many times as long as normal, and at least `FELT_MS` longer. */
 const SLOW_FACTOR = 3;
 export const FELT_MS = 2 * SECOND;
 export const SLOW = 'slow';

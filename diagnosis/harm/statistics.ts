@@ -8,7 +8,7 @@ export const median = (values: readonly number[]): number => quantile(values, 0.
 
 export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-/** Zero without items. */
+/** Returns zero if there are no items. */
 export const shareOf = <T>(items: readonly T[], holds: (item: T) => boolean): number =>
   items.filter(holds).length / Math.max(1, items.length);
 
@@ -22,7 +22,7 @@ export function tally<Value>(values: readonly (Value | null | undefined)[]): Map
   return counts;
 }
 
-/** A fault of one place also holds up a few bystanders. */
+/** A fault in one place also delays a few unrelated calls, so the threshold is below 100%. */
 export const NEARLY_ALL = 0.8;
 
 /** The values that at least this share of the items have, the most frequent first. */
@@ -31,7 +31,7 @@ export function commonValues<T, Value>(
   valuesOf: (item: T) => readonly (Value | null | undefined)[],
   share = NEARLY_ALL,
 ): Value[] {
-  // With 100,000 items, `flatMap` and a set for each take several times as long.
+  // With 100,000 items, `flatMap` with a set for each item would take several times as long.
   const all: (Value | null | undefined)[] = [];
   for (const item of items) {
     const values = valuesOf(item);

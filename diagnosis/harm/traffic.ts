@@ -34,7 +34,7 @@ interface Slot {
   readonly at: number;
   /** The sampled calls by rank. The lowest ranks are kept, so that neither the order of arrival nor repetition changes the sample. */
   readonly calls: Map<number, Call>;
-  /** The lowest rank that was left out, which is also the share that was kept. */
+  /** The lowest rank that was left out of the sample. It equals the share of calls that was kept. */
   limit: number;
   /** The share of the slot's calls that was read. */
   coverage: number;
@@ -109,7 +109,7 @@ class Series {
     }
   }
 
-  /** The last usual slots, oldest first. */
+  /** The latest slots with normal behaviour, oldest first. */
   #usualUntil(index: number): Normal[] {
     const usual: Normal[] = [];
     for (let at = index; at >= Math.max(0, index - 2 * HABIT_SLOTS) && usual.length < NORMAL_SLOTS; at--) {
@@ -128,7 +128,7 @@ type Scope = Pick<TraceSummary, 'channel' | 'chaincode'>;
 /** A bounded sample of the calls of applications over time, and what was normal before each moment. */
 export class Traffic {
   readonly #channels = new Map<string, Map<string | null, Series>>();
-  /** The location of each rank, because later records can change the start and the chaincode of a call. */
+  /** The series and slot of each sampled call, by rank, because later records can change the start and the chaincode of a call. */
   readonly #kept = new Map<number, readonly [Series, number]>();
 
   clear(): void {

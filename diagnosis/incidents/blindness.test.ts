@@ -8,7 +8,7 @@ const SILENT = exampleIncident('silent', { evidence: [] });
 const HARMFUL = { ...SILENT, id: 'harmful', transactions: { ...SILENT.transactions, rejected: 4 } };
 const REPORT = reportOf([SILENT, HARMFUL]);
 
-test('opens an incident from failed transactions but not from silence while FTL is behind', () => {
+test('opens an incident from failed transactions but not from missing records while FTL is behind', () => {
   expect(withoutNewSilences(REPORT, BEHIND, []).incidents).toEqual([HARMFUL]);
   expect(withoutNewSilences(REPORT, null, []).incidents).toEqual([SILENT, HARMFUL]);
 });

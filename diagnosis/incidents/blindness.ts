@@ -23,14 +23,14 @@ const restsOnSilence = ({ evidence, transactions: { rejected, invalid, delayed }
 
 /** An incident that is inferred from missing records or summaries may only mean that FTL has not processed them yet. */
 export function holdsDespiteLag(incident: Incident, lag: Lag | null, isLive: boolean): boolean {
-  // A live report is about a time up to which all logs have been read.
+  // A live report describes a moment up to which all logs have been read.
   if (lag?.reading != null && !isLive) {
     return false;
   }
   return lag?.summarising == null || !restsOnSilence(incident);
 }
 
-/** While FTL is behind, silence opens no new incident. Incidents that are already known remain. */
+/** While FTL is behind, missing records open no new incident. Incidents that are already known remain. */
 export function withoutNewSilences(
   report: IncidentReport,
   lag: Lag | null,

@@ -122,7 +122,7 @@ export interface AffectedTransaction {
 }
 
 /**
- * `late`: the failed peer committed the transaction late or still lacks it, and its client did not wait for that peer. `unknown`: the
+ * `late`: the faulty peer committed the transaction late or still lacks it, and its client did not wait for that peer. `unknown`: the
  * transaction's outcome is unknown.
  */
 export const RELATIONS = ['late', 'unknown'] as const;
@@ -149,9 +149,9 @@ export interface IncidentReport {
   readonly incidents: readonly Incident[];
   /** By incident ID, oldest first. A transaction belongs to at most one incident. */
   readonly affected: ReadonlyMap<string, readonly AffectedTransaction[]>;
-  /** By incident ID: transactions that are related to the incident, but are not counted as its cost. */
+  /** By incident ID: transactions that are related to the incident, but are not counted in its impact. */
   readonly related?: ReadonlyMap<string, readonly RelatedTransaction[]>;
-  /** What each check or step threw, by its name. If any did, incidents or their causes may be missing. */
+  /** The error that each failed check or step threw, by its name. If there are any, incidents or their causes may be missing. */
   readonly failedChecks?: ReadonlyMap<string, unknown>;
   /** Merged and withdrawn incidents by ID. `incidentById` follows them to their successors. */
   readonly retired?: ReadonlyMap<string, RetiredIncident>;

@@ -10,7 +10,7 @@ const TEXTS = defineTexts('incident.withdrawn', {
   remedy: ['Do not act on this diagnosis. Check the current incidents.', '请勿依据此诊断采取行动。请查看当前的故障。'],
 });
 
-/** The ID of the incident into which this one was merged, otherwise the ID itself. */
+/** Returns the ID of the incident into which the given incident was merged, or the given ID if it was not merged. */
 export const currentId = ({ retired }: Pick<IncidentReport, 'retired'>, id: string): string =>
   retired?.get(id)?.successor ?? id;
 

@@ -74,7 +74,7 @@ export const STARVATION: Inhibition = {
 
 /** The inhibition rules, in the order in which they apply. */
 export const INHIBITIONS: readonly Inhibition[] = [
-  // These targets say what failed, and the sources say why.
+  // In this rule, the target hypotheses say what failed, and the source hypotheses say why.
   {
     source: (one) =>
       isOfCertificate(one) ||
@@ -217,7 +217,7 @@ function leaderless(source: Matcher, isLinked: Inhibition<NoLeaderHypothesis>['i
       (cause.channel ?? period.channel) === period.channel &&
       isWithin(period.from, cause, STALL_MS, SETTLING_MS) &&
       !hasFailedAfter(timeline, cause, period) &&
-      // A brief restart may be hidden, and must not hide the complaints about a named leader as well.
+      // A brief restart may be dropped later, so it must not absorb the complaints about a named leader.
       !(cause.needsTransactions === true && period.nodes.length > 0) &&
       isLinked(cause, period, timeline),
     merge: withLeaderlessTime,
@@ -234,7 +234,7 @@ function mayCostLeader(one: Hypothesis): boolean {
 const isOnlyReporter = ({ nodes }: Hypothesis, { orderers }: NoLeaderHypothesis): boolean =>
   orderers.every((node) => nodes.includes(node));
 
-/** Null if no single leader is known. */
+/** Returns null if no single leader is known. */
 function involvesLeader(
   source: Hypothesis,
   { channel, from, nodes }: NoLeaderHypothesis,

@@ -31,7 +31,7 @@ function join(stated: Hypothesis[], added: Hypothesis): Hypothesis[] {
   return effects.length === 0 ? others : [...others, explained(effects, added)];
 }
 
-/** Each round of a restart loop has the same context. */
+/** Every restart in a restart loop adds the same context, so add it only once. */
 const hasTold = ({ evidence }: Hypothesis, { node, text }: Seen): boolean =>
   evidence.some((one) => one.node === node && one.text.id === text.id);
 

@@ -62,7 +62,7 @@ test('reports equal ledgers when the commit hashes match at the last common bloc
   );
 });
 
-test('a peer that stopped soon after the block that it lacks is not up to date', async () => {
+test('does not call a peer up to date if it stopped soon after the block that it lacks', async () => {
   await commit(9, (number) => (number > 3 ? [P1, P2] : ALL));
   await store.append([seen(P3, 5000)]);
   const progress = async (nowMillis: number) =>
@@ -76,7 +76,7 @@ test('compares ledgers only up to the last block of a peer that is behind', asyn
   const silent = (await compareLedgers(store))[0];
   expect(silent).toMatchObject({ state: 'same', upTo: { number: 3 } });
   const behind = { id: idOf(P3), lastBlock: 3, ledger: 'same', lacksSince: at(4150) };
-  // Its records end before the block that it lacks.
+  // The peer's records end before the block that it lacks.
   expect(silent?.peers).toContainEqual({ ...behind, reason: null, progress: 'unknown', blocksBehind: 0 });
   await store.append([seen(P3, 20_000)]);
   expect((await compareLedgers(store))[0]?.peers).toContainEqual({
@@ -87,7 +87,7 @@ test('compares ledgers only up to the last block of a peer that is behind', asyn
   });
 });
 
-test('a peer whose log ends before those of the others begin is not up to date', async () => {
+test('does not call a peer up to date if its log ends before the other logs begin', async () => {
   await commit(30, (number) => (number <= 4 ? [P3] : number >= 20 ? [P1, P2] : []));
   const ofP3 = async () => (await compareLedgers(store))[0]?.peers.find(({ id }) => id === idOf(P3));
   expect(await ofP3()).toMatchObject({ lastBlock: 4, progress: 'unknown', reason: 'no_common_block' });

@@ -125,7 +125,7 @@ class ChannelLedgers {
       const own = channels.find(({ channel }) => channel === this.#channel);
       if (own !== undefined && own.height > 0) {
         const lastBlock = own.height - 1;
-        // Without facts about a node, lists have only its name, but its commits have its full identity.
+        // Without facts about a node, the node list has only its name. Its commit records have its full identity.
         const commits = (await this.#block(lastBlock))?.commits ?? [];
         const named = commits.find(({ peer }) => peer === id) ?? commits.find(({ peer }) => peer.endsWith(`/${id}`));
         known.push({ id: named?.peer ?? id, lastBlock, lastSeenAt });
@@ -152,7 +152,7 @@ class ChannelLedgers {
       if (countSame(matches) > countSame(most)) {
         most = matches;
       }
-      // Without any commit hash, another reference would find none either.
+      // Without any commit hash, a different reference peer would find no match either.
       if (countSame(most) === known.length || this.#hashes.values().every(({ size }) => size === 0)) {
         break;
       }
@@ -205,7 +205,7 @@ class ChannelLedgers {
       const isNew = next?.firstSeenAt != null && this.#nowUs - approximateTime(next.firstSeenAt) <= STOPPED_AFTER_US;
       return { progress: isNew ? 'current' : 'unknown', lacksSince: null };
     }
-    // The logs of the others may begin after the next block.
+    // The logs of the other peers may begin after the next block.
     const [ofNext] = next?.commits ?? [];
     const lacksSince = (ofNext ?? (await this.#block(highest))?.commits[0])?.at ?? null;
     if (lacksSince === null) {

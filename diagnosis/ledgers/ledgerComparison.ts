@@ -33,7 +33,7 @@ export interface LedgerConflict {
   readonly block: number;
   /** When a node first recorded the block. */
   readonly at: string | null;
-  /** The finding that reports it, and a transaction that has it; null until the refresh of its trace. */
+  /** The finding that reports the conflict, and a transaction with that finding; null until its trace is refreshed. */
   readonly finding: FindingCode | null;
   readonly txId: string | null;
   /** The store contains records of several networks with the same channel name, which explains conflicting hashes. */

@@ -8,7 +8,7 @@ import type { Availability, UNSEEN_REASONS } from './periodReport.ts';
 /** A longer time without a logged transaction counts as not observed, because an idle network and a lost log leave the same records. */
 export const MAX_PAUSE_MS = 5 * MINUTE_MS;
 
-/** Times in milliseconds. `-Infinity` where nothing is lacking. */
+/** Times in milliseconds. A limit is `-Infinity` if no data is missing. */
 export interface AvailabilityEvidence {
   readonly now: number;
   /** The periods in which logs show transactions at most `MAX_PAUSE_MS` apart. */
@@ -74,7 +74,7 @@ export function timesIn(timeline: Timeline, window: Period) {
   return { availableMs, unavailableMs, unseenMs: lengthOf([window]) - availableMs - unavailableMs };
 }
 
-/** The target is met or missed only if the unseen time cannot change that. @param target percent */
+/** The target counts as met or missed only if the unobserved time cannot change the result. @param target percent */
 export function availabilityOf(timeline: Timeline, period: Period, target: number): Availability {
   const times = timesIn(timeline, period);
   const { availableMs, unavailableMs, unseenMs } = times;

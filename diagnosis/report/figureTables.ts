@@ -12,7 +12,7 @@ function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled
   const scope = { channel: report.channel, org: msp ?? report.organization, since: period.from, until: period.to };
   // A valid transaction without a creator is a channel configuration.
   const mayBeOwn = msp !== null && scope.org !== null ? { ...period.withoutCreator, valid: 0 } : {};
-  // Blocks do not show what was rejected or lost.
+  // Blocks do not show rejected or lost transactions.
   const isPartial = !period.isComplete || period.availability.percent === null;
   const count = (name: CountName): Content => {
     const { count: value, search } = figureOf(name, states, scope);
@@ -43,7 +43,7 @@ export function comparisonTable(report: PeriodReport): Content {
       [say('unseen'), duration(unseenMs)],
       [say('decided'), count('decided')],
       [say('failedAll'), failed],
-      // Blocks do not show what was lost.
+      // Blocks do not show lost transactions.
       [say('ofThemLost'), percent === null && !period.states.lost ? UNKNOWN : count('lost')],
       [say('withoutOutcome'), count('open')],
       [say('latency'), period.p50Us === null ? UNKNOWN : `${latency(period.p50Us)} / ${latency(period.p95Us)}`],

@@ -8,7 +8,7 @@ import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
 /** The number of rows that fit on two A4 pages when every row has its maximum height. */
 export const MAX_ROWS = { organizations: 10, ledgers: 4, incidents: 7, changes: 6 } as const;
 
-/** The summary has the first rows of a list. The appendix has all, with details. */
+/** The summary has the first rows of a list. The appendix has all rows, with details. */
 export type List = (report: PeriodReport, isWhole: boolean) => Content;
 
 function shortened<Name extends keyof typeof MAX_ROWS>(report: PeriodReport, name: Name, isWhole: boolean) {

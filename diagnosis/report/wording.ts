@@ -20,7 +20,7 @@ const CHINESE_UNITS: Readonly<Record<string, string>> = {
 
 export const formatCount = (count: number | null): string => count?.toLocaleString('en') ?? UNKNOWN;
 
-/** Words in the language and the time zone of a report. */
+/** Helpers that format text in the language and the time zone of a report. */
 export function wordingOf({ language, timeZone }: PeriodReport) {
   const say: Say = (name, ...values) => render((TEXTS[name] as (...all: unknown[]) => Text)(...values))[language];
   const time = (iso: string) => localTime(Date.parse(iso), timeZone);

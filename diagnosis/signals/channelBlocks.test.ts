@@ -4,7 +4,7 @@ import type { NodeNames } from './nodeNames.ts';
 
 const names = { of: ({ name }: { readonly name: string }) => name } as unknown as NodeNames;
 
-/** The wrong clocks, if a block is ordered every `interval` seconds and the peer `late` logs its commits so many seconds after two others. */
+/** The clock offsets found if a block is ordered every `interval` seconds, and peer `late` commits `delays` seconds after two others. */
 function offsetsOf(delays: readonly number[], interval = 1): readonly (readonly [string, number])[] {
   const works = delays.map((delay, number) => ({
     number,
@@ -31,7 +31,7 @@ test('does not blame the clock of a peer that keeps pace for a moment while it c
   expect(offsetsOf([320, 310, ...steady(300, 10)])).toEqual([]);
 });
 
-test('does not blame the clock of a restarted node that catches up little faster than blocks are ordered', () => {
+test('does not blame the clock of a restarted node that catches up only slightly faster than blocks are ordered', () => {
   expect(offsetsOf([0, 0, ...Array.from({ length: 40 }, (_, block) => 20 - block / 2), 0])).toEqual([]);
 });
 
@@ -39,7 +39,7 @@ test('finds the wrong clock of a peer that has caught up', () => {
   expect(offsetsOf([320, 310, ...steady(300, 70)])).toEqual([['late', 300]]);
 });
 
-test('does not blame the clock of the only node that is in time while the others fall behind it', () => {
+test('does not blame the clock of the only node that is on time while the others fall behind it', () => {
   expect(offsetsOf([0, -2, -4, ...steady(-6, 10), -10, -20, ...steady(-30, 20)])).toEqual([]);
 });
 

@@ -18,7 +18,7 @@ export interface OrderedBlock {
   readonly hashes: ReadonlyMap<string, string>;
 }
 
-/** Blocks in a row for which a node's times differ from the others' by the same amount. */
+/** Consecutive blocks for which a node's times differ from the others' by the same amount. */
 export interface ClockOffset {
   readonly node: string;
   /** With only two clocks, either may be wrong. */
@@ -34,7 +34,7 @@ export interface ClockOffset {
   readonly isZoneUnknown: boolean;
 }
 
-/** Less than this may be the time that a block takes. */
+/** A smaller difference may just be the time that a block takes to arrive. */
 const MIN_OFFSET_MS = 5 * SECOND;
 /** The delay of a slow node changes from block to block, and the offset of a clock does not. */
 const STEADY_MS = SECOND;
@@ -106,8 +106,8 @@ export function channelBlocks(
 }
 
 /**
- * A peer that was reset commits the block again. If most did so with another hash, the network was created again, and a peer that has
- * committed nothing since then is not part of it.
+ * A peer that was reset commits the block again. If most peers did so with a different hash, the network was created again, and a peer that
+ * has committed nothing since then is not part of it.
  */
 function currentHashes(
   commits: readonly { readonly peer: string; readonly at: number; readonly hash: string }[],
@@ -131,7 +131,7 @@ function currentHashes(
 function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
   const found: ClockOffset[] = [];
   const runs = new Map<string, { readonly block: Timed; readonly usual: number; readonly offset: number }[]>();
-  /** Nodes whose offset grew or shrank to that of their run, or away from it. A clock jumps. */
+  /** Nodes whose offset changed gradually before or after their run. A wrong clock would jump instead. */
   const drifting = new Set<string>();
   const previous = new Map<string, number>();
   const close = (node: string, to: number | null): void => {
@@ -143,7 +143,7 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
       last === undefined ||
       run.length < MIN_BLOCKS ||
       last.usual - first.usual < (drifting.has(node) ? MIN_SPAN_WHEN_DRIFTING_MS : MIN_SPAN_MS) ||
-      // It fetched them all at once. A wrong clock runs at the pace of the others.
+      // The node fetched all these blocks at once. A wrong clock would still advance as fast as the other clocks.
       last.usual + last.offset - (first.usual + first.offset) < MIN_SPAN_MS / 2
     ) {
       return;
@@ -169,7 +169,7 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
       const isOff = Math.abs(offset) >= MIN_OFFSET_MS;
       const known = runs.get(node)?.[0];
       if (known !== undefined && (!isOff || Math.abs(offset - known.offset) > STEADY_MS)) {
-        // One slow block does not end an offset, but a clock that is right does.
+        // One slow block does not end an offset, but a correct timestamp does.
         const isSlowBlock =
           isOff && runs.get(node)!.length >= MIN_BLOCKS && Math.abs(offset - known.offset) < MIN_OFFSET_MS;
         if (!isSlowBlock) {

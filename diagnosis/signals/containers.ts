@@ -27,7 +27,7 @@ export interface ContainerSignal
 export interface Exit extends ContainerSignal, Period {
   /** `orderly`: it was told to stop, even if it then took so long that it was killed. `killed`: by SIGKILL, without a known request. */
   readonly manner: 'orderly' | 'killed' | 'failed' | 'unknown';
-  /** When the platform was told to stop it. */
+  /** When the platform was told to stop the container. */
   readonly requestedAt: number | undefined;
 }
 
@@ -38,7 +38,7 @@ interface Handover extends Period {
   readonly refusals: readonly Report[];
 }
 
-/** Success, SIGINT, SIGTERM and SIGKILL. */
+/** The exit codes for success, SIGINT, SIGTERM and SIGKILL. */
 const MANNERS: Readonly<Record<number, Exit['manner']>> = {
   0: 'orderly',
   130: 'orderly',
@@ -66,7 +66,7 @@ export function nodeOfContainer(
   return isUnknownNode(id) ? (nodesByWorkload(network).get(container.workload) ?? id) : id;
 }
 
-/** The collector names a container by its common name until it finds another one with the same name. */
+/** The collector names a container by its common name until it finds another container with the same name. */
 const nodesByWorkload = memoised((network: Network) => {
   const events = network.factsAt('container.event').flatMap(({ record }) => record.ftl.container ?? []);
   const named = events.map((one) => [one.workload, namedNode(network, one)] as const);

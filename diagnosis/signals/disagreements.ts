@@ -6,7 +6,7 @@ import type { Timeline } from './timeline.ts';
 /** Endorsers read the same versions of the keys, and returned different results for one proposal. */
 export interface Disagreement {
   readonly at: number;
-  /** The gateway. */
+  /** The ID of the gateway peer. */
   readonly node: string;
   readonly channel: string;
   readonly chaincode: string;

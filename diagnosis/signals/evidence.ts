@@ -39,7 +39,7 @@ export interface IncidentEvidence {
   readonly firstSuccess: (question: SuccessQuestion) => number | null;
   /** Now if a collector is running, otherwise the time of the last record. */
   readonly at: number;
-  /** Since when a collector is running; null if none is. */
+  /** The time since which a collector has been running; null if no collector runs. */
   readonly followedSince: number | null;
   /** FTL has not yet read or summarised the latest records. */
   readonly isBehind?: boolean;

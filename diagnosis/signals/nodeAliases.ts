@@ -10,7 +10,7 @@ type Alias = readonly [vague: PartialIdentity, better: PartialIdentity];
 const SAME_CALL_MS = 1.5 * SECOND;
 
 /**
- * The better ID for each ID that is only an address or a consenter number.
+ * Finds a more precise ID for each node ID that is only an address or a consenter number.
  * @param called the nodes that gateways called
  */
 export function nodeAliases(network: Network, called: readonly PartialIdentity[]): Map<string, string> {

@@ -63,7 +63,7 @@ test('joins the name and the consenter ID of a failed send, unless two consenter
   expect(namesOf(byName('orderer1', 'y.org'), ...facts).ofSeat('c', 3)).toBe('consensus node 3');
 });
 
-test('joins the log `orderer1` to `orderer1.org`, unless it calls that orderer', () => {
+test('merges the log `orderer1` with `orderer1.org`, unless the log calls that orderer', () => {
   expect(namesOf(bySeat, byName('orderer2', 'orderer1.org')).of({ name: 'orderer1.org' })).toBe('orderer1');
   expect(namesOf(byName('orderer1', 'orderer1.org')).of({ name: 'orderer1.org' })).toBe('orderer1.org');
 });

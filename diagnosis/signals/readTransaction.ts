@@ -25,9 +25,9 @@ interface ReadDetails {
   readonly errors: readonly TransactionError[];
   /** The peer whose commit the client waited for. */
   readonly gateway: string | null;
-  /** The orderers that it was sent to. */
+  /** The orderers that the transaction was sent to. */
   readonly orderers: readonly string[];
-  /** Milliseconds from its start until it was first sent to an orderer; null if no record shows that. */
+  /** Milliseconds from the transaction's start until it was first sent to an orderer; null if no record shows that. */
   readonly submittedAfter: number | null;
   /** When the transaction was first sent to an orderer, and how long the orderer took to accept it, if known. */
   readonly submission: { readonly at: number; readonly ms: number | null } | null;

@@ -6,7 +6,7 @@ import { type ReadMessage, readMessage } from './readMessage.ts';
 import { between, SECOND } from './time.ts';
 import { refusedIn } from './troubledTransaction.ts';
 
-/** One record of a problem or of its end. Unlike a `NodeEvent`, it keeps the time and the words of each occurrence. */
+/** One record of a problem or of its end. Unlike a `NodeEvent`, it keeps the time and the message of each occurrence. */
 export interface Report extends ReadMessage {
   readonly at: number;
   /** For a probe: the node that was asked. */
@@ -43,7 +43,7 @@ export interface LeaderView {
   readonly record: string;
 }
 
-/** One of FTL's BFT orderers asked to replace a leader. */
+/** A request by one of FTL's BFT orderers to replace a leader. */
 export interface LeaderComplaint {
   readonly at: number;
   readonly orderer: string;
@@ -105,7 +105,7 @@ export function reportsOf(
 export function leaderViewsOf(network: Network, names: NodeNames): LeaderView[] {
   return network.factsAt('leader.consensus').flatMap(({ id, record }): LeaderView[] => {
     const { sender, channel, consensus, stage, source } = record.ftl;
-    // A turn of the rotation is recorded only before a complaint about it.
+    // With rotating leaders, a leader's turn is recorded only just before a complaint about that leader.
     if (stage === 'rotation' || channel === undefined || consensus?.leader === undefined) {
       return [];
     }

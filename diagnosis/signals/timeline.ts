@@ -46,7 +46,7 @@ interface Growing extends NodeHistory {
 
 /** A node logs its settings before the line that announces its start. */
 const STARTING_MS = 3 * SECOND;
-/** Points that are not written by a running node, or that it writes while it starts. */
+/** Record types that a running node does not write, or writes only while it starts. */
 const NO_SIGN_OF_LIFE = new Set(['node.identity', 'stream.check', 'channel.config', 'chaincode.definition']);
 /** A signature is older than the first commit of its block. */
 const SIGNED_BEFORE_MS = SECOND;
@@ -116,7 +116,7 @@ export class Timeline {
     return this.evidence.followedSince !== null && at >= this.evidence.followedSince;
   }
 
-  /** The node's first own record after a time. `isStart` if it is that of a new process. */
+  /** The node's first own record after a time. `isStart` is true if the record comes from a new process. */
   nextLife(id: string, after: number): (Moment & { readonly isStart: boolean }) | null {
     const { life, starts } = this.node(id);
     const next = firstAfter(life, after);

@@ -41,14 +41,14 @@ export interface StateKey {
 export interface TransactionDetails {
   /** Sorted by time. */
   readonly steps: readonly Step[];
-  /** For a read conflict: the key that a peer named, otherwise those that the transaction read and wrote. */
+  /** For a read conflict: the key that a peer named, otherwise the keys that the transaction read and wrote. */
   readonly conflictKeys: readonly StateKey[];
   readonly mismatches: readonly Mismatch[];
 }
 
 /** A transaction that failed, was slow or has a warning. */
 export interface TroubledTransaction {
-  /** Its start. */
+  /** The start of the transaction. */
   readonly at: number;
   readonly summary: TraceSummary;
   /** Null if its records were not read. */

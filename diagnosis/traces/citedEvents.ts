@@ -41,7 +41,7 @@ function periodOf({ state, startedAt, endedAt, commits, missing, findings }: Tra
   return { first: Math.min(...times), last, shownBy: isWaiting ? last + SHOWN_WITHIN_MS : last };
 }
 
-/** No incident counts a transaction whose records simply end. Returns the incidents that affected its path at that time. */
+/** No incident counts a transaction whose records simply end. Returns the incidents that affected the nodes on its path at that time. */
 export function incidentsInTheWay(
   trace: Trace,
   incidents: readonly Incident[],

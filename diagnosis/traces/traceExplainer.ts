@@ -102,7 +102,7 @@ function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }:
   }
   const byId = BY_ID.get(all) ?? Map.groupBy(all, (one) => one.txId);
   BY_ID.set(all, byId);
-  // The shortened ID of a dated trace is the ID of an earlier one.
+  // If a trace's ID includes a date, its shortened ID alone identifies an earlier trace.
   const ids = txIdPrefix === undefined || isDated(txId, txIdPrefix) ? [txId] : [txId, txIdPrefix];
   return ids.flatMap((id) => byId.get(id) ?? []).find((one) => one.channel === channel);
 }
@@ -110,7 +110,7 @@ function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }:
 async function readContext(store: IncidentSource) {
   const nodes = await store.nodes();
   return {
-    // The summary of a node has only its latest events, but hides what the user may not see.
+    // The summary of a node has only its latest events, but it hides events that the user may not see.
     events: isLimited(store) ? nodes.flatMap((node) => node.events) : (await store.network()).events,
     orderers: nodes.flatMap(({ id, kind }) => (kind === 'orderer' ? id : [])),
     hiddenNodes: new Set(nodes.flatMap(({ id, hidden }) => (hidden?.includes('events') === true ? id : []))),

@@ -102,7 +102,7 @@ function judgeOrdering(evidence: VerdictEvidence): Judged {
     ordered.length === 1
       ? TEXTS.orderedUpTo({ block: ordered[0].height - 1 })
       : TEXTS.orderedChannels({ count: ordered.length });
-  // Every block holds certificates.
+  // Every block contains certificates.
   const isFromCommits = evidence.certificates.length === 0 && coverage(evidence, 'peer').count > 0;
   const proof = isFromCommits ? TEXTS.commitsProve() : TEXTS.blocksProve();
   return count === 0 ? { ...ok(summary, proof), isFromBlocks: true } : ok(summary, hint);

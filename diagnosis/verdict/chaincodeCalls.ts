@@ -9,7 +9,7 @@ import { AFTERMATH_MS } from './unrecognizedErrors.ts';
 /** Number of the latest transactions by which chaincodes are judged. */
 const LOOKED_AT = 50;
 
-/** Asks the metrics of these peers. Never rejects. @param since in milliseconds */
+/** Queries the metrics of these peers. Never rejects. @param since in milliseconds */
 export type CountProposals = (peers: readonly NodeSummary[], since: number) => Promise<ProposalCounts>;
 
 /** The fact that a chaincode ran says nothing about its response, which a Go peer does not log at level info. */
@@ -58,7 +58,7 @@ export async function readProposals(
   const byChaincode = new Map<string, { failed: number; total: number }>();
   for (const ofPeer of counts.values()) {
     for (const [chaincode, own] of Map.groupBy(ofPeer, (one) => one.chaincode)) {
-      // Scraping may have begun after the calls. A peer that has had few calls since its start has had only the latest.
+      // Scraping may have begun after the calls. A peer that has had few calls since its start can only have counted the latest calls.
       const isWhole = ends.length === 0 && own.reduce((sum, { total }) => sum + total, 0) <= LOOKED_AT;
       const sums = byChaincode.get(chaincode) ?? { failed: 0, total: 0 };
       for (const { isEndorsed, total, recent } of own) {

@@ -16,16 +16,16 @@ export interface Call {
 export interface ProposalCount {
   readonly chaincode: string;
   readonly isEndorsed: boolean;
-  /** Since the peer started. */
+  /** The count since the peer started. */
   readonly total: number;
-  /** Since the time that was asked for, or since the oldest sample if that is later. */
+  /** The count since the requested time, or since the oldest sample if that is later. */
   readonly recent: number;
 }
 
 /** By the ID of the peer. A peer without metrics is absent. */
 export type ProposalCounts = ReadonlyMap<string, readonly ProposalCount[]>;
 
-/** All that a verdict is made from. */
+/** All the input for a verdict. */
 export interface VerdictEvidence {
   readonly report: Pick<IncidentReport, 'at' | 'isLive' | 'incidents' | 'failedChecks'>;
   /** The time until which a collector has read the logs; null if none ever ran. */

@@ -12,7 +12,7 @@ export interface ExplainedError extends Pick<NodeEvent, 'node' | 'to' | 'message
   readonly cause: Cause;
 }
 
-/** They are not errors, a configuration finding shows them, or they are an incident unless they have passed. */
+/** These events are not errors, or a configuration finding shows them, or they form an incident while they last. */
 const NOT_SHOWN: ReadonlySet<NodeEventKind> = new Set([
   'stopped',
   'consenter_removed',
@@ -20,7 +20,7 @@ const NOT_SHOWN: ReadonlySet<NodeEventKind> = new Set([
   'call_failed',
   'state_database_unreachable',
 ]);
-/** Healthy networks log these for some seconds while a channel is created or joined, or its configuration changes. */
+/** Healthy networks log these errors for some seconds while a channel is created or joined, or its configuration changes. */
 const PASSING: ReadonlySet<string> = new Set([
   'block_number_unexpected',
   'consenter_error',
@@ -35,8 +35,8 @@ const LASTING_MS = 55_000;
 const SETTLING_MS = 30_000;
 
 /**
- * The recent errors, one for each cause. Those that give a reason come first, then the latest.
- * @param isWorking the records show that blocks are ordered or committed, so an error that passed did no harm
+ * The recent errors, one for each cause. Errors that give a reason come first, then the latest.
+ * @param isWorking the records show that blocks are ordered or committed, so an error that has stopped did no harm
  */
 export function explainedErrors(
   { nodes, report, lastFailure }: VerdictEvidence,
@@ -50,7 +50,7 @@ export function explainedErrors(
       .map(({ to }) => to)
       .toSorted(),
   ]);
-  // A node may notice that another stops before that one has logged it.
+  // A node may notice that another node is stopping before that node has logged its stop.
   const isSettling = (ms: number) =>
     changes.some(
       (times) =>
@@ -63,7 +63,7 @@ export function explainedErrors(
     events.flatMap(({ node, kind, ended, message, release, ...period }): ExplainedError[] => {
       const [from, to] = [Date.parse(period.from), Date.parse(period.to)];
       const isLast = lastSeenAt === null || to >= Date.parse(lastSeenAt);
-      // Somebody who imports a few lines asks about their last error.
+      // A user who imports only a few log lines wants the last error explained.
       const isAskedAbout = isLast && !isWorking && !report.isLive;
       const isAftermath = () =>
         isInIncident(to, report.incidents) || (isInIncident(from, report.incidents) && to - from < CURRENT_MS);

@@ -244,7 +244,7 @@ test('leads with the first open incident, and marks its area and that of the nod
   ]);
 });
 
-test('takes blocks as proof of ordering if no log of an orderer is read', () => {
+test('treats blocks as proof of ordering if no orderer log is read', () => {
   expect(statesOf({ nodes: [node(ORDERER, { observed: false }), node(PEER)] })).toEqual([
     'ordering ok',
     'peers ok',
@@ -254,7 +254,7 @@ test('takes blocks as proof of ordering if no log of an orderer is read', () => 
   ]);
 });
 
-test('shows no area as in order after the collector has stopped', () => {
+test('shows no area as healthy after the collector has stopped', () => {
   expect(statesOf({ report: IMPORTED.report }).filter((area) => !area.endsWith('unknown'))).toEqual([]);
 });
 
@@ -278,7 +278,7 @@ test.for<[string, Partial<VerdictEvidence>]>([
   expect(areas.filter((area) => area.state !== 'unknown')).toEqual([]);
 });
 
-test('reports an incident that a node has logged although summaries wait, and says that they do', () => {
+test('reports an incident that a node has logged while summaries are pending, and mentions that they are', () => {
   const { state, detail } = judgeNetwork({ ...HEALTHY, report: openIncident(['1']), lag: SUMMARISING });
   expect([state, render(detail!).en]).toEqual(['incident', 'FTL has not evaluated all stored transactions yet.']);
 });
@@ -381,7 +381,7 @@ test('does not deny earlier successes if the latest calls failed in an incident'
   expect(areas.map(({ summary }) => render(summary).en)).toContain('no recent successful call seen');
 });
 
-test('does not call the chaincode of a stopped network in order', () => {
+test('does not call the chaincode of a stopped network healthy', () => {
   const incidents = [exampleIncident('down', { kind: 'network_stopped', to: null })];
   const { areas } = judgeNetwork({ ...HEALTHY, report: { ...live(1), incidents } });
   expect(areas.find(({ area }) => area === 'chaincode')?.state).toBe('unknown');

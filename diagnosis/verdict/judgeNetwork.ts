@@ -18,7 +18,7 @@ const IDLE_MS = 60_000;
 const SILENT_MS = 60 * 60_000;
 /** A collector's position lags behind the records that it has stored. */
 const READ_LAG_MS = 60_000;
-/** Errors outside incidents that the verdict explains. */
+/** The maximum number of errors outside incidents that the verdict explains. */
 const MAX_EXPLAINED = 2;
 const MAX_QUOTE = 300;
 
@@ -66,7 +66,7 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     ...(defect && { detail: paragraph(defect, conclusion.detail) }),
     ...facts,
     areas: facts.areas.map(({ area, state, summary, hint, incidents }) =>
-      // What was in order when the records stopped may no longer be.
+      // An area that was healthy when the records stopped may no longer be healthy.
       state === 'ok' && doubt !== undefined
         ? { area, state: 'unknown', summary, hint: doubt, incidents }
         : { area, state, summary, hint, incidents },
@@ -106,7 +106,7 @@ function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, s
     : null;
 }
 
-/** Why the records do not tell the current state, although they should; null if they do. */
+/** Why the records unexpectedly fail to show the current state; null if they show it. */
 function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts): Staleness | null {
   if (lag !== null) {
     return {
@@ -137,7 +137,7 @@ const isWorking = ({ areas }: Facts): boolean =>
       state === 'ok' && isFromBlocks !== true && (area === 'ordering' || area === 'peers'),
   );
 
-/** Null without sentences. */
+/** Returns null if there are no sentences. */
 const detailOf = (...sentences: readonly (Text | null)[]): Text | null =>
   sentences.every((one) => one === null) ? null : paragraph(...sentences);
 

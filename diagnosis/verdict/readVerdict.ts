@@ -21,7 +21,7 @@ export async function readVerdict(
   store: IncidentSource,
   { isProbing = false, countProposals }: Monitored = {},
 ): Promise<Verdict> {
-  // Before the rest, so that FTL cannot catch up between reading old data and finding no lag.
+  // Read the lag first. Otherwise FTL could catch up after old data was read, and the verdict would show no lag.
   const lag = await shownLag(store);
   const [report, heartbeats, nodes, leaders, ledgers, certificates, traces, calls, lastFailure] = await Promise.all([
     shownIncidents(store),
@@ -57,7 +57,7 @@ export async function readVerdict(
 const hasLeftOutBlocks = async (store: IncidentSource): Promise<boolean> =>
   (await completenessOf(store))?.unread.some(({ leftOut }) => leftOut === 'since') === true;
 
-/** Other failures are the application's own, or nodes also report them as events. */
+/** Other failures are the application's own, or are also reported as node events. */
 async function readLastFailure(store: IncidentSource): Promise<VerdictEvidence['lastFailure']> {
   const [failed] = (await store.traces({ finding: ['endorsement_failed'], limit: 1 })).items;
   const trace = failed === undefined ? null : await store.trace(failed);

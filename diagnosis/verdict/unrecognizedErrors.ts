@@ -43,7 +43,7 @@ export function unrecognizedErrors(
             isLast || (Date.parse(at ?? to) - Date.parse(to) < CURRENT_MS && !isInIncident(Date.parse(to), ended));
           return { node: id, from, to, message, cause: findCause(message, release), count, isLast, isCurrent };
         })
-        // A cause without a kind of incident concerns one request.
+        // A cause without an incident kind concerns only one request.
         .filter(({ cause }) => cause?.incident !== null),
     )
     .toSorted(

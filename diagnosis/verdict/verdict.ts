@@ -25,7 +25,7 @@ export interface AreaVerdict {
   readonly state: VerdictState;
   /** A few words without a full stop: `agree up to block 62`. */
   readonly summary: Text;
-  /** What would tell more. Always present if the state is `unknown`. */
+  /** Says how to get more information. Always present if the state is `unknown`. */
   readonly hint: Text | null;
   /** IDs of the open incidents. */
   readonly incidents: readonly string[];
@@ -43,7 +43,7 @@ export interface UnrecognizedError {
   readonly count: number;
   /** The node has written no record since. */
   readonly isLast: boolean;
-  /** It may still apply, so the verdict is not `ok`. */
+  /** The error may still apply, so the verdict is not `ok`. */
   readonly isCurrent: boolean;
 }
 
@@ -55,14 +55,14 @@ export interface Verdict {
   readonly at: string | null;
   /** Without a full stop. */
   readonly headline: Text;
-  /** Sentences that limit or explain the headline. Those about an incident are its cause and remedy. */
+  /** Sentences that limit or explain the headline. For an incident, these are its cause and remedy. */
   readonly detail: Text | null;
   readonly areas: readonly AreaVerdict[];
   /** The most severe first. */
   readonly open: readonly Incident[];
   /** The latest first. */
   readonly ended: readonly Incident[];
-  /** Current ones first, then the latest. */
+  /** Current errors come first, then the latest. */
   readonly unrecognized: readonly UnrecognizedError[];
   /** The findings about the channels' configuration, the most severe first. The API calls them `checks`. */
   readonly configurationFindings: readonly NetworkFinding[];

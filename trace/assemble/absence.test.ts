@@ -64,7 +64,7 @@ function traceOf(records: readonly StoredRecord[], more: Partial<AssembleContext
   return assemble(records, { channel: CHANNEL, txId: TX_ID, network, now: T0 + 3600 * SECOND, ...more });
 }
 
-// It should be in a block after 7 s.
+// The transaction should be in a block after 7 s.
 test.for<[string, boolean, Partial<AssembleContext>]>([
   ['a block was made after its time', true, blocksAt(0, 7)],
   ['the last block was made within its time', false, blocksAt(0, 6.999)],

@@ -54,8 +54,8 @@ export const isFollowingBlocks = (evidence: Evidence, { read }: AssembleContext)
   read !== undefined && (read.hasLiveBlocks || hasOwnNodes(evidence));
 
 /**
- * Whether no block before the first known one can contain the transaction. That block is older than the transaction, or it is the next
- * one in the log of a peer that handled the transaction.
+ * Whether no block before the first known block can contain the transaction. This holds if the first known block is older than the
+ * transaction, or is the next block in the log of a peer that handled the transaction.
  */
 function beginsInTime({ first }: BlockWindow, { tx }: Evidence, { until }: WantedBlocks): boolean {
   if (first === undefined || first.number === 0) {

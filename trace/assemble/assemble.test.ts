@@ -118,7 +118,7 @@ describe('assemble', () => {
     const trace = assemble(instrumentedRecords(), { channel: CHANNEL, txId: TX_ID });
     expect(ways(trace)).toHaveLength(11);
     expect(trace.commits).toHaveLength(4);
-    // Up to the commit of the gateway peer; the slowest peer is a millisecond behind.
+    // The duration ends with the commit of the gateway peer; the slowest peer is a millisecond behind.
     expect(trace.durationUs).toBe(532_000);
     const heights = new Map([P01, P02, P11, P12].map(({ name }) => [name, BLOCK + 3]));
     const bare = assemble(instrumentedRecords(), { channel: CHANNEL, txId: TX_ID, network: buildNetwork([]), heights });

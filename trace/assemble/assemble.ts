@@ -76,7 +76,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
   };
 }
 
-/** All edges in one order. A peer's commit also cites its records about the validation of this transaction. */
+/** Puts all edges into a single sorted list. A peer's commit also cites its records about the validation of this transaction. */
 function stepsOf({ evidence, block, timedBlock, calls, codes, late, zones }: TraceDraft): Steps {
   const validations = validationRecords(evidence, block.number);
   const edges = writeEdges([...calls, ...timedBlock.edges], codes.byPeer);

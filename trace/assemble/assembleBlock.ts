@@ -20,7 +20,7 @@ export interface AssembledBlock {
   readonly path: BlockPath;
   readonly proposer: Proposer | null;
   readonly signers: readonly string[];
-  /** By peer. */
+  /** The timing of each commit, by peer. */
   readonly timings: ReadonlyMap<string, CommitTiming>;
 }
 
@@ -105,7 +105,7 @@ function timingsOf(
   );
 }
 
-/** Number of transactions by the peer's own validation codes; null if its record does not list them. */
+/** Counts the transactions for each validation code that the peer recorded; null if its record does not list them. */
 function outcomesOf({ ftl: { txs } }: Item): Readonly<Record<string, number>> | null {
   if (txs === undefined || txs.length === 0 || txs.some(({ code }) => code === undefined)) {
     return null;

@@ -12,7 +12,7 @@ export interface Mark {
 }
 
 export interface AgreementMarks {
-  /** Ascending, from the proposal to the first ledger. Empty if the time of the proposal is unknown. */
+  /** Ascending, from the proposal until the first orderer writes the block. Empty if the time of the proposal is unknown. */
   readonly marks: readonly Mark[];
   readonly timedBy: string | null;
 }
@@ -52,7 +52,7 @@ export function agreementMarks({ ordered }: BlockDraft, offsets: ReadonlyMap<str
   };
 }
 
-/** @param marks ascending */
+/** @param marks sorted by time */
 export function phasesOf(marks: readonly Mark[]): TimedPhase[] {
   const changes = marks.filter(({ phase }, n) => n === 0 || phase !== marks[n - 1]!.phase);
   return changes.flatMap(({ at, phase }, n) => {

@@ -42,7 +42,7 @@ export function bftOrderingOf(draft: TraceDraft): BftOrdering | null {
   };
 }
 
-/** The period from the first call of an orderer to the block. Without a block, it lasts as long as a request pool holds it. */
+/** The period from the first call to an orderer until the block. Without a block, it lasts while a request pool holds the transaction. */
 function waitOf({ stages: { order }, occurrence, span, zones }: TraceDraft): Period | null {
   if (order.startedAt === null || zones.isMixed) {
     return null;
@@ -115,7 +115,7 @@ function waitingMarks({ calls }: TraceDraft, proposedAt = -Infinity): Mark[] {
 function withViewChanges(marks: readonly Mark[], viewChanges: readonly ViewChange[]): readonly Mark[] {
   return viewChanges.reduce((before, { at, durationUs }) => {
     const from = Math.max(parseMicros(at) - durationUs, before[0]?.at ?? Infinity);
-    // The new leader may propose before the first orderer's record of the view, by another clock.
+    // Clocks differ, so the new leader's proposal may be dated before the first orderer's record of the new view.
     const next = before.find((mark) => mark.at >= from && mark.phase !== 'forwarded' && mark.phase !== 'pool');
     const to = Math.min(parseMicros(at), next?.at ?? -Infinity);
     if (from >= to) {

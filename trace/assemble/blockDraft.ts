@@ -22,7 +22,7 @@ export class BlockDraft {
   readonly isBft: boolean;
   /** The block's records, without the creation of any other block with the same number. */
   readonly items: readonly Item[];
-  /** Creations of blocks with this number that a later one replaced. */
+  /** Records of created blocks with this number that a later block replaced. */
   readonly discarded: readonly Item[];
   /** The records of the orderers. */
   readonly ordered: readonly Item[];

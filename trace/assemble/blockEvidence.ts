@@ -6,8 +6,8 @@ import { Memo } from './memo.ts';
 import { TxLists } from './txLists.ts';
 
 /**
- * The records about a channel's blocks, and all that follows from them alone. The transactions of a block can share one instance, so that
- * this work is done once. Results do not depend on earlier calls.
+ * The records about a channel's blocks, and everything that is derived from these records alone. The transactions of a block can share one
+ * instance, so that this work is done once. Results do not depend on earlier calls.
  */
 export class BlockEvidence implements Scope {
   readonly channel: string;

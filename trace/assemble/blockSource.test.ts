@@ -63,11 +63,11 @@ test('treats a peer that was offline or has just joined as catching up', () => {
   const { commits, findings } = traceOf(gossipRecords());
   expect(commits.filter(({ catchUp }) => catchUp).map(({ peer }) => short(peer))).toEqual(['peer2.org2']);
   expect(findings.map(({ code }) => code)).toEqual(['late_commit']);
-  // The other peers saw it online all the time, so it counts as late.
+  // The other peers saw the peer online all the time, so it counts as late.
   const seen = gossipRecords().filter(({ record }) => record.ftl.point !== 'member.change');
   const again = [...seen, memberChanged(-90_000, P02, P22, 'online'), memberChanged(1000, P12, P22, 'online')];
   expect(traceOf(again).findings.map(({ code }) => code)).toEqual(['late_commit']);
-  // A peer that has just joined fetches what it lacks.
+  // A peer that has just joined fetches the blocks that it lacks.
   expect(traceOf([...seen, memberChanged(-2000, P02, P22, 'online')]).findings).toEqual([]);
 });
 

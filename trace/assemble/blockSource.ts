@@ -4,7 +4,7 @@ import type { EdgeDraft } from './edgeDraft.ts';
 import type { Item } from './evidence.ts';
 
 /**
- * The delivery from which the peer had the block; null if the evidence does not show it. A copy that arrived after the commit is not the
+ * The delivery through which the peer got the block; null if the evidence does not show it. A copy that arrived after the commit is not the
  * source.
  *
  * @param commit null if the peer has not committed the block
@@ -30,7 +30,7 @@ export function sourceOf(
   if (first !== undefined) {
     return first;
   }
-  // Several sends do not show which one arrived first.
+  // If several nodes sent the block, the records do not show which copy arrived first.
   if (inTime.length > 0) {
     return inTime.length === 1 ? inTime[0]! : null;
   }
@@ -38,7 +38,7 @@ export function sourceOf(
   return pulledFrom === null ? null : from(pulledFrom);
 }
 
-/** Marks deliveries to peers that had the block from another node. */
+/** Marks deliveries to peers that already had the block from another node. */
 export function markRedundant(
   deliveries: readonly EdgeDraft[],
   sources: ReadonlyMap<string, EdgeDraft | null>,

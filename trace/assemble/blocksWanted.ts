@@ -4,16 +4,16 @@ import type { AssembleContext } from './context.ts';
 import { holdTimeOf, settledAt } from './settling.ts';
 import { parseMicros } from './time.ts';
 
-/** Tolerance between the times in blocks, which come from the clients' clocks, and those of nodes. */
+/** Tolerance between the times in blocks, which come from the clients' clocks, and the times of nodes. */
 const SLACK_US = 2_000_000;
 
 /** The blocks that would show whether a transaction was ordered. Times in microseconds. */
 export interface WantedBlocks {
-  /** From the last block before this time … */
+  /** The range starts at the last block before this time. */
   readonly from: number;
-  /** … to the first block at or after this time … */
+  /** The range continues to the first block at or after this time. */
   readonly until: number;
-  /** … and on to the first block this long after that one (settling.ts). */
+  /** The range ends at the first block that comes this long after the block for `until` (settling.ts). */
   readonly hold: number;
 }
 
@@ -60,7 +60,7 @@ export class BlockWindow {
   first: BlockSummary | undefined;
   /** Time of the first block at or after `until`; null before it is added. */
   resumedAt: number | null = null;
-  /** Whether a block after `first` is missing, or the IDs of its transactions. */
+  /** Whether a block after `first`, or the list of its transaction IDs, is missing. */
   hasGap = false;
   /** Whether the last wanted block was added. */
   isWhole = false;
@@ -96,7 +96,7 @@ export class BlockWindow {
     return this.isWhole || this.hasGap;
   }
 
-  /** The blocks, unless all are older than the transaction. Stores find blocks by time only roughly, yet must give equal results. */
+  /** The blocks, unless all are older than the transaction. Stores find blocks by time only roughly, but their results must agree. */
   get found(): BlockSummary[] {
     return this.blocks.every((block) => isBefore(block, this.#wanted.from)) ? [] : this.blocks;
   }
@@ -114,5 +114,5 @@ export class BlockWindow {
 
 /** Maximum number of blocks to read. If a network creates more in that time, the result is inconclusive. */
 export const MAX_WANTED_BLOCKS = 5000;
-/** Blocks to read before the first one by time: one for the start, and as many as a deposed Raft leader can have created. */
+/** Extra blocks to read before the block found by time: one for the start, plus the most that a deposed Raft leader can have created. */
 export const BLOCKS_BEFORE = 7;

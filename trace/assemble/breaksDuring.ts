@@ -13,8 +13,8 @@ type Known = Pick<
 >;
 
 /**
- * Missing and altered records that may affect this trace: those of nodes that participated or should have, while the transaction was in
- * progress.
+ * Finds the missing and altered records that may affect this trace. They belong to nodes that participated or should have, and fall in the
+ * time when the transaction was in progress.
  */
 export function breaksDuring(trace: Known, network: Network): StreamBreak[] {
   const { startedAt, endedAt, channel } = trace;

@@ -14,7 +14,7 @@ export interface Broadcast {
   failure: Item | null;
   request: Item | null;
   response: Item | null;
-  /** The orderer accepted it at an unknown time. */
+  /** The orderer accepted the transaction at an unknown time. */
   isAccepted: boolean;
   caller: Identity | null;
   /** The leader and term that the orderer knew when it responded. */
@@ -114,7 +114,7 @@ export function broadcastEdges(
   const drafts: EdgeDraft[] = [];
   for (const one of broadcasts) {
     const { orderer, submit, failure, request, response, caller, records } = one;
-    // A name with an invalid signature is only a claim.
+    // If the signature is invalid, the creator's name is unverified.
     const sender = caller?.kind === 'client' && actors.claimed !== null ? actors.client : caller;
     const draft = draftEdge('broadcast', sender ?? actors.submitter ?? direct, orderer, 'record');
     drafts.push(draft);

@@ -4,11 +4,11 @@ import type { TimedEdge } from './writeEdges.ts';
 /** A peer with this delay after the first commit was down or far behind. */
 export const AWAY_US = 10_000_000;
 
-/** A peer that has been in the channel for less than this time may still lack blocks from before. */
+/** A peer that has been in the channel for less than this time may still lack earlier blocks. */
 export const STARTING_US = 60_000_000;
 
 export interface LatePeers {
-  /** Peers that were catching up. Their commits do not count towards the duration of the transaction, except that of its gateway. */
+  /** Peers that were catching up. Their commits do not count towards the transaction's duration, unless the peer is its gateway. */
   readonly catchingUp: ReadonlySet<string>;
   /**
    * Peers that joined the channel after others had committed the block, or that had joined shortly before and received it with the blocks

@@ -15,7 +15,7 @@ export interface BlockOrder {
   readonly created: Item | null;
   readonly commits: readonly CommitDraft[];
   readonly pairs: readonly (readonly [cause: Item | null, effect: Item | null])[];
-  /** The raw times contradict a pair. */
+  /** The uncorrected times put an effect before its cause. */
   readonly isBroken: boolean;
 }
 
@@ -27,7 +27,8 @@ export function causalClocks(
   orderedOnce: boolean,
   zones: Zones,
 ): Clocks {
-  // If it was sent or ordered twice, it is unknown which broadcast led to this block. With BFT, it may be one that no record shows.
+  // If the transaction was sent or ordered twice, it is unknown which broadcast led to this block. With BFT, it may be a broadcast that no
+  // record shows.
   const single = orderedOnce && !isBft && broadcasts.length === 1 ? broadcasts[0]! : null;
   // Most clocks agree, which is far cheaper to check than to solve.
   let needsSolving = block.isBroken || zones !== UTC;

@@ -12,7 +12,7 @@ describe('solveOffsets', () => {
     expect(solveOffsets(3, [bound(0, 1, -5), bound(1, 2, -7)])).toEqual([0, 0, 0]);
   });
 
-  test('moves a slow clock forward by just what is needed', () => {
+  test('moves a slow clock forward by the minimum amount', () => {
     expect(solveOffsets(3, [bound(0, 1, 500), bound(1, 2, -900), bound(2, 0, -20)])).toEqual([0, 500, 0]);
   });
 
@@ -55,7 +55,7 @@ describe('solveOffsets', () => {
     const truth = fc.array(fc.integer({ min: -1_000_000, max: 1_000_000 }), { minLength: 6, maxLength: 6 });
     fc.assert(
       fc.property(truth, fc.array(pair, { maxLength: 25 }), (offsets, pairs) => {
-        // Bounds that the true offsets keep, with up to 1 ms to spare.
+        // Bounds that the true offsets satisfy, with up to 1 ms to spare.
         const bounds = pairs.map(([a, b, slack]) => bound(a, b, offsets[b]! - offsets[a]! - slack));
         expect(mended(solveOffsets(6, bounds), bounds)).toBe(true);
       }),
@@ -72,7 +72,7 @@ describe('solveOffsets', () => {
         fc.integer({ min: 10_000, max: 1_000_000 }),
         fc.array(pair, { maxLength: 20 }),
         (wrong, skew, more) => {
-          // Every node exchanged something with its neighbours, so that there are at least two against one.
+          // Every node exchanged a message with its neighbours, so at least two correct clocks contradict the wrong clock.
           const ring = [0, 1, 2, 3, 4, 5].flatMap((at) => [[at, (at + 1) % 6] as const, [at, (at + 2) % 6] as const]);
           const off = (at: number) => (at === wrong ? -skew : 0);
           const bounds = [...ring, ...more].flatMap(([a, b]) => [

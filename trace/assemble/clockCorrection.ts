@@ -32,7 +32,7 @@ interface Bound {
 }
 
 export class CausalOrder {
-  /** The place of each node in the order of their first appearance. */
+  /** The index of each node, in the order of their first appearance. */
   readonly #places = new Map<string, number>();
   readonly #bounds: Bound[] = [];
   readonly #broken: string[] = [];
@@ -154,7 +154,7 @@ function violationOf(node: number, offset: number, offsets: readonly number[], b
   return sum;
 }
 
-/** Repeatedly corrects the node that removes the largest violation. If several are equal, the one with the fewest bounds. */
+/** Repeatedly corrects the node that removes the largest violation. If several are equal, it picks the node with the fewest bounds. */
 function moveSingleNodes(offsets: number[], byNode: readonly (readonly Bound[])[]): number[] {
   for (let round = 0; round < offsets.length * 4; round++) {
     let best = { node: -1, offset: 0, gain: 0 };

@@ -16,9 +16,9 @@ export interface CommitDraft {
   readonly duplicates: number | undefined;
   /** Start of the peer's process by its own clock; null if unknown. */
   readonly startedAt: number | null;
-  /** Time when it began to pull blocks from an orderer; null if it did not. */
+  /** Time when the peer began to pull blocks from an orderer; null if it did not. */
   readonly pulledSince: number | null;
-  /** Time when it came online for the other peers; null if unknown. */
+  /** Time when the peer came online for the other peers; null if unknown. */
   readonly onlineSince: number | null;
   /** Since when the peer has been in the channel, across restarts and reconnections; null if unknown. */
   readonly memberSince: number | null;
@@ -90,8 +90,8 @@ export function validationRecords({ tx }: Evidence, block: number): ReadonlyMap<
 }
 
 /**
- * Commit edges, each from the node that first delivered the block. Adds deliveries that follow from other evidence, and marks the redundant
- * ones.
+ * Commit edges, each from the node that first delivered the block. Adds deliveries that follow from other evidence, and marks redundant
+ * deliveries.
  */
 export function commitEdges(
   { network, channel }: Scope,

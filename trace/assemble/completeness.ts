@@ -30,7 +30,7 @@ export interface AbsentPeers {
   readonly unobserved: readonly string[];
   /** All peers above, and the peers that committed the block. */
   readonly known: ReadonlySet<string>;
-  /** When they should have committed it. */
+  /** When these peers should have committed the block. */
   readonly at: number;
 }
 
@@ -44,7 +44,7 @@ interface Block {
 /** Logs that are collected together begin within this time of each other. */
 const BEFORE_FIRST_SIGN_US = 3_600_000_000;
 
-/** Blocks from this time on name the peer even if its commit is unknown. Nothing shows that it existed before. Null if no fact dates it. */
+/** When blocks begin to list the peer even without a known commit. Nothing shows that it existed earlier. Null if unknown. */
 export function expectedSince(network: Network, channel: string, peer: string): number | null {
   const first = firstSignOf(network, channel, peer);
   return first === null ? null : first - BEFORE_FIRST_SIGN_US;
@@ -139,7 +139,7 @@ function timeOf(items: readonly Item[], commits: readonly CommitDraft[]): number
   return Math.min(...times);
 }
 
-/** Whether a missing record of a commit at that time means that the peer lacks the block. */
+/** Whether a missing commit record at that time means that the peer lacks the block. */
 function isStillCollected(
   { now, read }: Pick<AssembleContext, 'now' | 'read'>,
   network: Network,

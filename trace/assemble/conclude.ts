@@ -16,7 +16,7 @@ import type { TraceDraft } from './traceDraft.ts';
 import type { TraceWithoutFindings } from './traceWithoutFindings.ts';
 import { unansweredSteps } from './witnesses.ts';
 
-/** The edges and commits of a draft as a trace has them. */
+/** The edges and commits of a draft, in the form that a trace uses. */
 export interface Steps {
   /** The edges that are not about the block, in order of time. */
   readonly calls: Edge[];

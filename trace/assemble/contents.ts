@@ -55,7 +55,7 @@ export function contentsOf(
       if (point === 'block.tx') {
         told ??= ftl.chaincode;
       }
-      // A chaincode may call others, whose invocation lines come first.
+      // A chaincode may call other chaincodes, whose invocation lines come first.
       else if (point !== 'chaincode.invoke' || chaincode === null) {
         chaincode = ftl.chaincode;
       }

@@ -18,7 +18,7 @@ export interface AssembleContext {
   readonly read?: ReadMark;
   /** The channel's blocks after the transaction's first record, ascending. Only needed if it is in no block (blocksWanted.ts). */
   readonly laterBlocks?: readonly BlockSummary[];
-  /** Transactions that wrote keys which this one had read. Only needed for a whole trace, not for its summary. */
+  /** Transactions that wrote keys which this transaction had read. Only needed for a whole trace, not for its summary. */
   readonly writers?: readonly KeyWriter[];
   /** Several transactions of the channel have the same shortened ID, so records with only that ID cannot be assigned. */
   readonly ambiguousPrefix?: true;

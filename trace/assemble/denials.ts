@@ -15,7 +15,7 @@ export interface Denial {
  * @param lists the records for which `isList` holds
  */
 export function denialsOf(lists: readonly Item[], mentions: readonly Mention[]): readonly Denial[] {
-  // Both are in the order of the records.
+  // `lists` and `mentions` are both in the order of the records.
   if (lists.every((item, at) => mentions[at]?.item === item)) {
     return [];
   }
@@ -37,5 +37,5 @@ export function denialsOf(lists: readonly Item[], mentions: readonly Mention[]):
   });
 }
 
-/** Whether the record lists the transactions in a way that can be compared. Nodes do not name configuration transactions alike. */
+/** Whether the record lists the transactions in a way that can be compared. Nodes name configuration transactions inconsistently. */
 export const isList = ({ ftl: { txs } }: Item): boolean => txs?.every(({ id }) => id !== '') === true;

@@ -7,9 +7,9 @@ import { handlesOf } from '../topology/nodeDirectory.ts';
 import type { Outline } from './outline.ts';
 
 /**
- * Kinds of summaries, by what they ask of the network (premises.ts). SQLite stores their positions in this list.
+ * Kinds of summaries, by the properties of the network that they depend on (premises.ts). SQLite stores their positions in this list.
  *
- * - `ledger`: made only of blocks, which name everybody by a certificate.
+ * - `ledger`: made only of blocks, which name every participant by a certificate.
  * - `logged`: also made of nodes' records, like the next two.
  * - `unordered`: in no block, and not a query.
  * - `disputed`: in a block, although its hashes diverge or all calls to orderers failed.
@@ -20,7 +20,7 @@ export type SummaryKind = (typeof SUMMARY_KINDS)[number];
 /** The data that a store keeps beside a summary, to find the summaries that a change of the network affects. */
 export interface Dependence {
   readonly kind: SummaryKind;
-  /** The times of its first and last record in microseconds. */
+  /** The times of the trace's first and last record in microseconds. */
   readonly first: number;
   readonly last: number;
   /** The same value as in `Outline`. It extends the period on which the summary depends. */
@@ -66,7 +66,7 @@ function kindOf({ summary: { block, state, findings }, ownEdges }: Outline, isLo
 
 const lacksId = ({ id }: PartialIdentity): boolean => id === undefined;
 
-/** Leaves out the records after whose arrival a summary is not computed again. */
+/** Leaves out records that do not cause a summary to be recomputed when they arrive. */
 function extentOf(records: Records): { first: number; last: number; isLogged: boolean } {
   const extent = { first: Infinity, last: 0, isLogged: false };
   for (const { record } of records) {
@@ -118,5 +118,5 @@ function ownHandles(records: Records, channel: string): Set<string> {
 
 const extentOfBlock = memoised(extentOf);
 const handlesOfBlock = memoised(handlesIn);
-/** A store freezes the identities that its records share. */
+/** A store freezes the identities that its records share, so their handles can be cached. */
 const handlesOfShared = memoised(handlesOf);

@@ -122,7 +122,7 @@ test('ignores a send without a named receiver when the match is ambiguous', () =
   const sent = item(10, 'deliver.send', { sender: O2 });
   const got = item(20, 'deliver.block', { sender: O2, receiver: P11 });
   const alone = 'deliver orderer2 → peer1.org1: ?–20 (20)';
-  // Two sends, two receivers, another peer that pulls from there, another orderer.
+  // Ambiguous cases: two sends, two receivers, another peer that pulls from the same orderer, and another orderer.
   expect(edges(sent, item(11, 'deliver.send', { clock: O2 }), got)).toEqual([alone]);
   expect(edges(sent, item(11, 'deliver.send', { sender: O1 }), got)).toEqual([
     'deliver orderer2 → peer1.org1: 10–20 (20,10)',
@@ -175,7 +175,7 @@ test('merges a state transfer into a gossip edge only if that edge has no receip
   ]);
 });
 
-test('does not take a later push for the start of a state transfer', () => {
+test('does not mistake a later push for the start of a state transfer', () => {
   const got = item(5, 'gossip.receive', { sender: P01, receiver: P11 });
   const transferred: Item = { ...got, ftl: { ...got.ftl, method: 'state_transfer' } };
   expect(edges(transferred, item(9, 'gossip.send', { sender: P01, receiver: P11 }))).toEqual([

@@ -26,7 +26,7 @@ export interface EdgeDraft {
   orderById: boolean;
   held: Edge['held'];
   repeated: boolean;
-  /** The peer had the block from another node. */
+  /** The peer already had the block from another node. */
   redundant: boolean;
   readonly records: string[];
 }

@@ -34,7 +34,7 @@ export interface Endorsement {
   readonly records: string[];
 }
 
-/** One entry per endorser, and further ones if it responded more than once because the proposal was replayed. */
+/** One entry per endorser, plus further entries if it responded more than once because the proposal was replayed. */
 export function findEndorsements(evidence: Evidence, gateway: GatewayOutcome): Endorsement[] {
   const found: Endorsement[] = [];
   const of = (endorser: Identity): Endorsement =>
@@ -145,7 +145,7 @@ export function findEndorsements(evidence: Evidence, gateway: GatewayOutcome): E
   for (const one of checks.length > 0 ? found : []) {
     one.refusedCommit = one.inBlock ? null : (checks.find(({ clock }) => clock?.id === one.endorser.id) ?? null);
   }
-  // A gateway logs each endorser that fails, and a block lists the others.
+  // A gateway logs each endorser that fails, and a block lists the endorsers that succeeded.
   if ((gateway.isSubmitted || gateway.isAnswered) && !found.some(({ inBlock }) => inBlock)) {
     for (const one of found) {
       one.isImplied =
@@ -234,7 +234,7 @@ function isRecorded({ called, result, request, response, firstInvoke }: Endorsem
 function endorseEdge(one: Endorsement, from: Identity | null): EdgeDraft {
   const { called, result, request, response, slowCall, firstInvoke, lastInvoke } = one;
   const draft = draftEdge('endorse', from, one.endorser, isRecorded(one) ? 'record' : 'block');
-  // The caller's times include those of the endorser, whatever the two clocks show.
+  // The caller's time span contains the endorser's time span, whatever the two clocks show.
   draft.start = called ?? request;
   draft.end = result ?? response ?? (slowCall?.ftl.stage === 'endorser_call' ? slowCall : lastInvoke);
   const timed = slowCall ?? firstInvoke;

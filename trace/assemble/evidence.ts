@@ -150,7 +150,7 @@ export function readItem({ id, record }: StoredRecord, at: number, network: Netw
   const { point } = ftl;
   const sender = ftl.sender === undefined ? null : resolveAs(network, ftl.sender, SENDER_KIND[point]);
   const called = ftl.receiver === undefined ? null : resolveAs(network, ftl.receiver, RECEIVER_KIND[point]);
-  // A log that begins after the peer's start does not show its MSP. Take it from the gateway's call to its own peer.
+  // A log that begins after the peer's start does not show its MSP. Take the MSP from the gateway's call to its own peer.
   const receiver = sender?.msp === null && called?.id === `${called?.msp}/${sender.id}` ? sender : called;
   let clock: Identity | null = null;
   if (ftl.source !== 'block') {

@@ -9,7 +9,7 @@ interface Call {
   readonly to: number;
 }
 
-/** Clocks that are synchronised differ by less. With a greater skew, the query is not recognised. */
+/** Synchronised clocks differ by less than this. With a greater skew, the query is not recognised. */
 const TOLERANCE_US = 5000;
 
 /**

@@ -76,7 +76,7 @@ test.each([
   expect(forwardsOf(...records)).toEqual(forwards);
 });
 
-test('shows repeated attempts at one leader as one forward, and counts the time of the next from it', () => {
+test('shows repeated attempts at one leader as one forward, and times the next forward from that one', () => {
   const retries = [2, 3, 4].map((second) =>
     ofOrderer(second, 1, {
       point: 'order.forward',

@@ -7,8 +7,8 @@ import type { Evidence, Item } from './evidence.ts';
 import type { Reason } from './reason.ts';
 
 /**
- * FTL's own Raft orderers keep a transaction that they have accepted until they see it in a block, and hand it to each new leader. The usual
- * forward from a follower has no record of its own: the response names the leader.
+ * FTL's own Raft orderers keep a transaction that they have accepted until they see it in a block, and forward it to each new leader. The
+ * usual forward from a follower has no record of its own: the response names the leader.
  */
 
 const reasonOf = ({ point, ftl }: Item): ForwardReason | undefined =>
@@ -67,7 +67,7 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
 
 /** A BFT orderer forwards only requests that reach no block in time. Each view restarts the timer, so the wait may have been longer. */
 function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft {
-  // A refusal puts nothing into the pool, and an orderer accepts a transaction again only if its pool has lost it.
+  // A refused transaction does not enter the request pool, and an orderer accepts a transaction again only if its pool has lost it.
   const accepted = tx.findLast(
     ({ point, ftl, clock, at }) =>
       point === 'broadcast.response' && ftl.status === 200 && clock?.id === item.clock?.id && at <= item.at,
@@ -79,7 +79,7 @@ function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft 
   return draft;
 }
 
-/** An orderer that knows a new leader still waits until it knows what the former leader has committed. */
+/** An orderer that knows a new leader still waits until it knows which entries the former leader has committed. */
 const isForwardedAtOnce = ({ point, ftl, clock }: Item, all: readonly Item[]): boolean =>
   point === 'broadcast.response' &&
   ftl.status === 200 &&

@@ -22,7 +22,7 @@ export interface GatewayOutcome {
   readonly isEvaluated: boolean;
   /** An Evaluate call succeeded. */
   readonly isAnswered: boolean;
-  /** A gateway sent it to an orderer, so it was endorsed. */
+  /** A gateway sent the transaction to an orderer, so it was endorsed. */
   readonly isSubmitted: boolean;
   /** A Submit call succeeded, but it is unknown which orderers accepted it. */
   readonly isAccepted: boolean;
@@ -30,7 +30,7 @@ export interface GatewayOutcome {
   readonly ambiguous: { readonly peer: string; readonly error: string | undefined; readonly record: string } | null;
 }
 
-/** @param isOrdered whether it is in a block or was sent to an orderer, so that an earlier failure did not end it */
+/** @param isOrdered whether the transaction is in a block or was sent to an orderer, so that an earlier failure did not end it */
 export function gatewayOutcomeOf(evidence: Evidence, isOrdered: boolean): GatewayOutcome {
   let early: GatewayFailure | null = null;
   let submit: GatewayFailure | null = null;

@@ -8,7 +8,7 @@ import { correctedTime } from './writeEdges.ts';
 
 /** A client asks its gateway peer for the commit status, however far that peer is behind the others. */
 export interface GatewayWait {
-  /** The gateway peer, if the process that took the transaction committed it. */
+  /** The gateway peer, if the process that received the transaction also committed it. */
   readonly peer?: string;
   /** Otherwise, when that process last reported that it was stalled, in corrected time. The client's call ended with the process. */
   readonly until?: number;

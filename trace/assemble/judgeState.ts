@@ -34,7 +34,7 @@ export function judgeState(question: StateQuestion): TxState {
   if (broadcasts.length > 0 || gateway.isSubmitted) {
     return judgeSubmitted(question);
   }
-  // An endorser that rejects it as a duplicate has it on its ledger.
+  // An endorser that rejects the transaction as a duplicate already has it on its ledger.
   if (endorsements.some(isOnLedger)) {
     return 'unknown';
   }
@@ -53,7 +53,7 @@ function judgeSubmitted(question: StateQuestion): TxState {
   }
   const areAllRefused = broadcasts.length > 0 && broadcasts.every(isRefusedBroadcast);
   if (gateway.failure !== null) {
-    // An orderer that did not respond in time, or that was one of too few, may still order it.
+    // An orderer that did not respond in time, or that accepted the transaction without a quorum, may still order it.
     return areAllRefused || isAbsenceProved ? 'rejected' : 'unknown';
   }
   if (areAllRefused && broadcasts.every(isRejectedByAnyOrderer)) {
@@ -63,7 +63,7 @@ function judgeSubmitted(question: StateQuestion): TxState {
   return isAbsenceProved && areAllRefused && !gateway.isSubmitted ? 'rejected' : 'unknown';
 }
 
-/** Whether the ordering service accepted it. With BFT, that takes a quorum of the orderers. */
+/** Whether the ordering service accepted the transaction. With BFT, that takes a quorum of the orderers. */
 function wasAccepted({ broadcasts, gateway, evidence }: StateQuestion): boolean {
   const { failure, isAccepted } = gateway;
   const accepted = broadcasts.filter((one) => isSuccess(statusOf(one)));
@@ -73,7 +73,7 @@ function wasAccepted({ broadcasts, gateway, evidence }: StateQuestion): boolean 
   if (failure.quorum === undefined && !isBft(evidence.network, evidence.channel, accepted.length, failure.at)) {
     return accepted.length > 0;
   }
-  // The client may have submitted it again after the failure.
+  // The client may have submitted the transaction again after the failure.
   return accepted.filter(({ submit }) => submit !== null && submit.at > failure.at).length > 1;
 }
 

@@ -11,7 +11,7 @@ const inOrg2 = { kind: 'gossip', msp: 'Org2MSP', at: '2026-11-21T00:20:43.282000
 
 test("lists a gossip leader change only while the organisation's peers wait for the block", () => {
   expect(changes()).toEqual([inOrg2]);
-  // The last peer of Org1 commits after 2.6 s, that of Org2 after 8 s.
+  // The last peer of Org1 commits after 2.6 s, and the last peer of Org2 after 8 s.
   expect(changes(led(3000, P01, 'elected'), led(3000, P02, 'elected'))).toMatchObject([inOrg2, { to: P02.id }]);
   expect(changes(led(-10, P01, 'elected'))).toEqual([inOrg2]);
 });

@@ -138,7 +138,7 @@ const catchUp = (us: number) =>
   }).commits.find(({ peer }) => peer === P12.id)?.catchUp;
 
 test('marks a commit 10 s or more after the first as a catch-up', () => {
-  // The first commits at 650 ms.
+  // The first peer commits at 650 ms.
   expect(catchUp(650_000 + 10 * SECOND - 1)).toBeUndefined();
   expect(catchUp(650_000 + 10 * SECOND)).toBe(true);
 });
@@ -179,7 +179,7 @@ test('lists a block as missing on a peer only if the logs were read far enough o
   expect(missing(31 * SECOND, SECOND + 1)).toEqual([P12.id]);
   expect(missing(HOUR, 650_000 + 5 * SECOND)).toEqual([P12.id]);
   expect(missing(HOUR, 650_000 + 5 * SECOND - 1)).toEqual([]);
-  // It also counts as missing while a problem keeps blocks from reaching it.
+  // The peer also counts as missing while a problem keeps blocks from reaching it.
   expect(missing(HOUR, undefined, trouble('orderer_unreachable', 0, 6 * SECOND))).toEqual([P12.id]);
   expect(missing(HOUR, undefined, trouble('orderer_unreachable', 0, 5 * SECOND))).toEqual([]);
   expect(missing(HOUR, undefined, trouble('orderer_unreachable', 6 * SECOND, 9 * SECOND))).toEqual([]);

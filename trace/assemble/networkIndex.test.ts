@@ -26,7 +26,7 @@ const network = buildNetwork([
   leads(40, P01, 'elected'),
   pulls(41, P01, O1),
   leads(50, P01, 'resigned'),
-  // Without block gossip, each peer pulls and none is elected.
+  // Without block gossip, each peer pulls and no leader is elected.
   pulls(10, P11, O1),
   start(60, P11),
 ]);
@@ -43,7 +43,7 @@ test.for<[ExampleNode, number, ExampleNode | null]>([
   [P01, 41, O1],
   [P01, 50, null],
   [P11, 59, O1],
-  // Its process has started again.
+  // The peer's process has restarted.
   [P11, 60, null],
 ])('a peer pulls until it turns to another orderer, resigns or starts again (%#)', ([peer, seconds, orderer]) => {
   expect(pullAt(network, CHANNEL, peer.id, T0 + seconds * SECOND)?.orderer ?? null).toBe(orderer?.id ?? null);
@@ -63,7 +63,7 @@ test('dates a peer as online from the earliest uninterrupted sighting by another
   const changes = buildNetwork([
     memberChanged(1, P01, P11, 'online'),
     memberChanged(5, P02, P11, 'online'),
-    // It has started again, and sees all others come online.
+    // The peer has restarted, and sees all other peers come online.
     memberChanged(9, P02, P11, 'online'),
     memberChanged(20, P01, P11, 'offline'),
     memberChanged(21, P02, P11, 'offline'),

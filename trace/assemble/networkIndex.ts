@@ -76,8 +76,8 @@ export function startBefore(network: Network, id: string, at: number): number | 
 }
 
 /**
- * The periods in which each peer pulled blocks, and from which orderer. A subscription ends with the peer's next one, with a restart of its
- * process, or when it stops being leader of its organisation, whichever comes first.
+ * The periods in which each peer pulled blocks, and from which orderer. A subscription ends with the peer's next subscription, with a
+ * restart of its process, or when it stops being leader of its organisation, whichever comes first.
  */
 export function pullsOf(network: Network, channel: string): ReadonlyMap<string, readonly PullInterval[]> {
   const { pulls, starts } = indexOf(network);
@@ -195,7 +195,7 @@ function followPresences(changes: readonly MemberChange[], before?: Presences): 
   return { byPeer: joinGroups(before?.byPeer, byPeer), latest };
 }
 
-/** Repetitions say nothing about when a peer joined. */
+/** Repeated membership changes say nothing about when a peer joined. */
 const firstChangesOf = (network: Network, channel: string): readonly MemberChange[] =>
   network.folds.firsts(
     `first changes ${channel}`,
@@ -222,7 +222,7 @@ export function joinsOf(network: Network, channel: string): ReadonlyMap<string, 
     note(peer, isOnline || (joins.get(peer) ?? Infinity) < time ? time : -Infinity);
   }
   for (const [peer, [first]] of pullsOf(network, channel)) {
-    // A peer that has just joined asks for block 1. One that gossiped before may have got its blocks that way.
+    // A peer that has just joined asks for block 1. A peer that gossiped before may have got its blocks by gossip.
     const hasLedger = (first!.nextBlock ?? 0) > 1 && first!.from - (joins.get(peer) ?? Infinity) < JOINING_US;
     const isStartUnknown = startBefore(network, peer, first!.from) === null;
     note(peer, hasLedger && isStartUnknown ? -Infinity : first!.from);

@@ -7,7 +7,7 @@ export interface Outline {
   readonly summary: TraceSummary;
   /** The calls that concern only this transaction, in order of time. */
   readonly ownEdges: readonly EdgeOutcome[];
-  /** The deliveries and commits of its block, in order of time. */
+  /** The deliveries and commits of the transaction's block, in order of time. */
   readonly blockEdges: readonly EdgeOutcome[];
   readonly recordCount: number;
   /** For a transaction in no block: the time in microseconds up to which later blocks were examined. */

@@ -14,11 +14,11 @@ import { writeEdges } from './writeEdges.ts';
 export interface Provisional<Result> {
   readonly result: Result;
   readonly wanted: WantedBlocks | null;
-  /** The read position that would change it, if any. */
+  /** The read position that would change the result, if any. */
   readonly readNeeded?: number | null;
 }
 
-/** Returns a function that gives the outline of the trace at any time. It is the outline of what `assemble` gives. */
+/** Returns a function that gives the trace's outline at any time. It equals the outline of the trace that `assemble` returns. */
 export function outlineAt(draft: TraceDraft): (context: AssembleContext) => Provisional<Outline> {
   const { timedBlock, codes, late, zones } = draft;
   const calls = writeEdges(draft.calls, codes.byPeer, timedBlock.edges);

@@ -9,7 +9,7 @@ const endorser = ({ id, msp }: typeof P01) => ({ id, msp, kind: 'peer' as const 
 const [ONE, ONE_B, TWO] = [endorser(P01), endorser(P11), endorser(P02)];
 const [org1, org2, org3] = ['Org1MSP.peer', 'Org2MSP.member', 'Org3MSP.peer'].map((principal) => ({ principal }));
 
-/** `✔ Org1MSP.peer peer0`, indented by depth; `–` for what is not needed. */
+/** `✔ Org1MSP.peer peer0`, indented by depth; `–` marks a part that is not needed. */
 function drawn(rule: PolicyRule, endorsers: (typeof ONE)[]): string[] {
   return partsOf(rule, endorsers).map(({ depth, principal, required, satisfied, spare, endorser: by }) => {
     const who = by === undefined ? '' : ` ${by.split('/')[1]?.split('.')[0]}.${by.split('.')[1]}`;

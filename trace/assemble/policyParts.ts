@@ -2,7 +2,7 @@ import type { Identity } from '../record/identity.ts';
 import type { PolicyRule } from '../record/recordedNetwork.ts';
 import type { PolicyPart } from '../trace.ts';
 
-/** Evaluates a signature policy like `evaluateRule`, and says of each part which endorsement counts for it. */
+/** Evaluates a signature policy like `evaluateRule`, and reports which endorsement counts for each part. */
 export function partsOf(rule: PolicyRule, endorsers: readonly Identity[]): PolicyPart[] {
   return evaluate(simplified(rule), endorsers, 0, new Set());
 }
@@ -32,7 +32,7 @@ function evaluate(rule: PolicyRule, endorsers: readonly Identity[], depth: numbe
   const groups: PolicyPart[][] = [];
   let met = 0;
   for (const part of rule.rules) {
-    // Once enough parts are satisfied, the others leave their endorsements to the rest of the policy.
+    // Once enough parts are satisfied, the remaining parts leave their endorsements for the rest of the policy.
     const trial = new Set(counted);
     const parts = evaluate(part, endorsers, depth + 1, trial);
     if (met < rule.n && parts[0]?.satisfied === true) {
@@ -64,7 +64,7 @@ const spare = ({ depth, principal, required, satisfied }: PolicyPart): PolicyPar
 });
 const spareUnlessMet = (parts: PolicyPart[]): PolicyPart[] => (parts[0]?.satisfied === true ? parts : parts.map(spare));
 
-/** `OR('Org1MSP.peer')` is a principal. */
+/** Simplifies a group such as `OR('Org1MSP.peer')` to its only principal. */
 function simplified(rule: PolicyRule): PolicyRule {
   if ('principal' in rule) {
     return rule;

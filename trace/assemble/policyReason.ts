@@ -21,7 +21,7 @@ const TEXTS = defineTexts('policyReason', {
 /** The result of evaluating the policy. */
 interface Judged {
   readonly satisfied: boolean;
-  /** Organisations whose endorsement counts, of how many, for policies that refer to organisations. */
+  /** The required and the total number of organisations, for policies that refer to organisations. */
   readonly needed?: { readonly count: number; readonly of: number };
 }
 

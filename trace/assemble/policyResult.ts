@@ -41,7 +41,7 @@ export interface PolicyQuestion {
   readonly endorsers: readonly Identity[];
   /** Whether the list is complete. If not, further endorsements may satisfy the policy. */
   readonly areAllEndorsers?: boolean;
-  /** True if its block, or without one a block of its time, was collected only from an orderer. */
+  /** True if its block was collected only from an orderer. If the transaction is in no block, this refers to a block of the same time. */
   readonly isUnvalidated?: boolean;
   /** Queries have no endorsement policy. */
   readonly isQuery?: boolean;
@@ -129,12 +129,12 @@ function policyInForce(question: PolicyQuestion): {
   if (typeof definedIn !== 'number') {
     return { definition: latest, config };
   }
-  // Peers validate with the definition at the commit. It may be newer than the one that the endorsers read, but not older.
+  // Peers validate with the definition at the commit. It may be newer than the definition that the endorsers read, but not older.
   const read = network.definedBy(channel, chaincode, definedIn);
   return { definition: latest !== read && replacedIn(question) !== null ? latest : read, config };
 }
 
-/** If the next known version skips a sequence number, a block that was not read may have replaced this one in time. */
+/** If the next known version skips a sequence number, a block that was not read may already have replaced this version. */
 function unlessSuperseded<T extends { readonly sequence: number }>(known: T | null, next: T | undefined): T | null {
   return known !== null && next !== undefined && next.sequence > known.sequence + 1 ? null : known;
 }

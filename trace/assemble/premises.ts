@@ -31,15 +31,15 @@ export interface Step {
 
 /**
  * A property of the network that summaries depend on, and its values over time. Where two networks agree on all premises and handles, they
- * give the same summaries. A rule that asks the network something new for a summary needs a premise here. Chaincode definitions have none,
- * because only the messages of whole traces use them.
+ * give the same summaries. A rule that uses a new property of the network for a summary needs a premise here. Chaincode definitions have
+ * none, because only the messages of whole traces use them.
  */
 export interface Premise {
   /** Unique in its channel. */
   readonly name: string;
   /** Absent for all channels. */
   readonly channel?: string;
-  /** The summaries that may depend on it. With `blocks`, all in the blocks that the steps number. */
+  /** The kinds of summaries that may depend on the premise. `blocks` means all summaries in the block ranges that the steps give. */
   readonly of: readonly SummaryKind[] | 'blocks';
   /** Ascending, without overlaps. */
   readonly steps: readonly Step[];
@@ -52,9 +52,9 @@ export type Heights = ReadonlyMap<string, ReadonlyMap<string, number>>;
 
 export const LOGGED = SUMMARY_KINDS.filter((kind) => kind !== 'ledger');
 
-/** Some rules compare corrected times, which are at most this far from those of the records. */
+/** Some rules compare corrected times, which are at most this far from the times in the records. */
 const CORRECTION_US = 600_000_000;
-/** The records of a call are at most this far from what another node reports about it. */
+/** The records of a call are at most this far from another node's report about that call. */
 const CALL_US = 1_000_000;
 /** A transaction in a block settles within this time after the batch timeout. */
 const SETTLING_US = 60_000_000;
@@ -69,13 +69,13 @@ const successive = <T>(items: readonly T[], from: (item: T) => number, value: (i
     value: value(item),
   }));
 
-/** Returns the items from the last one that both lists share, because the next item may end that item's step. */
+/** Returns the items starting at the last item that both lists share, because the next item may end that item's step. */
 const unshared = <T>(own: readonly T[], others: readonly T[] = []): readonly T[] =>
   own.slice(Math.max(0, sharedLength(own, others) - 1));
 
 /**
  * @param other the network that it is compared with. Steps that both networks have may be left out
- * @param channels those of both networks
+ * @param channels the channels of both networks
  */
 export function* premisesOf(
   network: Network,
@@ -177,7 +177,7 @@ function* ofPeers(
 function* ofOrderers(network: Network, other: Network, channel: string): Generator<Premise> {
   const termsOf = (one: Network) => leadersBetween(one, channel, -Infinity, Infinity);
   for (const [node, terms] of Map.groupBy(unshared(termsOf(network), termsOf(other)), (one) => one.node)) {
-    // A term without a duration counts too.
+    // A leader's term with zero duration counts too.
     const steps = terms.map(({ from, to }) => ({ from, to: Math.max(to, from + 1), value: from }));
     yield { name: `terms of ${node}`, of: LOGGED, steps };
   }

@@ -10,7 +10,7 @@ import { leadersBetween, leaderSeenBy } from './networkIndex.ts';
 export interface Proposals {
   /** The block's records, without the creation of any other block with its number. */
   readonly items: readonly Item[];
-  /** Creations of blocks with this number that a later one replaced. */
+  /** Records of created blocks with this number that a later block replaced. */
   readonly discarded: readonly Item[];
 }
 
@@ -29,7 +29,7 @@ export function sortOutProposals(network: Network, channel: string, items: reado
   }
   const view = first.ftl.consensus?.view === undefined ? null : viewOf(items);
   if (view !== null) {
-    // A view change may carry a proposal over, so the latest one need not be the block.
+    // A view change may carry a proposal over, so the latest proposal may not be the one that became the block.
     const proposal = created.find(({ ftl }) => ftl.consensus?.view === view);
     return {
       items: items.filter((item) => item === proposal || !isCreation(item)),
@@ -47,7 +47,7 @@ export function sortOutProposals(network: Network, channel: string, items: reado
   };
 }
 
-/** BFT: the view of the block by a collected copy, otherwise by the orderers that wrote it. Null if unknown or disputed. */
+/** The block's BFT view according to a collected copy, or else to the orderers that wrote it. Null if unknown or disputed. */
 export function viewOf(items: readonly Item[]): number | null {
   const known = items.filter((item) => item.ftl.consensus?.view !== undefined && !isCreation(item));
   const copies = known.filter(({ point }) => point === 'block.header');
@@ -95,7 +95,7 @@ export interface Proposer {
 /** For this long after a Raft orderer has learnt of a leader, it may still write blocks of earlier leaders. */
 const CATCH_UP_US = 10_000_000;
 
-/** The orderer that proposed the block; null if unknown or ambiguous. `items` are those of `sortOutProposals`. */
+/** The orderer that proposed the block; null if unknown or ambiguous. `items` must come from `sortOutProposals`. */
 export function proposerOf(network: Network, channel: string, items: readonly Item[]): Proposer | null {
   const leadersIn = (point: Item['point']) =>
     items.flatMap(({ point: own, ftl: { consensus } }) =>
@@ -133,7 +133,7 @@ function sole([id, ...others]: readonly string[], source: Proposer['source']): P
   return id !== undefined && others.every((other) => other === id) ? { id, source } : null;
 }
 
-/** The orderers that signed the collected copies of the block. Without a copy, those whose signatures BFT orderers logged. Sorted. */
+/** The sorted orderers that signed the block's collected copies. Without a copy, the signers that BFT orderers logged. */
 export function signersOf(network: Network, channel: string, items: readonly Item[]): string[] {
   const copies = items.filter(({ point }) => point === 'block.header');
   const signers = (copies.length > 0 ? copies : items).flatMap(({ ftl }) => ftl.signers ?? []);

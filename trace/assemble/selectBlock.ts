@@ -10,7 +10,7 @@ export interface CodeWitness {
   /** Null for a collected block. */
   readonly peer: Identity | null;
   readonly record: string;
-  /** The peer did not log the transaction as invalid, although a peer with another state did. */
+  /** The peer did not log the transaction as invalid, although a peer with a different state did. */
   readonly isSilent?: true;
 }
 

@@ -83,7 +83,7 @@ test('ignores an orderer that wrote the block long after the peers committed it'
   expect(spans([...without(whole, /^order\./), late])).toMatchObject({ order: [70_000, 633_300] });
 });
 
-/** The client is of Org1; the peers of Org2 commit first. */
+/** The client belongs to Org1; the peers of Org2 commit first. */
 const commits = [P02, P12, P11, P01].map((one, at) =>
   stored(T0 + 700_000 + at * 1000, one, {
     point: 'gossip.commit',

@@ -64,7 +64,7 @@ export function blockSpansOf(
   return { span: { from, to }, isCreationKnown, writtenAt: isLate ? null : wroteAt, commits, arrivals };
 }
 
-/** In FTL's own clusters, ordering lasts until a quorum has the block. Otherwise the wait for it would count as delivery. */
+/** In FTL's own clusters, ordering lasts until a quorum has the block. Otherwise the wait for the quorum would count as delivery. */
 const isProposal = ({ ftl }: Item): boolean =>
   (ftl.consensus?.term ?? ftl.consensus?.view) !== undefined && ftl.block?.hash === undefined;
 
@@ -126,8 +126,8 @@ export function timeStages(
 }
 
 /**
- * The commit after which the client could know the outcome: that of its gateway peer, otherwise the first by a peer of its organisation
- * (the default of the SDKs), otherwise the first one.
+ * The commit after which the client could know the outcome: the commit of its gateway peer, otherwise the first commit in its organisation
+ * (the default of the SDKs), otherwise the first commit of any peer.
  */
 function commitWaitedFor(commits: readonly TimedEdge[], { client, gateways, submitter }: Actors): TimedEdge | null {
   const asked = submitter ?? gateways[0];

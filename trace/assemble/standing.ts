@@ -18,14 +18,14 @@ export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
   readonly keepers: readonly string[];
   /** An orderer still holds the transaction, and the channel has created further blocks without it. */
   readonly isHeldBack: boolean;
-  /** The read position that a proof of its absence needs; null if the outcome does not depend on one. */
+  /** The read position needed to prove that the transaction is in no block; null if the outcome does not depend on a read position. */
   readonly readNeeded: number | null;
 }
 
 /**
  * The transaction's current state, and the time until which it may change without a new record.
- * @param question before the absence from all blocks is examined
- * @param span from its first to its last record
+ * @param question the facts as they are before the transaction's absence from all blocks is examined
+ * @param span from the transaction's first to its last record
  */
 export function standingOf(
   question: StateQuestion,

@@ -15,7 +15,7 @@ interface Drafts {
   readonly edges: readonly EdgeDraft[];
 }
 
-/** A block's edges, in order of time and numbered among themselves. */
+/** A block's edges, in order of time and numbered separately from the transaction's calls. */
 export interface WrittenEdges {
   readonly edges: readonly Edge[];
   readonly outcomes: readonly EdgeOutcome[];
@@ -62,14 +62,14 @@ export class TimedBlock {
 
   latePeers(calls: readonly TimedEdge[]): LatePeers {
     const { commits } = this.#drafts;
-    // Only a single commit is compared with the calls.
+    // The calls are needed for comparison only if there is just one commit.
     return commits.length === 1
       ? latePeers([...calls, ...this.edges], commits, this.#offsets, this.spans(NO_LATE_PEERS.catchingUp).writtenAt)
       : (this.#late ??= latePeers(this.edges, commits, this.#offsets));
   }
 
   /**
-   * @param catchingUp the result of `latePeers`, or empty. Its size therefore identifies it, here and below
+   * @param catchingUp the result of `latePeers`, or empty. Its size is therefore enough as a cache key, also in `write`
    * @param awaited a peer that counts although it is catching up
    */
   spans(catchingUp: ReadonlySet<string>, awaited?: string): BlockSpans {

@@ -34,7 +34,7 @@ export interface TraceDraft {
   readonly occurrences: readonly Occurrence[];
   /** The authoritative copy of the transaction, if it was ordered more than once. */
   readonly occurrence: Occurrence | null;
-  /** Empty without an occurrence. */
+  /** Empty if the transaction is in no block. */
   readonly block: BlockDraft;
   readonly timedBlock: TimedBlock;
   readonly actors: Actors;

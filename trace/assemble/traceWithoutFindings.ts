@@ -12,7 +12,7 @@ import type { RevokedCreator } from './revokedCreator.ts';
 import type { Zones } from './zones.ts';
 
 export interface UncheckedRecord {
-  /** Identity ID of the node that wrote it. */
+  /** Identity ID of the node that wrote the record. */
   readonly node: string;
   readonly reason: UncheckedReason;
   readonly record: string;
@@ -87,7 +87,7 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly stagesInDoubt?: readonly (keyof BareTrace['stages'])[];
   /** Read conflicts that peers reported. */
   readonly conflicts: readonly (ReadConflict & { readonly record: string })[];
-  /** Transactions that wrote keys which this one had read. */
+  /** Transactions that wrote keys which this transaction had read. */
   readonly writers: readonly KeyWriter[];
   /** Blocks after the first record of a transaction that is in no block. */
   readonly laterBlocks: readonly BlockSummary[];
@@ -103,7 +103,7 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly skewRecords: readonly string[];
   readonly isAmbiguous: boolean;
   readonly ambiguousRecords: readonly string[];
-  /** Block-source and validation records of the transaction. */
+  /** The transaction's records that come from blocks, and its validation records. */
   readonly validationRecords: readonly string[];
   /** Missing and altered records of the participating nodes at the time of the transaction. */
   readonly streamBreaks: readonly StreamBreak[];

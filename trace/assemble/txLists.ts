@@ -17,7 +17,7 @@ type Positions = ReadonlyMap<string, readonly number[]>;
 export class TxLists implements ListedIds {
   readonly #lists: { readonly item: Item; readonly txs: List; readonly positions: Positions }[] = [];
   readonly #distinct: { readonly txs: List; readonly positions: Positions }[] = [];
-  /** The IDs by the length of a prefix, and by that prefix. */
+  /** The IDs, indexed first by prefix length and then by prefix. */
   readonly #byPrefix = new Map<number, ReadonlyMap<string, readonly string[]>>();
 
   constructor(items: readonly Item[]) {

@@ -14,8 +14,8 @@ export interface ValidationCodes {
 export const NO_VALIDATION_CODES: ValidationCodes = { code: null, byPeer: new Map(), dissenters: [] };
 
 /**
- * A peer's code is the one in its own records, otherwise that of a peer or block with the same commit hash, which covers the validation
- * codes. A missing warning does not prove that the transaction is valid, because the log may be incomplete.
+ * A peer's validation code comes from its own records, otherwise from a peer or block with the same commit hash, which covers the
+ * validation codes. A missing warning does not prove that the transaction is valid, because the log may be incomplete.
  */
 export function validationCodesOf(
   evidence: Evidence,

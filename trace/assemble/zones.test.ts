@@ -10,7 +10,7 @@ const HOUR_US = 3_600_000_000;
 const context = { channel: CHANNEL, txId: TX_ID, network: buildNetwork(networkFacts()) };
 const logs = infoRecords();
 
-/** A peer whose log prints its own hours, and their letters. */
+/** Shifts a peer's records by `hours`, as if its log printed local time with the abbreviation `zone`. */
 const printed = (records: readonly StoredRecord[], hours: number, zone: string): StoredRecord[] =>
   records.map(({ id, record }) => {
     if (record['service.node.name'] !== P01.name) {
@@ -45,7 +45,7 @@ test('reports an unknown time zone for a single log, and still gives the duratio
 });
 
 test.for([
-  // Ten minutes off: no time zone makes up for that.
+  // Ten minutes off: no time zone explains that offset.
   printed(logs, 8 + 1 / 6, 'CST'),
   // With several ambiguous zones, no offset can be determined.
   printed(printed(logs, 5.5, 'IST'), 0, 'IST').map(({ id, record }) => ({

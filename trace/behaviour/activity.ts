@@ -22,7 +22,7 @@ const Times = z.object({ firstAt: z.string(), lastAt: z.string() });
 const Counted = Counts.extend(Times.shape);
 type Counted = z.infer<typeof Counted>;
 
-/** The first items, and how many there are. */
+/** The first items of a list, and the total number of items. */
 export const ranking = <T extends z.ZodType>(item: T) => z.object({ items: z.array(item), total: z.int() });
 
 /** The activity of an identity or an organisation, summed over a set of transactions. */

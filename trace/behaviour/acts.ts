@@ -41,7 +41,7 @@ export const isAct = (summary: TraceSummary): boolean =>
   summary.startedAt !== null &&
   countsAsAct(outcomeOf(summary.state), summary.block !== null);
 
-/** @param summary for which `isAct` holds */
+/** @param summary a transaction for which `isAct` is true */
 export function actOf(summary: TraceSummary, keys: KeySet | undefined, copies: readonly Contents[] | undefined): Act {
   const { channel, txId, state } = summary;
   return {

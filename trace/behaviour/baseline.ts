@@ -2,7 +2,7 @@ import { addValues, type Hour, type ValueRange } from './hours.ts';
 
 /** An identity's behaviour so far. Hours must be added in chronological order. */
 export class Baseline {
-  /** Start of its first and of its last transaction, in milliseconds since 1970. */
+  /** The start of the identity's first and last transaction, in milliseconds since 1970. */
   firstAt = Infinity;
   lastAt = -Infinity;
   transactions = 0;
@@ -12,7 +12,7 @@ export class Baseline {
   failed = 0;
   withKeys = 0;
   deletions = 0;
-  /** Hours, and days of UTC, with a transaction. */
+  /** The number of hours and of UTC days that have a transaction. */
   activeHours = 0;
   activeDays = 0;
   /** The highest counts in one hour. */

@@ -75,7 +75,7 @@ export function hoursOf(acts: Iterable<Act>): Hour[] {
   return Array.from(hours.values().flatMap((identities) => identities.values()));
 }
 
-/** The hours of one identity in the order of time, with the parts of the same hour joined. Changes none of the parts. */
+/** The hours of one identity in the order of time, with the parts of the same hour joined. Does not modify the parts. */
 export function inOrder(parts: readonly Hour[]): Hour[] {
   const hours: Hour[] = [];
   for (const part of parts.toSorted((a, b) => b.lastAt - a.lastAt)) {

@@ -14,7 +14,7 @@ const Common = z.object({
     .describe('Other hours within a day in which the same was seen. The numbers are those of the most unusual hour'),
 });
 
-/** Something that an identity did, and that differs from its own history. It says nothing about right or wrong. */
+/** Something that an identity did, and that differs from its own history. It does not imply wrongdoing. */
 export const Observation = z.discriminatedUnion('kind', [
   Common.extend({
     kind: z.literal('first_call'),

@@ -58,7 +58,7 @@ describe('reports each kind of unusual behaviour with its numbers', () => {
     ]);
   });
 
-  it('reports an hour far from all earlier ones, but not overtime', () => {
+  it('reports activity far outside the usual hours of the day, but not overtime', () => {
     expect(after(acts(1, 21, 18), acts(3, 21, 2))).toMatchObject([
       { kind: 'odd_hour', count: 3, activeDays: 20, quietFrom: '2026-01-25T16:00:00.000Z', furtherHours: 0 },
     ]);
@@ -93,7 +93,7 @@ describe('reports each kind of unusual behaviour with its numbers', () => {
     ]);
   });
 
-  it('reports a return after a pause in which others acted', () => {
+  it("reports a client's return after a pause in which other clients were active", () => {
     expect(after(habit(41, 'Org1MSP/bob'), acts(1, 40, 15))).toMatchObject([
       { kind: 'return', pauseMs: 21 * DAY_MS - 1000, longestPauseMs: 18 * HOUR_MS - 1000 },
     ]);
@@ -130,7 +130,7 @@ describe('behaviour that is not unusual', () => {
     expect(observationsOf(all)).toEqual([]);
   });
 
-  it('leaves out the first call of a function that others call rarely, but not of one that they call often', () => {
+  it('does not report the first call of a function that others call rarely, but does if they call it often', () => {
     const call = 'basic.Correct';
     const others = (count: number, days: readonly number[]) =>
       ['a', 'b', 'c'].flatMap((identity) =>
@@ -144,7 +144,7 @@ describe('behaviour that is not unusual', () => {
     expect(ofAnn(others(1, [3, 22]))).toMatchObject([{ kind: 'first_call' }]);
   });
 
-  it('does not report a new maximum near the range', () => {
+  it('does not report a new maximum that is close to the earlier range', () => {
     expect(after(acts(1, 21, 9, { numbers: [['Price', 200]] }))).toEqual([]);
   });
 });

@@ -29,13 +29,13 @@ export interface Match {
   readonly moment: Moment;
   /** How unusual the hour is. Among consecutive hours, only the strongest is reported. */
   readonly strength: number;
-  /** Tells apart matches of the same kind. */
+  /** Distinguishes matches of the same kind. */
   readonly subject?: string;
 }
 
 export type Rule = (hour: Hour, before: Baseline, around: Surroundings) => Match[];
 
-/** A young identity has not shown its weekly rhythm yet, and an identity with few transactions has not shown all its functions. */
+/** A new identity has not shown its weekly rhythm yet, and an identity with few transactions has not shown all its functions. */
 export const isEnough = ({ firstAt, transactions }: Baseline, at: number): boolean =>
   at - firstAt >= THRESHOLDS.history.days * DAY_MS && transactions >= THRESHOLDS.history.transactions;
 

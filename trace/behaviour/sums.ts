@@ -3,7 +3,7 @@ import type { Hour } from './hours.ts';
 
 /** The data that the rules use about the transactions that started in a time range. */
 export interface BehaviourSums {
-  /** Start of the oldest one, in milliseconds since 1970; infinite if there is none. */
+  /** Start of the oldest transaction, in milliseconds since 1970; infinite if there is none. */
   readonly oldestAt: number;
   /** The number of all transactions, including queries. */
   readonly transactions: number;
@@ -17,7 +17,7 @@ export interface BehaviourSums {
 export interface SummedPeriod {
   readonly from: number;
   readonly to: number;
-  /** Differs after each change of its transactions or their contents. */
+  /** Changes with each change of the period's transactions or their contents. */
   readonly stamp: number;
 }
 
@@ -32,6 +32,6 @@ export interface BehaviourReader {
   behaviourSums?(period: SummedPeriod, withValues: boolean, view?: View): Promise<BehaviourSums | null>;
 }
 
-/** Hours, functions and ranges, as a measure of memory. */
+/** Counts the hours, functions and ranges, as a measure of memory use. */
 export const entriesOf = (hours: readonly Hour[]): number =>
   hours.reduce((sum, { calls, values }) => sum + 1 + calls.size + (values?.size ?? 0), 0);

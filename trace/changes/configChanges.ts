@@ -110,7 +110,7 @@ const policiesOf = ({ endorsement, organizations }: ChannelConfig) =>
       ),
   ]);
 
-/** The policies that the configurations themselves have. */
+/** Compares the endorsement policies that the configuration records themselves contain. */
 function endorsementChanges(old: ChannelConfig, now: ChannelConfig): ConfigChange[] {
   const earlier = policiesOf(old);
   return [...policiesOf(now)].flatMap(([path, after]) => {

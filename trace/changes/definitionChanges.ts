@@ -64,7 +64,7 @@ export function approversOf({ block, value }: Committed, { approvals = [] }: Cha
     .toSorted();
 }
 
-/** Null also if a configuration that was not collected may have been in force. */
+/** Also returns null if a configuration that was not collected may have been in force. */
 function configAt(block: number, configs: ChannelHistory['configs']): ChannelConfig | null {
   const at = configs.findLastIndex((one) => one.block < block);
   const [found, next] = [configs[at]?.value, configs[at + 1]?.value];

@@ -10,7 +10,7 @@ export interface Policy {
   readonly rule: PolicyRule | null;
 }
 
-/** @param policy its name, as the subject of a sentence */
+/** @param policy the name of the policy, as the subject of a sentence */
 export function policyChange(policy: Text, old: Policy, now: Policy): RuleChange {
   const { strength, before, after } = comparePolicies(old.rule, now.rule);
   let text = TEXTS[strength]({ policy });
@@ -22,7 +22,7 @@ export function policyChange(policy: Text, old: Policy, now: Policy): RuleChange
   return { kind: 'policy', text, strength, before: old.expression, after: now.expression };
 }
 
-/** An implicit policy of the whole channel counts groups, not organisations, so it is only compared with one of its own form. */
+/** An implicit policy of the whole channel counts groups, not organisations, so it is compared only with another implicit policy. */
 export function groupPolicyChange(policy: Text, old: Policy, now: Policy): RuleChange {
   const implicit = [old, now].filter(({ expression }) => /^(ANY|ALL|MAJORITY) /.test(expression)).length;
   if (implicit === 0) {

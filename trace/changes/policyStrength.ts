@@ -47,7 +47,7 @@ function quorumsOf(rule: PolicyRule): Quorums | null {
   if (rule.n <= 0 || rule.n > rule.rules.length) {
     return rule.n <= 0 ? [[]] : [];
   }
-  // At position k: the ways to satisfy k of the rules so far.
+  // Element k lists the ways to satisfy k of the rules seen so far.
   const ways: (readonly string[])[][] = [[[]]];
   for (const [at, part] of rule.rules.entries()) {
     const own = quorumsOf(part);
@@ -71,7 +71,7 @@ function fewestOrganizations(rule: PolicyRule, quorums: Quorums | null): number 
   return Number.isFinite(fewest) ? fewest : null;
 }
 
-/** Adds up the cheapest parts, which is right if no organisation is in two of them. Otherwise NaN. */
+/** Adds up the cheapest parts, which is correct if no organisation is in two parts. Otherwise returns NaN. */
 function fewestOfParts(rule: PolicyRule): number {
   if ('principal' in rule) {
     return 1;

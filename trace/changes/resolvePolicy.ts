@@ -6,8 +6,8 @@ export const CHANNEL_ENDORSEMENT = '/Channel/Application/Endorsement';
 type Implicit = Parameters<typeof thresholdOf>[0];
 
 /**
- * Returns the rule of a policy as configurations write it; null if it cannot be told. Of the organisations' own policies, only
- * `Endorsement` is collected, so each other one counts as one signature of its organisation.
+ * Returns the rule of a policy as configurations write it; null if it cannot be determined. Of the organisations' own policies, only
+ * `Endorsement` is collected, so every other policy counts as one signature of its organisation.
  * @param path of the policy in the configuration
  */
 export function resolvePolicy(expression: string, path: string, config: ChannelConfig | null): PolicyRule | null {

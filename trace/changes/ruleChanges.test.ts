@@ -91,7 +91,7 @@ describe('a configuration update', () => {
     ]);
   });
 
-  it('is not blamed for what an update that was not collected may have changed', () => {
+  it('is not blamed for changes that an uncollected update may have made', () => {
     expect(updated(config(2, { organizations: [member('A')] }), [])).toEqual([
       expect.stringMatching(/^unknown: The previous configuration was not collected/),
     ]);

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Checkpoints that say for each source of blocks with which settings its contents are collected. Empty while they are not. */
+/** For each source of blocks, a checkpoint stores the settings with which contents are collected. It is empty while none are collected. */
 export const CONTENTS_MARK_PREFIX = 'contents:';
 
 const ContentsMark = z.object({

@@ -4,9 +4,9 @@ import { z } from 'zod';
 const Heartbeat = z.object({
   /** Milliseconds. The start of the collector. */
   since: z.number(),
-  /** Milliseconds. It has read what was written before this time. */
+  /** Milliseconds. The collector has read everything that was written before this time. */
   until: z.number(),
-  /** Milliseconds. When it was saved, which is much later if a source cannot be read. */
+  /** Milliseconds. When the heartbeat was saved. This is much later than `until` if a source cannot be read. */
   at: z.number().optional(),
 });
 export type Heartbeat = z.infer<typeof Heartbeat>;

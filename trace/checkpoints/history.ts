@@ -8,10 +8,10 @@ export const channelOfHistoryKey = (key: string): string => key.slice(HISTORY_PR
 
 /** The store may hold facts from such a range, such as configurations and chaincode definitions. */
 export const UnreadRange = z.object({
-  /** Numbers of its first and last block. */
+  /** Numbers of the range's first and last block. */
   from: z.int(),
   to: z.int(),
-  /** Milliseconds. The times of the blocks before and after it. */
+  /** Milliseconds. The times of the blocks before and after the range. */
   after: z.number(),
   before: z.number(),
   /** Why the range will not be read. `unavailable` means that the source no longer has it. */
@@ -20,16 +20,16 @@ export const UnreadRange = z.object({
 export type UnreadRange = z.infer<typeof UnreadRange>;
 
 export const HistoryMark = z.object({
-  /** The source has read the blocks from `first` to `last`, except for `unread`. It reads later ones in their order. */
+  /** The source has read the blocks from `first` to `last`, except for `unread`. It reads later blocks in order. */
   first: z.int(),
   last: z.int(),
   /** Oldest first. */
   unread: z.array(UnreadRange),
   /** The number of blocks that the source has backfilled since it last had none pending. */
   filled: z.int(),
-  /** Absent until it is measured. */
+  /** Absent until the speed has been measured. */
   blocksPerSecond: z.number().optional(),
-  /** Milliseconds. When it was saved. */
+  /** Milliseconds. When the mark was saved. */
   at: z.number(),
 });
 export type HistoryMark = z.infer<typeof HistoryMark>;
@@ -43,7 +43,7 @@ export interface ChannelHistory {
   readonly channel: string;
   /** From this block on, no block was skipped. `at` is in milliseconds. */
   readonly completeFrom: { readonly block: number; readonly at: number };
-  /** The ranges that no source has read, oldest first. Those without `leftOut` are pending. */
+  /** The ranges that no source has read, oldest first. Ranges without `leftOut` are pending. */
   readonly unread: readonly UnreadRange[];
   /** Null if no range is pending. */
   readonly progress: {
@@ -84,7 +84,7 @@ export const readHistory = async (
 export const rangeWith = <T extends UnreadRange>(ranges: readonly T[], block: number): T | undefined =>
   ranges.find(({ from, to }) => from <= block && block <= to);
 
-/** Returns the highest pending block of each copy of a channel that is being read. The store may have it from another copy. */
+/** Returns the highest pending block of each copy of a channel that is being read. The store may have that block from another copy. */
 export const pendingOfCopies = (
   checkpoints: ReadonlyMap<string, string>,
   now: number,

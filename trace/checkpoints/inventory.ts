@@ -23,7 +23,7 @@ export interface FoundNode {
 /** The nodes that a source has discovered. The collector saves this as a checkpoint whenever it changes. */
 export interface Inventory {
   readonly source: 'docker' | 'kubernetes' | 'profile' | 'deliver';
-  /** The engine, the namespace or the file. */
+  /** The name of the Docker engine, the Kubernetes namespace or the file. */
   readonly name: string;
   readonly nodes: readonly FoundNode[];
   /** Problems of the source as a whole, each with its remedy. */

@@ -7,7 +7,7 @@ export const LOG_END_PREFIX = 'log-end:';
 /** @param writer the node's name in its records; empty for a log of several nodes */
 export const logEndKey = (writer: string): string => LOG_END_PREFIX + writer;
 
-/** Milliseconds by writer. */
+/** Returns the end of each log in milliseconds, by the name of its node. */
 export function readLogEnds(checkpoints: ReadonlyMap<string, string>): Map<string, number> {
   const ends = [...checkpoints].map(([key, time]) => [key.slice(LOG_END_PREFIX.length), Date.parse(time)] as const);
   return new Map(ends.filter(([, at]) => !Number.isNaN(at)));

@@ -4,7 +4,7 @@ import { joinReadMarks, writeReadMark } from './readMarks.ts';
 const HOUR = 3_600_000_000;
 const mark = (until: number, hasLiveBlocks = false) => writeReadMark({ until, hasLiveBlocks });
 
-test('joins read marks to that of the slowest collector, and ignores a stale one', () => {
+test("merges read marks into the slowest collector's mark, and ignores a stale mark", () => {
   expect(joinReadMarks([])).toBeNull();
   expect(joinReadMarks([mark(5 * HOUR), mark(5 * HOUR - 10, true)])).toEqual({
     until: 5 * HOUR - 10,

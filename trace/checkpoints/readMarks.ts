@@ -11,7 +11,7 @@ export const ReadMark = z.object({
 export type ReadMark = z.infer<typeof ReadMark>;
 
 export const READ_MARK_PREFIX = 'read:';
-/** A collector whose position is this much older than the others' has stopped and is ignored. */
+/** A collector whose position is this much older than the other collectors' positions has stopped and is ignored. */
 const GONE_US = 3_600_000_000;
 
 /** A collector that reported its position within this time is still running. */

@@ -11,7 +11,7 @@ export const INVENTORY_PREFIX = 'inventory:';
 export const INVENTORY_RENEWAL_MS = 5000;
 /** An engine or a kubelet that takes longer to respond may also delay probes. */
 export const SLOW_PING_MS = 3000;
-/** An inventory shows a broken route to a node at most this late. */
+/** An inventory shows a broken route to a node within this time. */
 export const CUT_NOTICE_MS = SLOW_PING_MS + 2000;
 
 /** The value of a checkpoint. It is empty once its collector has stopped. */

@@ -4,7 +4,7 @@ import { foundPeer, inventoryOf } from '#test/kit/server/inventories.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
 import { withTracedIds } from './tracedIds.ts';
 
-it("gives a pod its certificate's ID, unless that is unknown or also another pod's", async () => {
+it("gives a pod its certificate's ID, unless that ID is unknown or shared with another pod", async () => {
   const facts = Object.entries({ a: 'own', b: 'shared', c: 'shared' }).map(([name, commonName]) =>
     identityRecord({ kind: 'peer', msp: 'Org1MSP', name, id: `Org1MSP/${commonName}` }, '2026-01-01T00:00:00.000000Z'),
   );

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { HEARTBEAT_PREFIX, STOPPED_AFTER_MS } from './heartbeats.ts';
 
-/** A collector saves this checkpoint while it cannot keep up with its sources, or has not yet read what they held at its start. */
+/** A collector saves this checkpoint while it cannot keep up with its sources, or is still reading their backlog after its start. */
 const UnreadMark = z.object({
-  /** Milliseconds. When the collector saved it. */
+  /** Milliseconds. When the collector saved the mark. */
   at: z.number(),
-  /** Milliseconds. Since then, the collector has not been at the end of some source. */
+  /** Milliseconds. The collector has been behind on some source since this time. */
   behindSince: z.number(),
   /** Unread bytes of the followed logs. Other sources do not report their size. */
   bytes: z.number(),

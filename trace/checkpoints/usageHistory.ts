@@ -1,6 +1,6 @@
 import type { WholeReader } from '../reader.ts';
 
-/** The columns of a sample after its time, and how a longer period sums them up. A mean would hide the peak before a kill. */
+/** The columns of a sample after its time, and how each is aggregated over a longer period. A mean would hide the peak before a kill. */
 const COLUMNS = {
   cpuCores: 'mean',
   throttledPercent: 'mean',
@@ -13,7 +13,7 @@ export type UsageColumn = keyof typeof COLUMNS;
 const COLUMN_NAMES = Object.keys(COLUMNS) as UsageColumn[];
 
 export type UsageValues = { readonly [Column in UsageColumn]?: number | undefined };
-/** Milliseconds since 1970, then the columns; null if the platform does not report one. */
+/** Milliseconds since 1970, then the columns; null if the platform does not report a value. */
 export type UsageSample = readonly [at: number, ...values: (number | null)[]];
 
 export const SAMPLE_MS = 15_000;

@@ -10,7 +10,7 @@ export interface FieldChange {
   /** A string without its quotes, unless it could be taken for another type. Absent if the value has no such field. */
   readonly before?: string;
   readonly after?: string;
-  /** The sides whose text is only the mask. */
+  /** The sides whose value is masked. */
   readonly masked?: readonly ('before' | 'after')[];
 }
 
@@ -100,7 +100,7 @@ interface Field {
 
 const isJsonOrNull = (value: Side): value is ContentValue | null => value === null || value?.form === 'json';
 
-/** Places can repeat: a name may be there twice, and `{"a.b":1}` has the same place as `{"a":{"b":1}}`. Repetitions are numbered. */
+/** Places can repeat: a name may occur twice, and `{"a.b":1}` has the same place as `{"a":{"b":1}}`. Repetitions are numbered. */
 function fieldsOf(value: ContentValue | null): Map<string, Field> {
   const fields = new Map<string, Field>();
   if (value === null) {

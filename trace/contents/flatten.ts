@@ -17,7 +17,7 @@ export interface ContentField {
   readonly masked?: true;
 }
 
-/** A scalar of JSON, with its position in the text. An empty object or array counts as one. */
+/** A scalar of JSON, with its position in the text. An empty object or array counts as a scalar. */
 export interface JsonScalar {
   readonly names: readonly string[];
   readonly place: string;

@@ -46,7 +46,7 @@ describe('comparing selected transactions with the rest', () => {
     expect(significant(await compareGroups({ selected: inBlocks(20), rest }, ['orderer']))[0]).toBe('o1');
   });
 
-  test('takes shares among the transactions whose value is known', async () => {
+  test('computes shares only among the transactions whose value is known', async () => {
     const selected = many(40, (n) => transaction(n, n < 30 ? {} : { function: ['basic.Transfer'] }));
     const rest = many(40, (n) => transaction(n, { function: ['basic.Transfer'] }));
     expect((await compareGroups({ selected, rest }, ['function'])).dimensions).toMatchObject([
@@ -78,7 +78,7 @@ const slice = (from: number, total: number, durations: readonly number[]) => ({
 });
 
 describe('the latency heat map', () => {
-  test('counts a duration on an edge in the row above it, and scales a sample up to its slice', () => {
+  test('counts a duration on a row boundary in the upper row, and scales a sample up to its slice', () => {
     expect(latencyMapOf([slice(0, 2, [1000, 1100]), slice(1000, 0, []), slice(2000, 30, [1050, 1200, 1299])])).toEqual({
       times: [0, 1, 2, 3].map((second) => `1970-01-01T00:00:0${second}.000Z`),
       durationsUs: [1000, 1100, 1200, 1300],
@@ -90,7 +90,7 @@ describe('the latency heat map', () => {
     });
   });
 
-  test('has at most 30 rows for durations from nothing to a day', () => {
+  test('has at most 30 rows for durations from zero to a day', () => {
     const { durationsUs, counts } = latencyMapOf([slice(0, 2, [0, 86_400e6])]);
     expect(durationsUs.length).toBeLessThanOrEqual(31);
     expect([counts[0]?.[0], counts[0]?.at(-1)]).toEqual([1, 1]);

@@ -26,7 +26,7 @@ export const FALSE_ALARM_RATE = 0.05;
 /** With thousands of transactions, even smaller differences are significant, but they explain nothing. */
 export const MIN_DIFFERENCE = 0.05;
 export const MAX_VALUES = 6;
-/** A value in fewer blocks is not tested, so that thousands of rare values do not raise the bar for the others. */
+/** A value in fewer blocks is not tested, so that thousands of rare values do not make the test stricter for the other values. */
 const MIN_BLOCKS = 3;
 const FEW_BLOCKS = 6;
 
@@ -38,7 +38,7 @@ interface Tally {
 }
 
 /**
- * Finds the values that are more or less frequent in the selected transactions than in the rest, and the stages that take them longer.
+ * Finds the values that are more or less frequent in the selected transactions than in the rest, and the stages in which they take longer.
  * A difference is significant by Fisher's exact test, with Bonferroni's correction for the number of tests.
  */
 export async function compareGroups(groups: Groups, dimensions: readonly Dimension[]): Promise<Comparison> {
@@ -47,7 +47,7 @@ export async function compareGroups(groups: Groups, dimensions: readonly Dimensi
     ...tallyBoth(groups, ({ values }) => values[dimension]),
   }));
   const tested = tallies.flatMap((both) => valuesIn(both).filter((value) => isTested(both, value))).length;
-  // Values are tested in both directions, and stages in one.
+  // Values are tested in both directions, and stages in one direction.
   const level = FALSE_ALARM_RATE / (2 * tested + STAGE_NAMES.length + 1);
   const differences = await mapInTurns(tallies, ({ dimension, ...both }) =>
     dimensionDifference(dimension, both, level),
@@ -59,7 +59,7 @@ export async function compareGroups(groups: Groups, dimensions: readonly Dimensi
   };
 }
 
-/** Each item takes a pass over all transactions. */
+/** Each item needs a pass over all transactions. */
 const mapInTurns = <T, R>(items: readonly T[], map: (item: T) => R): Promise<R[]> =>
   Array.fromAsync(inBatches(items, 1), ([item]) => map(item!));
 
@@ -98,7 +98,7 @@ function dimensionDifference(dimension: Dimension, both: Groups<Tally>, level: n
 const rank = (one: ValueDifference | undefined) =>
   one === undefined ? -1 : (one.isSignificant ? 2 : 0) + Math.abs(one.difference) + (one.difference > 0 ? 1e-9 : 0);
 
-/** Of two values that mirror each other, the one that the selected transactions have comes first. */
+/** If two values have opposite differences, the value of the selected transactions comes first. */
 function largestFirst(a: ValueDifference | undefined, b: ValueDifference | undefined): number {
   return rank(b) - rank(a);
 }

@@ -1,4 +1,4 @@
-/** How many of a group have a property. */
+/** How many members of a group have a property. */
 export interface Proportion {
   readonly count: number;
   readonly of: number;

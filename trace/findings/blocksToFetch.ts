@@ -60,7 +60,7 @@ export function blocksToFetch(half: TraceWithoutFindings): Text[] {
 const fetchRange = (first: number, last: number): Text =>
   first === last ? TEXTS.one({ block: first }) : TEXTS.range({ first, last });
 
-/** Where the first copy of a duplicate is: between its execution, if a log shows that, and the block of the duplicate. */
+/** Says where the first copy of a duplicate must be: between its execution, if a log shows that, and the block of the duplicate. */
 export function firstCopyToFetch(half: TraceWithoutFindings, duplicate: number): Text {
   const gap = firstGap(half);
   const isExecuted = half.edges.some(
@@ -71,7 +71,7 @@ export function firstCopyToFetch(half: TraceWithoutFindings, duplicate: number):
     : TEXTS.before({ block: duplicate });
 }
 
-/** Whether FTL has all blocks that it knows of, so that only future ones can contain the transaction. */
+/** Whether FTL has all blocks that it knows of, so that only future blocks can contain the transaction. */
 export const isAtEndOfBlocks = (half: TraceWithoutFindings): boolean =>
   firstGap(half) === null &&
   half.lacksFirstBlocks !== true &&
@@ -85,7 +85,7 @@ function firstGap(half: TraceWithoutFindings): { readonly first: number; readonl
     if (previous !== null && block.number > previous + 1) {
       first ??= previous + 1;
     }
-    // Unless the start is missing, the blocks after an older one are older too.
+    // Unless the first blocks are missing, skip leading blocks that are older than the transaction.
     previous = previous === null && half.lacksFirstBlocks !== true && isOlder(block, half) ? null : block.number;
     if (isListed(block) && first !== null) {
       return { first, last: block.number - 1 };

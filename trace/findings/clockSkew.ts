@@ -13,7 +13,7 @@ const TEXTS = defineTexts('clockSkew', {
 
 /** Smaller offsets are corrected without a finding, because log resolution and scheduling explain them. */
 export const CLOCK_SKEW_US = 10_000;
-/** A warning, because people would read the log in the wrong order. */
+/** A larger skew is a warning, because people would read the log in the wrong order. */
 export const CLOCK_SKEW_WARNING_US = 1_000_000;
 
 export const clockSkew: FindingRule = {

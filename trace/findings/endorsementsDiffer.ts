@@ -79,7 +79,7 @@ function sentence({ type, namespace, collection, key, initial, invoked, endorser
 
 const valueOf = (endorser: TextValue, value: string): Text => TEXTS.value({ endorser, value: { quote: value } });
 
-/** A value of the finding's text, without what an endorser would have written or returned. */
+/** A value of the finding's text, without the data that an endorser would have written or returned. */
 export const withoutValue = (value: TextValue): TextValue =>
   isText(value) && value.id === 'endorsementsDiffer.value'
     ? { ...value, values: { ...value.values, value: HIDDEN_VALUE } }

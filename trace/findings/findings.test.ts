@@ -133,7 +133,7 @@ describe('endorsing', () => {
       message: 'peer0.org2.example.com was asked to endorse at 00:20:42.939, but no response was recorded.',
       records: [asked.id],
     });
-    // The block proves that it answered.
+    // The block proves that the endorser responded.
     expect(findings([asked, ...blockRecords()]).map(({ code }) => code)).not.toContain('no_response');
   });
 });

@@ -198,7 +198,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'outcome_unknown',
     {
       ...open(endorsed(A)),
-      // The endorser had block 5 before, and block 6 is known.
+      // The endorser had block 5 before the transaction, and block 6 is known.
       laterBlocks: [
         later(5, { commits: [told(A, time(9))] }),
         later(6, { txs: [{ id: 'other', type: null, code: null }] }),
@@ -220,7 +220,7 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'outcome_unknown',
     {
       ...open(endorsed(A), edge('gateway', B)),
-      // Neither peer had its block before it ran the transaction. One committed it at that moment, and the other did not run it.
+      // One peer committed block 5 only as it ran the transaction. The other had it earlier, but did not run the transaction.
       laterBlocks: [later(5, { commits: [told(A, time(10)), told(B, time(9))] })],
     },
     'a.example endorsed it, but no collected block contains it. To see its outcome, fetch block 5 and later blocks from a peer.',

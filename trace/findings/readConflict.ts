@@ -27,7 +27,7 @@ const TEXTS = defineTexts('readConflict', {
 
 const MAX_KEYS = 3;
 
-/** The transaction that changed the keys, the keys that this one read, and the reason that a peer reported. */
+/** The transaction that changed the keys, the keys that this transaction read, and the reason that a peer reported. */
 export function conflictDetails(half: TraceWithoutFindings): {
   readonly sentences: readonly Text[];
   readonly records: string[];

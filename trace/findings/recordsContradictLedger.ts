@@ -30,7 +30,7 @@ interface Contradiction {
 export const recordsContradictLedger: FindingRule = {
   code: 'records_contradict_ledger',
   find(half) {
-    // Records of another network with the same names explain everything.
+    // Records of another network with the same names would explain any contradiction.
     if (half.block === null || half.beginnings.length > 1) {
       return null;
     }
@@ -47,7 +47,7 @@ export const recordsContradictLedger: FindingRule = {
   },
 };
 
-/** Nodes whose list of the block's transactions lacks this one. */
+/** Nodes whose list of the block's transactions lacks this transaction. */
 function denied({ denials, block }: TraceWithoutFindings): readonly Contradiction[] {
   if (denials.length === 0) {
     return [];
@@ -85,7 +85,7 @@ function refusedByAll({ edges, orderers, block, validationRecords }: TraceWithou
   ];
 }
 
-/** Peers whose own code differs from the one in the block with their commit hash, which covers the codes. */
+/** Peers whose own code differs from the code in a block with the same commit hash. That hash covers the codes. */
 function otherCodes({ codeWitnesses, hashWitnesses }: TraceWithoutFindings): readonly Contradiction[] {
   if (agree(codeWitnesses)) {
     return [];

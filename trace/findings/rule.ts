@@ -5,7 +5,7 @@ import type { FindingCode } from './codes.ts';
 
 export type Severity = Finding['severity'];
 
-/** What a rule found. */
+/** The result of a rule that found a problem. */
 export interface Found extends Omit<Finding, 'code' | 'message' | 'translations' | 'text'> {
   /** Its sentences, in order. */
   readonly message: readonly Text[];

@@ -119,7 +119,7 @@ function placeOf(half: TraceWithoutFindings, stage: Stage): TextValue {
 
 /** The node that caused the delay; null if several did or the node is unknown. */
 function nodeOf(half: TraceWithoutFindings, stage: Stage): string | null {
-  // A quorum of BFT orderers does not wait for one that is slow to respond.
+  // A quorum of BFT orderers does not wait for an orderer that is slow to respond.
   if (stage === 'order' && half.isInBftBlock === true) {
     return null;
   }

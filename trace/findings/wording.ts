@@ -48,7 +48,7 @@ export function quote(text: string, most = 300): string {
   return excerptOf(text.replace(/\s+/g, ' ').trim(), most);
 }
 
-/** @param by identity ID of the node that wrote it */
+/** @param by identity ID of the node that wrote the text */
 export const quoted = (text: string, by?: string | null): TextValue =>
   by === undefined || by === null ? { quote: text } : { quote: text, by };
 
@@ -59,7 +59,7 @@ export const reasonGiven = (text: string | undefined, by?: string | null): TextV
 /** Without duplicates, in the original order. */
 export const distinct = (ids: readonly string[]): string[] => [...new Set(ids)];
 
-/** A sentence if the creator named in the transaction did not sign it. */
+/** Returns a sentence if the creator named in the transaction did not sign it. */
 export function invalidCreatorOf({ claimedCreator }: { readonly claimedCreator?: string | null }): Text[] {
   if (claimedCreator === undefined || claimedCreator === null) {
     return [];

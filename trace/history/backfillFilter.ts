@@ -18,7 +18,9 @@ export class BackfillFilter {
   /** By channel, the highest block that was pending since the backfill began. */
   readonly #highest = new Map<string, number>();
 
-  /** @param withCopies whether a backfill lasts until all copies of its channel are read. Copies change summaries, but add none. */
+  /**
+   * @param withCopies whether a backfill lasts until all copies of its channel are read. Copies change summaries, but add none.
+   */
   constructor(
     store: HistoryReader & Pick<ChangeFeed, 'revision' | 'changes'>,
     now: () => number = Date.now,
@@ -69,7 +71,7 @@ export class BackfillFilter {
     return isDone;
   }
 
-  /** The store leaves out the known backfilled blocks, because loading them would cost a large part of what writing them does. */
+  /** The store leaves out the known backfilled blocks, because loading them would add a large share to the cost of writing them. */
   async #read(after: number, limit: number): Promise<Changes> {
     const beforeUs = (this.#now() - RECENT_MS) * 1000;
     const past = Array.from(this.#highest, ([channel, lastBlock]) => ({ channel, lastBlock, beforeUs }));

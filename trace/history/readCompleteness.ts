@@ -26,7 +26,7 @@ export async function readCompleteness(store: HistoryReader, visibility?: Visibi
   if (ranges.length === 0 && past === undefined) {
     return null;
   }
-  // The exact time may be that of a hidden transaction.
+  // The exact time could reveal a hidden transaction.
   const step = visibility === undefined ? 1 : DAY_MS;
   const summarisedFrom = past === undefined ? -Infinity : Math.ceil((Date.parse(past.until) + 1) / step) * step;
   const pending = channels

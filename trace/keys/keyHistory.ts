@@ -18,9 +18,9 @@ export type Position = z.infer<typeof Position>;
 /** A transaction that used a key. */
 export const KeyTransaction = Position.extend({
   txId: z.string(),
-  /** When it started. */
+  /** When the transaction started. */
   time: z.string().nullable(),
-  /** The chaincode that was called, which may have called the one that owns the key. */
+  /** The chaincode that was called, which may have called the chaincode that owns the key. */
   chaincode: z.string().nullable(),
   function: z.string().nullable(),
   creator: z.string().nullable(),
@@ -38,9 +38,9 @@ export const KeyEntry = KeyTransaction.extend({
   outcome: z.enum(KEY_OUTCOMES),
   /** What the transaction did or tried. `policy` means that it set the key's endorsement policy. Only failed attempts can be a `read`. */
   action: z.enum(KEY_ACTIONS),
-  /** The version that it read (`block:position`). Null if it found no such key, and absent if it did not read the key. */
+  /** The version that the transaction read (`block:position`). Null if it found no such key, and absent if it did not read the key. */
   read: z.string().nullable().optional(),
-  /** The last known write or deletion before it. For a failed attempt, that is the state at validation, not what it had read. */
+  /** The last known write or deletion before this entry. For a failed attempt, it is the state at validation, not the version read. */
   previous: Position.extend({ txId: z.string(), isDelete: z.boolean() }).nullable(),
   /** For a version: whether `previous` is certain to be the state before it, because no gap lies between them. */
   followsPrevious: z.boolean().optional(),
@@ -80,10 +80,10 @@ export const GAP_KINDS = [
  */
 export const KeyGap = z.object({
   kind: z.enum(GAP_KINDS),
-  /** The known versions between which it lies. Null before the first one, and after the last one. */
+  /** The known versions on either side of the gap. Null before the first version and after the last version. */
   after: Position.nullable(),
   before: Position.nullable(),
-  /** For the gap `version`: the missing version. Null if it is a deletion, whose position reads do not show. */
+  /** For the gap `version`: the missing version. Null if it is a deletion, because reads do not show the position of a deletion. */
   version: z.string().nullable().optional(),
   txId: z.string().optional(),
   firstBlock: z.int().optional(),
@@ -107,7 +107,7 @@ export interface KeyHistory {
   /** The latest first. */
   readonly items: readonly KeyEntry[];
   readonly next: string | null;
-  /** The gaps before each version of this page, and on the first page those after the latest version. The latest first. */
+  /** The gaps before each version of this page, and on the first page also the gaps after the latest version. The latest first. */
   readonly gaps: readonly KeyGap[];
 }
 
@@ -115,7 +115,7 @@ export interface KeyHistory {
 export interface KeyState {
   /** The last known write or deletion; null if there is none. */
   readonly version: KeyEntry | null;
-  /** The gaps after it. Without any, it is certain to be the key's state. */
+  /** The gaps after that version. If there are none, the version is certain to be the key's state. */
   readonly gaps: readonly KeyGap[];
 }
 
@@ -127,7 +127,7 @@ export function stateIn({ items, gaps }: KeyHistory): KeyState {
   return { version, gaps: gaps.filter((gap) => gap.kind !== 'attempts' && isLater(gap)) };
 }
 
-/** Counts stop here. */
+/** Counts are capped at this number. */
 export const MAX_KEY_COUNT = 250_000;
 
 export const KeyCounts = z.object({

@@ -30,7 +30,7 @@ export function keyParts(key: string): KeyParts | null {
 export const compositeKey = (objectType: string, attributes: readonly string[] = []): string =>
   ['', objectType, ...attributes, ''].join(SEPARATOR);
 
-/** A key for people: `color~name / blue / marble1` for a composite one. */
+/** Formats a key for display, such as `color~name / blue / marble1` for a composite key. */
 export function keyLabel(key: string): string {
   const parts = keyParts(key);
   return parts === null ? key : [parts.objectType, ...parts.attributes].join(' / ');

@@ -22,8 +22,8 @@ export interface KeySetReader {
 }
 
 /**
- * The keys of the ledger, from the summarised transactions. A view leaves only the transactions that its organisations started. A limited
- * reader applies its own.
+ * The keys of the ledger, from the summarised transactions. A view shows only the transactions that its organisations started. A limited
+ * reader applies its own view.
  */
 export interface KeyReader extends KeySetReader {
   /** The keys that were written, sorted by key, channel and namespace. */

@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { KeyName, KeyTransaction } from './keyHistory.ts';
 
-/** `sources`: who wrote what a transaction read. `readers`: who read what it wrote. */
+/** `sources`: the writers of the versions that a transaction read. `readers`: the readers of the versions that it wrote. */
 export const DIRECTIONS = ['sources', 'readers'] as const;
 export type Direction = (typeof DIRECTIONS)[number];
 
-/** A version of a key that a transaction read or wrote, with the transactions at its other end. */
+/** A version of a key that a transaction read or wrote, with the transactions that wrote or read that version. */
 export const ProvenanceLink = KeyName.omit({ channel: true }).extend({
   /** `block:position`. Null for a read of a key that did not exist. */
   version: z.string().nullable(),
-  /** The writer, or the readers in the ledger's order, invalid ones too. Empty if none is known or visible. */
+  /** The writer, or the readers in the ledger's order, including invalid readers. Empty if none is known or visible. */
   transactions: z.array(KeyTransaction),
   /** There may be more readers than these. */
   hasMore: z.boolean(),

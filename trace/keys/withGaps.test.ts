@@ -3,7 +3,7 @@ import { withGaps } from './withGaps.ts';
 
 const entry = (block: number, outcome: string) => ({ block, index: 0, outcome });
 
-it('puts missing blocks between the attempts around them, and other gaps below the later version', () => {
+it('places missing blocks between the failed attempts around them, and other gaps below the later version', () => {
   const items = [entry(12, 'applied'), entry(9, 'unknown'), entry(7, 'failed')] as const;
   const between = { after: { block: 1, index: 0 }, before: items[0] };
   const gaps = [

@@ -3,8 +3,8 @@ import type { KeyGap, Position } from './keyHistory.ts';
 const nameOf = (position: Position | null) => position && `${position.block}:${position.index}`;
 
 /**
- * A page of a history in its order, with each gap below the version that it precedes. Those after the latest version come first. Missing
- * blocks are also below the attempts in later blocks.
+ * Merges the gaps into a page of a history. Each gap is listed below the version that follows it, and gaps after the latest version come
+ * first. Missing blocks are also listed below the failed attempts in later blocks.
  */
 export function withGaps<Entry extends Position & { readonly outcome: string }, Gap extends KeyGap>(page: {
   readonly items: readonly Entry[];

@@ -8,11 +8,11 @@ export type Pressure = (typeof PRESSURES)[number];
 /** An event that Docker or Kubernetes reports for a container. It does not show that the node works. */
 export const ContainerEvent = z.looseObject({
   /**
-   * `stopping`: the platform was told to stop it. `unobserved`: the platform does not deliver its log. That and `paused` have the `stage`
-   * `began` or `ended`.
+   * `stopping`: the platform was told to stop the container. `unobserved`: the platform does not deliver its log. `unobserved` and `paused`
+   * have the `stage` `began` or `ended`.
    */
   event: z.enum(['started', 'stopping', ...CONTAINER_EXITS, ...PRESSURES, 'paused', 'unobserved']),
-  /** Identity ID of the node that it runs, or of the peer that it serves. */
+  /** Identity ID of the node that the container runs, or of the peer that it serves. */
   node: z.string(),
   role: z.enum(['peer', 'orderer', 'couchdb', 'chaincode']),
   /** The workload's name, which stays the same when the container is recreated. */

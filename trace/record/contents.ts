@@ -43,7 +43,7 @@ export type RecordedContents = z.infer<typeof RecordedContents>;
 
 /**
  * What a transaction did. A transaction ID that is in the ledger twice has contents for each position. The validation code is not part of
- * them, and neither is a key's previous value, which is that of the previous applied write.
+ * them, and neither is a key's previous value, which comes from the previous applied write.
  */
 export const Contents = RecordedContents.extend({
   channel: z.string(),

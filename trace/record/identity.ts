@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const PARTICIPANT_KINDS = ['client', 'peer', 'orderer', 'chaincode'] as const;
 export type ParticipantKind = (typeof PARTICIPANT_KINDS)[number];
 
-/** A client with an anonymous credential (Idemix), by what it discloses. Many clients may disclose the same. */
+/** A client with an anonymous credential (Idemix), described by its disclosed attributes. Many clients may share them. */
 export const AnonymousMember = z.object({
   msp: z.string(),
   /** `member`, `admin`, `client` or `peer`. */

@@ -37,7 +37,7 @@ export const Misbehaviour = z.looseObject({
   digests: z.array(hexOf(32)).max(2).optional(),
   /** For `differing_digest`: the consenter ID of the orderer that voted for the second digest. */
   voter: z.int().min(0).optional(),
-  /** FTL also pairs signatures from different reports, so one is enough. */
+  /** FTL also pairs signatures from different reports, so one signature is enough. */
   commits: z.array(SignedCommit).max(2).optional(),
   /** For `request_not_ordered`: the transaction, how long it had waited, and how long ago the leader's last message had arrived. */
   tx_id: z.string().min(1).max(256).optional(),

@@ -59,7 +59,7 @@ function read(json: string): { selector: Record<string, unknown> | null; sort: s
   };
 }
 
-/** The comparisons that every result has to pass. Those under `$or`, `$not` or `$regex` are of no use for an index. */
+/** The comparisons that every result has to pass. Comparisons under `$or`, `$not` or `$regex` are of no use for an index. */
 function testsOf(selector: unknown, field: string, depth: number): { field: string; isEquality: boolean }[] {
   if (!isObject(selector)) {
     return field === '' ? [] : [{ field, isEquality: true }];

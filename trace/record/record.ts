@@ -25,14 +25,11 @@ export const ECS_VERSION = '9.2.0';
 
 const BlockNumber = z.int().min(0);
 
-/**
- * How a block came from another peer: forwarded, pulled by digest, as part of a range that the peer lacked, or, without gossip, to an
- * endorser from its `committer`.
- */
+/** How a block came from another peer: by push, by pull, by state transfer or, without gossip, from the `committer` of an endorser. */
 export const GOSSIP_METHODS = ['push', 'pull', 'state_transfer', 'committer'] as const;
 export type GossipMethod = (typeof GOSSIP_METHODS)[number];
 
-/** A committer validates for the endorsers of its organisation, which take over its validation codes. Other peers have no role. */
+/** A committer validates for the endorsers of its organisation, which adopt its validation codes. Other peers have no role. */
 export const PEER_ROLES = ['committer', 'endorser'] as const;
 export type PeerRole = (typeof PEER_ROLES)[number];
 
@@ -145,7 +142,7 @@ export const AttributeValue = z.union([z.string(), z.number(), z.boolean()]);
  * are lists or objects are in JSON.
  */
 export const RecordedSpan = z.looseObject({
-  /** The trace of the application, which is not the one that FTL derives from the transaction. */
+  /** The trace of the application, which is not the trace that FTL derives from the transaction. */
   trace_id: hexOf(16),
   span_id: hexOf(8),
   /** Absent for the first span of a trace. */

@@ -4,7 +4,7 @@ import { hexOf, Timestamp } from './recordFormats.ts';
 
 // The schemas of facts about the network itself: chaincode definitions, channel configurations and certificates.
 
-/** An endorsement policy in neutral form: a principal `MSP.role`, or n of rules. */
+/** An endorsement policy in neutral form: a principal `MSP.role`, or n out of a list of rules. */
 export type PolicyRule = { readonly principal: string } | { readonly n: number; readonly rules: readonly PolicyRule[] };
 export const PolicyRule: z.ZodType<PolicyRule> = z.lazy(() =>
   z.union([z.object({ principal: z.string() }), z.object({ n: z.int(), rules: z.array(PolicyRule) })]),

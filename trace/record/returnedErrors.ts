@@ -6,7 +6,7 @@ export const RETURNED = 'returned';
 /** System chaincodes are part of the peer, so their errors are the peer's own. */
 export const SYSTEM_CHAINCODES: ReadonlySet<string | undefined> = new Set(['_lifecycle', 'cscc', 'qscc', 'lscc']);
 
-/** The errors that chaincodes returned in a transaction. Other records of it repeat them. */
+/** The errors that chaincodes returned in a transaction. Other records of the transaction repeat these errors. */
 export const returnedErrors = (records: readonly { readonly ftl: FtlFields }[]): ReadonlySet<string | undefined> =>
   new Set(
     records

@@ -28,7 +28,7 @@ export interface Rule extends RuleDefinition {
   readonly scope: Visibility;
   /** Whether the rule's search tests contents. */
   readonly usesContents: boolean;
-  /** Null for a rule of the file. */
+  /** Null for a rule that comes from the rules file. */
   readonly saved: { readonly at: string; readonly by: string; readonly verified: boolean } | null;
 }
 

@@ -32,11 +32,11 @@ test.each([
       [0, 1, 2, 59],
     ],
   },
-])('finds more than two matches in any hour among the minutes $minutes', ({ minutes, expected }) => {
+])('finds more than two matches within any hour, for matches at the minutes $minutes', ({ minutes, expected }) => {
   expect(minutesOf(findingsOf(RULE, matchesAt(minutes)))).toEqual(expected);
 });
 
-test('counts each client by itself, and unknown clients only for their organisation', () => {
+test('counts each client separately, and unknown clients only for their organisation', () => {
   const matches = [...matchesAt([0, 1]), ...matchesAt([2, 3], 'Org1MSP/Bob'), ...matchesAt([4, 5, 6], null)];
   expect(findingsOf(RULE, matches)).toEqual({ findings: [], unattributed: 3 });
   const { findings } = findingsOf({ ...RULE, threshold: { ...RULE.threshold, per: 'organization' } }, matches);
@@ -51,7 +51,7 @@ test('keeps the ID of a finding when transactions join it, and derives the rule 
   expect(ruleIdOf(first ?? '')).toBe('r1');
 });
 
-test('raises no finding that ended before the rule begins, but counts earlier matches for one that did not', () => {
+test('raises no finding that ended before the rule starts, but counts earlier matches for a finding that ends later', () => {
   const from = new Date(100 * 60_000).toISOString();
   expect(minutesOf(findingsOf({ ...RULE, from }, matchesAt([0, 1, 2, 98, 99, 101])))).toEqual([[98, 99, 101]]);
   expect(minutesOf(findingsOf({ id: 'r1', from }, matchesAt([99, 101, 102])))).toEqual([[102], [101]]);

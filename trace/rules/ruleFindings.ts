@@ -9,7 +9,7 @@ import type { Rule, Threshold } from './rule.ts';
 export interface RuleMatch
   extends Pick<TraceSummary, 'channel' | 'txId' | 'chaincode' | 'function' | 'state' | 'code' | 'block'> {
   readonly startedAt: string;
-  /** The same time in microseconds. */
+  /** The start time in microseconds. */
   readonly time: number;
   /** Null if it is unknown or hidden. */
   readonly client: string | null;
@@ -83,7 +83,7 @@ export function findingsOf(
         continue;
       }
       for (const burst of burstsOf(own, moreThan, window)) {
-        // The bursts of a subject begin at least a window apart, and one that a late transaction extends mostly keeps its ID.
+        // The bursts of a subject begin at least a window apart, and a burst that a late transaction extends usually keeps its ID.
         const period = Math.floor((burst[0] as RuleMatch).time / window);
         findings.push({
           id: idOf(subject, period),

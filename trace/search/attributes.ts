@@ -19,7 +19,7 @@ export type Shape = Pick<
   | 'findings'
 >;
 
-/** The stores find a shape by its JSON, so the order of the fields must stay. */
+/** The stores find a shape by its JSON, so the order of the fields must not change. */
 export function shapeOf(summary: TraceSummary): Shape {
   const { channel, type, chaincode, function: name, creator, code, state, endorsers, participants, findings } = summary;
   return { channel, type, chaincode, function: name, creator, code, state, endorsers, participants, findings };

@@ -97,7 +97,7 @@ export function join(kind: Junction['kind'], conditions: readonly Condition[]): 
 export const partsOf = (kind: Junction['kind'], condition: Condition): readonly Condition[] =>
   condition.kind === kind ? condition.of : [condition];
 
-/** An index is read between one lower and one upper bound. */
+/** Merges the ranges of each attribute, because an index scan uses only one lower and one upper bound. */
 function withRangesMerged(conditions: readonly Condition[]): Condition[] {
   const ranges = new Map<NumberAttribute, RangeTest>();
   const others: Condition[] = [];
@@ -127,7 +127,7 @@ export function replaceTests(condition: Condition, replace: (test: Test) => Cond
   return isNegated ? not(replace(test)) : replace(test);
 }
 
-/** Holds wherever the condition may hold, if only some of its tests can be decided. */
+/** Returns a condition that is true whenever the given condition may be true, using only the tests that can be decided. */
 export function relaxed(condition: Condition, isDecidable: (test: Test) => boolean): Condition {
   if ('of' in condition) {
     return join(

@@ -39,7 +39,7 @@ export function folded(text: string): string {
   return NOT_PLAIN.test(lower) ? lower.replaceAll(/\p{Cc}/gu, ' ').toWellFormed() : lower;
 }
 
-/** Whether it is written like `Owner!=Zoe`, so that the field must not have what `readFieldMatch` returns. */
+/** Whether the word is written like `Owner!=Zoe`, so that the result of `readFieldMatch` must be negated. */
 export const isInequality = (written: string): boolean => IS_UNEQUAL.test(FIELD_CONDITION.exec(written)?.[2] ?? '');
 
 /** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */

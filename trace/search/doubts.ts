@@ -40,7 +40,7 @@ const LOOSE_SIGN =
 /** `Size=1,500` is a list of two values, `Size>1.500` is below 2, and `Size=1 500` has the word 500. */
 const SPLIT_NUMBER = /(?<![<>])[=:≠]-?\d{1,3}(?:,\d{3})+$|[<>≤≥]=?-?[1-9]\d{0,2}\.\d{3}$|\d \d{3}[\d,.]*$/;
 
-/** As in `Size=>1,5`. Rules with an invalid value after these signs exist, and refusing them would keep FTL from starting. */
+/** Detects signs as in `Size=>1,5`. Some saved rules have an invalid value after them, and refusing those would block FTL's start. */
 export const hasUnusualSign = (word: string): boolean => /=[<>]|<>|!=|[≠≦≧⩽⩾]/.test(word.normalize('NFKC'));
 
 /**

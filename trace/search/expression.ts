@@ -3,9 +3,9 @@ export type Expression<Term> =
   | { readonly kind: 'term'; readonly term: Term }
   | { readonly kind: 'all' | 'any' | 'none'; readonly of: readonly Expression<Term>[] };
 
-/** Levels of brackets. */
+/** The maximum nesting depth of brackets. */
 export const MAX_DEPTH = 8;
-/** Words and values of an expression. Each can require a scan of the summaries. */
+/** The maximum number of words and values in an expression. Each can require a scan of the summaries. */
 export const MAX_OPERANDS = 32;
 
 export const termsOf = <Term>(expression: Expression<Term>): Term[] =>

@@ -45,7 +45,7 @@ export interface SearchContext {
 export interface Filter {
   /** The filter's names, in lower case. The first is the usual name. */
   readonly keys: readonly [string, ...string[]];
-  /** Place among the filters that the page suggests. Without one, it is not suggested. */
+  /** The position among the filters that the page suggests. A filter without a rank is not suggested. */
   readonly rank?: number;
   /** Describes what the filter selects, in Markdown for the manual. */
   readonly selects: string;
@@ -71,7 +71,7 @@ export interface Field<Type extends ValueType = ValueType, Value = never> {
   readonly value: Type;
   /** Takes several values, of which any may match. If they may contain commas, the parameter is `repeated`. */
   readonly list?: 'commas' | 'repeated';
-  /** Has the parameter `not.NAME`, and its filter takes a minus. */
+  /** The field has the parameter `not.NAME`, and its filter can be negated with a minus. */
   readonly isExcludable?: boolean;
   /** Set if each value is a separate condition: all included values must match, and no excluded value may. */
   readonly isCumulative?: true;
@@ -83,7 +83,7 @@ export interface Field<Type extends ValueType = ValueType, Value = never> {
   readonly flag?: readonly [placeholder: string, help: string];
   readonly filter?: Filter;
   /**
-   * Null if the server translates the field to others before it asks the store.
+   * Null if the server translates the field to other fields before it asks the store.
    * @throws InvalidCondition
    */
   readonly condition: ((value: Value, query: Readonly<Record<string, unknown>>) => Condition) | null;

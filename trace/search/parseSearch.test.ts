@@ -48,7 +48,7 @@ test.each([
   expect(parameters(text)).toEqual(expected);
 });
 
-test('sends the times below an operator as exact ones, read in the zone of the user', () => {
+test("sends the times inside an operator as absolute times, parsed in the user's time zone", () => {
   expect(parameters('since:1h OR until:2026/9/1', 'Asia/Shanghai')).toEqual({
     q: 'since:2026-11-21T00:00:00.000Z OR until:2026-09-01T16:00:00.000Z',
   });
@@ -110,7 +110,7 @@ test('accepts a search up to the limits of nesting and size, and refuses a large
   ]);
 });
 
-test('selects what Boolean logic says, for random searches, also after the page has added a filter', () => {
+test('follows Boolean logic for random searches, also after the page has added a filter', () => {
   const KEYS = ['a', 'b', 'c'];
   type Case = readonly [text: string, holds: boolean];
   const cases = (keys: readonly string[], depth: number): fc.Arbitrary<Case> => {

@@ -18,7 +18,7 @@ import { isAmbiguousDate } from './writtenDates.ts';
 import { readValue, readValues, TODAY } from './writtenValues.ts';
 
 export interface ParsedSearch {
-  /** The API's parameters, except for the times. `q` has what the others cannot express. */
+  /** The API's parameters, except for the times. `q` holds the conditions that the other parameters cannot express. */
   readonly filter: Omit<FieldParameters, 'from' | 'to'>;
   /** ISO time, `today`, or microseconds before now. */
   readonly since: string | number | null;
@@ -104,10 +104,10 @@ function parseTerm(tokens: readonly Token[], context: SearchContext): ParsedSear
     if (filter === undefined) {
       const ids = idsIn(value);
       if (ids.length > 0) {
-        // Any of them may match.
+        // Any of the IDs may match.
         found['txId'] = [...((found['txId'] ?? []) as readonly string[]), ...ids];
       } else if (/[^,;"'[\]]/.test(value)) {
-        // The name of `Owner:"Zoe Smith"` may be that of a field.
+        // The name in `Owner:"Zoe Smith"` may refer to a field of the contents.
         words.push(key === null ? value : writeToken(token));
       }
       continue;

@@ -49,7 +49,7 @@ export function suggestion(text: string): string | null {
   return meant === text || parseSearch(meant, { timeZone: 'UTC' }).problems.length > 0 ? null : meant;
 }
 
-/** Names that fit only one filter: `stat`, `endorsed`, `functions`. */
+/** Resolves a name that matches only one filter, such as `stat`, `endorsed` or `functions`. */
 function keyFor(name: string): string | null {
   if (ALIASES[name] !== undefined) {
     return name;

@@ -46,13 +46,13 @@ export const ALIASES: Readonly<Record<string, FieldName>> = Object.assign(
 export const QUERY_KEYS = FILTERS.flatMap(({ filter }) => (filter.rank === undefined ? [] : [filter.keys[0]]));
 
 const KEY = Object.keys(ALIASES).join('|');
-/** `state: failed block: 12`, but not a log line that holds `block: 12`. */
+/** Matches `state: failed block: 12`, but not a log line that contains `block: 12`. */
 const ONLY_FILTERS = new RegExp(
   String.raw`^\s*(?:-?(?:${KEY}):\s*(?:"[^"]*"|(?!-?(?:${KEY}):)[^\s"]+)(?:\s+|$))+$`,
   'i',
 );
 const FIELD = String.raw`(?<![^\s(（])((?:-?field:)?\p{L}[\p{L}\d_.]*)`;
-/** `Owner = Zoe`. Messages have that too, as in `rpc error: code = Unknown`. Base64 ends with `=`, also before a condition. */
+/** Matches `Owner = Zoe`. Messages also have this form (`rpc error: code = Unknown`), and base64 before a condition may end with `=`. */
 const SPACED_EQUALITY = new RegExp(
   String.raw`"[^"]*"?|${FIELD}(?: (${EQUALITY}) ?|(${EQUALITY}) )(?![\s=＝<>＜＞]|-?(?:${KEY}):|(?:AND|OR|NOT) |\p{L}[\p{L}\d_.]*!?[=<>][^\s=])`,
   'gu',
@@ -68,7 +68,7 @@ const SPACES: readonly (readonly [RegExp, string])[] = [
 const DATE_FILTER = new RegExp(String.raw`(?<!\S)(since|from|until|to):\s*(${WRITTEN_DATE})(?!\S)`, 'gi');
 /** A time of day after a filter is part of its value. */
 const FULL_WIDTH_FILTER = /(?<!\S)[-－]?[a-zａ-ｚ]+(?:[:：]| ：)(?: (?=[\d０-９＜＞]))?\S*(?: [\d０-９]{1,2}：\S+)?/gi;
-/** The signs that have a meaning in a filter, letters and digits. Others can be part of a name. */
+/** Full-width letters, digits, and signs that have a meaning in a filter. Other signs can be part of a name. */
 const FULL_WIDTH_SIGN = /[０-９Ａ-Ｚａ-ｚ：，－＜＞＝．＊]/g;
 /** Matches a number with the special spaces that documents put between thousands. */
 const SPACED_NUMBER = /(?<=[:：<>=＜＞＝≤≥.]\s?-?)\d{1,3}(?:[\u00a0\u2009\u202f]\d{3})+(?!\d)/g;
@@ -97,7 +97,7 @@ function plainTypography(text: string): string {
     });
 }
 
-/** Filters in the form that the page writes. People also type full-width signs, a space after the colon, and spaces in times and durations. */
+/** Converts filters to the page's form. People also type full-width signs, a space after the colon, and spaces in times and durations. */
 function usualForm(text: string): string {
   const parts = text.split('"').map((part, index) => {
     if (index % 2 === 1) {

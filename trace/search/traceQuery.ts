@@ -55,7 +55,7 @@ export interface TraceConditions extends SearchTerm {
   readonly hasField?: string;
   /** Words of `text`, in lower case, that match an ID only at its beginning. */
   readonly idStarts?: readonly string[];
-  /** Selects what the view shows. All conditions apply to the transactions as it shows them; the results contain them whole. */
+  /** Selects only visible transactions. Conditions see each transaction as the view shows it, but the results are not redacted. */
   readonly view?: View;
   /**
    * Allows conditions on contents, and lets the words of `text` look into them. No parameter sets it: the server does, for users with the
@@ -86,7 +86,7 @@ export interface PartialPage<T> extends Page<T> {
   readonly searchedTo?: number | null;
 }
 
-/** The matches among one transaction in `oneIn`, chosen by trace ID. */
+/** The matches in a sample of one in every `oneIn` transactions, chosen by trace ID. */
 export interface ThinSample<T> {
   readonly items: readonly T[];
   readonly oneIn: number;

@@ -18,7 +18,7 @@ export interface View extends Visibility {
 export const orderersOf = (nodes: readonly Identity[], organizations: Visibility['organizations']): string[] =>
   nodes
     .filter(({ kind }) => kind === 'orderer')
-    // Without facts about a node, lists have only its name, but transactions have its whole identity.
+    // Without facts about a node, the node list has only its name, but transactions have its whole identity.
     .flatMap(({ id, msp }) => (msp === null ? (organizations ?? []).map((own) => identityId(own, id)) : [id]));
 
 /** The fields of a summary that decide what a view shows of it. */
@@ -50,7 +50,7 @@ export function shownBy(view: View): Condition {
   );
 }
 
-/** Every view shows all or none of the transactions with the same audience. It must tell apart whatever `shownBy` does, and stores keep sums by it. */
+/** A view shows all or none of the transactions of one audience, so audiences must be as fine as `shownBy`. Stores sum by audience. */
 export function audienceOf(shape: Shape): string {
   const involved = new Set([starterOf(shape), ...[...shape.endorsers, ...SHAPE_ATTRIBUTES.asked(shape)].map(mspIdOf)]);
   // Only a view knows which participants are orderers.

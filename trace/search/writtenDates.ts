@@ -13,8 +13,8 @@ const DATES = [
 ];
 const ZONE_NAME = '[CEMP][SD]T|[CE]ES?T|[BIJK]ST|A[CEW][SD]T|NZ[SD]T|HKT|SGT|MSK';
 /**
- * Names such as CST stand for several zones. They are part of the time, so that it is refused and not read in another zone. Go prints the
- * name after the offset.
+ * Names such as CST stand for several zones. They are matched as part of the time, so that the time is refused instead of being read in the
+ * wrong zone. Go prints the name after the offset.
  */
 const ZONE = String.raw`(?:UTC|GMT)?(?<offset>[+-]\d\d?(?::?\d\d)?)(?: (?:UTC|GMT|${ZONE_NAME}))?|(?<utc>Z|UTC|GMT)|(?<named>${ZONE_NAME})`;
 const CLOCKS = [

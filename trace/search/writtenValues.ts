@@ -32,7 +32,7 @@ export function readValue(type: ValueType, text: string, context: SearchContext)
   }
 }
 
-/** Null if one of them is invalid. */
+/** Null if any of the values is invalid. */
 export function readValues(type: ValueType, texts: readonly string[], context: SearchContext): string[] | null {
   const values = texts.map((text) => readValue(type, text, context));
   return values.includes(null) ? null : ungrouped(type, values.map(String));

@@ -29,7 +29,7 @@ export const Span = z.object({
 });
 export type Span = z.infer<typeof Span>;
 
-/** Maximum number of spans in a list. Those that name the transaction take precedence, then the earliest. */
+/** Maximum number of spans in a list. Spans that name the transaction take precedence, then the earliest. */
 export const MAX_SPANS = 2000;
 
 export const SpanList = z.object({

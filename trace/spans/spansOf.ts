@@ -11,8 +11,8 @@ interface Key {
 }
 
 /**
- * The IDs of OpenTelemetry's traces to which a transaction belongs according to its own records: the one that FTL derives from its ID, and
- * those that its client sent with it.
+ * The IDs of OpenTelemetry's traces to which a transaction belongs according to its own records: the trace that FTL derives from its ID,
+ * and the traces that its client sent with it.
  */
 export function traceIdsIn(records: readonly StoredRecord[], { channel, txId }: Key): Set<string> {
   const ids = new Set([traceIdOf(channel, txId)]);

@@ -16,7 +16,7 @@ export function nameOptions(chosen: OptionNames | undefined): void {
 
 export const optionNames = (): OptionNames | undefined => names;
 
-/** Messages are written with flags. Pass the template where there is one, so that the words of users and nodes stay as they are. */
+/** Messages are written with flags. Pass the template if there is one, so that text from users and nodes is not changed. */
 export function withOptionNames(message: string): string {
   return names === undefined ? message : message.replaceAll(COMMAND_OR_FLAG, renamed);
 }

@@ -32,7 +32,7 @@ export interface JoinedValue {
   readonly parts: readonly TextValue[];
   readonly separator: Text;
 }
-/** Words in English and in Simplified Chinese. As a value only for what is already a sentence, such as a library's message. */
+/** Words in English and in Simplified Chinese. Use it as a value only for text that is already a sentence, such as a library's message. */
 export interface Bilingual {
   readonly en: string;
   readonly zh: string;

@@ -288,7 +288,7 @@ describe('nodes', () => {
     expect(built.nodes.map(({ id }) => id)).toEqual(['A/a', 'B/b']);
   });
 
-  test('streams with names of their own are different nodes, even at one address', () => {
+  test('treats streams with different names as different nodes, even at the same address', () => {
     const [a, b] = [
       { ...P01, name: 'a' },
       { ...P01, name: 'b' },
@@ -347,7 +347,7 @@ describe('leaders', () => {
       [P11.id, 0, 6],
       [P01.id, 5, null],
     ]);
-    // The first one was killed.
+    // The first leader was killed.
     expect(terms([...two, start(7, P11), gossip(8, P01, 'resigned')])).toEqual([
       [P11.id, 0, 5],
       [P01.id, 5, 8],

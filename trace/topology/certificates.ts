@@ -22,7 +22,7 @@ export interface Certificate {
   readonly notBefore: string;
   readonly notAfter: string;
   readonly key: string | null;
-  /** Time of the block that was the first to show it. Blocks may have been read in any order. */
+  /** Time of the block that first contained the certificate. Blocks may have been read in any order. */
   readonly seenAt: string;
   /** Fingerprint of a newer certificate for the same subject and use, which a later block contains; null if there is none. */
   readonly newer: string | null;
@@ -100,8 +100,8 @@ export function certificatesOf(
 }
 
 /**
- * The certificates that no newer one has replaced. If nodes share a name, blocks do not show which replaces which. Expired certificates
- * then count as replaced once an equal number has been issued since they were seen.
+ * The certificates that no newer certificate has replaced. If nodes share a name, blocks do not show which replaces which. Expired
+ * certificates then count as replaced once an equal number has been issued since they were seen.
  */
 export function currentCertificates(certificates: readonly Certificate[], now: number): Certificate[] {
   const latest = certificates.filter(({ newer }) => newer === null);

@@ -15,11 +15,11 @@ export const BEFORE_START_MS = 1000;
 interface Term {
   readonly leader: Identity;
   readonly from: string;
-  /** The followers had abandoned the leader before, and it has not reported an election since. */
+  /** The followers had abandoned this leader earlier, and it has not reported an election since. */
   isResumed: boolean;
   /** The reports of followers that have abandoned the leader and not returned, by observer. */
   readonly losses: Map<string, LeaderReport>;
-  /** When each follower last reported it as the leader. */
+  /** When each follower last reported this node as the leader. */
   readonly followers: Map<string, string>;
 }
 
@@ -46,12 +46,12 @@ interface Progress {
 const BEGINNING: Progress = { ended: [], current: [], term: null, seen: new Map(), former: null, newestView: 0 };
 
 /**
- * Derives the terms of a channel's consensus leaders from the reports of all orderers. Reports are delayed, and an orderer that was down may
- * report a former leader. Therefore the first report of a new leader counts, and a report of the previous leader counts only from an orderer
- * that has seen the current one.
+ * Derives the terms of a channel's consensus leaders from the reports of all orderers. Reports are delayed, and an orderer that was down
+ * may report a former leader. Therefore the first report of a new leader counts, and a report of the previous leader counts only from an
+ * orderer that has seen the current one.
  *
- * A term ends when the leader steps down, restarts or is replaced, or when too many followers have given it up. If they did so because
- * it was silent, it ends when the silence began.
+ * A term ends when the leader steps down, restarts or is replaced, or when too many followers have abandoned it. If they did so because it
+ * was silent, it ends when the silence began.
  *
  * @param reports sorted by time
  */
@@ -135,7 +135,7 @@ function follow(
         continue;
       }
       term.losses.set(observer, report);
-      // A Raft follower stays without a leader until it reports one. Complaints only count together.
+      // A Raft follower stays without a leader until it reports one. BFT complaints count only if there are enough of them.
       const isLost = isBft
         ? recentLosses(term, at).length > Math.floor((sizeAt(at) - 1) / 3)
         : observer === term.leader.id || term.losses.size >= blockingAt(at);

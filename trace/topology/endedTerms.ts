@@ -16,10 +16,10 @@ interface Absence {
 }
 
 /**
- * The channel's leader terms. A leader that stops does not always report the end of its term. Therefore a term ends here when the node is known
- * to have stopped: it reported so itself, or the last peer that saw it online reported it offline. If it comes back online without a restart
- * before another leader replaces it, the term continues.
- * @param streams tell when each node's records end
+ * The channel's leader terms. A leader that stops does not always report the end of its term. Therefore a term ends here when the node is
+ * known to have stopped: it reported so itself, or the last peer that saw it online reported it offline. If it comes back online without a
+ * restart before another leader replaces it, the term continues.
+ * @param streams show when each node's records end
  */
 export function endedTerms(
   network: Network,
@@ -78,7 +78,7 @@ function silenceOfLastLeader(network: Network, channel: string, streams: readonl
   );
   const lastSeen = Math.max(...own.map(({ last }) => last));
   const lastReports = new Map(network.leaderReports(channel).map((report) => [report.observer, report]));
-  // A BFT leader does not hear its followers while it is idle, so it writes no record about one that is cut off.
+  // A BFT leader does not hear its followers while it is idle, so it writes no record about a follower that is cut off.
   return [...lastReports.values()]
     .filter(({ complaint }) => complaint === undefined)
     .filter(({ leader, at }) => leader === null && own.length > 0 && approximateTime(at) - lastSeen > SIGN_OF_LIFE_US)
@@ -95,7 +95,7 @@ function exitsOf({ events, nodes }: Network, leaders: ReadonlySet<string>): Abse
 }
 
 /**
- * Periods in which at least one peer reported the node offline, and no other one still saw it online. Two peers that stop at the same time
+ * Periods in which at least one peer reported the node offline, and no other peer still saw it online. Two peers that stop at the same time
  * have no such period, because each of them was the last to see the other one.
  */
 function offlinePeriods(changes: readonly MemberChange[]): Absence[] {

@@ -1,9 +1,9 @@
 import { countUntil } from '#base/countUntil.ts';
 import type { StoredRecord } from '../record/record.ts';
 
-/** A fold may consult facts that are at most this much later than its items. */
+/** A fold (an incremental computation) may use facts that are at most this much later than its items. */
 const LOOKAHEAD_MS = 65_000;
-/** A fact may be this much older than those that arrived before it, and the folds still resume. */
+/** A fact may arrive this much out of order, and the folds can still resume from their checkpoints. */
 const LATE_MS = 300_000;
 
 type Timed = string | StoredRecord | { readonly at: string } | { readonly from: string };
@@ -21,14 +21,14 @@ interface Checkpoint {
 
 /**
  * Computes from lists that are sorted by time, and keeps each state as it was shortly before the newest facts. The next network resumes
- * from there, so that a fact does not cost more with each earlier one. Checkpoints never change a result.
+ * from there, so that the cost of a new fact does not grow with the number of earlier facts. Checkpoints never change a result.
  */
 export class Folds {
   readonly #checkpoints = new Map<string, Checkpoint>();
   /** Null keeps no checkpoints. */
   #until: string | null = null;
 
-  /** The folds of a network with further facts. @param since the time of the earliest of them */
+  /** The folds of a network with further facts. @param since the time of the earliest new fact */
   continued(since: string): Folds {
     const before = (ms: number) => new Date(Date.parse(since) - ms).toISOString();
     const next = new Folds();
@@ -49,7 +49,7 @@ export class Folds {
   /**
    * @param name unique in the network
    * @param advance must not change the state that it gets
-   * @param basis differs whenever something else differs that `advance` uses, apart from the identities and starts of nodes
+   * @param basis must change whenever any other input of `advance` changes, apart from the identities and starts of nodes
    */
   reduce<Item extends Timed, State>(
     name: string,

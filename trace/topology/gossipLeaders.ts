@@ -12,7 +12,7 @@ interface Term {
   readonly from: string;
   readonly elected: boolean;
   to: string | null;
-  /** The position of the term whose start made this one end. */
+  /** The position of the term whose start ended this term. */
   displacedBy: number | null;
 }
 
@@ -23,9 +23,9 @@ interface Progress {
 }
 
 /**
- * Derives the terms of the gossip leaders in a channel. A leader that was killed does not report the end of its term, so an elected term also
- * ends with the organisation's next election or the peer's next start. Two peers can lead for a moment, until one of them steps down. The
- * other one's term then goes on. There can be several static leaders at the same time. Records must be sorted by time.
+ * Derives the terms of the gossip leaders in a channel. A leader that was killed does not report the end of its term, so an elected term
+ * also ends with the organisation's next election or the peer's next start. Two peers can lead for a moment, until one of them steps down.
+ * The other peer's term then continues. There can be several static leaders at the same time. Records must be sorted by time.
  */
 export function gossipTerms(
   channel: string,

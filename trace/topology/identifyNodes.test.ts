@@ -78,7 +78,7 @@ test.for([
   expect(idsOf([...logs, fact(certificate('a', name)), fact(certificate('b', name), 65)])).toEqual([`Org/${name}`]);
 });
 
-test('does not take the endorsement of a namesake without a log for that of the only known peer', () => {
+test('does not attribute the endorsement of a namesake without a log to the only known peer', () => {
   const network = buildNetwork([...peer('p0', 0, 'a'), fact(certificate('a')), fact(certificate('b'))]);
   expect(network.nodes.map(({ id }) => id)).toEqual(['Org/peer']);
   expect(['a', 'b'].map((key) => network.resolve(certificate(key)).id)).toEqual(['Org/peer', unknown('b')]);
@@ -88,7 +88,7 @@ test('invents no peer for a certificate if a log lacks the start of its peer', (
   expect(idsOf([...run('p0', 0, {}), fact(certificate('a'))])).toEqual(['Org/p0']);
 });
 
-test('keeps a peer whose address another one takes over', () => {
+test('keeps a peer whose address another peer takes over', () => {
   const [first, second] = ['10.0.0.1:7051', '10.0.0.2:7051'];
   const logs = [peer('p0', 0, 'a', first), peer('p1', 2, 'b', second), peer('p0', 60, 'a', second)].flat();
   const network = buildNetwork([...logs, fact(certificate('a')), fact(certificate('b'))]);
@@ -150,7 +150,7 @@ test('keeps the signer `orderer` beside `orderer2` and `orderer3`', () => {
   expect(buildNetwork(records).resolve(signer(1)).id).toBe('Org/orderer');
 });
 
-test('assigns the events of a container that was found before its namesake', () => {
+test('assigns events correctly for a container that was found before another with the same name', () => {
   const [early, late] = ['Org/peer', 'Org/p0'].map(
     (node) => ({ event: 'started', node, role: 'peer', workload: 'p0' }) as const,
   );

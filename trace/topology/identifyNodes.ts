@@ -53,7 +53,7 @@ function listedTwice({ consenters = [] }: ChannelConfig): CommonName[] {
   );
 }
 
-/** An orderer logs the TLS name of a consenter that it cannot reach. Without the configuration, the address says more than `orderer`. */
+/** An orderer logs the TLS name of an unreachable consenter. Without the configuration, the address identifies it better than `orderer`. */
 function onlyReported(facts: readonly Fact[]): CommonName[] {
   const generic = facts.filter(({ kind, name }) => kind === 'orderer' && name !== undefined && isGeneric(name));
   return [...Map.groupBy(generic, ({ name }) => name!)]
@@ -61,7 +61,7 @@ function onlyReported(facts: readonly Fact[]): CommonName[] {
     .map(([name]) => ({ kind: 'orderer', msp: undefined, name }));
 }
 
-/** The certificate names whose holders are still several nodes when the names are ignored. */
+/** The certificate names that belong to several nodes, according to a grouping that ignores those names. */
 function heldBySeveral(facts: readonly Fact[], known: readonly CommonName[]): CommonName[] {
   const certified = facts.filter(({ id }) => nameOf(id) !== undefined);
   const doubtful = [...Map.groupBy(certified, ({ id }) => id).values()]
@@ -74,11 +74,11 @@ function heldBySeveral(facts: readonly Fact[], known: readonly CommonName[]): Co
   return doubtful.filter(({ kind, msp, name }) => {
     const own = groups.filter((group) => group.msp === msp && group.kind === kind);
     const holders = own.filter((group) => group.facts.some(({ label }) => label === name));
-    // Otherwise the first peer to endorse would be `peer` until a block shows the certificate of the second.
+    // Otherwise the first peer to endorse would be named `peer` until a block shows the certificate of the second peer.
     const isOwnName = ({ self, label, listedAt }: Fact) => self === name || (label === name && listedAt !== undefined);
     const isRole = isGeneric(name) && !own.some((group) => group.facts.some(isOwnName));
     const others = isRole ? own.filter(({ id }) => id === undefined) : holders;
-    // The nodes file may give a holder another name.
+    // The nodes file may give a certificate's holder a different name.
     return holders.some(
       (one) =>
         (isRole && one.id !== undefined) || others.some((other) => other !== one && areTwoNodes(one, other, name)),
@@ -100,7 +100,7 @@ function areTwoNodes(a: Group, b: Group, name: string): boolean {
 /** Whether a fact says more about a node than its certificate does. */
 const locates = ({ self, address, seat }: Fact): boolean => (self ?? address ?? seat) !== undefined;
 
-/** The certificates that only their name would assign to the group, if they could equally belong to another node. */
+/** The certificates that match the group only by name, and that could equally belong to another node. */
 function unassignedIn(group: Group, all: readonly Group[]): string[] {
   const name = nameOf(group.id);
   const own = group.facts.filter((fact) => locates(fact) || fact.name !== nameOf(fact.id));

@@ -24,7 +24,7 @@ export interface LeaderReport {
   readonly rotates?: true;
 }
 
-/** The orderers of a channel by their consenter numbers. What an orderer says about itself takes precedence over the configuration. */
+/** The orderers of a channel by their consenter numbers. An orderer's own records take precedence over the configuration. */
 export function consentersOf(
   channel: string,
   records: readonly StoredRecord[],
@@ -104,7 +104,7 @@ export function leaderReportsOf(
 
 /** Go's BFT orderer never logs that it has no leader, only that it complains about it. */
 const BFT_COMPLAINT = /^Heartbeat timeout | expired, complaining about leader/;
-/** Matches a duration of silence as Go's BFT orderer, FTL's peer, and FTL's consenters in records without `duration_us` word it. */
+/** Matches a duration of silence in the messages of Go's BFT orderer, FTL's peer, and FTL's consenters (if they lack `duration_us`). */
 const SILENCE =
   /(?:last heartbeat was observed|^consenter \d+ has not responded for|not received within) (?:(\d+)h)?(?:(\d+)(?:m| min ))?(\d+(?:\.\d+)?)(?:s ago| s$)/;
 

@@ -63,7 +63,7 @@ export interface Network {
   readonly channels: readonly string[];
   /** The known orderers by their consenter numbers. */
   consenters(channel: string): ReadonlyMap<number, Identity>;
-  /** The records that it was built from, sorted by time. */
+  /** The records that the network was built from, sorted by time. */
   readonly facts: readonly StoredRecord[];
   /** Returns the facts of one trace point. */
   factsAt(point: Point): readonly StoredRecord[];
@@ -75,7 +75,7 @@ export interface Network {
   leaders(channel: string): readonly LeaderTerm[];
   /** The orderers' reports about the consensus leader, sorted by time. */
   leaderReports(channel: string): readonly LeaderReport[];
-  /** The orderer with this consenter number; one that is named by the number if it is unknown. */
+  /** The orderer with this consenter number; a placeholder named by the number if the orderer is unknown. */
   consenter(channel: string, node: number): Identity;
   /** Sorted by start. */
   subscriptions(channel: string): readonly Subscription[];

@@ -38,7 +38,7 @@ export class NodeDirectory {
   readonly #resolved = new WeakMap<PartialIdentity, Identity>();
   /** Cached results by address. Limited, because clients use many ephemeral ports. */
   readonly #addressCache = new BoundedMap<string, NetworkNode | null>(10_000);
-  /** The channel's address of an orderer by the address that overrides it; null if that serves several, like a load balancer. */
+  /** Maps an overriding address to the orderer's address in the channel; null if it serves several orderers, like a load balancer. */
   readonly #overridden = new Map<string, string | null>();
 
   constructor({ groups, shared, unassigned, certified }: IdentifiedNodes, records: readonly StoredRecord[]) {

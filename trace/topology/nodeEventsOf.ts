@@ -72,7 +72,7 @@ function follow(
     }
     return open.get(key);
   };
-  /** Repeated reports that are followed by another one. */
+  /** Repeated reports that are followed by another report. */
   const passed: string[] = [];
   for (const { id, record, release } of eventRecords(records, releaseAt)) {
     const { event: kind, sender, receiver, channel, stage, error, duplicates = 0 } = record.ftl;

@@ -21,11 +21,11 @@ export interface Fact {
   readonly seat: string | undefined;
   /** The consenter's address in the configuration, normalised. */
   readonly listedAt: string | undefined;
-  /** The shared name that was taken from `id` and `name`. */
+  /** The shared name that was removed from `id` and `name`. */
   readonly label?: string;
   /** The stream's name, if the record is about the node that wrote it. */
   readonly self: string | undefined;
-  /** The stream's name, if it reports a problem with this node and is therefore another one. */
+  /** The stream's name, if the stream reports a problem with this node and therefore belongs to a different node. */
   readonly reporter: string | undefined;
   /** The times of `node.start`. If several facts have the same content, the first has the times of all. */
   readonly starts: readonly string[];
@@ -71,7 +71,7 @@ function factsIn({ id: recordId, record }: StoredRecord, selfKind: ParticipantKi
   const listens = LISTEN_ADDRESS_POINTS.has(ftl.point);
   const nodeName = record['service.node.name'];
   const starts = ftl.point === 'node.start' ? [record['@timestamp']] : [];
-  // FTL's own reports repeat the ID that it gave the node at that time, which need not be that of a certificate.
+  // FTL's own reports repeat the ID that it gave the node at that time, which may differ from the ID in its certificate.
   const isOwnReport = ftl.point === 'node.event' && nodeName === undefined;
   const add = (who: PartialIdentity | undefined, fallbackKind?: ParticipantKind, seat?: string) => {
     if (!who || who.kind === 'client' || who.kind === 'chaincode' || overrideOf(who.address) !== null) {
@@ -160,8 +160,8 @@ const keyOf = memoised((fact: Fact): string => {
 });
 
 /**
- * Groups facts by node: first by certificate (ID, fingerprint, PKI-ID), then by name within a kind, then by address. Weaker identifiers never
- * join groups that stronger ones distinguish. Facts must be sorted (`factsOf`).
+ * Groups facts by node: first by certificate (ID, fingerprint, PKI-ID), then by name within a kind, then by address. Weaker identifiers
+ * never join groups that stronger identifiers distinguish. Facts must be sorted (`factsOf`).
  */
 export function groupFacts(facts: readonly Fact[]): Group[] {
   const parent = new Map<Group, Group>();
@@ -319,7 +319,7 @@ export function isShortFor(short: string, name: string): boolean {
 
 const hasSeat = ({ facts }: Group) => facts.some(({ seat }) => seat !== undefined);
 
-/** Equal consenter IDs have been joined before. */
+/** Groups with equal consenter IDs have already been merged. */
 const isOtherOrderer = (other: Group, stream: Group): boolean =>
   other.selves.size > 0 ||
   (hasSeat(other) && hasSeat(stream)) ||

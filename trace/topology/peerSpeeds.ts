@@ -2,11 +2,11 @@ import { median } from '#base/quantile.ts';
 import type { BlockDetails } from '../block.ts';
 import type { NodeFigures } from '../statistics.ts';
 
-/** `endorse`, `commit`: clearly slower than the other peers. `behind`: was catching up with most of the blocks, also the last one. */
+/** `endorse`, `commit`: clearly slower than the other peers. `behind`: was catching up for most of the blocks, including the last. */
 export const SLOWNESS = ['endorse', 'commit', 'behind'] as const;
 export type Slowness = (typeof SLOWNESS)[number];
 
-/** A peer's speed beside that of the other peers. Durations in microseconds; null if unknown. */
+/** A peer's speed compared with the other peers. Durations in microseconds; null if unknown. */
 export interface PeerSpeed {
   readonly node: string;
   readonly endorse: {
@@ -16,14 +16,14 @@ export interface PeerSpeed {
     /** Median of the other peers' medians. */
     readonly othersUs: number | null;
   };
-  /** How long after the first peer it committed a block. */
+  /** How long after the first peer this peer committed a block. */
   readonly commitDelay: {
-    /** Number of blocks, without those with which it was catching up. */
+    /** Number of blocks, excluding blocks that the peer committed while catching up. */
     readonly count: number;
     readonly medianUs: number | null;
     readonly othersUs: number | null;
   };
-  /** Number of blocks with which it was catching up, because it was down, joined later or was behind. */
+  /** Number of blocks that the peer committed while catching up, because it was down, joined later or was behind. */
   readonly catchUps: number;
   readonly slow: readonly Slowness[];
 }
@@ -36,7 +36,7 @@ export const MIN_EXCESS_US = { endorse: 20_000, commit: 100_000 } as const;
 
 /**
  * Compares the peers' speed.
- * @param blocks of any channels, those of one channel in ascending order
+ * @param blocks of any channels, each channel's blocks in ascending order
  */
 export function peerSpeeds(
   blocks: readonly Pick<BlockDetails, 'commits'>[],

@@ -9,12 +9,12 @@ export interface Revocation {
   readonly serial: string;
   /** Null if the list's signature could not be checked. */
   readonly issuer: string | null;
-  /** The first collected configuration block that lists it, and that block's time. */
+  /** The first collected configuration block that lists the entry, and that block's time. */
   readonly block: number;
   readonly at: string;
-  /** The previous configuration was collected, so this block is the one that revoked it. */
+  /** The previous configuration was collected, so this block is the one that revoked the certificate. */
   readonly isNew: boolean;
-  /** The configuration that no longer lists it; null while it is in force. */
+  /** The configuration that no longer lists the entry; null while it is in force. */
   readonly lifted: { readonly block: number; readonly at: string } | null;
 }
 

@@ -30,5 +30,5 @@ export class SharedNames {
   }
 }
 
-/** A name like `peer`, with neither a number nor a domain, may be that of a role. */
+/** A name like `peer`, with neither a number nor a domain, may name a role instead of a node. */
 export const isGeneric = (name: string): boolean => !/[\d.]/.test(name);

@@ -13,7 +13,7 @@ export interface AddressTime {
 /** A value that applies from a block on. */
 export interface FromBlock<T> {
   readonly block: number;
-  /** Time of the request that led to it, by the requester's clock. */
+  /** Time of the request that set the value, by the requester's clock. */
   readonly at: string;
   readonly value: T;
 }

@@ -22,7 +22,7 @@ export class UsedIdentities {
 
   readonly startsOf = (id: string): readonly string[] => this.#nodes.known(id)?.starts ?? [];
 
-  /** Takes over the earlier results if they still hold before a time, and returns whether they do. */
+  /** Adopts the earlier results if they are still valid up to a time. Returns whether they are. */
   adopt(earlier: UsedIdentities, until: string): boolean {
     const hasSameStarts = ({ id }: Identity) => {
       const both = [earlier.startsOf(id), this.startsOf(id)] as const;

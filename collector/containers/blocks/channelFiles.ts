@@ -27,7 +27,7 @@ export class ChannelFiles {
     this.#intake = intake;
   }
 
-  /** Reads what is new, and returns the number of bytes that it had to pass over. */
+  /** Reads the new blocks, and returns the number of bytes that it had to skip. */
   async read(access: LedgerAccess, signal: AbortSignal): Promise<number> {
     if (this.#openedWith !== access) {
       await this.#openLedger(access, signal);

@@ -92,7 +92,7 @@ it('reports "no channel yet" for a new peer, but not for a peer whose ledger has
   expect(found()[0]?.lacks.blocks).toBeUndefined();
 });
 
-it('leaves the unreadable ledger of a stopped peer alone until the engine has reconnected', async () => {
+it('does not retry the unreadable ledger of a stopped peer until the engine has reconnected', async () => {
   platform.kill(platform.add({ name: 'peer0' }, { [FILE]: ledger(0, 2) }));
   platform.add({ name: 'peer1' });
   const stat = platform.stat!;
@@ -109,7 +109,7 @@ it('leaves the unreadable ledger of a stopped peer alone until the engine has re
   await untilHeaders(2);
 });
 
-it.each([2, 9])('reads a ledger of 4 blocks that was created again with %i from block 0', async (count) => {
+it.each([2, 9])('reads from block 0 again when a ledger of 4 blocks was recreated with %i blocks', async (count) => {
   const file = `${CHAINS}/trade/blockfile_000000`;
   const old = platform.add({ name: 'peer0' }, { [file]: ledger(0, 4, TRADE) });
   await rig.start();
@@ -157,7 +157,7 @@ it("gives the same traces and nodes as Go Fabric's logs and blocks in files", as
   for (const file of readdirSync(vectorPath(RECORDING, 'logs'))) {
     const name = file.replace('log.gz', 'example.com');
     const env = { CORE_PEER_ID: name, CORE_PEER_LOCALMSPID: `Org${/org(\d)/.exec(name)?.[1]}MSP` };
-    // The orderer's settings are unknown, as those in a Secret.
+    // The orderer's settings are unknown, as if they were in a Secret.
     const spec = name.startsWith('peer') ? { name, env } : { name: 'ordering', command: ['orderer'] };
     platform.write(platform.add(spec, { [FILE]: ledger(0, 18) }), logOf(file));
   }

@@ -24,7 +24,7 @@ interface PeerBlocks {
 
 /** A ledger is read when the log shows a block, and otherwise every few rounds. More peers mean more rounds, to keep the cost the same. */
 const MIN_ROUNDS = 5;
-/** The first inventory does not wait longer for a long ledger. */
+/** The first inventory waits at most this long for a large ledger. */
 const SEARCH_MS = 3000;
 
 /** Reads the blocks of each peer from its files, or else pulls them. */

@@ -8,7 +8,7 @@ import type { Container, Platform } from '../platform.ts';
 export interface LedgerAccess {
   /** Whether each read copies a whole file out of the container. */
   readonly isCopied: boolean;
-  /** Size and time; null if the path does not exist. */
+  /** Returns the size and modification time; null if the path does not exist. */
   stateOf(path: string): Promise<string | null>;
   /** Lists the ledger's files. The list may be incomplete for a large ledger. */
   list(): Promise<string[]>;

@@ -23,7 +23,7 @@ const LedgerPosition = z.object({
   number: z.int(),
   /** The hash of the ledger's first block. */
   root: z.string(),
-  /** The settings of contents with which it was read. */
+  /** The contents settings with which the block was read. */
   settings: z.string().optional(),
   /** Blocks up to this number are being read again for their contents. */
   backfill: z.int().optional(),
@@ -32,12 +32,12 @@ export type LedgerPosition = z.infer<typeof LedgerPosition>;
 
 const MAX_REMEMBERED = 20_000;
 
-/** Takes the blocks of all peers' ledgers. Equal copies are decoded once, and a copy that differs is evidence. */
+/** Receives the blocks of all peers' ledgers. Equal copies are decoded once, and a copy that differs is evidence. */
 export class LedgerIntake {
   /** Number of blocks that were not copies. */
   decoded = 0;
   readonly #context: ContainerContext;
-  /** The read positions outlast containers, as volumes do. */
+  /** The read positions outlive containers, as volumes do. */
   readonly #positions = new Map<string, LedgerPosition>();
   readonly #pasts = new Map<string, OpenedLedger['past']>();
   readonly #seen = new BoundedMap<string, true>(MAX_REMEMBERED);
@@ -96,7 +96,7 @@ export class LedgerIntake {
     this.#context.pipeline.addRecords(records, [key, JSON.stringify(position)]);
   }
 
-  /** A stored block gives only its contents, so that records which retention has deleted do not return. */
+  /** For a block that is already stored, returns only its contents, so that records deleted by retention are not restored. */
   async #recordsOf(key: string, place: LedgerBlock, isStored: boolean): Promise<readonly StoredRecord[]> {
     const { blocks, metrics, deadLetters, options } = this.#context;
     const { block, offset } = place;

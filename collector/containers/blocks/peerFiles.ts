@@ -45,7 +45,7 @@ export class PeerFiles {
 
   /**
    * Never rejects.
-   * @param isThorough also if the log shows no new block
+   * @param isThorough whether to read even if the log shows no new block
    */
   async look(isThorough: boolean, signal: AbortSignal): Promise<void> {
     const { host, ledger } = this.#peer;

@@ -94,7 +94,7 @@ test('continues a pressure and the samples after a restart of FTL', async () => 
   expect(await samples()).toHaveLength(30);
 });
 
-test('measures throttling against the time, while another container does not respond', async () => {
+test('measures throttling relative to elapsed time, while another container does not respond', async () => {
   const hanging = { ...peer({ id: 'b' }), kind: 'couchdb', peer: PEER } as const;
   start([peer(), hanging], ({ id }) => {
     const seconds = (Date.now() - NOW) / 1000;
@@ -106,7 +106,7 @@ test('measures throttling against the time, while another container does not res
   expect((await samples()).at(-1)).toEqual([0.5, 10, null, 1000]);
 });
 
-test('does not write back what retention has deleted', async () => {
+test('does not restore samples that retention has deleted', async () => {
   start([peer()], using(100));
   await vi.advanceTimersByTimeAsync(600_000);
   await applyRetention(store, new Date().toISOString());

@@ -58,7 +58,7 @@ export class ContainerSignals {
     this.#periods = new Periods(modules.checkpoints.get(this.#periodsKey));
   }
 
-  /** Takes all recognised containers after each change. The first call starts the sampling. */
+  /** Receives all recognised containers after each change. The first call starts the sampling. */
   update(containers: readonly RecognisedContainer[]): void {
     if (this.#isStopped) {
       return;

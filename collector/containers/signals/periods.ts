@@ -44,7 +44,7 @@ export class Periods {
       ...ended.map(([, event]) => containerRecord(at, event, { stage: 'ended' })),
       ...open
         .filter(([key]) => !before.has(key))
-        // After the end of its previous period.
+        // A period must begin after the previous period has ended.
         .map(([, event, since]) => containerRecord(Math.max(since, this.#endedAt + 1), event, { stage: 'began' })),
     ];
   }

@@ -9,7 +9,7 @@ const LEVELS: Readonly<Record<Pressure, readonly [begins: number, ends: number]>
   memory_pressure: [0.95, 0.9],
   disk_pressure: [0.95, 0.9],
 };
-/** A shorter relief does not end a pressure, which bounds the number of records. */
+/** A pressure ends only after usage has stayed low for this long, which limits the number of records. */
 const RELIEF_MS = 120_000;
 /** A lasting pressure is recorded again, because retention deletes the record of its beginning. */
 const REPEAT_MS = 6 * 3_600_000;

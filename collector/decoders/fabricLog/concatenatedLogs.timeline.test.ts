@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Decoded } from '../decoder.ts';
 import { fabricLogs } from './concatenatedLogs.ts';
 
-/** A second, and the block that is committed then or another line; `10:1` in the tables. The last part is the number of the entry. */
+/** A time in seconds and the block committed then (or another line), written `10:1` in the tables. The last part is the entry number. */
 type Line = readonly [second: number, block: string, id?: string | undefined];
 
 const linesOf = (text: string): Line[] =>
@@ -52,7 +52,7 @@ const SHORT: Readonly<Record<string, string>> = {
 
 const namesIn = ({ records }: Decoded) => records.map((record) => SHORT[record['service.node.name'] ?? '']).join(' ');
 
-/** Returns the node whose records each line gives, and the same for the end of the log. */
+/** Returns the node to which the records of each line are attributed, and likewise for the end of the log. */
 function told(lines: readonly string[], isResumed: boolean, then: readonly string[] = []): string[] {
   let decoder = create();
   const each = (line: string): string => {

@@ -54,14 +54,14 @@ interface Waiting {
   /** The last earlier line with a timestamp. */
   readonly end: string;
   readonly jump: number;
-  /** Whether they are older than all previous lines. Then they may be an older part of the same log (`cat peer.log*`). */
+  /** Whether these lines are older than all previous lines. Then they may be an older part of the same log (`cat peer.log*`). */
   readonly isOlder: boolean;
   readonly lines: string[];
   /** Results of the lines if they belong to another node. */
   readonly parts: Decoded[];
   length: number;
   since: string | undefined;
-  /** Whether they were already emitted as another node's lines, because of a timeout. */
+  /** Whether these lines were already emitted as another node's lines, because of a timeout. */
   isTold: boolean;
 }
 

@@ -90,7 +90,7 @@ describe('a console log line', () => {
     expect(readEntry(line)).toEqual(entry);
   });
 
-  it.each(['2.2', '2.5'] as const)('of %s is read alike with colour and without, whatever its level', (order) => {
+  it.each(['2.2', '2.5'] as const)('of %s is parsed the same with and without colour, whatever its level', (order) => {
     const [line] = entries('endorser', [['finished', { n: 1 }, 'a/b.go:1']]);
     const levels = ['debug', 'info', 'warn', 'error'];
     const read = levels.map((level) => {

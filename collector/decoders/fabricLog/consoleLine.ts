@@ -79,7 +79,7 @@ function locateInAnyLayout(line: string, head: number): LocatedConsole | DeadLet
   if (close === -1 || arrow === -1 || arrow - close > 200) {
     return { code: 'bad_console', reason: 'incomplete log entry without a message' };
   }
-  // The logger is the last word in brackets. An earlier one is a name: `docker logs --timestamps` of Microfab.
+  // The logger is the last word in brackets. An earlier word in brackets is a node's name, as in Microfab's `docker logs --timestamps`.
   if (line.lastIndexOf(' [', arrow) !== bracket) {
     return undefined;
   }

@@ -10,7 +10,7 @@ const entries = recordedLogs('fabric-v3.1.5')
   .slice(0, 420);
 const decode = (lines: readonly string[]) => decodeAll(lines, createStreamDecoder('auto', { fallbackName: 'peer0' }));
 
-/** Returns the records without what a format may omit: the level, the warnings that only the level reveals, and fractions of a second. */
+/** Returns the records without the parts that a format may omit: the level, warnings that only it reveals, and fractions of a second. */
 function told(lines: readonly string[]) {
   return decode(lines)
     .records.filter(({ ftl }) => ftl.event !== 'unrecognised')

@@ -314,7 +314,7 @@ class FabricLogDecoder implements StreamDecoder {
     }
     const records = this.#withZone([...startRecords(this.#state), ...(outcome as readonly TraceRecord[])]);
     this.#crash = toRecords === lastWords && isRuntimeError(text) ? errorOf(text) : undefined;
-    // The line is the same in each crash, so record IDs must not be based on it.
+    // This line is identical in every crash, so record IDs must not be based on it.
     return join(before, { records, earlier: records.length });
   }
 

@@ -3,10 +3,10 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import { type NumberedHead, numberedHead } from './consoleLine.ts';
 
 /**
- * Go Fabric's console format prints a request's text as it came, so a line break in a chaincode name starts a line that looks like an
- * entry. Fabric numbers its entries: whatever appears between two consecutive numbers is text of the first entry.  A crash or a restart
- * also breaks the sequence, and only later lines tell the difference. So lines are held back from such a break on. In a log that was
- * filtered, or merged from several nodes, the numbers prove nothing, and all lines count.
+ * Go Fabric's console format prints a request's text unescaped, so a line break in a chaincode name starts a line that looks like an entry.
+ * Fabric numbers its entries: whatever appears between two consecutive numbers is text of the first entry.  A crash or a restart also
+ * breaks the sequence, and only later lines tell the difference. So lines are held back after such a break. In a log that was filtered, or
+ * merged from several nodes, the numbers prove nothing, and all lines count.
  */
 
 /** `source` is set if the line names a different node than the node whose log contains it. */
@@ -36,7 +36,7 @@ const mayQuote = ({ logger, level }: NumberedHead): boolean =>
 
 const isFatal = (level: string): boolean => level === 'PANI' || level === 'FATA';
 
-/** Goroutines take their numbers before they write, so several numbers may be due. */
+/** Goroutines take their entry numbers before they write, so several numbers may be outstanding. */
 const MAX_AWAITED = 64;
 const MAX_DISORDER = 256;
 /** A restarted node, or another one, takes longer to reach the same number. */
@@ -49,7 +49,7 @@ const STEADY_ENTRIES = 64;
 
 export class LineCounter {
   readonly #isEvidence: (text: string) => boolean;
-  /** The numbers that are due, and whether a later one has overtaken them. */
+  /** The entry numbers that are outstanding, and whether a later number has overtaken each. */
   readonly #awaited: BoundedMap<number, boolean>;
   #latest: number;
   /** How many entries in sequence must follow the last jump before numbers are evidence again. */
@@ -138,7 +138,7 @@ export class LineCounter {
     return this.isInDoubt && (head === undefined ? this.#isEvidence(text) : !this.#isDue(head));
   }
 
-  /** A client may guess the number. The node's next entry then has it too, which is worth waiting for before a crash is reported. */
+  /** A client may guess the number. The node's next entry then has the same number, so wait for that entry before reporting a crash. */
   #isDue({ number, level }: NumberedHead): boolean {
     return this.#awaited.has(number) && !isFatal(level);
   }
@@ -224,7 +224,7 @@ class HeldLines {
     return this.#candidates(number, quoting).some((at) => at >= from);
   }
 
-  /** The entry with this number in the run of `quoting`. */
+  /** The entry with this number from the same process run as `quoting`. */
   find(number: number, from: number, quoting: NumberedHead): number | undefined {
     const all = this.#positions(number).filter((at) => at >= from);
     // If several lines have this number, the real entry is the one that the next number follows.
@@ -250,7 +250,7 @@ class HeldLines {
       .some((head) => head.number === number - 1 && !isFatal(head.level));
   }
 
-  /** Whether the entries before `next` are the node's own, which have overtaken it. */
+  /** Whether the entries before `next` are real entries of the node that were written ahead of it. */
   areEarly(from: number, next: number): boolean {
     return this.heads.slice(from, next).every((head, n) => head === undefined || this.#isEarly(from + n, next));
   }
@@ -279,7 +279,7 @@ class HeldLines {
     return after?.text.startsWith('goroutine ') === true && !mayQuote(this.heads[at]!);
   }
 
-  /** Fabric may log one name in several entries, so a repeated line counts only if no other has its number. */
+  /** Fabric may log one name in several entries, so a repeated line counts only if no other line has its number. */
   #candidates(number: number, quoting: NumberedHead): readonly number[] {
     const near = this.#positions(number).filter((at) => isNear(this.heads[at]!, quoting));
     const single = near.filter((at) =>

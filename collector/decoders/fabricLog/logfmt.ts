@@ -32,8 +32,8 @@ export function splitFields(message: string): MessageFields {
 const PLAIN_FIELDS = /(?: [^ "=\\\n]+=[^ "=\\\n]*)+$/y;
 
 /**
- * Returns the end of the message if `plainField` can read its fields, as for nearly all lines of a busy node; otherwise -1. This spares
- * the map of `splitFields`.
+ * Returns the end of the message if `plainField` can read its fields, as for nearly all lines of a busy node; otherwise -1. This avoids
+ * building the map of `splitFields`.
  */
 export function plainFieldsAt(message: string): number {
   const at = message.lastIndexOf(' ', message.indexOf('='));

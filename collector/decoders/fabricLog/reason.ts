@@ -14,7 +14,7 @@ const WRAPPING = [
   /^failed to execute transaction \S{1,256}: /,
   /^error sending: /,
   /^invalid invocation: /,
-  // A client's chaincode name may contain these words too. Then they stay, and show where the rest comes from.
+  // A client's chaincode name may contain these words too. In that case they are kept, to show where the rest of the text comes from.
   /^make sure the chaincode [\w.+-]{1,256} has been successfully defined on channel \S{0,256} and try again: (?![^]* and try again: )/,
   /^\[channel \S{0,256}\] failed to get chaincode container info for \S{1,256}: /,
 ];

@@ -224,7 +224,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       const requested = all(name, 'gossip.transfer', 'requested').map(({ ftl }) => ftl.block);
       expect(requested).toEqual([
         { number: 57, last: 61 },
-        // The restarted peer pulls what its neighbour still keeps, before state transfer brings it all.
+        // The restarted peer pulls the blocks that its neighbour still holds, before state transfer delivers all of them.
         { number: 62, last: 66 },
         { number: 57, last: 66 },
       ]);

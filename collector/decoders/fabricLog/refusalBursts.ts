@@ -6,8 +6,9 @@ import type { FabricState } from './state.ts';
 import type { Burst } from './stateSnapshot.ts';
 
 /**
- * Counts refusals that a node logs by the hundred. Each record makes the stores rebuild the network, so a burst gives one for its first
- * line, one every few seconds and one for its last line. Each has the count so far, so that retention may delete those in between.
+ * Counts refusals that a node logs by the hundred. Each record makes the stores rebuild the network, so a burst gives only a record for its
+ * first line, one every few seconds and one for its last line. Each record has the count so far, so that retention may delete the
+ * intermediate records.
  */
 
 /** The interval between a burst's records. A silence of the same length ends the burst. */

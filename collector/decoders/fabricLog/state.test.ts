@@ -107,7 +107,7 @@ describe('the node', () => {
       state.learnName(own);
     }
     expect([state.name, state.isNamed]).toEqual([name, isNamed]);
-    // Records had the file's name only where no better one was known.
+    // Records had the file's name only if no better name was known.
     state.former = 'written';
     const former = isNamed ? 'file' : undefined;
     expect([state.takeFormerName(), state.takeFormerName()]).toEqual([former, undefined]);

@@ -12,7 +12,7 @@ const Counts = z.array(z.tuple([z.string(), z.number()]));
 const Arrival = z.object({ address: z.string().optional(), time: z.string().optional() });
 export type Arrival = z.infer<typeof Arrival>;
 
-/** An open broadcast; null for one without a transaction ID (a configuration update). */
+/** An open broadcast; null for a broadcast without a transaction ID (a configuration update). */
 const PendingBroadcast = z.object({ channel: z.string(), tx_id: z.string() }).nullable();
 export type PendingBroadcast = z.infer<typeof PendingBroadcast>;
 
@@ -75,7 +75,7 @@ const OpenProposal = z.object({
   failedTxId: z.string().optional(),
   /** The gateway has logged the result of this query. */
   isLogged: z.boolean().optional(),
-  /** One bit for each method that has had a call with this proposal as a candidate. */
+  /** A bit mask of the methods whose calls had this proposal as a candidate. */
   methods: z.number().optional(),
 });
 export type OpenProposal = z.infer<typeof OpenProposal>;
@@ -84,7 +84,7 @@ export type OpenProposal = z.infer<typeof OpenProposal>;
 const SlowCall = z.object({ method: z.string(), time: z.string(), began: z.number(), ended: z.number() });
 export type SlowCall = z.infer<typeof SlowCall>;
 
-/** A proposal that ran during slow calls of this method, and during no fast one. */
+/** A proposal that ran during slow calls of this method, and during no fast call. */
 const SlowRun = OpenProposal.extend({ method: z.string() });
 export type SlowRun = z.infer<typeof SlowRun>;
 
@@ -93,7 +93,7 @@ const SavedCall = z.object({
   method: z.string(),
   time: z.string(),
   error: z.string().optional(),
-  /** The candidates themselves, or their positions in `open` followed by `closed`, as ranges without their end. */
+  /** The candidates themselves, or their positions in `open` followed by `closed`, as ranges with an exclusive end. */
   candidates: z.array(OpenProposal).optional(),
   runs: z.array(z.tuple([z.number(), z.number()])).optional(),
 });
@@ -116,7 +116,9 @@ export type ReportedProblem = z.infer<typeof ReportedProblem>;
 const LineGroup = z.object({ key: z.string(), count: z.number(), last: z.number(), told: z.number() });
 export type LineGroup = z.infer<typeof LineGroup>;
 
-/** The last line of a burst of refusals, their number, and the time of the last record. `isPending` if lines have followed that. */
+/**
+ * The last line of a burst of refusals, their number, and the time of the last record. `isPending` if further lines followed that record.
+ */
 const Burst = z.object({
   event: z.enum(['call_failed', 'call_slow']).optional(),
   time: z.string(),

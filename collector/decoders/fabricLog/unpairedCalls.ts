@@ -27,13 +27,13 @@ const MAX_IDS = 4096;
  * The calls that wait until their proposal is known, oldest first.
  *
  * Under load, there are dozens of calls with up to 128 candidates each, and every line adds one. Comparing them all for each line would
- * cost more than all other decoding, so only what a change can affect is compared, and by time before by ID.
+ * cost more than all other decoding, so only the calls that a change can affect are compared, first by time and then by ID.
  */
 export class UnpairedCalls {
   #calls: Call[] = [];
   /** Calls that are new or have lost a candidate since no group was found. Each new group contains one of them. */
   #changed: Call[] = [];
-  /** The times of all open proposals and candidates by ID, and of some former ones. Null if an ID has had several. */
+  /** The times of all open proposals and candidates by ID, and of some former proposals. Null if an ID has had several times. */
   readonly #times = new Map<string, number | null>();
   readonly #idLengths = new Set<number>();
   #dropIdsAt = MAX_IDS;
@@ -81,7 +81,7 @@ export class UnpairedCalls {
     this.#calls.push(call);
   }
 
-  /** These transactions are not those of any waiting call. */
+  /** Removes these transactions from the candidates of all waiting calls. */
   ruleOut(txIds: readonly string[]): void {
     const ids = new Set<string>();
     let [from, to] = [Infinity, -Infinity];
@@ -108,7 +108,7 @@ export class UnpairedCalls {
     return this.#calls.shift()!;
   }
 
-  /** Removes calls with the same result that have as many candidates as there are calls, or a call that has none left. */
+  /** Removes calls with the same result that have as many candidates as there are calls, or a call that has no candidates left. */
   takeGroup(): PairedGroup | null {
     if (this.#changed.length === 0) {
       return null;

@@ -2,7 +2,7 @@
 const RECORDS = 1024;
 const KEPT = 32;
 
-/** The latest chain values of a stream, to distinguish repeated lines from replaced ones. */
+/** The latest chain values of a stream, to distinguish repeated lines from replaced lines. */
 export class KnownChains {
   readonly #chains: (string | null)[] = Array.from<null>({ length: RECORDS }).fill(null);
   /** The number of the first known record. Earlier records are unknown because of a restart. */

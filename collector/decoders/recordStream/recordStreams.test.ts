@@ -120,7 +120,7 @@ describe('an unaltered stream', () => {
     const lines = await written(40);
     expect(found([...lines, null, ...lines])).toEqual(['read 0-39']);
     expect(found([...lines.slice(0, 30), null, ...lines])).toEqual(['read 0-29']);
-    // A forwarder that repeats itself within a file.
+    // A log forwarder repeats lines within a file.
     expect(found([...lines.slice(0, 30), ...lines.slice(10, 30), ...lines.slice(20)])).toEqual([]);
     expect(found(lines.flatMap((line) => [line, line]))).toEqual([]);
     expect(found([...lines, ...lines])).toEqual([]);

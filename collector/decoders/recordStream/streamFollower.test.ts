@@ -68,7 +68,7 @@ describe('a stream', () => {
     ['0-5, end 3', 'altered 5-5 end'],
     ['0-5, end 5 f', 'altered 5-5 end'],
     ['0-5, end 7, 8', 'missing 6-7'],
-    // Changes.
+    // Altered lines.
     ['0-4, 5 altered, 6-9', 'altered 5-5 hash'],
     ['0-4, 5-7 altered, 8-9', 'altered 5-5 hash; altered 6-7 hash'],
     ['0-4, 5 altered, 6, 7 altered, 8', 'altered 5-5 hash; altered 7-7 hash'],

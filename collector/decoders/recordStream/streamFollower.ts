@@ -168,7 +168,7 @@ export class StreamFollower {
     }
     this.#tellAltered();
     this.#tell('altered', { from: seq, to: seq, since, until, fault });
-    // Following altered lines are reported together.
+    // Altered lines that follow this one are reported together.
     if (fault === 'hash') {
       this.#state.altered = { from: seq + 1, to: seq, since: until, until };
     }
@@ -189,7 +189,7 @@ export class StreamFollower {
     }
   }
 
-  /** Reports the complete range, for collectors that have gaps there. */
+  /** Reports the complete range, so that it can fill the gaps of other collectors. */
   tellRead(): void {
     const { run, last, late } = this.#state;
     this.#tellAltered();

@@ -8,7 +8,7 @@ const MIN_WIDTH = 40;
 /** Minimum share of continuation lines that the width must explain. */
 const MIN_EXPLAINED_SHARE = 0.9;
 
-/** Minimum number of wrapped entries that cannot be a coincidence. */
+/** This many wrapped entries cannot be a coincidence. */
 const MANY = 5;
 
 /** The start of an entry that may be too short for the decoders. Timestamps within messages have an offset in Go's format. */

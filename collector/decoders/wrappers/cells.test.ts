@@ -21,7 +21,7 @@ describe('the CSV wrapper', () => {
     expect(cellNamed(onward?.saved ?? '')?.open(line, isEntry)?.text).toBe(text);
   });
 
-  it('does not open a line without cells', () => {
+  it('does not unwrap a line without cells', () => {
     expect(csv?.open(ENTRY, isEntry)).toBeUndefined();
     expect(csv?.open('"a', isEntry)).toBeUndefined();
   });

@@ -164,8 +164,8 @@ function csvRows(text: string): Rows | undefined {
 }
 
 /**
- * Returns whether the text is better read as a table than line by line. A single column gains nothing over that, so any entry outside
- * its cells shows that the quotation marks have another cause.
+ * Returns whether the text is better read as a table than line by line. Reading a single column as a table gains nothing, so any entry
+ * outside its cells shows that the quotation marks are not CSV.
  */
 function readsMore(rows: readonly StrictRow[], columns: number): boolean {
   const outside = rows.filter((row) => typeof row === 'string' && isKnownLine(row)).length;

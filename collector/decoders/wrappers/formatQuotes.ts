@@ -46,7 +46,7 @@ export function formatQuoteOf(line: string): Mark | undefined {
   return isProven ? mark : undefined;
 }
 
-/** Reads the following lines, which need no proof. */
+/** Returns the wrapper for later lines, which need not prove again that the format is quoted. */
 function quotedWith(mark: Mark): Wrapper {
   return ONWARD[MARKS.indexOf(mark)] as Wrapper;
 }

@@ -62,7 +62,7 @@ describe('nested wrappers', () => {
       looks += 1;
       return false;
     });
-    // Nearly everything in it could be a wrapper.
+    // Nearly every part of this line could be a wrapper.
     const day = 'Nov 21 01:24:48 h p[1]: ';
     unwrapper.open(`${day}a b a b &gt;f.log-3-1  \u001b[K\u001b[K,${day};\\"\u001b[Kx 12:30:00`);
     expect(looks).toBeGreaterThan(50);

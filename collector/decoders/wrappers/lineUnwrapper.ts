@@ -123,7 +123,7 @@ export class LineUnwrapper {
   sawBare(): void {
     this.#hasEntry = true;
     if (this.#hasPieces) {
-      // A log without wrappers has no pieces, so they were a request's text.
+      // A log without wrappers has no pieces, so the collected pieces were text from a request.
       this.#pieces.takeAll();
       this.#hasPieces = false;
     }
@@ -240,8 +240,8 @@ export class LineUnwrapper {
   readonly #knows = (text: string): boolean => this.#entryIn(text) !== undefined;
 
   /**
-   * Returns the next wrappers to remove: those before an entry or a runtime's line, or those of the last entry. An empty list means that
-   * the text is a continuation line; undefined that it is irrelevant.
+   * Returns the next wrappers to remove: the wrappers around an entry or a runtime's line, or the wrappers of the last entry. An empty list
+   * means that the text is a continuation line; undefined that it is irrelevant.
    */
   #stepsInto(text: string, around: readonly Wrapper[]): readonly Step[] | DeadLetter | undefined {
     for (const wrapper of RUNTIMES) {
@@ -290,7 +290,7 @@ export class LineUnwrapper {
       return undefined;
     }
     const source = inside?.source;
-    // The name in a JSON member is not a guess.
+    // A name from a JSON member is reliable, so it needs no check.
     return source === undefined || wrapper.writing === 'json' || isSourceName(source) ? inside : undefined;
   }
 

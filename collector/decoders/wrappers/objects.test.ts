@@ -25,7 +25,7 @@ describe('finding the log line in a JSON object', () => {
     expect(insideObject(value, isEntry)?.text).toBe(text);
   });
 
-  it('picks the field that had the last entry, if no field has an entry', () => {
+  it('picks the field that held the previous entry, if no field holds an entry now', () => {
     const value = { message: 'a', other: 'b' };
     expect(insideObject(value, isEntry, 'other')?.text).toBe('b');
     expect(insideObject(value, isEntry, 'gone')?.text).toBe('a');

@@ -58,7 +58,7 @@ export function prefixNamed(saved: string): Wrapper | undefined {
 const TIME = /\d{1,4}[-/.]\d\d?[-/.]\d{1,4}[T ,]*|\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?(?:Z| ?[ap]m\b)?/gi;
 
 /**
- * Finds the name of a host or container in a prefix, such as `peer0.org1.example.com`, `org1-peer0` or `millpeer`. The last one is the
+ * Finds the name of a host or container in a prefix, such as `peer0.org1.example.com`, `org1-peer0` or `millpeer`. The last name is the
  * most specific. Timestamps are removed first, because they also contain letters and digits.
  */
 export function nameIn(prefix: string): string | undefined {

@@ -12,7 +12,7 @@ import { TERMINAL } from './terminal.ts';
 import { TIMES } from './times.ts';
 import type { Wrapper } from './wrapper.ts';
 
-/** All wrappers. The first match is used, so wrappers with a source come before those that would misinterpret it. */
+/** All wrappers. The first match is used, so wrappers with a source come before wrappers that would misread the source. */
 export const WRAPPERS: readonly Wrapper[] = [
   ...RUNTIMES,
   FLUENT_BIT,

@@ -20,7 +20,7 @@ export interface Inside {
   readonly dead?: DeadLetter;
 }
 
-/** The encoding of the line; `anew` for JSON with other spaces, `colours` for changed colour codes. */
+/** The encoding of the line; `anew` for reformatted JSON, `colours` for changed colour codes. */
 export type Writing = 'json' | 'csv' | 'html' | 'anew' | 'colours';
 
 /**

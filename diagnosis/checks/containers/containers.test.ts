@@ -409,7 +409,7 @@ describe('nodes whose logs the platform does not deliver', () => {
     );
   });
 
-  test('are seen again when a later collector reads their blocks from another source', async () => {
+  test('are observed again when a later collector reads their blocks from another source', async () => {
     const [since, until] = [T0 / 1000 + 70_000, T0 / 1000 + 99_000];
     vi.useFakeTimers({ toFake: ['Date'], now: until });
     const records = [working(99), ...blind()].flatMap((one) => one.records);

@@ -34,7 +34,7 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
   const { node, role, event, manner, message, slot } = last;
   const minutes = Math.max(2, Math.ceil((last.at - first.at) / MINUTE));
   const title = count === 1 ? exitText(last) : TEXTS.repeated({ what: exitText(last), count, minutes });
-  // A chaincode exits with an error whenever its peer stops, and is started again only by the next call.
+  // A chaincode container exits with an error whenever its peer stops, and is started again only by the next call.
   const isChaincode = role === 'chaincode';
   const isFault = manner === 'failed' && !(isChaincode && event === 'exited');
   const isNextDue = count > 1 && timeline.at - last.at < Math.min(RELAPSE_MS, 2 * (last.at - exits.at(-2)!.at));

@@ -65,7 +65,7 @@ function isAtPlace(timeline: Timeline, signal: ContainerSignal, harm: Harm): boo
   return shareOf(located, isOwn) > 0.5;
 }
 
-/** Memory or disk is nearly used up. It is a warning, unless it has led to an incident that lasts as long. */
+/** Memory or disk is nearly used up. This is a separate warning, unless it has led to an incident that lasts equally long. */
 export const nearLimit: Check = ({ timeline }) =>
   containersOf(timeline).pressures.flatMap((pressure) => {
     const { event, node, role, slot, from, to } = pressure;

@@ -20,7 +20,7 @@ const TEXTS = defineTexts('incident.overload', {
 });
 
 const SUSPICIOUS_FACTOR = 3;
-/** The calls that pile up during a fault also arrive at once, but they are fewer. */
+/** The calls that pile up during a fault also arrive at once, but they stay below this factor. */
 const CERTAIN_FACTOR = 6;
 /** Any network can handle this many calls per second. */
 const LIGHT_LOAD = 10;

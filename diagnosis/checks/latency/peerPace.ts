@@ -17,7 +17,7 @@ const TEXTS = defineTexts('incident.peerPace', {
 /** How a peer processed one block. Times are in milliseconds. */
 interface Commit {
   readonly at: number;
-  /** From the first node that had the block until the commit began. */
+  /** The time from when the first node had the block until this peer began to commit it. */
   readonly arrival: number;
   /** The part of `arrival` in which the peer was not busy with the previous block. */
   readonly idle: number;
@@ -66,8 +66,8 @@ export function commitsOf(
 }
 
 /**
- * A peer that is short of CPU measures its own pauses as time spent in whatever it waits for. A time that only one peer measured therefore
- * counts only if that peer began its commits promptly. Otherwise this returns a text that names the evidence needed.
+ * A peer that is short of CPU measures its own pauses as time spent waiting for other components. A time that only one peer measured
+ * therefore counts only if that peer began its commits promptly. Otherwise this returns a text that names the evidence needed.
  */
 export const doubtOfPeer = ({ place }: Harm, commits: readonly Commit[]): Text | null =>
   place.nodes.length === 1 && (commits.length === 0 || shareOf(commits, ({ idle }) => idle >= LATE_MS) > 0.05)

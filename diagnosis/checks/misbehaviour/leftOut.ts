@@ -9,7 +9,7 @@ export const waitedMs = ({ misbehaviour }: Claim): number => (misbehaviour.waite
 
 /**
  * Whether a complaint about a transaction concerns a leader that could have ordered it. Followers make the same complaint about a leader
- * that has crashed, is frozen, lacks a quorum or is clearing a backlog. They also make it after being unavailable themselves.
+ * that has crashed, is frozen, lacks a quorum or is clearing a backlog. Followers also complain after being unavailable themselves.
  */
 export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[], claim: Claim): boolean {
   const { at, channel, reporter, suspect, misbehaviour } = claim;
@@ -42,8 +42,8 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
 }
 
 /**
- * The outage of a stopped leader lasts until its next block, which a censor never proposes. The reporter has heard it since its start.
- * Peers report a lost connection some seconds late, and that says nothing about consensus.
+ * The outage of a stopped leader lasts until its next block, which a censor never proposes. The reporter has heard from the leader since
+ * the restart. Peers report a lost connection some seconds late, and that says nothing about consensus.
  */
 function untilRestart({ from, to, starts, symptoms }: Outage, consenters: readonly string[]): Period {
   const start = starts.at(-1);

@@ -37,7 +37,7 @@ describe('two commit signatures of one consenter', () => {
     expect(await found(scenario.config(200, 15, [2, 2, 3, 3].map(keyOf)))).toEqual([`${told}, until 200`]);
   });
 
-  test('are a proof when two orderers have each received one, and absorb the complaints that follow', async () => {
+  test('prove an equivocation when two orderers have each received one, and absorb the complaints that follow', async () => {
     const [a, b] = pair().commits;
     const scenario = paused()
       .accuse(20, [2], { kind: 'differing_digest', voter: 1, commits: [a!] })
@@ -70,7 +70,7 @@ describe('two commit signatures of one consenter', () => {
   });
 
   test.each([{ chain: 'ab' }, { unchecked: 'unchained' } as const])(
-    'accuse nobody if a record file with %o gives the victim the key of the liar',
+    'accuse nobody if a record file with %o gives the victim the key of the attacker',
     async (marks) => {
       const scenario = paused()
         .config(10, 5, [2, 2, 3, 4].map(keyOf), marks)
@@ -79,7 +79,7 @@ describe('two commit signatures of one consenter', () => {
     },
   );
 
-  test('accuse nobody if a block with invalid signatures gives the victim the key of the liar', async () => {
+  test('accuse nobody if a block with invalid signatures gives the victim the key of the attacker', async () => {
     const block = { number: 5, hash: hex('forged') };
     const scenario = paused()
       .config(10, 5, [2, 2, 3, 4].map(keyOf), { block })

@@ -200,7 +200,7 @@ function refutedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis 
 
 function reportedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis {
   const byKind = Map.groupBy(run, ({ misbehaviour }) => misbehaviour.kind);
-  // A single malicious orderer must not be able to hide what several orderers agree on by making a more serious report.
+  // A single malicious orderer must not be able to hide a report that several orderers agree on by making a more serious report.
   const reportersOf = (kind: MisbehaviourKind) => uniqueIds(byKind.get(kind)?.map(({ reporter }) => reporter) ?? []);
   const faulty = faultsAt(timeline, run[0]!);
   const isEnough = (kind: MisbehaviourKind) => faulty !== null && reportersOf(kind).length > faulty;

@@ -127,14 +127,14 @@ export class ProofChecker {
   }
 }
 
-/** A block that is imported again by a later release gives a second record. */
+/** A block that is imported again by a later release produces a second record. */
 const hasCertificates = ({ consenters = [] }: ChannelConfig): boolean =>
   consenters.some(({ certificate }) => certificate !== undefined);
 
 /** Caches the results, because incidents are derived again every few seconds. */
 const CHECKED = new WeakMap<SignedCommit, { readonly der: string; readonly result: X509Certificate | null }>();
 
-/** The certificate, if its key made the signature. */
+/** Returns the certificate if its key made the signature, otherwise null. */
 function signedWith(commit: SignedCommit, der: string): X509Certificate | null {
   const known = CHECKED.get(commit);
   if (known?.der === der) {

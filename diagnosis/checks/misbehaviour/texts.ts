@@ -109,7 +109,7 @@ export const REMEDIES = defineTexts('incident.misbehaviour.remedy', {
   ],
 });
 
-/** One for each kind of report. */
+/** The text for each kind of report. */
 export const OBSERVATIONS = defineTexts('incident.misbehaviour.seen', {
   request_not_ordered: [
     '{reporter} complained that {suspect} had not ordered a transaction after {time}, in view {view}',

@@ -36,7 +36,7 @@ export const blindSpots: Check = ({ timeline, outages }) =>
     const gaps = [...lagsOf(timeline, history), ...unloggedBlocks(timeline, history)]
       .filter(({ isSilent }) => isSilent)
       .map((lag) => ({ lag, from: lag.first.at, to: lag.until }))
-      // Imported blocks may reach beyond all logs.
+      // Imported blocks may be newer than the end of every log.
       .filter(({ lag, from, to }) => (to ?? (lag.isProved ? timeline.at : lag.last.at)) - from >= NOTICE_MS)
       .filter((gap) => !known.some((one) => one.node === id && overlaps(one, gap)));
     // Each of the node's channels shows the same gap, so report it once.
@@ -99,6 +99,6 @@ function signOfWork(timeline: Timeline, id: string, lag: Lag): Text | null {
       .calls({ channel: lag.channel, chaincode: null }, lag.last.at - NOTICE_MS / 2, lag.last.at)
       .find(({ at, summary }) => at > first.at + BRIEF_MS && summary.endorsers.includes(id))?.at ?? null;
   const at = workOutsideLog(timeline, id, lag) ?? endorsed();
-  // Imported logs need not end together.
+  // Imported logs may end at different times.
   return at !== null ? TEXTS.worked({ time: timeValue(at) }) : lag.isProved ? TEXTS.notMissed() : null;
 }

@@ -72,7 +72,7 @@ function commonLag(group: readonly Hypothesis[]): Hypothesis {
 export const hasVanished = (one: Hypothesis): one is NodeHypothesis =>
   isOfNode(one) && one.basis !== 'blocks' && one.outage.own.every(({ kind }) => kind === 'behind');
 
-/** Merges the incidents of nodes that vanish together, unless one outlived the other, or one froze and the other died. */
+/** Merges the incidents of nodes that vanish at the same time, unless one node outlived the other, or one froze and the other died. */
 export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   // A rollout stops several nodes at once.
   const isUnexplained = (one: Hypothesis): one is NodeHypothesis =>

@@ -25,5 +25,5 @@ export const seenAt = (at: number, node: string | null, text: Text, ...records: 
   records,
 });
 
-/** Null unless all values are the same. */
+/** Returns the common value, or null if the values differ. */
 export const theOnly = <T>(values: readonly T[]): T | null => (new Set(values).size === 1 ? values[0]! : null);

@@ -43,7 +43,7 @@ export function backlogsOf(timeline: Timeline, { id, starts, life, work }: NodeH
     return [...Map.groupBy(fetched, ({ block }) => block.channel)].flatMap(([channel, all]): Lag[] => {
       const [first, last] = [all[0]!, all.at(-1)!];
       const at = first.requestedAt;
-      // The requests of a client with a slow clock look old too, but are committed at the pace at which they were made.
+      // The requests of a client with a slow clock look old too, but they are committed at the same rate as they were made.
       const hasCaughtUp = all.length >= MIN_BACKLOG && last.requestedAt - at - (last.at - first.at) >= STALL_MS;
       const isProved =
         hasCaughtUp &&
@@ -106,7 +106,7 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
     };
   }
   if (lag !== null) {
-    // The node has caught up only if it has all blocks, including those that are not yet due.
+    // The node has caught up only if it has all blocks, including blocks that are too recent to be late.
     lags.push(highest === blocks.at(-1) ? lag : { ...lag, until: null });
   }
   return lags;

@@ -17,7 +17,7 @@ const TEXTS = defineTexts('incident.links', {
   ],
 });
 
-/** A connection between two nodes that failed for a while. */
+/** A connection between two nodes that was broken for a period. */
 export interface Link extends Period {
   readonly ends: readonly [string, string];
   readonly reports: readonly Report[];
@@ -26,7 +26,7 @@ export interface Link extends Period {
 export const nodesOf = (links: readonly Link[]): string[] => uniqueIds(links.flatMap(({ ends }) => ends));
 export const othersOf = (links: readonly Link[], id: string) => nodeList(nodesOf(links).filter((one) => one !== id));
 
-/** The nodes that are an end of every link. For a single link, these are both its ends. */
+/** The nodes that are an end of every link. For a single link, returns both ends. */
 export const centresOf = (links: readonly Link[]): string[] =>
   nodesOf(links).filter((id) => links.every(({ ends }) => ends.includes(id)));
 

@@ -32,7 +32,7 @@ export interface NodeHypothesis extends Hypothesis, Pick<Diagnosis, 'basis' | 'r
 export function ledChannels({ views }: Timeline, { node, from }: Pick<Outage, 'node' | 'from'>): string[] {
   const before = views.filter(({ at, leader }) => at < from && leader !== null);
   return [...Map.groupBy(before, ({ channel }) => channel)].flatMap(([channel, all]) => {
-    // A BFT orderer starts in its old view.
+    // A restarted BFT orderer begins in the view that it had before, which may be outdated.
     const latest = all.reduce((a, b) => ((b.bftView ?? Infinity) < (a.bftView ?? 0) ? a : b));
     return latest.leader === node && !latest.isRotating ? channel : [];
   });
@@ -92,7 +92,7 @@ function mayBePlanned(timeline: Timeline, { node, from, to, starts, symptoms, ow
     exitAt(timeline, node, from)?.manner === 'orderly';
   const isOnlyHeardOf = timeline.node(node).life.length === 0 && symptoms.every(({ type }) => type === 'complaint');
   const isPeer = timeline.names.kindOf(node) === 'peer';
-  // Leaders and gossip report a node's return. Otherwise, only a block or a further call would show it.
+  // Leaders and gossip report a node's return. Otherwise, only a block or a further call would show that the node is back.
   const isMissed = symptoms.some(
     (one) =>
       one.type === 'lag' ||

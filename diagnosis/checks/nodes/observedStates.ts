@@ -104,7 +104,7 @@ function frozen({ timeline, outage, own, probes, complaints, next, node, subject
   const time = timeValue(outage.from);
   // Without a complaint, a silent peer may just have received no blocks.
   const isMissed = complaints.length > 0 || probes.length > 0 || timeline.names.kindOf(outage.node) === 'orderer';
-  // An orderer that loses the others while they lose it is still running. Its further election attempts are not recorded.
+  // An orderer that reports losing the others while they report losing it is still running. Its further election attempts are not recorded.
   const view = between(timeline.views, outage.from - APART_MS, outage.from + IN_FLIGHT_MS).findLast(
     ({ orderer }) => orderer === outage.node,
   );

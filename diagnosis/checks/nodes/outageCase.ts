@@ -47,13 +47,13 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
   };
 }
 
-/** The catalogue's entry, unless it only describes a symptom. */
+/** The catalogue's entry for the report's message, unless it only describes a symptom. */
 export function reasonOf({ message, release }: Report): Cause | null {
   const cause = causeOf(message, release);
   return cause?.isSymptom === true ? null : cause;
 }
 
-/** The sentences about the node's last start after a time, and that this start does not yet prove a recovery. */
+/** Returns sentences that report the node's last start after a time, and say that this start does not yet prove a recovery. */
 export function afterwards({ outage, isOpen }: Case, after: number): Text | null {
   const start = outage.starts.findLast((at) => at > after);
   return start === undefined

@@ -75,7 +75,7 @@ test('keeps the outage of an orderer that only peers noticed, after the orderer 
   expect(await found(scenario, 140)).toMatchObject([{ nodes: [O3.id], isOpen: false }]);
 });
 
-describe('a follower that is stopped without harm', () => {
+describe('a follower that is stopped without affecting clients', () => {
   test('is not an incident while its restart may be in progress', async () => {
     expect(await found(stopped().blocks(20, 60, { without: [O3] }), 60)).toEqual([]);
   });
@@ -141,7 +141,7 @@ describe('a peer whose log stops', () => {
 });
 
 describe('two nodes that are killed', () => {
-  test('are one incident if they vanish together', async () => {
+  test('are one incident if they stop at the same moment', async () => {
     const scenario = killed()
       .report(21, O2, 'consenter_unreachable', REFUSED, O3)
       .blocks(20, 60, { without: [P01, O3] });

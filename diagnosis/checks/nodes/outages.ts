@@ -113,7 +113,7 @@ function isAftermath(node: NodeHistory, before: Outage | undefined, symptom: Sym
     before?.to != null &&
     symptom.at - before.to <= BACKOFF_MS &&
     isOfLostProcess(symptom.failure) &&
-    // A node that was only silent has left no refusal to repeat.
+    // A node that was only silent never refused a connection, so a refusal cannot be a repeat of an old error.
     (symptom.failure !== 'refused' ||
       before.symptoms.some((one) => one.type !== 'complaint' || isOfLostProcess(one.failure))) &&
     firstAfter(node.life, before.from + SECOND) === undefined &&
@@ -161,7 +161,7 @@ function isOwnProof(timeline: Timeline, outage: Outage, kind: string, length: nu
     case 'stopped':
       return hasWitness(timeline, outage, STOPPING_MS) || wasStoppedAlone(timeline, outage.node, outage.from);
     case 'block_refused':
-      // The next orderer or peer usually sends a good copy.
+      // The next orderer or peer usually sends a valid copy of the block.
       return outage.to === null && length >= APART_MS && timeline.names.kindOf(outage.node) === 'peer';
     case 'behind':
     case 'state_database_unreachable':

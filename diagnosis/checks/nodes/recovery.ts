@@ -14,14 +14,14 @@ export interface Recovery {
   readonly at: number;
   /** The block that it wrote or committed. Null if there was no work to do, and it was only reached. */
   readonly work: Work | null;
-  /** A symptom before this time is a relapse of the same outage. */
+  /** A symptom before this time counts as a recurrence within the same outage. */
   readonly holdsAt: number;
   /** The outage ends without a proof: the node is no longer needed, or its new process was paused. */
   readonly isUnproved?: true;
 }
 
 /**
- * The first proof after the symptoms; null if there is none. A start is not a proof.
+ * The first proof of recovery after the symptoms; null if there is none. A start is not a proof.
  *
  * @param next the time of the next symptom
  */
@@ -106,7 +106,7 @@ function contactAfter(
   if (contact === undefined) {
     return null;
   }
-  // A node that crashed may crash again when the first request arrives.
+  // A restarted node that had crashed may crash again when the first request arrives.
   const hasCrashed = own.some(({ kind }) => EXITS.has(kind) && kind !== 'stopped');
   const holdsAt = contact.at + (hasCrashed ? STALL_MS : contact.source === 'log' ? APART_MS : 0);
   // A node that is cut off cannot get its blocks, however well it works.

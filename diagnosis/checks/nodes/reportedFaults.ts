@@ -12,7 +12,7 @@ import { BRIEF_MS } from '../durations.ts';
 /** Explanations based on the node's own reports. */
 export const REPORTED_FAULTS = [fullDisk, expiredCertificate, lostDatabase, crashed, stoppedChannel, lostChannel];
 
-/** The reports that name a fault. If a later process fails without naming the fault, it has got past that fault. */
+/** The reports that name a fault. If a later process fails without naming the fault, that fault no longer applies. */
 function evidenceOf({ outage, own, probes, crashes, isOpen }: Case, kind: Diagnosis['kind'], event?: Report['kind']) {
   const reports = [...own, ...probes].filter((one) => one.kind === event || causeOf(one.message)?.incident === kind);
   if (reports[0] === undefined) {

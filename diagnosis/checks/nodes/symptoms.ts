@@ -45,7 +45,7 @@ export interface Complaint {
   readonly isStanding?: boolean;
   /** The complaint is the error of a gateway's call for one transaction. */
   readonly isOfCall?: true;
-  /** The complaint is about a stream between orderers that had ended at some earlier time. */
+  /** The complaint is about a stream between orderers that had already ended at some earlier time. */
   readonly isOfStream?: boolean;
   readonly seen: Seen;
 }
@@ -87,7 +87,7 @@ const ABOUT_OTHERS = new Set<NodeEventKind>([
   'peer_unreachable',
   'handshake_failed',
 ]);
-/** A node that reports one of these kinds has started, whatever the request or the chaincode says. */
+/** A node that reports an event of one of these kinds has started, whatever the request or the chaincode says. */
 const OF_REQUESTS = new Set<NodeEventKind>(['request_refused', 'chaincode_unavailable', 'query_without_index']);
 
 /** The symptoms of each node, sorted by time. */
@@ -240,7 +240,7 @@ function* lostLeaders(timeline: Timeline): Generator<Complaint> {
     leaders.set(key, leader);
     if (leader === null && former !== null) {
       const seen = seenAt(at, by, TEXTS.lostLeader({ node: { node: by }, leader: { node: former } }), record);
-      // The term ends where the leader's silence began. If it worked until just now, that refutes the complaint.
+      // The term ends where the leader's silence began. If the leader worked until just now, that refutes the complaint.
       const ended = Date.parse(termBefore(timeline, channel, at)?.to ?? '');
       const last = lastUntil(timeline.node(former).life, at)?.at ?? -Infinity;
       const since =
@@ -269,7 +269,7 @@ function* failedCalls(transactions: readonly ReadTransaction[]): Generator<Compl
   }
 }
 
-/** A peer that is the only one to lose several orderers, while other nodes receive new blocks, is cut off itself. */
+/** If only one peer loses contact with several orderers, while other nodes receive new blocks, that peer is cut off. */
 function madeWhileCutOff(timeline: Timeline, peer: string, all: readonly Complaint[]): Complaint[] {
   const lags = timeline.names.kindOf(peer) === 'peer' ? lagsOf(timeline, timeline.node(peer)) : [];
   return lags

@@ -91,7 +91,7 @@ test("dates a BFT leader's freeze from its last heartbeat, although the follower
   expect(evidence.filter(({ text }) => render(text).en.includes(error))).toHaveLength(3);
 });
 
-test('does not blame BFT orderers that only a cut-off orderer reports, if they continue without it', async () => {
+test('does not blame BFT orderers that only a cut-off orderer reports as missing, if they keep ordering', async () => {
   const scenario = working().blocks(50, 60, [1, 2, 3]);
   [1, 2, 3].forEach((other) => scenario.miss(4, other, 19, null));
   const { incidents } = await incidentsOf(scenario.records);
@@ -186,7 +186,7 @@ test('reports a lost quorum when an orderer fails while two others have long bee
   ]);
 });
 
-test('reports no partition between an orderer that died with an open report and one that was started afterwards', async () => {
+test('reports no partition between an orderer that died while reporting a problem and an orderer that started afterwards', async () => {
   const scenario = working()
     .miss(3, 4, 19, null)
     .add(30, consenter(4), { point: 'node.start' })

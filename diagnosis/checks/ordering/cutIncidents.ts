@@ -42,7 +42,7 @@ const TEXTS = defineTexts('incident.cut', {
   ],
 });
 
-/** An incident's nodes change with each further report, so they cannot identify it. */
+/** An incident's nodes change with each further report, so they cannot be used for its ID. */
 const SUBJECT = 'cut';
 
 /** Finds broken connections between BFT consenters, with the blocks that they delay and the quorums that they break. */
@@ -66,7 +66,7 @@ export const consenterCut: Check = ({ timeline, outages }) => {
         (one) =>
           (one.channel ?? channel) === channel &&
           overlaps(one, quorum) &&
-          // A cut that had already kept a node from receiving its blocks is a separate incident.
+          // A broken link that had already kept a node from receiving its blocks is a separate incident.
           one.from >= quorum.from - (one.severity === 'warning' ? MINUTE : STALL_MS) &&
           Math.min(endOf(one), timeline.at) <= endOf(quorum) + MINUTE &&
           (one.to !== null || quorum.to === null),

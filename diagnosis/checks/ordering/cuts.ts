@@ -16,7 +16,7 @@ export interface Cut extends Link {
 /** Sorted by start. */
 export const cutsOf: (timeline: Timeline) => readonly Cut[] = memoised(findCuts);
 
-/** Whether a cut had all these nodes as its ends at this time. */
+/** Whether, at this time, all these nodes were ends of the same broken link. */
 export const wereCut = (timeline: Timeline, nodes: readonly string[], at: number): boolean =>
   cutsOf(timeline).some((cut) => nodes.every((id) => cut.ends.includes(id)) && isDuring(at, cut));
 
@@ -40,7 +40,7 @@ function findCuts(timeline: Timeline): Cut[] {
     .toSorted((a, b) => a.from - b.from);
 }
 
-/** One direction of a cut: the process at the first end did not hear from the other end. */
+/** One direction of a broken link: the process at the first end did not hear from the other end. */
 function silenceOf(timeline: Timeline, run: readonly Report[]): Cut | [] {
   const [{ at, node, other, channel, waitedMs, isEnd }, last] = [run[0]!, run.at(-1)!];
   const { starts, life } = timeline.node(node);

@@ -90,7 +90,7 @@ function electionsOf(signals: Signals, channel: string): Election[] {
     const seen = seenAt(at, node, TEXTS.elected({ node: { node } }));
     const former = terms[index - 1]?.node;
     if (former === undefined) {
-      // The logs may begin under a leader that they do not name.
+      // The logs may begin during the term of a leader that they never name.
       return timeline.views.some((view) => view.channel === channel && view.leader === null && view.at <= at)
         ? { at, seen, former: null }
         : [];

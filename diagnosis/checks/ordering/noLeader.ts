@@ -152,7 +152,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     isFirstElection ||
     signs.every(({ node, at }) => at - (lastUntil(timeline.node(node).starts, at)?.at ?? -Infinity) < STARTUP_MS);
   const isElected = views.some(({ at, leader }) => leader !== null && at >= signs.at(-1)!.at);
-  // Peers do not log when an orderer has a leader again, so only their repeated reports show that it lasted.
+  // Peers do not log when an orderer has a leader again, so only their repeated reports show that the orderer still had none.
   const lasted = (isElected || signs.some(({ kind }) => kind === 'no_leader') ? until : signs.at(-1)!.at) - from;
   const isOpen = end === null;
   const hasAllLogs = consenters.isComplete && consenters.at(from).every((id) => timeline.node(id).life.length > 0);
@@ -237,7 +237,7 @@ function stalledLeader(
   const leader = { node: complaints[0].leader };
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
   return {
-    // If FTL's orderers can blame a leader, they report that in a separate record.
+    // If FTL's orderers have evidence against a leader, they report that in a separate record.
     ...(logged.length > 0 && { nodes: [leader.node], needsTransactions: false }),
     waitingSince: signs.reduce(
       (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),

@@ -42,7 +42,7 @@ export function fitOfStandstill(channel: string, period: Period): Hypothesis['fi
   };
 }
 
-/** @param led the channels whose leader it was @param workedAt when it wrote its last block before the outage */
+/** @param led the channels that the orderer led @param workedAt when it wrote its last block before the outage */
 export function fitOfOrderer(outage: Outage, led: readonly string[], workedAt = -Infinity): Hypothesis['fit'] {
   const healthyUntil = beganWithStop(outage) ? outage.from : workedAt;
   const takeOvers = led.map((channel) => fitOfStandstill(channel, { from: outage.from, to: outage.from }));
@@ -53,7 +53,7 @@ export function fitOfOrderer(outage: Outage, led: readonly string[], workedAt = 
       return null;
     }
     const isDuring = isWithin(at, outage, UNNOTICED_MS);
-    // An orderer that accepted the transaction and then failed.
+    // The orderer accepted the transaction and then failed.
     const wasLastThere = isDuring && transaction.orderers.at(-1) === outage.node;
     const isRejected = transaction.summary.state === 'rejected';
     if (wasLastThere && isRejected && outage.own.some(({ says }) => says.has('no_channel'))) {

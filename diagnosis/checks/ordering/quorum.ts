@@ -81,7 +81,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
       }
       let quorum = lostQuorum(timeline, channel, period, away);
       for (const hypothesis of away) {
-        // For an orderer whose log is not collected, there may be no news after the quorum is restored.
+        // For an orderer whose log is not collected, nothing may be recorded after the quorum is restored.
         const isOnlyHeardOf =
           timeline.node(hypothesis.outage.node).life.length === 0 &&
           hypothesis.outage.symptoms.at(-1)!.at < endOf(period);
@@ -147,7 +147,7 @@ export function standstillsOf(
 
 /** The time without a block after a quorum was lost; null if it is too short. @param back when enough orderers worked again */
 function standstillFrom(timeline: Timeline, channel: string, from: number, back: number): Period | null {
-  // A block proves a quorum, whatever the outages suggest. The last one may have been agreed just before.
+  // A block proves a quorum, whatever the outages suggest. The last block may have been agreed just before the loss.
   const next = timeline.blockAfter(channel, from + IN_FLIGHT_MS) ?? Infinity;
   const isIdle = back !== Infinity && between(timeline.blocks(channel), back, back + NOTICE_MS).length === 0;
   const to = isIdle ? Math.min(back, next) : next;
@@ -176,13 +176,13 @@ export function isAwayAt(timeline: Timeline, hypothesis: NodeHypothesis, at: num
   const isKnown = (symptom: Symptom) =>
     symptom.type !== 'complaint' ||
     symptom.isStanding === true ||
-    // No node reports that a silent orderer responds again.
+    // No node reports when a silent orderer starts to respond again.
     isWithin(symptom.at, {
       from: at - (symptom.failure === 'silent' ? MINUTE : REPORT_HOLDS_MS),
       to: at + REPORT_HOLDS_MS,
     });
   const { life, contacts } = timeline.node(node);
-  // A gateway repeats an old refusal until it connects again, while others already reach the orderer.
+  // A gateway repeats an old "connection refused" error until it reconnects, while other nodes already reach the orderer.
   const isReached = between(contacts, at, Math.min(at + APART_MS, symptoms.at(-1)!.at)).length > 0;
   return isWithin(at, hypothesis) && (life.length > 0 || (symptoms.some(isKnown) && !isReached));
 }

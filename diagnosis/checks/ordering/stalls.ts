@@ -21,7 +21,10 @@ export interface Stall {
 
 export const orderedNothing = (channel: string, ms: number): Text => TEXTS.stood({ channel, time: durationValue(ms) });
 
-/** The longest stall of each channel that began with one of these cuts. It may have ended without a view change, of which nodes would tell. @param cuts sorted by start */
+/**
+ * The longest stall of each channel that began with one of these broken links. A stall may end without a view change, so nodes may not
+ * report it. @param cuts sorted by start
+ */
 export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
   const near = between(timeline.evidence.transactions, cuts[0]!.from - STALL_MS - 1, cuts.at(-1)!.from + STALL_MS);
   const stalls = near.flatMap(({ at, summary: { channel, stages } }): Stall[] => {

@@ -126,7 +126,7 @@ function expiredClients({ evidence }: Timeline, errors: Errors): Text | null {
     return TEXTS.callers({ clients: clientList(named.slice(0, MAX_CERTIFICATES)) });
   }
   const { at, says } = errors[0]!.report;
-  // Blocks have no TLS certificates of clients.
+  // Blocks do not contain the TLS certificates of clients.
   const expired = says.has('caller_address')
     ? []
     : evidence.certificates.filter(({ identity, notAfter }) => identity !== null && Date.parse(notAfter) <= at);
@@ -136,7 +136,7 @@ function expiredClients({ evidence }: Timeline, errors: Errors): Text | null {
   return last.length === 0 ? null : TEXTS.candidates({ clients: clientList(last.slice(0, MAX_CERTIFICATES)) });
 }
 
-/** Several certificates often expire together, or lack their names for one reason. */
+/** Several certificates often expire together, or lack their host names for the same reason. */
 function furtherExplanations(errors: Errors): Text[] {
   const texts = [clearestOf(errors), ...errors].map(({ cause, report }) => explained(cause, report));
   const distinct = new Map(texts.map((text) => [JSON.stringify(text).replace(/\d{4}-[\d-]+T[\d:]+Z/g, ''), text]));

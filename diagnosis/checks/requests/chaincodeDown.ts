@@ -72,7 +72,7 @@ const waitsForDatabase = ({ report }: ReportedCause, outages: readonly Outage[])
       outage.symptoms.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable'),
   );
 
-/** A node's own lines often name only the container, or the package while the transaction names the lifecycle. */
+/** A node's log often names only the container. It may also name the package while the transaction names the lifecycle. */
 function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors): string {
   const isOfCall = (one: ReportedCause) =>
     one.transaction !== null &&
@@ -89,7 +89,7 @@ const peerOf = ({ cause, report, transaction }: ReportedCause): string | null =>
 /** A chaincode service is not started by the peer, and often starts only after its definition is committed. */
 const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chaincode_service_unreachable';
 
-/** How long a container must have run before this exit for its start to count. A service may take minutes to fail while it starts. */
+/** How long a container must run before this exit for its start to count as a success. A service may take minutes to fail. */
 const trialOf = ({ manner }: Exit): number => (manner === 'failed' ? 10 * MINUTE : IN_A_ROW_MS);
 
 /** When the container of the missing service started; null unless it did, and kept running. */

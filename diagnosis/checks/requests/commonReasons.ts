@@ -30,12 +30,12 @@ export const commonReason: Check = ({ timeline, harms }) =>
     const reasons = effect === 'invalid' ? [causeOf(outcome)] : transactions.map(reasonOf);
     const [id] = commonValues(reasons, (one) => (one === null ? [] : [one.id]));
     const reason = reasons.find((one) => one !== null && one.id === id);
-    // A cause that has a kind of incident is handled by its own check.
+    // A cause that maps to an incident kind is handled by its own check.
     if (reason?.incident !== null) {
       return [];
     }
     const { title, cause, remedy } = reason;
-    // The catalogue lists several reasons for this code. Logs that lack the creator may also lack endorsers.
+    // The catalogue lists several reasons for this code. Logs that do not name the creator may also omit endorsers.
     const known =
       outcome === 'ENDORSEMENT_POLICY_FAILURE' ? transactions.filter(({ summary }) => summary.creator !== null) : [];
     const areTooFew =

@@ -57,7 +57,7 @@ const TEXTS = defineTexts('incident.results', {
 
 /** With fewer calls, the differences are only findings of the individual transactions. */
 const MIN_CALLS = 3;
-/** A chaincode with two random results singles out the same organisation a few times by chance. */
+/** A chaincode with two random results can make the same organisation differ a few times by chance. */
 const CERTAIN_CALLS = 6;
 
 /** Distinguishes non-deterministic chaincode from an organisation that runs different code, by which endorsers disagree. */

@@ -1,9 +1,9 @@
 import { firstAfter, MINUTE, runsOf, SECOND } from '../../signals/time.ts';
 import type { Moment, Timeline } from '../../signals/timeline.ts';
 
-/** A client that is refused can only stop calling. Nothing proves that it will not call again. */
+/** Refusals of a client end only when it stops calling. Nothing proves that it will not call again, so FTL waits this long. */
 export const CLIENT_QUIET_MS = 30 * SECOND;
-/** A node repeats its report every minute, and calls again within two. */
+/** A node repeats its report every minute, and calls again within two minutes. */
 export const NODE_QUIET_MS = 2.5 * MINUTE;
 /** Errors this close together belong to one episode, even if a call succeeded in between. */
 export const IN_A_ROW_MS = 10 * SECOND;
@@ -23,7 +23,7 @@ export interface Episode<T> {
 
 /**
  * @param all sorted by time
- * @param endOf null without a proof. `overdueMs` is the silence after which errors that came with pauses have stopped
+ * @param endOf null without a proof. `overdueMs` is the silence after which intermittent errors count as stopped
  */
 export function episodesOf<T extends Moment>(
   all: readonly T[],

@@ -50,7 +50,7 @@ export function episodesOfCause(
   });
 }
 
-/** Null unless all times are known. */
+/** Returns the latest of the times as an end, or null if any of them is unknown. */
 export function lastEnd(times: readonly (number | null | undefined)[]): End | null {
   const at = times.reduce<number>((latest, end) => Math.max(latest, end ?? Infinity), -Infinity);
   return at === Infinity ? null : { at, holdsAt: at };

@@ -67,7 +67,7 @@ function refusedCalls(errors: Errors): Text | null {
     .map((all) => all.toSorted((a, b) => a.at - b.at || (a.count ?? 1) - (b.count ?? 1)))
     .flatMap((all) => runsOf(all, (a, b) => (b.count ?? 1) <= (a.count ?? 1)))
     .reduce((sum, burst) => sum + (burst.at(-1)!.count ?? 1), 0);
-  // Records without a count exist only for the first lines of a burst.
+  // Only the first lines of a burst are recorded without a count.
   const isExact = count < EXACT_LINE_COUNT || reports.every((one) => one.count !== undefined);
   return count < 2 ? null : (isExact ? TEXTS.refused : TEXTS.manyRefused)({ count });
 }

@@ -20,7 +20,7 @@ const MIN_CALLS = 5;
 const MIN_REPORTS = 3;
 const LASTING_MS = 2 * MINUTE;
 
-/** The other kinds are symptoms of an outage, or are not errors. */
+/** All other kinds of events are symptoms of an outage, or are not errors. */
 const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'unrecognised',
   'request_refused',
@@ -106,8 +106,8 @@ const subjectOf = ({ cause, report }: ReportedCause): string =>
   `repeated ${cause?.id ?? wordsWithoutNumbers(report.message)}`;
 
 /**
- * While a node is unavailable, other nodes log all sorts of errors: failed connections, and lines that appear soon after it has left. A
- * call's specific reason still counts, unless the call's own node failed.
+ * While a node is unavailable, other nodes log all sorts of errors: failed connections, and errors soon after the node went down. A call's
+ * specific reason still counts, unless the call's own node failed.
  */
 const isOfOutage = ({ outages }: Signals, { at, transaction, report }: ReportedCause, alike: Errors): boolean =>
   outages

@@ -151,7 +151,7 @@ test('ends the incident of a chaincode that is down in one organisation only whe
   expect(await found(all.next(OF_ORG1).commit(), 'chaincode_unavailable')).toMatchObject([{ to: 60 }]);
 });
 
-test('reports the current error of a crashed chaincode, and does not count application errors as its cost', async () => {
+test('reports the current error of a crashed chaincode, and does not count application errors as its impact', async () => {
   const errors = new Map([
     [60, 'failed to execute transaction 5e0cf7bd: error sending: chaincode stream terminated'],
     [70, 'chaincode response 500, the asset asset7 does not exist'],

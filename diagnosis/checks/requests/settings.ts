@@ -62,7 +62,7 @@ function nextCall(timeline: Timeline, errors: Errors, overdueMs: number): End | 
     timeline.evidence.firstSuccess({
       after,
       chaincode: chaincodeOf(errors.toReversed())!,
-      // A query needs no other organisation, and reads no private data of others.
+      // A query needs no other organisation, and reads no private data of other organisations.
       ...(transaction?.summary.state !== 'query' && { isCommitted: true }),
     });
   // A success proves nothing if other calls also succeeded between the errors.

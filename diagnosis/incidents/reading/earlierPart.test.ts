@@ -14,12 +14,12 @@ const tied = (cause: Text) => ({
 const proofs = (count: number) => tied(CAUSES.again({ count }));
 const reporters = (count: number) => tied(CAUSES.enough({ count, consenters: 4, faulty: 1 }));
 
-test('adds the earlier part of a total to the recent one', () => {
+test('adds the earlier part of a total to its recent part', () => {
   const add = earlierPart(proofs(10), proofs(3), BORDER, new Set());
   expect(add?.(proofs(5), new Set())?.incident.cause).toEqual(CAUSES.again({ count: 12 }));
 });
 
-test('does not split a count of nodes, which may be the same ones in both parts', () => {
+test('does not split a count of nodes, because both parts may count the same nodes', () => {
   expect(earlierPart(reporters(3), reporters(3), BORDER, new Set())).not.toBeNull();
   expect(earlierPart(reporters(3), reporters(2), BORDER, new Set())).toBeNull();
 });

@@ -49,12 +49,13 @@ function withoutPace(this: { readonly id?: unknown }, key: string, value: unknow
     : value;
 }
 
-/** An incident without its illustrating samples, and without the pace of a repetition, which only reflects the recent rounds. */
+/** An incident without its sample evidence and lanes, and without the pace of a repetition, which only reflects the recent rounds. */
 const statementOf = ({ evidence: _evidence, lanes: _lanes, blockTimes: _times, ...stated }: Incident): unknown =>
   JSON.parse(JSON.stringify(stated, withoutPace));
 
 /**
- * What an incident has beyond its derivation from recent evidence at the same moment. Null unless both together state the same as the whole.
+ * The part of an incident that a derivation from recent evidence at the same moment lacks. Null unless both parts together equal the whole
+ * incident.
  *
  * @param border the time from which the recent derivation counts
  * @param txIds the troubled transactions since then

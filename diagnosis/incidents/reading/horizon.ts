@@ -5,7 +5,7 @@ import type { IncidentReport } from '../incident.ts';
 import { type EarlierPart, earlierPart, type TiedIncident } from './earlierPart.ts';
 import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvidence.ts';
 
-/** Both the lead-in before the border and the time after it have at least this many facts, and last as long as the slowest repetition needs. */
+/** The lead-in before the border and the time after it each have this many facts or more, and span the slowest repetition. */
 const MIN_FACTS = 250;
 const MIN_MS = 60 * MINUTE;
 /** Leaving out fewer facts is not worth a second derivation. */
@@ -34,7 +34,7 @@ type Derive = (evidence: GrowingEvidence) => Promise<Look>;
 /** Leaves old evidence out of derivations, once a derivation without it has given the same incidents. */
 export class Horizon {
   #cut: Cut | null = null;
-  /** The number of facts that the last attempt to move would have left out. */
+  /** The number of facts that the last attempt to move the horizon would have left out. */
   #tried = 0;
 
   /** If something has changed before the border, the next derivation uses all evidence. */

@@ -24,7 +24,7 @@ import { withoutDeleted } from './withoutDeleted.ts';
 
 const NO_REPORT: IncidentReport = { at: null, isLive: false, incidents: [], affected: new Map() };
 
-/** After more changes than this, searching is faster than following them. */
+/** After more changes than this, a new search is faster than applying the changes one by one. */
 const MAX_CHANGES = 200_000;
 const CHANGES_AT_ONCE = 1000;
 /** An answer from the store may lead to a further question, so the derivation is repeated up to this many times. */
@@ -74,7 +74,7 @@ export class IncidentReader {
         return report;
       })
       .catch((error: unknown) => {
-        // Some changes may have been applied, and others not.
+        // The changes may have been applied only in part.
         this.#revision = null;
         throw error;
       })

@@ -12,7 +12,7 @@ const SLOTS_BEFORE = 18;
 const SLOTS_AFTER = 3;
 
 /**
- * Reads the latest calls of a store. Of older ones it reads the first of each slot, before those and around the given times.
+ * Reads the latest calls of a store. For the time before them and around the given times, it reads only the first calls of each slot.
  *
  * @param times when calls failed or were slow
  */

@@ -4,7 +4,7 @@ import { MARGIN_MS } from '../stored/periodBasis.ts';
 
 /** Transactions with longer pauses between them belong to different runs. */
 const PAUSE_MS = MINUTE;
-/** Fewer conflicts are neither harm nor a storm. */
+/** Fewer conflicts than this count as neither harm nor a storm. */
 const MIN_RUN = 4;
 
 type Judged = Pick<TraceSummary, 'code' | 'findings'>;
@@ -24,13 +24,13 @@ export class LoneConflictFilter<T extends Judged = TraceSummary> {
   #isRunKept = false;
   #previous = NaN;
 
-  /** @param incidents stored ones, which would be derived again if their periods lost a transaction */
+  /** @param incidents the stored incidents, which would be derived again if their periods lost a transaction */
   constructor(incidents: readonly Period[], keep: Keep<T>) {
     this.#incidents = incidents;
     this.#keep = keep;
   }
 
-  /** Takes the newest first. @param at NaN if unknown */
+  /** Add the newest transaction first. @param at NaN if unknown */
   add(summary: T, at: number): void {
     if (this.#previous - at > PAUSE_MS) {
       this.#held = [];

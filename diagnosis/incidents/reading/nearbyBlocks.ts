@@ -43,7 +43,7 @@ export class NearbyBlocks {
     }
   }
 
-  /** Forgets what retention has deleted. */
+  /** Forgets the blocks that retention has deleted. */
   dropBefore(at: number): void {
     for (const works of this.#works.values()) {
       for (const [number, work] of works) {
@@ -55,7 +55,7 @@ export class NearbyBlocks {
   }
 
   /**
-   * @param problems their times
+   * @param problems the times of the problems
    * @param needed blocks that are read however old they are
    */
   async read(

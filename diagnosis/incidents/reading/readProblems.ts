@@ -5,7 +5,7 @@ import { isoOf, type Period } from '../../signals/time.ts';
 import { readPages } from './loadTraffic.ts';
 import { LoneConflictFilter } from './loneConflicts.ts';
 
-/** Reading fewer lone conflicts than this costs less than another search. */
+/** Skipping fewer isolated conflicts than this is not worth another search. */
 const MIN_SKIPPED = 50;
 const PROBLEMS = { hasProblem: true };
 
@@ -41,7 +41,7 @@ export async function readProblems(
   return oldest;
 }
 
-/** Periods with many lone conflicts and no other problem, the newest first. */
+/** Periods with many isolated conflicts and no other problem, the newest first. */
 function lonePeriods(outcomes: readonly Outcome[], incidents: readonly Period[]): { first: number; last: number }[] {
   const kept = new Set<Outcome>();
   const filter = new LoneConflictFilter<Outcome>(incidents, (one) => kept.add(one));

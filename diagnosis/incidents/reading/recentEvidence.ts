@@ -36,7 +36,7 @@ export function standingFacts(facts: readonly StoredRecord[]): StoredRecord[] {
   return facts.filter((one) => last.has(one));
 }
 
-/** The evidence after a time. @param standing replace the facts until then */
+/** The evidence after a time. @param standing the facts that replace all facts up to that time */
 export function recentEvidence(
   { network, nodes, transactions }: GrowingEvidence,
   since: number,

@@ -40,7 +40,7 @@ export class Successes {
     }
   }
 
-  /** Returns whether an answer differs from what `first` gave. */
+  /** Asks the store the open questions. Returns whether any answer differs from the result that `first` returned. */
   async ask(): Promise<boolean> {
     let isAnyFound = false;
     for (const [key, question] of this.#open) {

@@ -19,7 +19,7 @@ import {
 
 /** If there are more transactions, the latest are kept. */
 export const MAX_TRANSACTIONS = 100_000;
-/** A faster call is never slow. The margin keeps out those that only waited for the default batch timeout. */
+/** A faster call is never slow. The margin excludes calls that only waited for the default batch timeout. */
 const MAYBE_SLOW_US = 1.25 * FELT_MS * 1000;
 /** The records of this many transactions are read at once. After that, only a few are read each second. */
 const READ_BURST = 3000;
@@ -49,7 +49,7 @@ export const timeOf = ({ startedAt, endedAt }: TraceSummary): number => Date.par
 export class TroubledTransactions {
   /** A sample of all calls, with which the troubled transactions are compared. */
   readonly traffic = new Traffic();
-  /** Transactions before this time, or their records, were beyond the limits of the last list. */
+  /** Transactions before this time, or their records, were left out of the last list because of its limits. */
   readSince = -Infinity;
   readonly #store: WholeReader;
   /** By full or shortened ID, with an entry for each trace. */
@@ -64,13 +64,13 @@ export class TroubledTransactions {
     this.#store = store;
   }
 
-  /** @param incidents the periods of those that are stored */
+  /** @param incidents the periods of the stored incidents */
   async load(incidents: readonly Period[]): Promise<void> {
     this.#entries.clear();
     this.#undated.clear();
     this.traffic.clear();
     this.#list = null;
-    // Lone conflicts among the latest calls come with the traffic.
+    // Isolated conflicts among the latest calls are loaded with the traffic sample.
     const filter = new LoneConflictFilter(incidents, (summary, at) => this.#keep(summary, at));
     const add = (summary: TraceSummary) => filter.add(summary, timeOf(summary));
     this.#loadedSince = (await readProblems(this.#store, incidents, add, MAX_TRANSACTIONS)) ?? -Infinity;
@@ -146,12 +146,12 @@ export class TroubledTransactions {
     }
   }
 
-  /** Forgets what retention has deleted. */
+  /** Forgets the transactions that retention has deleted. */
   dropBefore(at: number): void {
     this.#entries.keys().forEach((id) => this.#remove(id, (entry) => entry.at < at));
   }
 
-  /** Sorted by start. The same list until a transaction changes. */
+  /** Sorted by start. Returns the same array until a transaction changes. */
   async list(): Promise<readonly TroubledTransaction[]> {
     await this.#dateByBlocks();
     if (this.#list !== null) {
@@ -188,7 +188,7 @@ export class TroubledTransactions {
   }
 }
 
-/** What is read of a group depends only on earlier groups, so later failures do not change an incident. @param groups sorted by start */
+/** The sample of a group depends only on earlier groups, so later failures do not change an incident. @param groups sorted by start */
 function sampleOf(groups: readonly (readonly Entry[])[]): Set<Entry> {
   let budget = READ_BURST;
   const sample = groups.flatMap((group, index) => {

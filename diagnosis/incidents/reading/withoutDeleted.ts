@@ -1,8 +1,8 @@
 import type { Incident, IncidentReport } from '../incident.ts';
 
 /**
- * Leaves out the incidents whose records retention has deleted. It keeps the starts of nodes, leaders and configurations, from which alone
- * such incidents would get another cause or end.
+ * Leaves out the incidents whose records retention has deleted. Retention keeps node starts, leaders and configurations, and these alone
+ * would give such incidents a different cause or end.
  *
  * @param before milliseconds
  */
@@ -10,7 +10,7 @@ export function withoutDeleted(report: IncidentReport, before: number): Incident
   const hasRecords = ({ id, from, to, evidence }: Incident) =>
     Date.parse(from) >= before ||
     (report.affected.get(id)?.length ?? 0) > 0 ||
-    // The first block that is left proves the end of every earlier incident.
+    // The oldest remaining block would prove the end of every earlier incident.
     evidence.some(({ at }) => Date.parse(at) >= before && (to === null || at < to));
   return { ...report, incidents: report.incidents.filter(hasRecords) };
 }

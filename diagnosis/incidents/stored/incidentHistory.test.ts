@@ -23,13 +23,13 @@ const EVIDENCE = {
   followedSince: null,
 };
 
-/** @param nodes a letter for each */
+/** @param nodes one letter for each node */
 const fault = (nodes: string, fields: Partial<Incident> = {}): Incident =>
   exampleIncident(nodes, { from: isoOf(START), nodes: nodes.split(''), evidence: [], ...fields });
 
 interface Run extends Pick<IncidentReport, 'failedChecks'> {
   readonly acknowledged?: readonly string[];
-  /** A bit for each row. The process dies in the write that loses one, as a bulk request of Elasticsearch can. */
+  /** A bit mask of the rows that are lost, as in a partly failed Elasticsearch bulk request. The process dies during that write. */
   readonly lost?: number;
 }
 

@@ -63,7 +63,7 @@ export class IncidentHistory {
     this.#isFirst = false;
     const endOfWithdrawn = ({ from, evidence: seen }: Incident) => {
       const last = Math.max(Date.parse(from), Date.parse(seen.at(-1)?.at ?? from));
-      // If retention has deleted its evidence, it goes with that.
+      // If retention has deleted the incident's evidence, the incident is deleted with it.
       return isoOf(last < keptSince ? last : Math.max(last, evidence.at));
     };
     const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn });
@@ -77,7 +77,7 @@ function hasEndedBefore(at = -Infinity): (one: StoredIncident) => boolean {
   return (one) => (endedAtOf(one) ?? time) < time;
 }
 
-/** While a check fails, its incidents are not retired, and those that end are derived again when it works. */
+/** While a check fails, its incidents are not retired, and incidents that end are derived again once the check works. */
 function provisional(next: Map<string, StoredIncident>, stored: ReadonlyMap<string, StoredIncident>) {
   for (const [id, one] of next) {
     if (one.retired !== undefined) {

@@ -8,14 +8,14 @@ import { decodeIncident, encodeIncident, type StoredIncident } from './storedInc
 /** Growing counts and evidence are saved this often, and a failed write is retried after this time. */
 export const SAVE_MS = 30 * SECOND;
 
-/** The stored incidents in memory. What cannot be written stays here, so a full or read-only store still has its diagnosis. */
+/** The stored incidents in memory. Incidents that cannot be written stay here, so a full or read-only store still has its diagnosis. */
 export class IncidentTable {
   readonly #store: IncidentStore;
   readonly #now: () => number;
   readonly #all = new Map<string, StoredIncident>();
   #stamp: string | null = null;
   #versions: ReadonlyMap<string, number> = new Map();
-  /** Of the rows in the store. They tell this process' own writes from those of others. */
+  /** The checksums of the stored rows. They distinguish this process's writes from the writes of other processes. */
   readonly #checksums = new Map<string, number>();
   readonly #unsaved = new Set<string>();
   #dueAt = -Infinity;
@@ -31,7 +31,7 @@ export class IncidentTable {
     return this.#all;
   }
 
-  /** Reads the rows that have changed. Returns a number that grows when others have changed any. */
+  /** Reads the rows that have changed. Returns a number that grows when other processes have changed a row. */
   async load(): Promise<number> {
     const stamp = await this.#store.incidentStamp();
     if (stamp === this.#stamp) {
@@ -66,7 +66,7 @@ export class IncidentTable {
     }
   }
 
-  /** @param isLive another derivation follows soon, so only what identifies an incident is due at once */
+  /** @param isLive another derivation follows soon, so only changes to an incident's identity are saved at once */
   update(next: ReadonlyMap<string, StoredIncident>, isLive: boolean): void {
     for (const [id, one] of next) {
       const before = this.#all.get(id);
@@ -80,7 +80,7 @@ export class IncidentTable {
     }
   }
 
-  /** Writes what is due. Never rejects: the collector and the health check report a store that cannot be written. */
+  /** Writes the changes that are due. Never rejects: the collector and the health check report a store that cannot be written. */
   async save(): Promise<void> {
     if (this.#unsaved.size === 0 || this.#now() < Math.max(this.#dueAt, this.#retryAt)) {
       return;

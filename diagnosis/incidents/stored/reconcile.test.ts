@@ -16,7 +16,7 @@ const BASIS: PeriodBasis = {
   since: 0,
 };
 
-/** @param transactions a letter for each */
+/** @param transactions one letter for each transaction */
 const diagnosis = (id: string, transactions: string, fields: Partial<Incident> = {}): StoredIncident => ({
   incident: exampleIncident(id, {
     from: at(0),
@@ -29,7 +29,7 @@ const diagnosis = (id: string, transactions: string, fields: Partial<Incident> =
   createdAt: 0,
 });
 
-/** Ended incidents have no late evidence. */
+/** Assumes that no late evidence has arrived for the ended incidents. */
 function after(stored: readonly StoredIncident[], derived: readonly StoredIncident[]): StoredIncident[] {
   const ended = stored.filter(({ incident, retired }) => incident.to !== null && retired === undefined);
   const next = reconcile({

@@ -117,7 +117,7 @@ const addressesIn = ({ nodes }: Incident): number => nodes.filter((id) => /:\d+$
 const hasGainedName = ({ incident: before }: StoredIncident, { incident: now }: StoredIncident): boolean =>
   now.kind === before.kind && now.nodes.length > 0 && addressesIn(now) < addressesIn(before);
 
-/** From a smaller sample of its transactions, a settled incident may be derived in pieces. */
+/** With a smaller sample of its transactions, a settled incident may be derived as several separate incidents. */
 function isPartOf(part: StoredIncident, whole: StoredIncident): boolean {
   const period = periodOf(part.incident);
   return (

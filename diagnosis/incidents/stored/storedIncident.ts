@@ -12,13 +12,13 @@ export interface StoredIncident {
   readonly incident: Incident;
   readonly affected: readonly AffectedTransaction[];
   readonly related: readonly RelatedTransaction[];
-  /** The ID that `deriveIncidents` gave it last. */
+  /** The ID that `deriveIncidents` last gave the incident. */
   readonly derivedId: string;
   /** Milliseconds. Of two incidents that turn out to be the same, the older one keeps its ID. */
   readonly createdAt: number;
-  /** Of an ended incident. */
+  /** Set only for an ended incident. */
   readonly basis?: PeriodBasis;
-  /** It was merged into `successor`, or withdrawn if that is null. */
+  /** The incident was merged into `successor`, or withdrawn if that is null. */
   readonly retired?: { readonly successor: string | null; readonly endedAt: string | null };
 }
 
@@ -30,7 +30,7 @@ export const periodOf = ({ from, to }: Incident): Period => ({
 export const endedAtOf = ({ incident, retired }: StoredIncident): string | null =>
   retired === undefined ? incident.to : retired.endedAt;
 
-/** Texts stay data, so that limited accounts get their part. Their templates go with them, because a later release may lack them. */
+/** Texts are stored unrendered, so they can be filtered for limited accounts, and with templates, which a later release may lack. */
 export function encodeIncident(stored: StoredIncident): IncidentRow {
   const templates = Object.fromEntries(textsIn(stored.incident).map(({ id }) => [id, templateOf(id)]));
   return { id: stored.incident.id, endedAt: endedAtOf(stored), json: JSON.stringify({ ...stored, templates }) };
@@ -60,7 +60,7 @@ export function decodeIncident(json: string): StoredIncident | null {
   }
 }
 
-/** In any field, also inside other texts. */
+/** Finds the texts in any field, including texts nested in other texts. */
 function textsIn(value: unknown): Text[] {
   if (typeof value !== 'object' || value === null) {
     return [];

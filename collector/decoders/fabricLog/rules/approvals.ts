@@ -7,8 +7,8 @@ import type { FabricState } from '../state.ts';
 
 /**
  * Rules for the comparison of a chaincode definition with the approvals (core/chaincode/lifecycle, `QueryOrgApprovals`). A peer does not
- * log that it refused a commit, so these lines are the only trace of it. `checkcommitreadiness` logs the same ones. They have no transaction
- * ID, like those of `querycommitted` and `queryapproved`, and belong to the next call of `_lifecycle` that finishes.
+ * log that it refused a commit, so these lines are the only trace of it. `checkcommitreadiness` logs the same lines. They have no
+ * transaction ID, like the lines of `querycommitted` and `queryapproved`, and belong to the next call of `_lifecycle` that finishes.
  */
 export const approvalRules: readonly Rule[] = [
   { starts: 'org ', has: "'s mismatch items are [", apply: compared },
@@ -30,7 +30,7 @@ function compared({ message }: Entry, { refusals }: FabricState): Outcome {
   return undefined;
 }
 
-/** The peer's own organisation agrees, and others need not. */
+/** The peer's own organisation has approved the definition. Other organisations need not have. */
 function committed(_entry: Entry, { refusals }: FabricState): Outcome {
   refusals.delete(LIFECYCLE);
   refusals.delete(CHECKED);

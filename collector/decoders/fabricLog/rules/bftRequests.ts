@@ -7,7 +7,7 @@ import { eventMessage } from './eventRule.ts';
 
 const requestOf = ({ message }: Entry): string => /^Request \{([^}]{1,200})\}/.exec(message)?.[1] ?? '';
 
-/** All requests have the same timers, so the first that is forwarded after a block is the first to cause a complaint. */
+/** All requests have the same timers, so the first request that is forwarded after a block is the first to cause a complaint. */
 export const forwardRule: Rule = {
   starts: 'Request ',
   has: ' timeout expired, forwarding request to leader',

@@ -55,7 +55,7 @@ function enqueue(state: FabricState, address: string, item: PendingBroadcast): v
   state.broadcasts.set(address, queue);
 }
 
-/** Returns the oldest open request; undefined if there is none, null for one without a transaction ID. */
+/** Returns the oldest open request; undefined if there is none, null for a request without a transaction ID. */
 function dequeue(state: FabricState, address: string): PendingBroadcast | undefined {
   const queue = state.broadcasts.get(address);
   const item = queue?.shift();

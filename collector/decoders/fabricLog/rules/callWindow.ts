@@ -18,7 +18,7 @@ function millisecondsOf(text: string | undefined): number | undefined {
   if (text === undefined) {
     return undefined;
   }
-  // The usual form takes 0.1 µs of CPU time this way, and 0.8 µs with `goDurationMs`.
+  // Parsing the usual form takes 0.1 µs of CPU time this way, and 0.8 µs with `goDurationMs`.
   if (/^[\d.]+ms$/.test(text)) {
     return Number.parseFloat(text);
   }

@@ -52,7 +52,7 @@ describe('the caller of an endorsement', () => {
       [...ran('aaaa0001'), ...ran('bbbb0001', ''), ...ended('ProcessProposal', 0.012)],
       // The call began after the chaincode started, so it is a different call, which was refused early.
       [...ran('aaaa0001'), ...ended('ProcessProposal', 0.001)],
-      // The gateway's own endorsement, and then one of another channel's call.
+      // The gateway's own endorsement, followed by a call for another channel.
       [...ran('aaaa0001'), ...ended('Endorse', 0.05), ...ended('ProcessProposal', 0.012)],
     ]) {
       expect(callers(lines)).toEqual([]);

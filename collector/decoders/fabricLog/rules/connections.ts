@@ -81,13 +81,13 @@ export const connectionRules: Readonly<Record<string, LoggerRules>> = {
   },
 };
 
-/** `peer1.org1.example.com:7051, PKIid:… isn't responsive: EOF`; of the logger's many debug lines most begin with a capital. */
+/** `peer1.org1.example.com:7051, PKIid:… isn't responsive: EOF`. Most of this logger's many debug lines begin with a capital. */
 function isUnresponsive(line: string, at: number): boolean {
   const first = line.charCodeAt(at);
   return (first < 65 || first > 90) && line.slice(at, at + 500).includes("isn't responsive: ");
 }
 
-/** `… peers went online:  [[ADDRESS] [ADDRESS INTERNAL_ADDRESS]] , current view:  …` */
+/** Parses `… peers went online:  [[ADDRESS] [ADDRESS INTERNAL_ADDRESS]] , current view:  …` */
 function online(entry: Entry, state: FabricState): Outcome {
   const peers = /peers went online: +\[([^,]*)\] ?, current view: /.exec(entry.message)?.[1];
   if (peers === undefined) {

@@ -76,7 +76,7 @@ export const failedSendRule: Rule = {
   },
 };
 
-/** Clusters are small, and their IDs are given in order. */
+/** Clusters are small, and consenter IDs are assigned sequentially. */
 const MAX_ID = 32;
 
 /** Fabric 3.x: a follower logs which consenters responded to the leader. This shows a frozen follower, to which sending does not fail. */

@@ -61,7 +61,7 @@ const connected = (address: string) =>
   entries('BlockReceiver', [['BlockReceiver starting', { 'orderer-address': address }]]);
 
 describe('several channels that connect at once', () => {
-  it('distinguishes block and header streams by which orderer is in turn', () => {
+  it('distinguishes block and header streams by which orderer the channel tries next', () => {
     const lines = [
       ...sources('a', 'o1:1', 'o2:1'),
       ...sources('b', 'o1:1', 'o3:1'),

@@ -80,7 +80,7 @@ function stopped(entry: Entry, state: FabricState): Outcome {
 
 /**
  * Assigns a connection to the channel that was about to try this orderer. If the log starts after the peer, the order is unknown. Then the
- * channel is only unambiguous if no other one is waiting for a connection.
+ * channel is only unambiguous if no other channel is waiting for a connection.
  */
 function connected(entry: Entry, state: FabricState): Outcome {
   const address = entry.field('orderer-address');

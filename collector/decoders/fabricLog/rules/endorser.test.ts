@@ -48,7 +48,7 @@ describe('endorser', () => {
         ]),
       ),
     ).toEqual([undefined, undefined, '3.3.3.3:3']);
-    // The next one arrives while the first one's signature is being checked.
+    // The next proposal arrives while the first proposal's signature is being checked.
     expect(
       addresses(
         entries('endorser', [
@@ -61,7 +61,7 @@ describe('endorser', () => {
         ]),
       ),
     ).toEqual(['2.2.2.2:2', '1.1.1.1:1']);
-    // Two at once over one connection.
+    // Two concurrent proposals over one connection.
     expect(
       addresses(
         entries('endorser', [

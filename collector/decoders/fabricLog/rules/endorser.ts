@@ -56,9 +56,9 @@ function arrived(entry: Entry, state: FabricState): Outcome {
 }
 
 /**
- * Finds the arrival of the proposal that a line refers to. It is unambiguous if only one proposal is waiting. If all waiting proposals
- * came from the same address, only the time is unknown. Otherwise, the sender remains unknown until no proposal is waiting. The newest
- * one is removed, so that a rejected one eventually expires.
+ * Finds the arrival of the proposal that a line refers to. It is unambiguous if only one proposal is waiting. If all waiting proposals came
+ * from the same address, only the time is unknown. Otherwise, the sender remains unknown until no proposal is waiting. The newest proposal
+ * is removed, so that a rejected proposal eventually expires.
  */
 function takeWaiting(state: FabricState): Arrival {
   const { endorse } = state;
@@ -90,7 +90,7 @@ function keyOf(entry: Entry): string {
 
 function accepted(entry: Entry, state: FabricState): Outcome {
   const key = keyOf(entry);
-  // If the previous line is missing in the log, this is the first one with the ID.
+  // If the previous line is missing in the log, this is the first line with the ID.
   const { address, time } = state.arrivals.get(key) ?? takeWaiting(state);
   state.arrivals.delete(key);
   const channel = entry.field('channel');

@@ -13,7 +13,7 @@ const identitiesIn = (file: string) =>
     .filter(({ point }) => point === 'node.identity');
 
 describe('gateway', () => {
-  it('2.4.0 gives the ID for the first endorser too', () => {
+  it('reads the ID for the first endorser too in 2.4.0', () => {
     const about = { channel: 'c', chaincode: 'cc', txID: ID, MSPID: 'Org1MSP', endpoint: 'p:1' };
     expect(
       ftlOf(

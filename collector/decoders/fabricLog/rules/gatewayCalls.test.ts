@@ -191,7 +191,7 @@ describe('waits around the chaincode', () => {
     expect(waits.map((one) => `${one.tx_id_prefix!.at(-1)} ${one.duration_us! / 1000}`)).toEqual(expected);
   });
 
-  it('puts a wait after the other records of its line, whose IDs contain their position', () => {
+  it('puts a wait record after the other records of its line, because their IDs contain their position', () => {
     const records = decode([ran('a', 3000, 3005), call('Endorse', 0, 3010), sent('a', 3030)]);
     expect(records.slice(-2).map(({ point }) => point)).toEqual(['gateway.submit', 'tx.seen']);
   });
@@ -202,7 +202,7 @@ function ended(method: string, from: number, to: number, code: string): Line {
   return [to, logger, message, { ...fields, 'grpc.code': code }];
 }
 
-it('counts the failed and slow calls that fit no proposal, without errors of the request', () => {
+it('counts the failed and slow calls that match no proposal, except for errors caused by the request', () => {
   const events = decode([
     ...[60_000, 60_001, 60_002].map((to) => ended('CommitStatus', 0, to, 'DeadlineExceeded')),
     ended('CommitStatus', 0, 9000, 'OK'),

@@ -171,7 +171,7 @@ describe('validation', () => {
     ]);
   });
 
-  it('reads the validation code of a transaction that writes what it must not', () => {
+  it('reads the validation code of a transaction that makes a forbidden write', () => {
     const line = `Channel [c]: Block [9] Transaction index [3] TxId [${ID}] marked as invalid. Reason code [INVALID_WRITESET]`;
     expect(ftlOf(entries('validation', [[line]]))).toMatchObject([{ tx_id: ID, code: 'INVALID_WRITESET' }]);
   });

@@ -269,7 +269,7 @@ function valid(entry: Entry, state: FabricState): Outcome {
   });
 }
 
-/** The state validator does not log the channel. It is the one with a validated but uncommitted block of this number. */
+/** The state validator does not log the channel. It is the channel with a validated but uncommitted block of this number. */
 function channelValidating(state: FabricState, number: number): string | undefined {
   const channels = state.validated.entries().filter(([, block]) => block === number);
   return channels.length === 1 ? channels[0]?.[0] : undefined;

@@ -58,7 +58,7 @@ const bftRules: LoggerRules = {
     complaintRule,
     eventRule({ starts: 'Halting chain.', event: 'channel_stopped' }),
     eventRule({ starts: 'Evicted in reconfiguration, shutting down', event: 'configuration' }),
-    // A broken stream gives its error again at the next message, which may be hours later. `Send of` has reported it.
+    // A broken stream repeats its error at the next message, which may be hours later. The `Send of` line has already reported it.
     { starts: 'Failed sending to ', wanted: (line, at) => BROKEN_STREAM.test(line.slice(at)), apply: () => undefined },
     consenterRule('Failed sending to '),
   ],

@@ -4,8 +4,8 @@ import { entries } from '#test/kit/logs/entries.ts';
 import { fabricLog } from '../fabricLog.ts';
 
 /**
- * Decodes lines as Fabric's sources word them, and the same lines with one word or field missing. A snapshot file has the result of each
- * line, and `vitest --update=all` rewrites it.
+ * Decodes lines as Fabric's source code words them, and the same lines with one word or field missing. A snapshot file has the result of
+ * each line, and `vitest --update=all` rewrites it.
  */
 const FOLDER = '../../../../test/vectors/log-lines/';
 
@@ -64,7 +64,7 @@ function membersOf(told: string): Set<string> {
   return found;
 }
 
-/** Describes how a result differs from that of the complete line: empty, a dead letter's code, or missing and added fields. */
+/** Describes how a result differs from the result for the unmodified line: empty, a dead letter's code, or missing and added fields. */
 function changeOf(whole: string, told: string): string {
   if (!told.startsWith('{') || !whole.startsWith('{')) {
     return told === whole ? '=' : told || 'nothing';

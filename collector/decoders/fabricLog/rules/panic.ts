@@ -25,7 +25,7 @@ const CAUSES = [
 ] as const;
 
 function exited(entry: Told, state: FabricState, event: NodeEventKind, error: string): Outcome {
-  // A node may crash while it stops.
+  // A node may still crash during its shutdown.
   state.failedAt = event === 'stopped' ? undefined : entry.time;
   state.isStarting = false;
   return joinOutcomes(
@@ -58,7 +58,7 @@ export const isRuntimeError = (line: string): boolean =>
 
 const FABRIC_FRAME = /^github\.com\/hyperledger\/fabric\/([\w/.*()-]{1,200})\([^()]*\)$/;
 
-/** The crash with the function that a line of its stack trace names. Undefined if the line names none of Fabric's. */
+/** Adds the function from a stack trace line to the crash message. Undefined if the line names no Fabric function. */
 export function locatedCrash(crash: string, line: string): string | undefined {
   const name = FABRIC_FRAME.exec(line)?.[1];
   return name === undefined ? undefined : `${crash}${CRASHED_IN}${name}`;

@@ -41,7 +41,7 @@ function add({ open, unpaired }: FabricState, proposal: OpenProposal): void {
   unpaired.opened(proposal, open);
 }
 
-/** The gateway has logged that an endorser failed or timed out. It may try another one, which it logs at debug level or not at all. */
+/** The gateway has logged that an endorser failed or timed out. It may try another endorser, which it logs at debug level or not at all. */
 export function endorserFailed(entry: Entry, state: FabricState, txId: string): void {
   const own = state.open.findLast(({ id }) => txId.startsWith(id));
   if (own === undefined) {
@@ -197,7 +197,7 @@ export function settleCalls(entry: Pick<Entry, 'time'> | null, state: FabricStat
   return records;
 }
 
-/** @param calls one of them is the call of this proposal */
+/** @param calls the candidate calls, one of which belongs to this proposal */
 function resultOf(state: FabricState, proposal: OpenProposal, calls: readonly UnpairedCall[]): TraceRecord[] {
   const call = calls.at(-1)!;
   const { method, error } = call;

@@ -174,7 +174,7 @@ describe('lines from production logs', () => {
     ]);
   });
 
-  it("a query for a block from before the snapshot is not that block's transaction", () => {
+  it("does not mistake a query for a block before the snapshot for that block's transaction", () => {
     expect(responses(fieldCase('joined-by-snapshot/peer1-kaiser.log'))).toMatchObject([
       { tx_id_prefix: '0a1b2c3d', chaincode: 'qscc' },
     ]);

@@ -166,7 +166,7 @@ function refusedToChaincode(entry: Entry, state: FabricState): Outcome {
     return undefined;
   }
   const reason = reasonOfStack(text).replace(OWN_CALL, '');
-  // If one chaincode calls another, both report the failure. The first one contains the reason.
+  // If one chaincode calls another, both report the failure. The first report contains the reason.
   if (!state.refusals.has(prefix)) {
     state.refusals.set(prefix, excerptOf(`${call} failed: ${reason}`, 500));
   }

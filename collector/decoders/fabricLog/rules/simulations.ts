@@ -5,7 +5,7 @@ import type { FabricState } from '../state.ts';
  * from `invoke`, but these lines show whether the chaincode wrote anything.
  */
 const STEP = /\[([\da-f]{8})\] (?:getting chaincode data for |Fabric side handling ChaincodeMessage of type: (\w+))/y;
-/** A request of a later release may write. A called chaincode logs its own requests under the same ID. */
+/** Only these requests count as reads, because a later release may add writes. A called chaincode logs its requests under the same ID. */
 const READS = /^(?:GET_|QUERY_STATE_|INVOKE_CHAINCODE$)/;
 
 /** The level may change during a call, so a call is read-only only if the log has its start and its end. */

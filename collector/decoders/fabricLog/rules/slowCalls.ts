@@ -8,13 +8,13 @@ import { ROUNDING_MS } from './callWindow.ts';
 
 /**
  * Finds how long a proposal waited before and after its chaincode ran: for the ledger's lock, the state database or another endorser. Only
- * the access log shows that, without a transaction ID. Once the method of a proposal's call is known, the call is one of those during
- * which the chaincode ran. The record has the time that all of them have in common, so it is never longer than the real call.
+ * the access log shows that, without a transaction ID. Once the method of a proposal's call is known, the candidates are the calls during
+ * which the chaincode ran. The record has the time span that all candidates share, so it is never longer than the real call.
  */
 
 /** A shorter wait is not worth a record. */
 const MIN_WAIT_MS = 500;
-/** Far above the deadlines of gateways and clients. */
+/** This age is far above the deadlines of gateways and clients. */
 const MAX_AGE_MS = 300_000;
 const MAX_KEPT = 128;
 const METHODS = ['ProcessProposal', 'Endorse', 'Evaluate'];

@@ -150,7 +150,7 @@ function peerSection(message: string): unknown {
   }
 }
 
-/** OpenTelemetry's Collector trims lines by default. The keys are sorted, so those that name the peer are found by their order. */
+/** OpenTelemetry's Collector trims lines by default. The keys are sorted, so the keys that name the peer are found by their order. */
 function indented(lines: readonly string[]): string[] {
   const own = lines.slice(0, lines.findIndex((line) => line.startsWith('localmspid: ')) + 1);
   const gossip = own.indexOf('gossip:');

@@ -6,19 +6,19 @@ import type { EndedSubmit, OpenSubmit } from '../stateSnapshot.ts';
 import { startOfCall } from './callWindow.ts';
 
 /**
- * Finds the results of a gateway's Submit calls. The gateway logs each attempt and each failure with the transaction ID. That a Raft orderer
- * accepted the transaction, or that the gateway gave up, is only in the access log, without an ID.
+ * Finds the results of a gateway's Submit calls. The gateway logs each attempt and each failure with the transaction ID. Only the access
+ * log shows that a Raft orderer accepted the transaction or that the gateway gave up, and it has no ID.
  *
  * The transaction of a call was first sent after the call began. If n calls have succeeded that began after some time, and exactly n
- * transactions sent since then have not failed, all of these were accepted. The same holds for calls that failed. Until the numbers
- * agree, nothing is recorded.
+ * transactions sent since then have not failed, all of these were accepted. The same holds for calls that failed. Until the numbers agree,
+ * nothing is recorded.
  */
 
 /** Twice the default of `peer.limits.concurrency.gatewayService`. */
 const MAX_OPEN = 1000;
 /** A gateway waits 30 s for each orderer by default. */
 const MAX_CALL_MS = 300_000;
-/** A gateway sends the transaction at once. If the log has no such line, it begins later or lacks a part. */
+/** A gateway sends the transaction at once. If the log has no such line, the log begins later or has a gap. */
 const MAX_SEND_DELAY_MS = 500;
 
 export function submitSent(entry: Entry, state: FabricState, id: string, endpoint: string): void {
@@ -79,7 +79,7 @@ export function submitEnded(entry: Entry, state: FabricState, error: string | un
 const hasFailed = ({ outcome, waiting }: OpenSubmit): boolean =>
   outcome === 'gave_up' || (outcome === undefined && waiting.length === 0);
 
-/** Pairs the calls that failed, or those that succeeded, from the newest to the oldest. */
+/** Pairs the calls that failed, or the calls that succeeded, from the newest to the oldest. */
 function pairCalls(entry: Entry, state: FabricState, current: EndedSubmit, failed: boolean): TraceRecord[] {
   const records: TraceRecord[] = [];
   const done = new Set<EndedSubmit | OpenSubmit>();
@@ -115,8 +115,8 @@ function pairCalls(entry: Entry, state: FabricState, current: EndedSubmit, faile
 }
 
 /**
- * @param calls one of them is the call of this transaction
- * @param isThisLine whether the call is that of `entry`, so that the time of the response is known
+ * @param calls the candidate calls, one of which belongs to this transaction
+ * @param isThisLine whether `entry` logs the call, so that the time of the response is known
  */
 function resultOf(
   entry: Entry,

@@ -4,12 +4,12 @@ import { reportRefusal } from '../refusalBursts.ts';
 import type { FabricState } from '../state.ts';
 import { startOfCall } from './callWindow.ts';
 
-/** A client that waits this long notices it. */
+/** Clients notice a wait of this length. */
 const SLOW_MS = 5000;
-/** The other codes are errors of the request or of the chaincode, or the client has left. */
+/** The other codes are errors of the request or of the chaincode, or mean that the client disconnected. */
 const FAILURES: ReadonlySet<string> = new Set(['Unavailable', 'FailedPrecondition', 'DeadlineExceeded', 'Internal']);
 
-/** Counts a failed or slow call of the gateway that fits no proposal in this log. The error is left out, because it may quote the request. */
+/** Counts a failed or slow gateway call that matches no proposal in this log. The error is left out, because it may quote the request. */
 export function untracedCall(entry: Entry, state: FabricState): TraceRecord[] {
   const method = entry.field('grpc.method');
   const code = entry.field('grpc.code') ?? 'OK';

@@ -15,7 +15,7 @@ const TEXTS = defineTexts('incident.unstored', {
   cause: ['That release did not store its diagnosis.', '该版本没有保存诊断结果。'],
 });
 
-/** A few seconds, once. Only an ID that cannot be found takes them all. */
+/** This many hashes take a few seconds, once. All of them are computed only for an ID that cannot be found. */
 const MAX_HASHES = 3_000_000;
 
 /** Whether the incident got its ID from a release that did not store incidents. */
@@ -73,14 +73,14 @@ async function decidedIds(store: Pick<WholeIncidentSource, 'journal'>): Promise<
 
 type Place = Pick<Incident, 'kind' | 'area' | 'channel' | 'nodes'>;
 
-/** The kinds whose subject was their kind, channel and first node. */
+/** The kinds of incidents whose subject consisted of their kind, channel and first node. */
 const OF_CHANNELS = {
   ordering: ['no_leader', 'quorum_lost', 'orderer_removed', 'orderer_not_consenter', 'peer_censored'],
   peers: ['node_down', 'node_cut_off', 'peer_behind', 'clock_skew'],
   ledgers: ['ledgers_diverge'],
 } as const;
 
-/** The subjects as those releases wrote them. They do not follow the checks. */
+/** The subjects as the earlier releases wrote them. They must not change when the checks change. */
 function subjectsOf(evidence: IncidentEvidence, derived: readonly StoredIncident[]): Map<string, Place> {
   const subjects = new Map<string, Place>();
   const add = (
@@ -107,7 +107,7 @@ function subjectsOf(evidence: IncidentEvidence, derived: readonly StoredIncident
     add(`limit_reached ${node}`, 'limit_reached', 'peers', node);
     add(`state_database_unavailable ${node}`, 'state_database_unavailable', 'peers', node);
   }
-  // Those releases did not recognise every node that this one does.
+  // The earlier releases did not recognise every node that the current release recognises.
   const called = [
     ...evidence.network.facts.map(({ record }) => record.ftl.receiver),
     ...evidence.transactions.flatMap(({ details }) => details?.steps.map((step) => step.called) ?? []),
@@ -158,7 +158,7 @@ function startsOf({ network, transactions, blocks }: IncidentEvidence, derived: 
   return [...new Set(times)].toSorted((a, b) => distanceOf(a) - distanceOf(b));
 }
 
-/** The derived incident that is like it takes its place and its ID. */
+/** Builds a placeholder incident. A similar derived incident replaces it and takes its ID. */
 function placeholder(id: string, from: number, place: Place, { transactions }: IncidentEvidence): StoredIncident {
   const incident: Incident = {
     id,
@@ -177,7 +177,7 @@ function placeholder(id: string, from: number, place: Place, { transactions }: I
     lanes: [],
     blockTimes: [],
   };
-  // The call whose error began it leads to its successor, even if that has another kind and node.
+  // The failed call that began the incident links it to its successor, even if the successor has a different kind and node.
   const affected = transactions
     .filter(({ details }) => details?.steps.some(({ at, error }) => error !== null && Math.abs(at - from) < SECOND))
     .map(({ summary: { channel, txId } }) => ({ channel, txId, effect: 'rejected' as const }));
