@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 
 declare const window: { readonly axe?: typeof axe };
 
-/** Half as long as `axe.source`, and sent to the browser after each load. */
+/** The minified source is half as long as `axe.source`, which matters because it is sent to the browser after each load. */
 const SOURCE = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 

@@ -30,7 +30,7 @@ let ftl: StartedFtl;
 let provider: OpenIdServer;
 /** Another server with the same transactions and accounts, where people can also sign in with OpenID Connect. */
 let companyFtl: ServingFtl;
-/** People reach that server below a path. */
+/** A proxy that exposes `companyFtl` under a base path. */
 let proxy: PrefixProxy;
 let browser: Browser;
 /** The browsers of three people. Each test continues where the one before it ended. */
@@ -99,7 +99,7 @@ test('a limit that is typed without Enter still limits the new account', async (
   await page.getByRole('row', { name: 'cleo Reader' }).waitFor();
 });
 
-test('the reader signs in at the address that was asked for, and may not do more', async () => {
+test('the reader signs in, returns to the requested page, and is denied administrative requests', async () => {
   const { page } = reader;
   await page.goto(addressOf('/accounts'));
   await fillIn(page, { ...READER, password: 'wrong' });
@@ -137,7 +137,7 @@ async function serveWithProvider(): Promise<string> {
   return proxy.url;
 }
 
-test('a reader of Org2 signs in with OpenID Connect, sees only what Org2 may, and may not decide', async () => {
+test("a reader of Org2 signs in with OpenID Connect, sees only Org2's data, and cannot acknowledge findings", async () => {
   const failures = '/transactions?q=code:ENDORSEMENT_POLICY_FAILURE';
   await administrator.page.goto(addressOf(failures));
   await administrator.page.getByText('User1@org1').first().waitFor();
@@ -172,7 +172,7 @@ test('a reader of Org2 signs in with OpenID Connect, sees only what Org2 may, an
 const addressesIn = (page: Page): Promise<string[]> =>
   page.evaluate("[...document.querySelectorAll('a[href], img[src]')].map((one) => one.href ?? one.src)");
 
-test('below a path, pages, links, downloads and other networks stay below it', async () => {
+test('keeps pages, links, downloads and other networks under the base path', async () => {
   const { page } = visitor;
   const addresses: string[] = [];
   const visit = async (link: Locator, shown: Locator): Promise<void> => {
@@ -233,7 +233,7 @@ test('a session that ends leads to the sign-in page, which returns to the same p
   expect(new URL(page.url()).pathname).toMatch(/^\/blocks/);
 });
 
-test('no page complains about more than the refused requests', () => {
+test('no page logs an error other than the refused requests', () => {
   // The stream of live events breaks off when its session ends.
   const refused =
     /^Failed to load resource: (?:the server responded with a status of 40[13]|net::ERR_INCOMPLETE_CHUNKED)/;

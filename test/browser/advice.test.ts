@@ -54,7 +54,7 @@ test.each([
   expect(complaints).toEqual([]);
 });
 
-test('a storm of conflicts leads to the conflicts of its own time range', async () => {
+test('links from a storm of conflicts to the conflicts in its time range', async () => {
   const { items } = (await (await fetch(`${ftl.url}/api/v1/incidents`)).json()) as {
     items: { id: string; kind: string; transactions: { invalid: number } }[];
   };

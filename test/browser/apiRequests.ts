@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 
 /**
- * Lets each request of a page to the API wait for a decision, until this is disposed. `page.route` would also switch off the browser's
- * cache, and each load would fetch and compile all scripts again.
+ * Holds each API request of a page until `decide` resolves. `page.route` is not used because it disables the browser's cache, so each load
+ * would fetch and compile all scripts again.
  */
 export async function interceptApi(page: Page, decide: () => Promise<'continue' | 'fail'>): Promise<AsyncDisposable> {
   const session = await page.context().newCDPSession(page);

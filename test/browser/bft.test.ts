@@ -7,7 +7,7 @@ import { accessibilityProblems } from './accessibility.ts';
 import { launchChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
-/** It waited for the frozen leader `orderer0`, and is in block 3. */
+/** This transaction waited for the frozen leader `orderer0`, and is in block 3. */
 const DELAYED_TX = 'f69b32365f60f3ea2ddfbbd3e3afb10d1d6bdda6a326fe2ab66eacc02051c629';
 
 let ftl: StartedFtl;

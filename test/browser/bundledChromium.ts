@@ -50,7 +50,7 @@ export async function bundledChromium(): Promise<Executable> {
       ...['al2023.tar.br', 'fonts.tar.br', 'swiftshader.tar.br'].map((name) => unpack(name, work)),
     ]);
     await writeFile(join(work, 'fonts.conf'), FONTS);
-    // Fails if another process was first.
+    // The rename fails if another process has unpacked the archive first.
     await rename(work, home).catch(() => rm(work, { recursive: true }));
   }
   return { path: join(home, 'chromium'), environment: { LD_LIBRARY_PATH: join(home, 'lib'), FONTCONFIG_PATH: home } };

@@ -27,7 +27,7 @@ const FLAGS = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
 ];
 
-/** `CHROMIUM_PATH`, else the one that npm installed where it runs, else the system's. */
+/** Uses `CHROMIUM_PATH`, then the Chromium from npm if it runs on this platform, then the system's Chromium. */
 export async function findChromium(environment: NodeJS.ProcessEnv = process.env): Promise<Executable> {
   const asked = environment['CHROMIUM_PATH'] ?? '';
   if (asked === '' && process.platform === 'linux' && process.arch === 'x64') {

@@ -66,7 +66,7 @@ test('ftl trace prints what the transaction changed', async () => {
   );
 });
 
-test('the only administrator sees contents after taking the right, and the audit trail has the view', async () => {
+test('the only administrator sees contents after granting themselves the right, and the audit trail records the view', async () => {
   await runFtl(['user', 'add', 'ann', ...store], { input: `${PASSWORD}\n` });
   await using watched = await openPage(browser, url);
   const { page } = watched;

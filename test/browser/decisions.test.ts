@@ -18,7 +18,7 @@ afterAll(async () => {
   await ftl?.stop();
 });
 
-test('a finding is acknowledged, followed up, and both are kept with the name', async () => {
+test("stores the acknowledgement and the follow-up of a finding with the user's name", async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page, complaints } = opened;
   await page.goto(new URL('/findings', ftl.url).href);
@@ -26,7 +26,7 @@ test('a finding is acknowledged, followed up, and both are kept with the name', 
     (await page.getByRole('article').filter({ hasText: 'Latest transactions' }).first().getAttribute('id')) ?? '';
   const kind = page.locator(`#${code}`);
   await kind.getByRole('link').filter({ hasText: '…' }).first().click();
-  // On the transaction's page, with the keyboard alone.
+  // Acknowledge the finding on the transaction's page, using only the keyboard.
   await page.locator('.finding-decisions').getByRole('button', { name: 'Acknowledge' }).first().press('Enter');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Note').fill('Known: =1+1');
@@ -42,7 +42,7 @@ test('a finding is acknowledged, followed up, and both are kept with the name', 
   await page.goto(new URL('/findings', ftl.url).href);
   await kind.getByRole('button', { name: 'Acknowledge' }).click();
   await dialog.getByLabel('Note').fill('Seen by Ann');
-  // Somebody else is faster.
+  // Another user acknowledges the finding first.
   const subject = { type: 'finding_kind', code };
   await page.request.post(new URL('/api/v1/acknowledgements', ftl.url).href, {
     data: { subject, note: 'Seen by Bob', by: 'Bob' },

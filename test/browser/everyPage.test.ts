@@ -99,7 +99,7 @@ test('covers every route of the app with a test address', () => {
 });
 
 test.concurrent.for([
-  // Accessibility is checked at the last width. In the short form, each page is opened in one of the two.
+  // Accessibility is checked at the last width. In the short form, each page is opened in only one of the two locales.
   { locale: 'en-GB', colorScheme: 'light', widths: [1920, 1280, 390], half: 0 },
   { locale: 'zh-CN', colorScheme: 'dark', widths: [1920, 390, 1280], half: 1 },
 ] as const)(
@@ -135,7 +135,7 @@ test.concurrent.for([
       await early.waitFor({ state: 'detached', timeout: 20_000 }).catch(() => problems.push(`${path}: tab order`));
     }
     expect(problems).toEqual([]);
-    // A page that is not there, and the health of a node that is not monitored.
+    // Two 404s are expected: for a missing page, and for the health of a node that is not monitored.
     const expected = 'Failed to load resource: the server responded with a status of 404 (Not Found)';
     expect(complaints.filter((text) => text !== expected)).toEqual([]);
   },

@@ -33,7 +33,7 @@ const WITH_FIGURES = [
 const TABS = 3;
 
 let browser: Browser;
-/** With rejected and lost transactions of unknown creators, and a revoked user. */
+/** This server has rejected and lost transactions of unknown creators, and a revoked user. */
 let troubled: StartedFtl;
 let twoChannels: StartedFtl;
 
@@ -112,7 +112,7 @@ test('figures equal their lists in a network with two channels', async () => {
   expect(await compareFigures(twoChannels, ['/', '/channels', '/organizations', '/network'])).toEqual([]);
 });
 
-test('the page of a revoked user shows its incident, and the failures that no record attributes', async () => {
+test('the page of a revoked user shows its incident, and the failures whose creator is not recorded', async () => {
   await using opened = await openPage(browser, troubled.url);
   await opened.page.goto(`${troubled.url}/identities/Org1MSP/User2@org1.example.com`);
   await opened.page.getByRole('link', { name: /The revoked certificate of .*User2/ }).waitFor();
@@ -134,7 +134,7 @@ test('the trace of a lost transaction has no green step, and shows the finding o
   expect(await page.locator('.sentence.good, .bar.good').count()).toBe(0);
 });
 
-test('evidence lacks no block after an import, without --blocks', async () => {
+test('evidence files include their blocks after an import, even without --blocks', async () => {
   const { txId } = (await listed(troubled, 'state:valid')).items[0]!;
   expect(await ask(troubled, `evidence/missing?txId=${txId}`)).toEqual({ items: [] });
 });

@@ -89,7 +89,7 @@ test('lists the certificates that expire within 90 days', async () => {
   await page.waitForURL((url) => url.searchParams.get('expires') === '90');
   const owners = page.locator('[data-certificate] td:nth-child(2) a');
   await expect.poll(() => owners.allTextContents()).toEqual(['urgent', 'soon']);
-  // The contents of a certificate, by keyboard.
+  // Open the contents of a certificate with the keyboard.
   await page
     .locator('#certificates')
     .getByRole('button', { name: /of urgent/ })
@@ -101,7 +101,7 @@ test('lists the certificates that expire within 90 days', async () => {
 test('shows no conclusion about expiry when no certificate matches', async () => {
   await page.goto(new URL('/certificates?organization=Org9MSP', ftl.url).href);
   await page.getByText('No certificate matches.').waitFor();
-  // The address opens the page of members at this part.
+  // The URL scrolls the members page to this section.
   await expect.poll(async () => Math.abs((await page.locator('#certificates').boundingBox())!.y)).toBeLessThan(2);
   expect(await page.locator('.conclusion').textContent()).toBe('');
 });

@@ -21,9 +21,9 @@ interface Listed {
   readonly transactions: Readonly<Record<'lost' | 'rejected' | 'invalid' | 'delayed', number>>;
 }
 
-/** With incidents that have ended. */
+/** A server whose incidents have ended. */
 let recovered: StartedFtl;
-/** With an orderer that keeps crashing, and without transactions. */
+/** A server with an orderer that keeps crashing, and without transactions. */
 let crashing: StartedFtl;
 let browser: Browser;
 let incidents: readonly Listed[];
@@ -105,7 +105,7 @@ test('incidents are in the reports, and on the pages of their nodes and channels
   expect(complaints.filter((text) => !text.includes('404'))).toEqual([]);
 });
 
-test('the time range is kept from page to page, also across a page without one', async () => {
+test('keeps the time range from page to page, even across a page that has no time range', async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page, complaints } = opened;
   const day = quorum.from.slice(0, 10);
@@ -140,7 +140,7 @@ test('the time range is kept from page to page, also across a page without one',
   expect(complaints).toEqual([]);
 });
 
-test('an open incident leads the overview and the wall screen of a network without transactions', async () => {
+test('shows an open incident first on the overview and the wall screen of a network without transactions', async () => {
   await using opened = await openPage(browser, crashing.url, { viewport: { width: 1920, height: 1080 } });
   const { page, complaints } = opened;
   for (const path of ['/?wall=1', '/']) {
@@ -173,7 +173,7 @@ test('an open incident is on the page of its organisation, and above the network
   }
 });
 
-test('an ID in the search box leads to the incident of its transaction, without a word of block hashes', async () => {
+test('an ID in the search box leads to the incident of its transaction, without mentioning block hashes', async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page } = opened;
   const lost = await fetch(at(recovered, `/api/v1/traces?incident=${quorum.id}&state=lost`));
@@ -187,7 +187,7 @@ test('an ID in the search box leads to the incident of its transaction, without 
   await page.getByRole('region', { name: 'Lost in this incident' }).waitFor();
 });
 
-test('the inbox says whose each incident is, and leaves out the findings that incidents explain', async () => {
+test("the inbox shows each incident's organisation, and omits the findings that incidents explain", async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page } = opened;
   await page.goto(at(recovered, '/findings#rejected_by_orderer'));
@@ -222,7 +222,7 @@ test('the badge keeps counting an open incident while FTL is behind', async () =
     await mark('');
     await store.close();
   });
-  // Dated ahead, so that it does not expire on a slow machine.
+  // The marker has a future time, so that it does not expire on a slow machine.
   const time = Date.now() + 600_000;
   await mark(JSON.stringify({ at: time, behindSince: time - 45_000, bytes: 1e9 }));
   await using opened = await openPage(browser, crashing.url);
@@ -290,7 +290,7 @@ test.for(['en-GB', 'zh-CN'])('the navigation is one row at 1280 px in %s, whatev
   for (const entry of entries) {
     await entry.click();
     await entry.and(page.locator('[aria-current]')).waitFor();
-    // A page may still lead to another address, which would undo the next click.
+    // The page may still redirect, which would undo the next click.
     await page.locator('main :is(h1, h2)').first().waitFor();
     const { x = 0, width = 0 } = (await page.locator('.settings').boundingBox()) ?? {};
     expect(x + width).toBeLessThanOrEqual(1280);

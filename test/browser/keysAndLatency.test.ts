@@ -76,7 +76,7 @@ describe.each([
     expect(complaints).toEqual([]);
   });
 
-  test('answers why the slowest 5 % are slow, and blames nobody for four blocks', async () => {
+  test('explains why the slowest 5 % are slow, and blames no node when there are only four blocks', async () => {
     await using opened = await openPage(browser, ftl.url, { locale });
     const { page, complaints } = opened;
     await go(page, '/transactions');
@@ -140,7 +140,7 @@ test('leads from the trace of a conflict to its key, with the winner, the value 
   expect(complaints).toEqual([]);
 });
 
-test('finds keys by their beginning under Ledger', async () => {
+test('finds keys by prefix under Ledger', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;
   await go(page, '/keys');

@@ -7,7 +7,7 @@ interface List {
   readonly items: { channel: string; txId: string; block: { number: number } | null }[];
 }
 
-/** Asks what the list asks for this search. */
+/** Sends the API request that the transaction list sends for this search. */
 export async function listed({ url }: { readonly url: string }, search: string): Promise<List> {
   const parsed = parseSearch(search, { timeZone: 'UTC' });
   expect(parsed.problems, search).toEqual([]);
@@ -18,7 +18,7 @@ export async function listed({ url }: { readonly url: string }, search: string):
   return (await (await fetch(`${url}/api/v1/traces?${query.toString()}`)).json()) as List;
 }
 
-/** Expects that a figure counts some transactions, and that its link lists as many. */
+/** Expects that a figure is not zero, and that its link lists the same number of transactions. */
 export async function expectFigure(link: Locator): Promise<void> {
   const { origin, pathname, searchParams } = new URL((await link.getAttribute('href'))!, link.page().url());
   const url = origin + pathname.replace(/\/transactions$/, '');

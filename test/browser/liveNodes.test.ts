@@ -58,7 +58,7 @@ afterEach(() => opened[Symbol.asyncDispose]());
 
 const at = (path: string) => `${ftl.url.replace(/\/$/, '')}${path}`;
 
-/** The trace's page, once both peers are known to have committed. */
+/** Opens the trace's page once both peers are known to have committed. */
 async function openTrace(query = ''): Promise<void> {
   const path = `/trace/mychannel/${txId}`;
   await expect

@@ -70,7 +70,7 @@ afterEach(() => opened[Symbol.asyncDispose]());
 
 const at = (path: string) => `${ftl.url.replace(/\/$/, '')}${path}`;
 
-/** The graph is drawn again when the health arrives, if that is the first to name the stranger. */
+/** Waits until the graph has every node. The graph is redrawn if the health response is the first to name the node without records. */
 async function drawnWithEveryNode(): Promise<void> {
   await page.waitForFunction((stranger) => {
     const view = window['__ftlGraph'];
@@ -163,7 +163,7 @@ describe('the network', () => {
     await drawnWithEveryNode();
     const { nodes, edges } = await graph();
     const known = (await (await fetch(at('/api/v1/nodes'))).json()) as { items: { id: string; kind: string }[] };
-    // The one at whose address nothing listens is known, too, once FTL has put that on record.
+    // The node at the unreachable address is listed too, once FTL has recorded it.
     const everybody = known.items.filter(({ id, kind }) => kind !== 'client' && id !== STRANGER).map(({ id }) => id);
     expect(everybody).toHaveLength(8);
     expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining([...everybody, 'Org1MSP/User1@org1.example.com']));
@@ -174,7 +174,7 @@ describe('the network', () => {
     expect(widths).toEqual(widths.toSorted((a, b) => a - b));
     expect(widths.at(-1)).toBeGreaterThan(3 * (widths[0] ?? 0));
 
-    // Said in words, and in the table.
+    // The graph's label and the table give the same information as text.
     await expect
       .poll(() => page.locator('.graph').getByRole('img').getAttribute('aria-label'))
       .toMatch(/^Network of 6 peers, 3 orderers and 7 clients, \d+ lines\. Leaders: /);
@@ -277,7 +277,7 @@ describe('time', () => {
     await page.getByRole('button', { name: 'Play the time' }).waitFor();
     await drawsWhatTheApiTells();
 
-    // The address alone brings the same back.
+    // Opening the URL again restores the same time range.
     const address = page.url();
     const shown = await shownTime();
     await page.goto('about:blank');

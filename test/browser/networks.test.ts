@@ -67,14 +67,14 @@ test('lists and searches networks with the same channel names, and keeps their d
   await expectFigure(trade.locator('[data-figure]', { hasText: '%' }));
   await expectFigure(trade.locator('[data-figure]').last());
 
-  // The search says which network it is.
+  // The search result names its network.
   await page.getByLabel('Find in all networks').fill('FoodMSP');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'organisation FoodMSP' }).click();
   await page.waitForURL(/\/networks\/food\/organizations\/FoodMSP$/);
   await expect.poll(() => page.title()).toMatch(/FoodMSP – food$/);
 
-  // The same page of the other network, where nobody knows this organisation.
+  // Switch to the same page of the other network, which does not have this organisation.
   await page.getByRole('button', { name: /^Network: food/ }).click();
   await page.getByRole('link', { name: '贸易联盟' }).click();
   await page.waitForURL(/\/networks\/trade\/organizations$/);
@@ -84,7 +84,7 @@ test('lists and searches networks with the same channel names, and keeps their d
     .waitFor();
   expect(await page.locator('main').innerText()).not.toContain('FoodMSP');
 
-  // What this network lacks is elsewhere.
+  // A search without results points to the other networks that have matches.
   await page.goto(`${url}/networks/trade/transactions?q=org:FoodMSP`);
   await page.getByText('Found in other networks:').waitFor();
   await page.getByRole('link', { name: 'organisation FoodMSP' }).waitFor();
@@ -105,7 +105,7 @@ test('links to the same page in a network when the URL names no network', async 
 test('cycles through the networks on the wall screen, and warns of old data', async () => {
   await using opened = await openPage(browser, url);
   const { page, complaints } = opened;
-  // A turn is longer than the test, so only the test's clock ends it.
+  // Each network is shown for longer than the test runs, so only the fake clock switches to the next network.
   await page.clock.install();
   await page.goto(`${url}/?wall=1&every=600`);
   await page.getByRole('heading', { name: '贸易联盟' }).waitFor();
@@ -130,7 +130,7 @@ test('keeps the first attention item visible below the warnings of the wall scre
   await page.getByText(/^Stale data: newest record/).waitFor();
   await page.locator('.attention-list li').first().waitFor();
   await page.waitForLoadState('networkidle');
-  // What does not fit continues to the right of the panel, out of sight.
+  // Content that does not fit overflows to the right of the panel, out of sight.
   const { finding, panel } = await page.locator('.attention').evaluate((attention: Measured) => ({
     finding: attention.querySelector('.attention-list li').getBoundingClientRect().toJSON(),
     panel: attention.getBoundingClientRect().toJSON(),

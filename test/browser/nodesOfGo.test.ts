@@ -29,7 +29,7 @@ const { describe: sentenceOf } = (await import(CHARTS)) as {
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
 const PEER = 'Org1MSP/peer0.org1.example.com';
 const ORDERER = 'OrdererMSP/orderer1.example.com';
-/** What a Go peer tells of itself with every scrape, and what follows from two. */
+/** The panels for the metrics that a Go peer exports in each scrape, and for the rates between two scrapes. */
 const PANELS = ['cpu', 'memory', 'height', 'commit', 'endorse', 'transactions'];
 
 const stack = new AsyncDisposableStack();
@@ -40,7 +40,7 @@ let operations: string;
 let opened: WatchedPage;
 let page: Page;
 
-/** An alert that says of whom it is by the address alone, as rules of others do. */
+/** An alert that identifies its node only by address, as third-party rules do. */
 const BY_ADDRESS = `groups:
   - name: others
     rules:
@@ -75,8 +75,8 @@ const at = (ftl: StartedFtl, path: string) => `${ftl.url.replace(/\/$/, '')}${pa
 const tag = (id: string) => page.locator(`[data-node="${id}"] [data-health]`);
 
 /**
- * Waits until the charts say what the API has answered from now on, in all panels that are told. A slow machine may still draw one answer
- * when the next has come.
+ * Waits until the given panels show one of the API's responses from now on. A slow machine may still be drawing a response when the next
+ * arrives.
  */
 async function panelsShowTheAnswers(id: string, panels: readonly string[]): Promise<NodeMetrics> {
   const answers: NodeMetrics[] = [];
@@ -84,7 +84,7 @@ async function panelsShowTheAnswers(id: string, panels: readonly string[]): Prom
     if (!response.url().includes(`/nodes/${id}/metrics`) || !response.ok()) {
       return;
     }
-    // Of a page that is left there is nothing to read.
+    // The body of a response cannot be read after the page has navigated away.
     void response.json().then(
       (answer) => answers.push(answer as NodeMetrics),
       () => undefined,
@@ -121,7 +121,7 @@ async function showsAll(answer: NodeMetrics, panels: readonly string[]): Promise
 const scrapesIn = ({ panels }: NodeMetrics) =>
   panels.find((panel) => panel.id === 'memory')?.lines[0]?.points.filter(([, value]) => value !== null).length ?? 0;
 
-/** Whether something was drawn into a chart beside its grid: pixels of the first line's colour. */
+/** Counts the pixels in the colour of a chart's first series, to tell whether more than the grid was drawn. */
 function drawnPixels(panel: string): Promise<number> {
   return page.locator(`[data-panel="${panel}"] canvas`).evaluate((element) => {
     const canvas = element as unknown as {
@@ -141,7 +141,7 @@ function drawnPixels(panel: string): Promise<number> {
   });
 }
 
-describe('Go nodes that FTL reads itself', () => {
+describe('Go nodes that FTL scrapes itself', () => {
   let ftl: StartedFtl;
 
   beforeAll(async () => {
@@ -162,7 +162,7 @@ describe('Go nodes that FTL reads itself', () => {
     await expect.poll(() => page.locator(`[data-node="${PEER}"]`).textContent()).toContain('couchdb: no route to host');
     await expect.poll(() => page.locator(`[data-node="${PEER}"]`).textContent()).toContain('version 3.1.5');
     await expect.poll(() => tag(ORDERER).getAttribute('data-health')).toBe('ok');
-    // Known from the records alone.
+    // This node is known only from the records.
     expect(await tag('Org3MSP/peer0.org3.example.com').getAttribute('data-health')).toBe('unwatched');
     await expect.poll(() => page.locator(`[data-node="${PEER}"] .node-heights`).textContent()).toMatch(/mychannel \d+/);
 
@@ -193,7 +193,7 @@ describe('Go nodes that FTL reads itself', () => {
         .getByText(/^mychannel 82$/)
         .waitFor();
     }
-    // Nobody watches it, and an orderer's records tell no height.
+    // This orderer is not monitored, and an orderer's records do not include its height.
     expect(await heights('OrdererMSP/orderer2.example.com').textContent()).toBe('height unknown');
     await page.locator(`[data-node="${ORDERER}"]`).locator('.node-link').click();
     const ledgers = page.getByRole('region', { name: 'Heights' });
@@ -215,12 +215,12 @@ describe('Go nodes that FTL reads itself', () => {
     await expect.poll(() => drawnPixels('memory')).toBeGreaterThan(0);
     await page.getByText('scraped by FTL, last hour only').waitFor();
 
-    // One cursor for all charts, by keyboard too.
+    // All charts share one cursor, which the keyboard can move.
     const slider = page.getByRole('slider', { name: 'Time of the displayed values' });
     await slider.focus();
     await slider.press('ArrowLeft');
     await page.getByText(/^values at \d\d:\d\d:\d\d$/).waitFor();
-    // And by pointing at one of them.
+    // Pointing at a chart also moves the cursor.
     const chart = page.locator('[data-panel="memory"] .u-over');
     // Other parts of the page may move the chart away from under the mouse.
     const cursorPoints = async () => {
@@ -288,7 +288,7 @@ describe('Go nodes that FTL reads itself', () => {
   });
 });
 
-describe(`Go nodes that a real Prometheus reads`, () => {
+describe(`Go nodes that a real Prometheus scrapes`, () => {
   let ftl: StartedFtl;
   let prometheus: RunningPrometheus;
 
@@ -341,7 +341,7 @@ describe(`Go nodes that a real Prometheus reads`, () => {
     await notice.getByText(/Prometheus is unreachable/).waitFor();
     await notice.getByRole('button', { name: 'Try again' }).click();
     await notice.getByText(/Prometheus is unreachable/).waitFor();
-    // What came before, health and log specification are still there.
+    // The earlier metrics, the health and the log specification are still shown.
     expect(await page.locator('[data-panel="memory"]').count()).toBe(1);
     await page.locator('.page-head [data-health="ok"]').waitFor();
     await page.locator('[data-log-spec="info"]').waitFor();

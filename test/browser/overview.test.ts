@@ -98,7 +98,7 @@ test('links the findings of the day before to their transactions', async () => {
   await expectFigure(link);
 });
 
-test('counts the findings of a live week again before the range moves', async () => {
+test('refreshes the finding counts of a live week before its time range advances', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;
   const asked: string[] = [];

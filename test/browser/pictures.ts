@@ -58,7 +58,7 @@ async function take(name: string, path: string, ready: string, height: number, l
     await opened.page.locator(ready).first().waitFor();
     await opened.page.locator('.ant-skeleton').first().waitFor({ state: 'hidden' });
     await opened.page.getByText('FTL is behind').first().waitFor({ state: 'hidden' });
-    // The requests of a live page never rest.
+    // A live page never stops sending requests, so wait for a fixed time.
     await setTimeout(1500);
     await opened.page.screenshot({ path: join(ROOT, images, `${name}.png`) });
     process.stdout.write(`${images}/${name}.png\n`);

@@ -13,10 +13,10 @@ import { clickBox, drawnGraph, placeOfBox } from './drawnGraph.ts';
 import { openPage } from './watchedPage.ts';
 
 const LAPTOP = { width: 1280, height: 800 };
-/** What remains of A4 between margins of 15 mm, in CSS pixels. */
+/** The width of A4 between margins of 15 mm, in CSS pixels. */
 const PRINTED_WIDTH = 680;
 const POINTS_A_PIXEL = 0.75;
-/** For checking the pictures by eye. */
+/** Screenshots are saved here for visual checks. */
 const PICTURES = fileURLToPath(new URL('../../dist/pictures', import.meta.url));
 
 const CASES = [
@@ -26,7 +26,7 @@ const CASES = [
     creator: 'created by User1@org1.example.com (Org1)',
     bar: '1 endorse 8 ms',
     boxes: ['peer0.org4: endorser', '▸ Org1: ✔ 3 peers: valid', '▸ Org5: ✔ 2 peers: valid', 'peer2.org5: ⚠ late +7 s'],
-    // Every pair, and each with the ordering service.
+    // One line for each pair of organisations, and one from each organisation to the ordering service.
     lines: 15 + 6,
   },
   {
@@ -35,7 +35,7 @@ const CASES = [
     creator: '创建者 User1@org1.example.com（Org1）',
     bar: '1 背书 8 ms',
     boxes: ['▸ 10 个背书节点: 10 个组织', '20 个组织: ✔ 59 节点：有效', 'peer2.org5: ⚠ 延迟 +7 s'],
-    // The busiest pairs, and each with the ordering service.
+    // One line for each of the busiest pairs, and one from each organisation to the ordering service.
     lines: 15 + 20,
   },
 ] as const;
@@ -123,7 +123,7 @@ test.for(CASES)(
   },
 );
 
-test('a graph that is too large for the window opens in part with texts of 9 px, is dragged by a box, and "fit" shows all of it', async () => {
+test('a graph that is too large for the window opens cropped with 9 px text, pans when a box is dragged, and "fit" shows all of it', async () => {
   await using opened = await openPage(browser, url, { viewport: LAPTOP });
   const { page, complaints } = opened;
   await page.goto(`${url}/network?channel=${consortiumChannel(6)}&open=all`);

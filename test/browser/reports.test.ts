@@ -11,7 +11,7 @@ import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
 const FTL = fileURLToPath(new URL('../../bin/ftl.js', import.meta.url));
-/** What remains of A4 between margins of 15 mm, in CSS pixels. */
+/** The width of A4 between margins of 15 mm, in CSS pixels. */
 const PRINTED_WIDTH = 680;
 
 let ftl: StartedFtl;
@@ -102,7 +102,7 @@ test('asks to print the report again if it is still loading', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;
   await page.route(/\/api\/v1\/report\?/, () => {
-    // Never answered.
+    // This request is never answered.
   });
   await page.goto(new URL('/reports/period', ftl.url).href);
   await page.locator('.report .ant-skeleton').waitFor();

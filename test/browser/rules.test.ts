@@ -62,7 +62,7 @@ const WORDS = {
 };
 
 test.each(['en-GB', 'zh-CN'] as const)(
-  'a search by a field becomes a rule with a threshold, whose finding is acknowledged, followed up, reported and on the page Findings, in %s',
+  'a field search becomes a threshold rule, whose finding is acknowledged, followed up, reported and listed under Findings, in %s',
   async (locale) => {
     const words = WORDS[locale];
     await using opened = await openPage(browser, ftl.url, { locale });

@@ -14,7 +14,7 @@ let ftl: StartedFtl;
 let browser: Browser;
 let opened: WatchedPage;
 let page: Page;
-/** Minutes after the newest transaction, so that the recording is of the last hour and of today. */
+/** A time a few minutes after the newest transaction, so that the recording falls within the last hour and today. */
 let now: Date;
 
 beforeAll(async () => {
@@ -61,7 +61,7 @@ test('says how far a search has looked, and searches the rest on request', async
 
 test('finds the transactions that Org2 started in the last hour in three clicks', async () => {
   await page.getByRole('button', { name: 'last hour' }).click();
-  // A filter extends the search that is drawn.
+  // A filter extends the rendered search, so wait until the page shows it.
   await expect.poll(() => page.title()).toContain('since:1h');
   await page.getByLabel('Organisation that started it').click();
   await page.locator('.ant-select-item-option', { hasText: 'Org2MSP' }).click();
@@ -153,7 +153,7 @@ test('a pasted error shows its cause, its remedy and its transaction, and an unk
   await page.getByText('If this is an error message, FTL does not know its cause.').waitFor();
 });
 
-test('Back returns to the place in the list', async () => {
+test('Back restores the scroll position of the list', async () => {
   const rows = page.locator('.ant-table-tbody-virtual-holder');
   await rows.hover();
   await page.mouse.wheel(0, 1500);
@@ -181,7 +181,7 @@ test('reads a date in the selected time zone, and keeps the zone in a shared URL
     await box.press('Enter');
   };
   await day('2026-11-21');
-  // The total is the same as without the day, so it does not show that the search has arrived.
+  // The date does not change the total, so the total cannot show that the search was applied.
   await expect.poll(() => page.title()).toContain('since:2026-11-21');
   const all = await expectTotal('limit=1');
   await page.getByRole('button', { name: /^Settings/ }).click();

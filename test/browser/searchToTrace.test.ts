@@ -12,7 +12,7 @@ import { launchChromium } from './chromium.ts';
 import { openEntry } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
-/** What the test sees of the page's globals; the rest of the DOM's types stay out of the project's backend code. */
+/** The page's globals that the test uses. They are declared here to keep the DOM's types out of the backend code. */
 interface GraphView {
   readonly rendered: boolean;
   readonly destroyed: boolean;
@@ -29,14 +29,14 @@ type TraceList = z.infer<typeof TraceListSchema>;
 
 const inRepository = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const RECORDING = inRepository('localnet/recording');
-/** Pictures for the README and for whoever wants to see what the test saw. */
+/** Screenshots for the README and for debugging the test. */
 const PICTURES = inRepository('dist/pictures');
 
 let ftl: StartedFtl;
 let browser: Browser;
 let opened: WatchedPage;
 let page: Page;
-/** Whatever the browser complains about: script errors, CSP violations, requests to other hosts. */
+/** The errors that the browser reports: script errors, CSP violations and requests to other hosts. */
 let complaints: string[];
 
 beforeAll(async () => {
@@ -73,7 +73,7 @@ async function graphModel() {
     return {
       nodes: graph.getNodeData().map((node) => node.id),
       edges: graph.getEdgeData().map((edge) => Object.assign({ source: edge.source, target: edge.target }, edge.data)),
-      // In the window's pixels, to click there.
+      // The positions are in window pixels, so that the test can click them.
       places: graph.getEdgeData().map((edge) => {
         const { min, max } = graph.getElementRenderBounds(edge.id ?? '');
         const middle = (axis: number) => ((min[axis] ?? 0) + (max[axis] ?? 0)) / 2;
@@ -84,7 +84,7 @@ async function graphModel() {
   });
 }
 
-/** A transaction with every kind of hand-over and its commits, so that the picture is worth a look. */
+/** Finds a transaction with every kind of call and with its commits, so that the screenshot shows a complete graph. */
 async function richTrace(): Promise<Trace> {
   const list = await api<TraceList>('traces?code=VALID&limit=200');
   let best: Trace | undefined;
@@ -106,7 +106,7 @@ async function richTrace(): Promise<Trace> {
 test('opens a trace from the search box, draws the API’s nodes and edges, and keeps the selection in sync', async () => {
   const trace = await richTrace();
 
-  // The start of an ID finds it.
+  // A prefix of the ID finds the transaction.
   await page.goto(ftl.url);
   const box = page.getByLabel('Transaction ID or search');
   await box.fill(trace.txId.slice(0, 12));
@@ -117,7 +117,7 @@ test('opens a trace from the search box, draws the API’s nodes and edges, and 
   await link.click();
   await page.waitForURL(new RegExp(`/trace/${trace.channel}/${trace.txId}`));
 
-  // The graph's own model against the API.
+  // Compare the graph's model with the API's response.
   const { nodes, edges } = await graphModel();
   const expectedNodes = new Set([
     ...trace.participants.map((participant) => participant.id),
@@ -134,7 +134,7 @@ test('opens a trace from the search box, draws the API’s nodes and edges, and 
   );
   await page.screenshot({ path: `${PICTURES}/trace.png`, fullPage: true });
 
-  // Selected in the URL: the sentence and the bar are selected too, and the graph marks the edge.
+  // An edge that the URL selects is also selected in the sentences, the timeline and the graph.
   const chosen = trace.edges.find((edge) => edge.point === 'endorse' && edge.at !== null) ?? trace.edges[0];
   if (chosen === undefined) {
     throw new Error('the trace has no edges');
@@ -143,10 +143,10 @@ test('opens a trace from the search box, draws the API’s nodes and edges, and 
   await graphModel();
   await expectSelected(chosen.seq);
 
-  // Escape lets go; the sentence selects again, by keyboard.
+  // Escape clears the selection. Pressing Enter on the sentence selects it again.
   await page.keyboard.press('Escape');
   await page.waitForURL((url) => !url.searchParams.has('edge'));
-  // The address changes at once, the picture after it: Enter on a sentence that is still drawn as open would close it.
+  // The URL changes before the page renders. Enter on a sentence that is still drawn as open would close it.
   await page.locator('.sentence.selected').waitFor({ state: 'detached' });
   await page.locator(`.sentence[data-seq="${chosen.seq}"] button`).first().press('Enter');
   await page.waitForURL((url) => url.searchParams.get('edge') === String(chosen.seq));
@@ -168,12 +168,12 @@ test('selects a step by a click on its edge, and clears the selection by a click
   const trace = await richTrace();
   await page.goto(`${ftl.url.replace(/\/$/, '')}/trace/${trace.txId}`);
   await page.waitForURL(new RegExp(`/trace/${trace.channel}/${trace.txId}`));
-  // A docked commit is level and short: the middle of its bounds is on it.
+  // A docked commit is a short horizontal edge, so the centre of its bounds lies on it.
   const commit = trace.edges.find((edge) => edge.point === 'commit');
   if (commit === undefined) {
     throw new Error('there is no commit');
   }
-  // Whatever of the page loads later may move the picture away from under the mouse.
+  // Parts of the page that load later may move the graph away from under the mouse.
   await expect
     .poll(
       async () => {
@@ -289,7 +289,7 @@ test('offers the search for an unknown transaction, and says when no nodes are m
   await page.getByRole('heading', { name: 'Transaction not found' }).waitFor();
   await page.getByRole('link', { name: 'Search all transactions' }).click();
   await page.waitForURL((url) => url.pathname === '/transactions');
-  // Without any node that is watched there is no zero to be proud of.
+  // If no node is monitored, the page must not present zero alerts as good news.
   await openEntry(page, 'Incidents');
   await page.getByRole('heading', { name: 'No nodes are monitored' }).waitFor();
   // The browser itself reports the 404 of the API; nothing else may be wrong.

@@ -10,7 +10,7 @@ import { openPage } from './watchedPage.ts';
 const PEER = 'peer0.org1.example.com';
 const LOG = new URL('../vectors/fabric-v2.5.9/logs/peer0.org1.log.gz', import.meta.url);
 
-test('the sources page names an unreachable engine, and what is lacking of a node whose log appears', async () => {
+test('the sources page names an unreachable engine, and what is missing for a node whose log appears', async () => {
   const { path, remove } = temporaryFolder();
   onTestFinished(remove);
   const ftl = spawnServing(['start', '--docker', '--logs', `${path}/*.log`, '--store', `sqlite:${path}/ftl.db`], {

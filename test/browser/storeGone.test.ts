@@ -43,7 +43,7 @@ test('a page says how far FTL is behind, and gives no verdict until it has caugh
   const store = await openStore(ftl.store);
   onTestFinished(() => store.close());
   const mark = (value: string) => store.append([], new Map([[unreadMarkKey('test'), value]]));
-  // Dated ahead, so that it does not expire on a slow machine.
+  // The marker has a future time, so that it does not expire on a slow machine.
   const at = Date.now() + 600_000;
   await mark(JSON.stringify({ at, behindSince: at - 45_000, bytes: 1.2e9 }));
   await page.goto(ftl.url);

@@ -21,7 +21,7 @@ let page: Page;
 let txId: string;
 
 beforeAll(async () => {
-  // Deleted after the import, so that evidence files lack their blocks.
+  // The copy is deleted after the import, so that evidence files lack their blocks.
   using copy = temporaryFolder();
   cpSync(RECORDING, copy.path, { recursive: true });
   [ftl, browser] = await Promise.all([startFtl({ imports: [copy.path] }), launchChromium()]);
@@ -60,7 +60,7 @@ test('selects steps with the arrow keys in the list, the graph, the timeline and
   expect(await sentence(1).getAttribute('class')).not.toContain('later');
   await page.locator('.edge-details .record-json').first().waitFor();
   expect(await accessibilityProblems(page)).toEqual([]);
-  // Space plays from here on, and the last step ends it.
+  // Space starts playback from this step, and playback stops at the last step.
   await page.keyboard.press('Space');
   await page.getByRole('button', { name: 'Pause' }).waitFor();
   await page.getByRole('button', { name: 'Play' }).waitFor();
@@ -90,7 +90,7 @@ test('opens a saved trace file, without links if the store does not have the tra
   await page.getByRole('heading', { name: 'This file cannot be shown: log.json' }).waitFor();
   await choose.setInputFiles(json);
   await page.getByRole('link', { name: 'Open the stored trace' }).waitFor();
-  // As if it came from another network, and an editor had saved it again.
+  // Simulate a file from another network that an editor has saved again.
   const other = JSON.parse(readFileSync(json, 'utf8').replaceAll(txId, 'ab'.repeat(32))) as unknown;
   const buffer = Buffer.from(`\uFEFF${JSON.stringify(other, null, 2)}`, 'utf16le');
   await choose.setInputFiles({ name: 'sent.json', mimeType: 'application/json', buffer });

@@ -18,7 +18,7 @@ type Summary = z.infer<typeof TraceList>['items'][number];
 /** How long the healthy network is watched; HEALTHY_SECONDS=60 for a thorough look. */
 const WATCHED_MS = Number(process.env['HEALTHY_SECONDS'] ?? 12) * 1000;
 const LOOK_MS = 500;
-/** True of a busy machine, and no alarm of the network's. */
+/** This finding can occur on a busy machine, and does not indicate a fault of the network. */
 const OF_TIME = 'slow_stage';
 
 const [PEER1, PEER2] = ['peer0.org1.example.com', 'peer0.org2.example.com'];
@@ -47,7 +47,7 @@ beforeEach(async () => {
 });
 afterEach(() => opened[Symbol.asyncDispose]());
 
-/** Opens the transaction's page as soon as there is one, and waits until one finding says all of this. Prints how long that took. */
+/** Opens the transaction's page as soon as it exists, and waits until one finding matches all `parts`. Prints how long that took. */
 async function findingSays(txId: string, ...parts: readonly RegExp[]): Promise<string> {
   const since = performance.now();
   const path = `traces/${txId}?channel=${CHANNEL}`;
@@ -189,16 +189,16 @@ test('names a paused peer as the cause of a slow endorsement', async () => {
   );
 });
 
-test('chaincode that hangs is named, with the peer that waits for it', async () => {
+test('names chaincode that hangs, and the peer that waits for it', async () => {
   const { client, peers } = network;
   const proposal = createProposal(network.request(['hang']), client);
-  // Ends with the peer's patience, or with the network.
+  // The call ends when the peer times out or the network stops.
   processProposal(peers[0], await signProposal(proposal, client), { timeoutMs: 60_000 }).catch(() => {});
   const told = await findingSays(proposal.txId, /received no response from/);
   expect(told).toContain(`${PEER1} received no response from faulty`);
 });
 
-test('a peer that was killed is named as the one that lacks the block', async () => {
+test('names a killed peer as the peer that lacks the block', async () => {
   await network.kill(PEER2);
   const { proposal, answers } = await network.propose(network.request(['put', 'killed', '1'], { chaincode: STEADY }), {
     endorsers: [network.peers[0]],

@@ -38,7 +38,7 @@ test.for([
     before: '此前的 36 次调用属于另外 1 个函数。',
     counterparts: '交易对手',
   },
-])('shows what a client did that it never did before, one click from a list, in $locale', async (words) => {
+])("shows a client's unprecedented behaviour one click from a list, in $locale", async (words) => {
   await using opened = await openPage(browser, server.url, { locale: words.locale });
   const { page, complaints } = opened;
   await page.goto(`${server.url}/transactions`);

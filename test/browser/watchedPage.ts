@@ -4,14 +4,14 @@ declare const document: {
   addEventListener(type: string, told: (event: { violatedDirective: string; blockedURI: string }) => void): void;
 };
 
-/** A page in a browser context of its own that notes whatever the browser complains about. */
+/** A page in its own browser context, which collects the errors that the browser reports. */
 export interface WatchedPage extends AsyncDisposable {
   readonly page: Page;
   /** Script errors, warnings, violations of the content security policy, requests to other hosts. */
   readonly complaints: string[];
 }
 
-/** @param url of the only server that may be asked */
+/** @param url the URL of the only server that the page may contact */
 export async function openPage(
   browser: Browser,
   url: string,

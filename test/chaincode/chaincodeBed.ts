@@ -103,7 +103,7 @@ export class ChaincodeBed implements AsyncDisposable {
     const access = new AccessControl({ localMsp: org1.msp });
     const lines: string[] = [];
     const told = (fields: object, message: string): void => void lines.push(`${message} ${JSON.stringify(fields)}`);
-    // The runtime needs the peer's channels, and the peer the runtime.
+    // The runtime and the peer depend on each other, so the runtime looks up the peer's channels lazily.
     const channels: Pick<PeerChannels, 'channel'> = { channel: (id) => owner.peer?.channel(id) ?? null };
     const owner: { peer: TestPeer | null } = { peer: null };
     const { metrics = NO_CHAINCODE_METRICS, tracer = NO_TRACER, containers: wanted } = options;
@@ -146,7 +146,7 @@ export class ChaincodeBed implements AsyncDisposable {
     return this.peer.channel(channelId) as TestPeerChannel;
   }
 
-  /** Installs a package and lets a chaincode of this name run by it. */
+  /** Installs a package, and defines a chaincode with this name that uses it. */
   async install(source: PackageSource, name = 'every'): Promise<string> {
     const { packageId } = await this.packages.save(await createPackage(source));
     this.#definitions.packages.set(name, packageId);
@@ -189,7 +189,7 @@ export class ChaincodeBed implements AsyncDisposable {
     return answer;
   }
 
-  /** @returns codes */
+  /** @returns the validation codes */
   async commit(answers: readonly Answer[]): Promise<readonly string[]> {
     const privateData: TxPrivateData[] = [];
     for (const [tx, { proposal }] of answers.entries()) {
@@ -254,7 +254,7 @@ export class ChaincodeBed implements AsyncDisposable {
   }
 }
 
-/** `secrets` is open to all; `members` to clients of Org1 alone. */
+/** `secrets` is open to all clients. `members` is open only to clients of Org1. */
 function collections(): Uint8Array {
   const list = new peer.CollectionConfigPackage();
   for (const name of ['secrets', 'members']) {

@@ -12,7 +12,7 @@ export class ChaincodeService {
     this.#child = child;
   }
 
-  /** Resolves when it takes connections. @param address `host:port` @param more arguments of the shim's command */
+  /** Resolves when the service accepts connections. @param address `host:port` @param more further arguments of the shim's command */
   static async start(
     folder: string,
     address: string,

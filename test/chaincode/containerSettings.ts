@@ -3,7 +3,7 @@ import { CORE_KEYS } from '#node/settings/coreKeys.ts';
 import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
-/** Keys of `core.yaml` as variables of the environment. */
+/** Converts keys of `core.yaml` to environment variables. */
 export function coreVariables(keys: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(
     Object.entries(keys).map(([key, value]) => [`CORE_${key.replaceAll('.', '_').toUpperCase()}`, value]),

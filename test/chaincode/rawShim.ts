@@ -5,7 +5,7 @@ import { connect } from '#fabric/grpc/grpcClient.ts';
 const { Type } = peer.ChaincodeMessage;
 type MessageType = (typeof Type)[keyof typeof Type];
 
-/** The shim's end of a stream, message by message: for what the library for Node does not send (yet), or never would. */
+/** The shim's end of a chaincode stream. Tests use it to send messages that the Node library does not send. */
 export class RawShim {
   readonly #client: GrpcClient;
   readonly stream: ClientStream;
@@ -17,7 +17,7 @@ export class RawShim {
     this.#messages = this.stream[Symbol.asyncIterator]();
   }
 
-  /** @returns what the peer offers */
+  /** @returns the features that the peer offers */
   async register(packageId: string): Promise<peer.ChaincodeAdditionalParams> {
     const id = new peer.ChaincodeID();
     id.setName(packageId);
@@ -40,7 +40,7 @@ export class RawShim {
     await this.stream.send(message.serializeBinary());
   }
 
-  /** Sends a request and gives the answer. */
+  /** Sends a request and returns the response. */
   async ask(
     of: peer.ChaincodeMessage,
     type: number,

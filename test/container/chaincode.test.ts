@@ -132,7 +132,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(await engine.containers()).toEqual([]);
   });
 
-  it('pulls a missing image, and names its key if that fails', async () => {
+  it("pulls a missing image, and names the image's configuration key if the pull fails", async () => {
     await using bed = await startBed({ 'chaincode.java.runtime': `${engine.registry}/absent:1` });
     await install(bed, 'java', { 'absent.jar': '' });
     const message = await failureOf(bed);
@@ -140,7 +140,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(findCause(message)?.id).toBe('docker_image_missing');
   });
 
-  it('asks the registry for an image that it has only with chaincode.pull', async () => {
+  it('pulls an image that is already present only with chaincode.pull', async () => {
     const manifest = '/v2/hyperledger/env/manifests/3.1';
     expect(engine.pulls).not.toContain(manifest);
     await using bed = await startBed({ 'chaincode.pull': 'true' });
@@ -149,7 +149,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(engine.pulls).toContain(manifest);
   });
 
-  it('asks external builders first', async () => {
+  it('tries external builders first', async () => {
     await using bed = await startBed({}, { runtime: { externalBuilders: [{ name: 'test', path: BUILDER }] } });
     await install(bed, 'test-failing', { fail: '' });
     expect(await failureOf(bed)).toContain("external builder 'test' failed: exit status 7 of bin/build");
@@ -186,7 +186,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     await expect.poll(() => engine.containers(), { timeout: LONG_MS, interval: 500 }).toEqual([]);
   });
 
-  it("removes at its start the containers that it left when it was killed, and no other peer's", async () => {
+  it('removes its leftover containers at start-up after a kill, and keeps those of other peers', async () => {
     const start = { scripts: { start: 'exec node --eval "setInterval(() => {}, 1000)" --' } };
     await using bed = await startBed();
     await install(bed, 'node', { 'package.json': JSON.stringify(start) });

@@ -19,7 +19,7 @@ import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
 /** The suite may get hardly any CPU time. */
 const PATIENT = { timeout: 1_800_000, interval: 500 };
-/** Above those of the suites that run beside this one, and below the ephemeral ones. */
+/** These ports are above the ports of the suites that run at the same time, and below the ephemeral range. */
 const PORTS = '32000-32699';
 const [ORDERER, PEER] = ['orderer.example.com', 'peer0.org1.example.com'];
 const LAYOUT = {

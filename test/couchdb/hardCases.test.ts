@@ -9,7 +9,7 @@ import { writeSnapshot } from '#app/cli/ledger/snapshotLedger.ts';
 import { couchSettings } from '../kit/couchdb/testSettings.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
-/** Lowers the limit of each request that has one, because values that exceed the real limit take seconds to store and read. */
+/** Lowers the response size limit of each request that has a limit, because values above the real limit take seconds to store and read. */
 function shortenAnswers(): Disposable {
   const send = Reflect.get(CouchClient.prototype, 'request');
   return vi.spyOn(CouchClient.prototype, 'request').mockImplementation(function (

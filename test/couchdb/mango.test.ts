@@ -46,7 +46,7 @@ async function bothWith(state: readonly (readonly [string, string])[], indexes: 
   return { inCouch, inPeer: peer.on(memory).find };
 }
 
-/** All pages with their index, or CouchDB's name for the error. */
+/** Returns all pages of a query with the index that each used, or CouchDB's name for the error. */
 async function pagesOf(find: RichQueries['find'], query: object | string, pageSize = 100) {
   const text = typeof query === 'string' ? query : JSON.stringify(query);
   const pages = [];
@@ -141,7 +141,7 @@ it('the peer refuses invalid queries with the errors of CouchDB', async () => {
   }
 });
 
-it('the peer compares integers beyond 2^53 as CouchDB does, which has only those of documents rounded', async () => {
+it('the peer compares integers beyond 2^53 like CouchDB, with rounding only in documents', async () => {
   const times = ['1700000000123456789', '1700000000123456800', '1700000000123456811', '-1700000000123456789'];
   const state = times.map((time, at) => [`k${at}`, `{"plain":${time},"indexed":${time}}`] as const);
   const { inCouch, inPeer } = await bothWith(state, [{ index: { fields: ['indexed'] }, ddoc: 'd', name: 'n' }]);

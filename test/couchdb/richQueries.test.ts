@@ -31,7 +31,7 @@ async function bySize(database: Database): Promise<object> {
   return { keys: JSON.parse(answer.text) as unknown, recorded: await network.recorded(database, answer) };
 }
 
-describe.each(DATABASES)('a chaincode service whose rich queries %s answers', (database) => {
+describe.each(DATABASES)('a chaincode service with rich queries answered by %s', (database) => {
   const ask = async (...args: string[]): Promise<unknown> =>
     JSON.parse((await network.evaluate(database, 'cc', ...args)).text);
 

@@ -74,7 +74,7 @@ describe('values', () => {
     },
   );
 
-  it('are refused in a simulation with the words of Go, and the last page names the end of its range', async () => {
+  it("are refused in a simulation with Go's messages, and the last page names the end of its range", async () => {
     await using state = await openCouchState(ADDRESS);
     await write(state, 1, { cc: { a: '1' } });
     await using writer = new TxSimulator({ txId: 't' }, { state: state.snapshot(), collections: null });
@@ -107,7 +107,7 @@ describe('a commit', () => {
     expect(await ranged(nested)).toEqual(['a=1', 'c={}', 'd=1', 'f=2', 'g=2']);
   });
 
-  it('needs two requests for keys that simulations have read, whose reads share one', async () => {
+  it('needs two requests for keys that simulations have read, and those reads share one request', async () => {
     await using own = await rig();
     const state = await own.open(0);
     await write(state, 0, { cc: { a: '0' } });
@@ -119,7 +119,7 @@ describe('a commit', () => {
     }
     await state.getVersions(keys.map((key) => ({ namespace: 'cc', key })));
     await write(state, 1, { cc: Object.fromEntries(keys.map((key) => [key, '1'])) });
-    // A new connection adds a look at the savepoint.
+    // A new connection adds a request for the savepoint, which is not counted here.
     const paths = own.proxy.paths.filter((path) => !path.endsWith('ch_/_all_docs'));
     expect(paths.map((path) => path.split('/').at(-1))).toEqual(['_all_docs', '_bulk_docs', 'statedb_savepoint']);
   });

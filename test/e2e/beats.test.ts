@@ -33,7 +33,7 @@ const TLS_FLAGS = [
   return [flag!, join(folder, name!)];
 });
 
-/** A real `ftl collect` that takes events of Beats over mutual TLS. */
+/** A real `ftl collect` that receives Beats events over mutual TLS. */
 class Collector {
   readonly #child;
   readonly #finished;

@@ -14,7 +14,7 @@ const BFT = {
   viewChangeResendInterval: '1s',
   viewChangeTimeout: '10s',
 };
-/** They repeat in this order. The seed chooses the follower. */
+/** The faults repeat in this order. The seed chooses the follower. */
 const FAULTS = [
   { fault: 'kill', ofLeader: true },
   { fault: 'freeze', ofLeader: false },

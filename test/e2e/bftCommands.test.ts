@@ -93,7 +93,7 @@ it('migrates a channel from Raft to BFT, and then commits through the gateway', 
   expect((await network('status')).match(/^orderer\d.* mychannel \d+ blocks leader$/gm)).toHaveLength(1);
 });
 
-it('reports each lie of an orderer as an incident, and commits all transactions', async () => {
+it('reports each Byzantine behaviour of an orderer as an incident, and commits all transactions', async () => {
   const liars: string[] = [];
   for (const misbehaviour of ['censor', 'forge', 'equivocate', 'withhold']) {
     await expect.poll(leader, SLOWLY).not.toBeNull();

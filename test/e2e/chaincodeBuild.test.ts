@@ -20,7 +20,7 @@ afterEach(async () => {
   await registry.close();
 });
 
-/** It installs some sixty packages, twice. */
+/** The test installs about sixty packages twice. */
 
 test('a peer that npx started builds as another user, with the locked versions', async () => {
   const isRoot = process.getuid?.() === 0;

@@ -38,7 +38,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Numbers that look random and are the same in every run with the same seed. */
+/** Returns a pseudo-random generator that gives the same numbers for the same seed. */
 function random(seed: number): () => number {
   let state = seed;
   return () => {
@@ -85,7 +85,7 @@ class Collector {
     await this.gone;
   }
 
-  /** Lets it read to the end. */
+  /** Lets the collector read to the end of the logs. */
   async finish(): Promise<void> {
     this.child.stdin?.end();
     await this.gone;
@@ -203,7 +203,7 @@ describe('a collector that is killed repeatedly', () => {
           writer.rotate();
         }
       }
-      // Now and then before it has read anything at all, now and then in the middle of its work.
+      // Kill the collector sometimes before it has read anything, and sometimes in the middle of its work.
       if (next() < 0.6) {
         await collector.ready;
       }
@@ -221,7 +221,7 @@ describe('a collector that is killed repeatedly', () => {
     const expected = [...(await uninterrupted(join(whole, '*.log'))).records.values()];
     expect(expected.length).toBeGreaterThan(20_000);
     const store = await openSqliteStore(database);
-    // Nothing less than expected, because a missing record would be added now. And nothing more.
+    // No record is missing, or the append would add it. The count shows that there are no extra records.
     expect(await store.append(expected)).toEqual({ added: 0, known: expected.length });
     expect((await store.info()).records).toBe(expected.length);
     await store.close();

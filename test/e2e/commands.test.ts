@@ -271,7 +271,7 @@ test('doctor reports unsupported files and files passed to the wrong option', as
   expect((await runFtl([...options, '--blocks', log])).stdout).toMatch(
     /^✖ .*This is not a block file\. Pass it with --logs/m,
   );
-  // Beside logs a folder may hold anything.
+  // A folder of logs may also contain files of any other type.
   const mixed = await runFtl([...options, '--logs', join(CASES, 'archives/logs.zip')]);
   expect(mixed).toMatchObject({ status: 0 });
   expect(mixed.stdout).toMatch(/^• .*crypto-config\.yaml: a crypto-config\.yaml/m);

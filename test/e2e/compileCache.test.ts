@@ -29,6 +29,6 @@ test('commands with different V8 flags keep separate caches, because V8 rejects 
   expect(readdirSync(join(home.path, 'fabric-ftl/compiled'))).toHaveLength(2);
 });
 
-test.each(['/proc', '/proc/none', '/dev/null'])('a command runs where the home folder is %s', (home) => {
+test.each(['/proc', '/proc/none', '/dev/null'])('a command runs when the home folder is %s', (home) => {
   expect(versionWith({ HOME: home })).toMatchObject({ status: 0, stderr: '' });
 });

@@ -25,10 +25,10 @@ function pragma(path: string, name: string): unknown {
 test.each([
   { commit: '0083a22', format: 1, records: 555 },
   { commit: 'e799323', format: 5, records: 663 },
-])('opens a store of $commit whole after SIGKILL in each step of its conversion', async ({ format, records }) => {
+])('opens a store of $commit intact after SIGKILL in each step of its conversion', async ({ format, records }) => {
   const path = join(folder, `${format}.db`);
   writeFileSync(path, gunzipSync(readFileSync(vectorPath(`stores/sqlite-${format}.db.gz`))));
-  // Each run continues the one before. They end in the change of the schema, in two backfills, and among the chunks of summaries.
+  // Each run resumes the previous run. The kills hit the schema change, two backfills, and the chunks of summaries.
   const formats = [1, 2, 3, 3].map((fatal) => {
     const { signal, stderr } = spawnSync(process.execPath, [CHILD, path, String(fatal)], { encoding: 'utf8' });
     expect({ signal, stderr }).toEqual({ signal: 'SIGKILL', stderr: '' });

@@ -25,7 +25,7 @@ const COMMANDS = codeBlocks(PAGE).flatMap(({ language, text }) => (language === 
 const cwd = mkdtempSync(join(tmpdir(), 'ftl-fabcoin-'));
 let ftl: ServingFtl;
 
-/** The arguments of the page's command that begins with these words. */
+/** Returns the arguments of the manual's command that begins with these words. */
 const documented = (start: string): readonly string[] =>
   COMMANDS.find((words) => words.join(' ').startsWith(`ftl ${start}`))?.slice(1) ?? ['not-in-the-page'];
 
@@ -43,7 +43,7 @@ const linked = async (txId: string, direction: string) =>
     .data?.links.filter(({ namespace }) => namespace === 'fabcoin')
     .map(({ key, transactions }) => [key].concat(transactions.map((one) => one.txId)));
 
-/** The stages without a mean, of mint and of spend. */
+/** Returns the stages of mint and of spend that have no mean duration. */
 async function unmeasured(): Promise<string[][]> {
   const functions = Statistics.parse(await api('statistics?by=stage')).breakdown?.stage?.functions ?? [];
   return ['mint', 'spend'].map((name) =>

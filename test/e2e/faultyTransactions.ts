@@ -203,7 +203,7 @@ export const SENDERS = {
 
 export type Kind = keyof typeof SENDERS;
 
-/** Hands it to the orderer and waits for its block. */
+/** Submits the transaction to the orderer, and waits for its block. */
 async function ordered(
   network: LiveNetwork,
   endorsed: Endorsed,
@@ -243,7 +243,7 @@ async function proposedBy(network: LiveNetwork, signer: Signer): Promise<Sent> {
   return refused(proposal.txId, () => processProposal(network.peers[0], signed));
 }
 
-/** Peers do not endorse for such a client, so that it sends what others got endorsed, under its own name. */
+/** Peers do not endorse for this signer, so it submits another client's endorsements under its own identity. */
 async function sentBy(network: LiveNetwork, signer: Signer): Promise<Sent> {
   const endorsed = await network.endorse(['put', 'a', 'b']);
   const proposal = createProposal(network.request(['put', 'a', 'b']), signer);

@@ -147,10 +147,10 @@ describe('gateway errors', () => {
       const commit = await transaction.submit();
       codes.push((await commit.getStatus()).code);
     }
-    // The second is a MVCC_READ_CONFLICT.
+    // The second transaction fails with MVCC_READ_CONFLICT.
     expect(codes).toEqual([0, 11]);
     const alone = await contract.submitAsync('put', { arguments: ['f', '1'], endorsingOrganizations: ['Org1MSP'] });
-    // ENDORSEMENT_POLICY_FAILURE
+    // The code 10 is ENDORSEMENT_POLICY_FAILURE.
     expect(await alone.getStatus()).toMatchObject({ successful: false, code: 10 });
   });
 

@@ -77,7 +77,7 @@ describe('a key in SoftHSM', () => {
     await expect(open(publicKey, { label: 'Other' })).rejects.toThrow(`the label Other. Its tokens: ${LABEL}`);
   });
 
-  it('repeats the signatures that were under way when the library crashed', async () => {
+  it('retries the signing requests that were in progress when the library crashed', async () => {
     const { key, lines, signs } = await open(newKey());
     process.kill(key.pid as number, 'SIGKILL');
     expect(await Promise.all(Array.from({ length: 20 }, signs))).not.toContain(false);

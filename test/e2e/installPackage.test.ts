@@ -62,7 +62,7 @@ async function showTraces(command: string, sample: keyof typeof CHAINCODES): Pro
   return ended;
 }
 
-/** Much of npm's work is unpacking, which a busy machine may take its time for. */
+/** npm spends much of its time unpacking, which can be slow on a busy machine. */
 const PATIENCE = { timeout: 1_500_000 };
 
 test(
@@ -75,7 +75,7 @@ test(
     const command = join(everywhere, 'bin/ftl');
     expect(await showTraces(command, 'assets')).toMatchObject({ status: 0, signal: null });
     expect(await showTraces(command, 'fabcoin')).toMatchObject({ status: 0, signal: null });
-    // From here, the package and its dependencies are found as from a project.
+    // From this folder, the package and its dependencies resolve as they do from a user's project.
     expect(checkExamples(newProject(join(everywhere, 'lib/node_modules/fabric-ftl/project')))).toBe('');
     // The verifier runs in a thread, whose module the build must find too.
     const evidence = join(CHECKOUT, 'test/vectors/evidence/transaction-1.zip');
@@ -119,7 +119,7 @@ async function installFromGit(sources: string): Promise<string> {
 }
 
 test(
-  'npm builds during an install from a git URL, under a fitting Node, and installs the result',
+  'npm builds during an install from a git URL, with a supported Node version, and installs the result',
   PATIENCE,
   async () => {
     const sources = join(folder, 'outline');

@@ -11,14 +11,14 @@ import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { commitAll, hex, recordedChain, stateOf, testLedger } from '../unit/commitBlocks.ts';
 import { EXPIRY_CHANNEL, expiryBlocks } from '../unit/expiryChain.ts';
 
-/** Kills in all; `FTL_TEST_KILLS=200` for the record. */
+/** The total number of kills. Set `FTL_TEST_KILLS=200` for a thorough run. */
 const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 4 * runs(3));
 const CHILD = resolve(import.meta.dirname, 'ledgerChild.ts');
 
 /** The expected result of an import. */
 interface Imported {
   readonly channel: string;
-  /** Folder with a file a block. */
+  /** A folder with one file per block. */
   readonly files: string;
   readonly blocks: readonly Uint8Array[];
   readonly hashes: readonly string[];
@@ -26,7 +26,7 @@ interface Imported {
 }
 
 let root: string;
-/** Three organisations, and one whose private data expires. */
+/** Two chains: a recorded chain with three organisations, and a chain whose private data expires. */
 let chains: Readonly<Record<'recorded' | 'expiring', Imported>>;
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'ftl-ledger-kill-'));
@@ -56,7 +56,7 @@ interface Run {
   readonly killed: boolean;
 }
 
-/** Runs an import; killed after `blocks` blocks and so many microseconds more, if it lives that long. */
+/** Runs an import, and kills it the given number of microseconds after `blocks` blocks, unless it has finished by then. */
 function runImport(
   folder: string,
   { files }: Imported,

@@ -190,7 +190,7 @@ describe('stalled deliver clients', () => {
         }),
       );
       await steady.more(10);
-      // All blocks for all of them would be 200 MB and more.
+      // Buffering all blocks for all clients would take more than 200 MB.
       expect((await residentBytes(host)) - before).toBeLessThan(120e6);
       for (const reader of readers) {
         reader.destroy();
@@ -200,7 +200,7 @@ describe('stalled deliver clients', () => {
   });
 });
 
-/** Takes some 0.4 MB in a block. */
+/** Returns the arguments of a transaction that takes about 0.4 MB in a block. */
 function large(number: number): string[] {
   return ['put', `large${number}`, randomBytes(100_000).toString('hex')];
 }
@@ -303,7 +303,7 @@ describe('a peer whose disk is full', () => {
 
 describe('the ledgers after all faults', () => {
   it('holds each acknowledged transaction once and valid, with the same commit hash on both peers', async () => {
-    // Ordered after everything else, and committed by both peers when this returns.
+    // This transaction is ordered after all others, and both peers have committed it when the call returns.
     await network.submit(['put', 'last', 'of all']);
     await steady.stop();
     await network.submit(['put', 'last', 'indeed']);

@@ -92,7 +92,7 @@ const RECORDED: readonly {
     recording: 'fabric-v3.1.5',
     step: 'chaincode-error',
     outcome: [null],
-    // Proposals that end with an error of the peer: the status is 500 as well.
+    // Proposals that fail with a peer error also have status 500.
     kinds: {
       'refused by the chaincode': /^no such asset; no such asset$/,
       'for a chaincode that is not there': /^make sure the chaincode nowhere has been successfully defined on channel/,
@@ -172,7 +172,7 @@ function shapeOf({ code, duplicates, findings }: Trace): Shape {
 
 const stepsOf = new Map<Recording, ReadonlyMap<string, string>>();
 
-/** Every shape that a Go network's transactions of a kind have. */
+/** Returns the distinct shapes of a recorded Go network's transactions of one kind. */
 async function recordedShapes(recording: Recording, step: string, outcome: readonly unknown[]): Promise<Shape[]> {
   const folder = vectorPath(recording);
   const { traces } = await traceRecording(folder, { logs: 'all', blocks: true });
@@ -214,7 +214,7 @@ interface Found {
   readonly trace: Trace;
 }
 
-/** Sends one of each kind on a live network; what its nodes wrote down and its blocks become traces. */
+/** Sends one transaction of each kind to a live network, and builds traces from the nodes' records and the blocks. */
 async function live(): Promise<ReadonlyMap<Kind, Found>> {
   await using network = await LiveNetwork.start({
     peers: { 'chaincode.executetimeout': '2s' },
@@ -224,7 +224,7 @@ async function live(): Promise<ReadonlyMap<Kind, Found>> {
   for (const [kind, send] of Object.entries(SENDERS)) {
     sent.set(kind as Kind, await send(network));
   }
-  // A block of the time after them proves that none holds those that were not ordered.
+  // A later block proves that the transactions that were not ordered are in no block.
   await delay(SETTLED_MS);
   await network.submit(['put', 'last', '1']);
   const blocks = join(network.folder.path, 'blocks');
@@ -232,7 +232,7 @@ async function live(): Promise<ReadonlyMap<Kind, Found>> {
   for (const { number, bytes } of await network.blocks()) {
     writeFileSync(join(blocks, `${CHANNEL}_${number}.pb`), bytes);
   }
-  // All records are written when the nodes have ended.
+  // Once the nodes have stopped, all their records are written.
   await network.down();
   const store = await openStore(`sqlite:${join(network.folder.path, 'ftl.db')}`);
   try {

@@ -39,7 +39,7 @@ async function start(cwd = folder) {
   };
 }
 
-/** A slow machine takes longer to start a peer than the collector waits without a word. */
+/** On a slow machine, a peer takes so long to start that the collector warns about it. These warnings are ignored. */
 const complaintsIn = (stderr: string) =>
   stderr.split('\n').filter((line) => line !== '' && !/"code":"(?:unreachable|no_channel)"/.test(line));
 
@@ -59,7 +59,7 @@ async function status(cwd = folder): Promise<Status> {
 const heights = ({ nodes }: Status): number[] =>
   nodes.flatMap(({ channels }) => channels.flatMap(({ height }) => (height === null ? [] : [height])));
 
-/** 0 while a peer does not answer. */
+/** Returns the lowest height, or 0 while a peer does not respond. */
 async function lowest(): Promise<number> {
   const there = heights(await status());
   return there.length < 4 ? 0 : Math.min(...there);

@@ -37,13 +37,13 @@ const LAYOUT = JSON.stringify({
   ],
   chaincodes: [{ name: 'assets', port: 0 }],
 });
-/** Its commands make, run and end the network that other pages follow. */
+/** This page's commands create, run and stop the network that the examples on other pages trace. */
 const NETWORK_PAGE = 'docs/nodes/local-network.md';
 
-/** It needs a network of its own, so fabcoin.test.ts runs its commands. */
+/** This page needs its own network, so fabcoin.test.ts runs its commands. */
 const FABCOIN_PAGE = 'docs/nodes/fabcoin.md';
 
-/** Their commands use the account of another page. */
+/** The commands of these pages use an account that another page creates. */
 const WITH_ACCOUNT: ReadonlySet<string> = new Set(['docs/develop/api.md', 'docs/operate/upgrade-and-backup.md']);
 
 const base = mkdtempSync(join(tmpdir(), 'ftl-manual-'));
@@ -146,7 +146,7 @@ async function failureOf(page: string, folder: string): Promise<string | null> {
     if (status !== 0) {
       return `${page}:${line} ended with ${status}: ${stdout}${stderr}`;
     }
-    // A reader's shell keeps them from one block to the next.
+    // A reader's shell keeps its variables from one code block to the next.
     before += Array.from(text.matchAll(/^(?:export )?[A-Z_]+=\S*$/gm), ([setting]) => setting).join('\n');
   }
   return null;
@@ -168,7 +168,7 @@ describe('the commands in the manual', () => {
     },
   );
 
-  it('gives a verdict about now from a profile and logs, without a running FTL', async () => {
+  it('gives a current verdict from a profile and logs, without a running FTL', async () => {
     const sources = ['--profile', at('connection-org1.json'), '--wallet', at('wallet')];
     const records = new NetworkFolder(join(network, 'ftl-data/network')).records;
     const cwd = mkdtempSync(join(base, 'status-'));

@@ -34,7 +34,7 @@ type Named = typeof PEER;
 const idOf = ({ msp, name }: Named): string => `${msp}/${name}`;
 
 const TURN_MS = 250;
-/** More than the minute that heights are measured against. */
+/** The wait must exceed the one-minute window over which heights are compared. */
 const PATIENCE_MS = 300_000;
 const MAX_AGE_MS = 80_000;
 /** The panels that a peer and an orderer fill under load. */
@@ -43,7 +43,7 @@ const ORDERER_PANELS = ['cpu', 'memory', 'height', 'enqueue', 'broadcasts', 'blo
 
 interface Served {
   readonly url: string;
-  /** Ends it as an operator does. */
+  /** Stops FTL gracefully, as an operator does. */
   stop(): Promise<Finished>;
 }
 
@@ -70,7 +70,7 @@ const put = (url: string, spec: string, minutes: number): Promise<Response> =>
 const at = ({ url }: { readonly url: string }, { msp, name }: Named, what: string): string =>
   `${url}/api/v1/nodes/${msp}/${name}/${what}`;
 
-/** Asks until it is so. @throws Error with what was answered last, where that takes too long */
+/** Polls until the response meets the condition. @throws Error with the last response, on timeout */
 async function until<T>(ask: () => Promise<T>, so: (answer: T) => boolean): Promise<T> {
   const deadline = Date.now() + PATIENCE_MS;
   for (;;) {
@@ -100,7 +100,7 @@ describe('the nodes of a live network', () => {
   let network: LiveNetwork;
   /** An `ftl start` that scrapes the nodes itself and follows their records. */
   let scraping: Served;
-  /** `ftl serve` at an address that others reach too; with Prometheus and Alertmanager. */
+  /** An `ftl serve` that listens on a non-local address, and uses Prometheus and Alertmanager. */
   let asking: Served;
   /** An FTL that scrapes the nodes itself, at a shortened interval. */
   let own: { readonly url: string };
@@ -262,7 +262,7 @@ describe('the nodes of a live network', () => {
     );
     const file = readFileSync(join(GRAFANA, 'provisioning/datasources/prometheus.yaml'), 'utf8');
     const [{ name, url }] = parse(file).datasources[0].jsonData.exemplarTraceIdDestinations;
-    // The page of the browser's side that such an address opens asks the API for the same.
+    // The web page at this link sends the same request to the API.
     const route = /^http:\/\/localhost:3850\/trace\/\$\$\{__value\.raw\}$/;
     expect(url).toMatch(route);
     expect(readFileSync(new URL('../../web/src/app.tsx', import.meta.url), 'utf8')).toContain('path="/trace/:txId"');
@@ -295,7 +295,7 @@ describe('the nodes of a live network', () => {
       total: 1,
     });
     expect(await alertsAt(own, `?node=${idOf(PEER)}`)).toMatchObject({ items: [], total: 0 });
-    // An answer of a node holds for three seconds.
+    // A node's response is cached for three seconds.
     const gone = await until(
       () => get<Health>(at(scraping, OTHER, 'health')),
       ({ health }) => health !== 'ok',

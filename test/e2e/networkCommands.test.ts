@@ -162,7 +162,7 @@ chaincodes:
 
   const network = (...args: readonly string[]) => runFtl(['network', ...args, '--dir', bank]);
 
-  /** Proposals of a user that the peers of both channels refuse, and those without a channel that its own peer refuses. */
+  /** Returns the refusals of a user's proposals: by the peers of both channels, and by its own peer for proposals without a channel. */
   async function refusalsOf(name: string): Promise<readonly string[]> {
     const own = new NetworkFolder(bank);
     const connections = new NetworkConnections({ folder: own, layout: own.read() }, { connect });

@@ -16,7 +16,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(alone, { recursive: true, force: true }));
 
-/** Arguments of a Node that says it is of another version. */
+/** Returns the arguments that make Node report another version. */
 function pretending(version: string, ...program: readonly string[]): string[] {
   const pretend = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '${version}' } })`;
   return ['--import', `data:text/javascript,${encodeURIComponent(pretend)}`, ...program];

@@ -17,7 +17,7 @@ const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.
 /** `test/vectors/golden/valid-gateway.json`. */
 const TX = '6678443104cabf40c0dc3ffe772f9bcce05e2d0932caad86e68bf990d00baa1e';
 const TRACE = traceIdOf('mychannel', TX);
-/** The recording has one more, which is in no block, so that FTL waits for its block. */
+/** The recording has one more transaction, which is in no block, so FTL keeps waiting for that block. */
 const WITH_BLOCKS = 248;
 
 /** Each span as `service: name (offset in µs, duration in µs)`, below its parent. */

@@ -178,7 +178,7 @@ function groupAt(config: Config, ...names: readonly string[]): ConfigGroup {
   return names.reduce((group, name) => group.groups.get(name) as ConfigGroup, config.channelGroup as ConfigGroup);
 }
 
-/** The update that takes Org2 into the channel. */
+/** Returns the configuration update that adds Org2 to the channel. */
 async function invitation(): Promise<Uint8Array> {
   const now = configOf(CHANNEL);
   const channelGroup = now.channelGroup as ConfigGroup;
@@ -306,7 +306,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
     await expect.poll(height).toBe(4);
   });
 
-  it('rolls a stopped peer back, which refuses proposals until it has its former height', async () => {
+  it('rolls a stopped peer back, and the peer refuses proposals until it regains its former height', async () => {
     expect(await rollback()).toMatchObject({ status: 1, stderr: expect.stringContaining('is in use. Stop the peer') });
     await Promise.all([peer.stop(), orderer.stop()]);
     {

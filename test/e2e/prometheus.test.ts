@@ -31,7 +31,7 @@ import { SENDERS } from './faultyTransactions.ts';
 const PEER = 'peer0.org2.example.com';
 const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
 
-/** Panels that stay empty on a network of FTL's nodes, and why; Go's recorded nodes fill them. */
+/** Panels that stay empty on a network of FTL's nodes, with the reason for each. The recorded Go nodes fill them. */
 const GO_ONLY: Readonly<Record<string, string>> = {
   'FTL: peers: Goroutines (Go peers)': 'a matter of Go',
   'FTL: orderers: Queued cluster messages': 'the orderer is alone',
@@ -44,7 +44,7 @@ const NOWHERE: Readonly<Record<string, string>> = {
   ftl_otlp_export_failing: 'FTL exports it only with otlpExport',
   ftl_otlp_export_rejected_traces_total: 'FTL exports it only with otlpExport',
 };
-/** Queries of dashboards about peers, orderers and chaincode to which Go's recorded nodes have no answer, beside FTL's own metrics. */
+/** Metrics, other than FTL's own, that the peer, orderer and chaincode dashboards query but the recorded Go nodes do not have. */
 const NOT_RECORDED: Readonly<Record<string, string>> = {
   blockcutter_block_fill_duration_bucket: 'told by the leader; a follower was recorded',
 };

@@ -12,7 +12,7 @@ afterAll(async () => {
 
 /** The long form is test/perf/raftChaos.ts. */
 it('three orderers lose no accepted transaction and keep equal ledgers when they are killed, frozen and restarted under load', async () => {
-  // An orderer that was down then needs a snapshot.
+  // With this small interval, an orderer that was down needs a snapshot to catch up.
   const raft = { snapshotIntervalBytes: 200_000 };
   const orderers = await OrderersUnderLoad.create(join(folder.path, 'network'), 3, { raft });
   started = orderers;

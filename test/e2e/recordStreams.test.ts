@@ -132,7 +132,7 @@ describe('a collector that is killed repeatedly while nodes write and rotate', (
     const doctor = await runFtl(['doctor', '--store', `sqlite:${database}`, '--port', '0']);
     expect(doctor.stdout).toMatch(new RegExp(`✖ Org1MSP/${NODE}: records \\d+ to \\d+, written between .*: missing`));
     expect(doctor.stdout).toMatch(/✖ .*: record \d+, .*: altered/);
-    // Nothing is a finding as long as the transactions may be under way.
+    // No finding is reported while the transactions may still be in progress.
     const found = ['traces', '--store', `sqlite:${database}`, '--finding', 'records_missing'];
     await expect.poll(async () => (await runFtl(found)).stdout).toContain('records_missing');
     // Importing the same logs again finds no new breaks.

@@ -17,7 +17,7 @@ test('start --recording plays the recorded network as if it ran now', async () =
     const outcomes = async () =>
       (await newest()).filter((trace) => trace.code === 'VALID' && trace.creator !== null).length;
     await expect.poll(outcomes).toBeGreaterThan(20);
-    // The demonstration has contents without being asked.
+    // The demonstration records contents by default.
     const owned = async () => TraceList.parse(await (await fetch(`${url}/api/v1/traces?field=Owner:Tom`)).json()).items;
     await expect.poll(owned).not.toEqual([]);
   } finally {

@@ -54,7 +54,7 @@ beforeAll(async () => {
     const node = await nodes.startOrderer(orderer.host, {
       ORDERER_GENERAL_TLS_CLIENTAUTHREQUIRED: 'true',
       ORDERER_GENERAL_TLS_CLIENTROOTCAS: pathsOf(nodes.ordering).tlsCaCertificate,
-      // Finds a missed update also on a machine that is too slow for this heartbeat.
+      // This setting lets an orderer find a missed update even on a machine that is too slow for the heartbeat.
       ORDERER_CONSENSUS_EVICTIONSUSPICION: '10s',
     });
     orderers.set(orderer, node);

@@ -117,7 +117,7 @@ describe('ftl replay with the code that wrote the ledger', () => {
   it.each([
     [['--tx', idIn(54)], '--strict: 1 of 1 were skipped and may hide a change'],
     [['--since', '2200-01-01'], '--strict: no transaction was compared'],
-  ])('exits with 3 under --strict if nothing proves that the code is the same ($1)', async (args, message) => {
+  ])('exits with 3 under --strict if nothing proves that the code is unchanged ($1)', async (args, message) => {
     const { status, stderr } = await onLedger('--path', CHAINCODE, '--strict', ...args);
     expect(stderr).toContain(message);
     expect(status).toBe(3);
@@ -167,13 +167,13 @@ describe('ftl replay with the code that wrote the ledger', () => {
 });
 
 describe('ftl replay with changed code', () => {
-  it('finds with --twice state that a process keeps in memory, although its first run equals the block', async () => {
+  it('detects in-memory state with --twice, even though the first run matches the block', async () => {
     const path = changed(['Size: 5', 'Size: (globalThis.size = (globalThis.size ?? 4) + 1)']);
     const { stdout } = await onLedger('--path', path, '--tx', idIn(9), '--twice');
     expect(stdout).toContain('`Size` is not deterministic in a write  a1: 5 → 6');
   });
 
-  it('finds each change in exactly the calls that it concerns, and groups them by function and field', async () => {
+  it('finds each change in exactly the affected calls, and groups them by function and field', async () => {
     const path = changed(
       LOWER_CASE,
       ['Size: 5', "Size: id === 'a2' ? 7 : 5"],
@@ -277,7 +277,7 @@ describe('ftl replay with masks', () => {
 });
 
 describe('ftl replay --address', () => {
-  it('reaches a service under any ID, and skips the rest when a crash has ended it', async () => {
+  it('connects to a service with any ID, and skips the remaining transactions after the service crashes', async () => {
     const address = await serve(changed(['await put(stub, key, stub.getMspID());', 'process.exit(1);']));
     const { status, others } = await resultsOf(onLedger('--address', address, '--json'));
     expect(others).toEqual(

@@ -34,7 +34,7 @@ async function ask(path: string): Promise<unknown> {
   return (await fetch((await ftl.url) + path)).json();
 }
 
-/** Why it is unhealthy; undefined while it is not. */
+/** Returns the reason why FTL is unhealthy, or undefined while it is healthy. */
 async function trouble(): Promise<string | undefined> {
   return Health.parse(await ask('/healthz')).failed_checks?.[0]?.reason;
 }
@@ -44,7 +44,7 @@ const traces = async (): Promise<readonly string[]> =>
     .items.map(({ txId }) => txId)
     .toSorted();
 
-/** Resolves when the list has not grown between two looks, and is not empty. */
+/** Resolves when the list is not empty and has not grown between two polls. */
 async function allTraces(): Promise<readonly string[]> {
   for (let before: readonly string[] = []; ; ) {
     const now = await traces();

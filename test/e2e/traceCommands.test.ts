@@ -60,7 +60,7 @@ describe('ftl traces', () => {
     expect(stderr).toContain(text);
   });
 
-  it('lists nothing for names that are not used yet, names the known ones on standard error, and exits with 0', async () => {
+  it('lists nothing for unknown names, prints the known names on standard error, and exits with 0', async () => {
     const { status, stdout, stderr } = await traces(
       '--json',
       '--channel',
@@ -90,7 +90,7 @@ describe('ftl traces', () => {
     expect(idsOf(await traces('--json', '--from', '2026-01-31'))).toContain(COMPLETE);
   });
 
-  it('takes the search language of the page, and completes the beginning of an MSP ID', async () => {
+  it("accepts the page's search language, and completes a prefix of an MSP ID", async () => {
     const found = await traces('org:org1', '-state:invalid,unknown', '--json', COMPLETE.slice(0, 8));
     expect([idsOf(found), found.stderr]).toEqual([[COMPLETE], '']);
   });

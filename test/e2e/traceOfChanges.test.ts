@@ -72,7 +72,7 @@ async function tracesWhen(so: (all: readonly Trace[]) => boolean): Promise<reado
   }
 }
 
-/** Whether the last of so many transactions has the commits of so many peers. Each writes its records a moment after its commit. */
+/** Whether the last of `transactions` transactions has the commits of `peers` peers. A peer writes its records just after its commit. */
 function isCommitted(all: readonly Trace[], transactions: number, peers: number): boolean {
   return all.length >= transactions && all.at(-1)?.commits.length === peers;
 }
@@ -81,7 +81,7 @@ function short(id: string | null): string {
   return id?.replace(/^.*\//, '').replace('.example.com', '') ?? '?';
 }
 
-/** `from → to` without the organisations, of one kind of edge. */
+/** Returns the edges of one kind as `from → to`, without the organisations. */
 function edges(trace: Trace | undefined, point: Edge['point']): readonly string[] {
   return (trace?.edges ?? [])
     .filter((edge) => edge.point === point && edge.redundant !== true)
@@ -123,11 +123,11 @@ describe('traces of a network that changes', () => {
     )?.[1];
     expect(edges(earlier[0], 'deliver')).toContain(`orderer → ${killed}`);
     await send(20);
-    // Until another peer leads, those of Org1 get their blocks from Org2.
+    // Until a new leader is elected, the peers of Org1 get their blocks from Org2.
     const leader = () => gossipLeader(new NetworkFolder(dir).read(), 'mychannel', 'Org1').catch(() => null);
     await expect.poll(leader).toMatch(/^peer/);
     await send(1);
-    // Two peers of Org1 and the one of Org2.
+    // Three peers commit: two of Org1 and one of Org2.
     const all = await tracesWhen((some) => isCommitted(some, earlier.length + 21, 3));
     const last = all.at(-1);
     expect(edges(last, 'deliver')).toHaveLength(2);

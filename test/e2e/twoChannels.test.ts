@@ -49,7 +49,7 @@ beforeAll(async () => {
 
 const tracesOf = (channel: string) => measured.traces.filter((trace) => trace.channel === channel);
 
-/** The trace of what a client sent; of what was never ordered the log shows the ID's beginning only. */
+/** Returns the trace of a transaction that a client sent. If it was never ordered, the log has only a prefix of its ID. */
 function traceOf({ channel, txId }: Pick<Sent, 'channel' | 'txId'>): Trace {
   const found = tracesOf(channel).filter(
     (trace) => trace.txId === txId || (trace.txIdPrefix !== undefined && txId.startsWith(trace.txIdPrefix)),
@@ -84,7 +84,7 @@ describe.each(CHANNELS)('channel %s', (channel) => {
         // The signer of a configuration is not one of the scenario's clients.
         creator: trace.type === 'CONFIG' ? null : trace.creator,
         endorsers: trace.endorsers.toSorted(),
-        // The console writes milliseconds.
+        // The console log format has only millisecond precision.
         commits: Object.fromEntries(
           trace.commits.map(({ peer, at, rawAt }) => [peer, `${(rawAt ?? at)?.slice(0, 23)}Z`]),
         ),
@@ -164,7 +164,7 @@ const FINDINGS: Readonly<Record<string, readonly string[]>> = {
   policy: ['policy_failed'],
   'chaincode error': ['endorsement_failed'],
   'duplicate txid': ['duplicate_txid'],
-  // If another peer than the gateway ran the query, no log at level info has both its ID and its result.
+  // If a peer other than the gateway ran the query, no info-level log has both its ID and its result.
   evaluate: ['outcome_unknown'],
   // The peer committed these blocks after its restart.
   'peer down': ['late_commit'],

@@ -51,7 +51,7 @@ async function start(configure: (folder: string) => string, { serve = true } = {
     get: (path: string) => fetch(`${service.server?.url}${path}`),
     summarised: async () =>
       Promise.all(service.networks().map(async ({ network }) => (await network!.store.info()).traces)),
-    /** Writes all the time, so that lines are on their way during the move. */
+    /** Writes continuously, so that lines are in flight while the work moves to the threads. */
     async moveOut(expected: number) {
       load = 'high';
       await expect.poll(() => (write(20), workers.size)).toBe(expected);

@@ -3,7 +3,7 @@ import { startServer } from '#server/httpServer.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
-/** Paths with their answers, letter by letter; of a page the items (`next` is every store's own). */
+/** Each API path with its exact response. For a paged response only the items are kept, because `next` differs between stores. */
 export type ApiAnswers = ReadonlyMap<string, string>;
 
 interface Listed {
@@ -82,7 +82,7 @@ export async function apiAnswers(store: TraceStore): Promise<ApiAnswers> {
   }
 }
 
-/** Searches by whatever the traces have to offer. */
+/** Builds search queries from the values that occur in the traces. */
 function queriesOf(traces: Listed['items']): string[] {
   const distinct = (values: (trace: Listed['items'][number]) => readonly (string | null | undefined)[]) => [
     ...new Set(traces.flatMap((trace) => [...values(trace)]).filter((value) => typeof value === 'string')),

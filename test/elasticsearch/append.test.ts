@@ -53,7 +53,7 @@ function nested(depth: number): unknown {
   return value;
 }
 
-/** Fails one request with `busy`, as a cluster that has too much to do for longer than a request is repeated. */
+/** Fails one request with `busy`, like a cluster that stays overloaded until the retries run out. */
 class Failing extends Connection {
   failAfter = Infinity;
 

@@ -1,9 +1,9 @@
 import { inject } from 'vitest';
 
 /**
- * Asks the suite's cluster itself, as an administrator would.
- * @param body a list is sent as lines of JSON
- * @throws Error with what it answered
+ * Sends a request directly to the suite's cluster, as an administrator would.
+ * @param body an array is sent as NDJSON
+ * @throws Error with the cluster's response
  */
 export async function askCluster<T>(method: string, path: string, body?: object): Promise<T> {
   const json = Array.isArray(body) ? body.map((line) => `${JSON.stringify(line)}\n`).join('') : JSON.stringify(body);

@@ -15,7 +15,7 @@ const idOf = (n: number) => txIdOf(`${n}-`);
 const seen = (n: number, ms: number) =>
   record({ channel: 'mychannel', node: P1, ms, point: 'endorse.request', tx_id: idOf(n) });
 
-it('summarises the present before a past that was stored later, and counts only the present as a lag', async () => {
+it('summarises current records before old records that were stored later, and counts only current records as lag', async () => {
   let now = START + 1000;
   const place = newPlace();
   const [writer, store] = [await place.open(), await place.open({ clock: () => now })];
@@ -35,7 +35,7 @@ it('summarises the present before a past that was stored later, and counts only 
   expect(await store.countTraces({ from: at(0) }, 9)).toBe(2);
 });
 
-it("shows another process's new and changed progress at once to one that polls it", async () => {
+it("shows another process's new and changed progress at once to a polling process", async () => {
   const place = newPlace();
   const [writer, store] = [await place.open(), await place.open()];
   expect(await store.checkpoints(HISTORY_PREFIX)).toEqual(new Map());
@@ -46,7 +46,7 @@ it("shows another process's new and changed progress at once to one that polls i
   }
 });
 
-it('makes no summary from memory of a record that was deleted after its append', async () => {
+it('does not summarise a cached record that was deleted after it was appended', async () => {
   const place = newPlace();
   const store = await place.open();
   const [kept, deleted] = [seen(1, 0), seen(2, 0)];
@@ -56,7 +56,7 @@ it('makes no summary from memory of a record that was deleted after its append',
   expect((await store.traces({})).items).toMatchObject([{ txId: idOf(1) }]);
 });
 
-it('plans to delete the oldest of too many expired records that share an index with those of today', async () => {
+it("plans to delete the oldest expired records when too many of them share an index with today's records", async () => {
   const place = newPlace();
   const store = await place.open();
   await store.append([0, 100, 200, 300, 400].map((days) => seen(days, -days * DAY)));

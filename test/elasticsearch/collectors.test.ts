@@ -28,7 +28,7 @@ function collect(
   return { child, ended: finished(child) };
 }
 
-/** Until the store has as many records; an end of the process before is an error. */
+/** Waits until the store has this many records. Fails if the process exits first. */
 async function untilStored(store: TraceStore, records: number, ended: Promise<Finished>): Promise<void> {
   const early = ended.then(({ status, stderr }) => {
     throw new Error(`the collector ended with ${status}: ${stderr}`);

@@ -77,7 +77,7 @@ describe('the connection to a cluster', () => {
     await expect(connect('http://127.0.0.1:1', { retryMs: 200 }).run(health)).rejects.toMatchObject({ code: 'io' });
   });
 
-  it('fails after connectMs if the node never responded, but keeps retrying one that has', async () => {
+  it('fails after connectMs if the node never responded, but keeps retrying a node that has responded before', async () => {
     const mistaken = connect('http://127.0.0.1:1', { connectMs: 200 });
     await expect(mistaken.run(health)).rejects.toMatchObject({ code: 'io' });
     let requests = 0;
@@ -173,7 +173,7 @@ describe('the connection to a cluster', () => {
       return refuse(response, 401, 'security_exception', `unable to authenticate with [${authorization}]`);
     });
     expect((await connect(url, { apiKey }).run(health)).timed_out).toBe(false);
-    // A server that repeats what it was given.
+    // This server echoes the credentials that it receives.
     const wrong = connect(url, { user: 'ftl', password: 'open sesame', apiKey: 'b3RoZXI=' });
     const [asked] = await Promise.allSettled([wrong.run(health)]);
     const error = (asked as PromiseRejectedResult).reason as Error;
@@ -187,7 +187,7 @@ describe('the connection to a cluster', () => {
     [200, { 'X-OpenSearch-Version': 'OpenSearch/3.3.0 (opensearch)' }, 'it is OpenSearch'],
     [404, { 'X-OpenSearch-Version': 'OpenSearch/3.3.0 (opensearch)' }, 'it is OpenSearch'],
     [404, {}, 'It may be OpenSearch'],
-  ])('names OpenSearch after the status %i with the headers %j', async (status, headers, message) => {
+  ])('recognises OpenSearch from status %i with the headers %j', async (status, headers, message) => {
     const url = await gateway((_, response) => {
       response.writeHead(status, { 'content-type': 'application/json', ...headers }).end('{}');
       return true;

@@ -4,7 +4,7 @@ import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import type { Call } from '#test/kit/server/everyCall.ts';
 import { newPlace } from './freshStore.ts';
 
-/** Here the store itself looks into contents. server/visibility/contentsSweep.test.ts calls all operations. */
+/** In these operations the store itself searches contents. server/visibility/contentsSweep.test.ts covers all operations. */
 const SEARCHING = ['searchTraces', 'previewRule', 'listRules', 'getContents', 'listUnusual'];
 const isSearching = ({ operation }: Call) => IS_LONG || SEARCHING.includes(operation);
 

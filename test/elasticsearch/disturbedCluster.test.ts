@@ -21,7 +21,7 @@ beforeAll(async () => {
       // With such a small queue, concurrent writes are refused with 429.
       'thread_pool.write.size': 1,
       'thread_pool.write.queue_size': 1,
-      // How often the disk is looked at; more often is not allowed.
+      // The interval of disk checks. Elasticsearch allows no shorter interval.
       'cluster.info.update.interval': '10s',
       'cluster.routing.allocation.disk.threshold_enabled': true,
       ...watermarks(ROOMY),
@@ -33,7 +33,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Watermarks of free disk space: every disk has the first, and no disk has the second. */
+/** Watermarks for free disk space. Every disk satisfies `ROOMY`, and no disk satisfies `FULL`. */
 const ROOMY = '1b';
 const FULL = '900tb';
 
@@ -69,7 +69,7 @@ async function fillDisk(): Promise<void> {
   }
 }
 
-/** The store, with something done while its n-th batch is on its way, and the codes of all errors. */
+/** Wraps a store so that an action runs while its n-th batch is in flight, and collects the codes of all errors. */
 function observed(
   store: TraceStore,
   during: ReadonlyMap<number, () => Promise<void>>,

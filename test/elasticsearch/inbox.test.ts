@@ -61,7 +61,7 @@ sourceCompliance('the inbox in Elasticsearch', async (rig) => {
   const place = newPlace();
   const store = await place.open();
   rig.modules = {
-    // Each start has a reader of its own.
+    // Each start gets a new inbox reader.
     get inbox() {
       return store.inbox!();
     },
@@ -77,7 +77,7 @@ test('`ftl start --inbox` stores lines in their order, and finds removed and alt
   const url = await ftl.url;
   const lines = chainedLines(100).toSpliced(50, 10);
   lines[30] = lines[30]!.replace('tx30', 'txX');
-  // No mapping must refuse an event.
+  // The mapping must accept events of any shape.
   await write(place, [{ host: 'text', '': 1, 'a.': { _id: 2 } }, ...eventsOf(lines)]);
   await untilEmpty(place);
   const nodes = async () => ((await (await fetch(`${url}/api/v1/nodes`)).json()) as { items: object[] }).items;
@@ -113,7 +113,7 @@ test('collectors that take turns continue from the checkpoints, and report no ga
   await write(place, events.slice(0, 30));
   await untilEmpty(place);
   await first.untilCaughtUp();
-  // It keeps the lease, as a frozen process does.
+  // The stalled collector keeps its lease, as a frozen process does.
   isStalled = true;
   const second = await collect(otherStore);
   await write(place, events.slice(30, 60));

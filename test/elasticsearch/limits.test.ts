@@ -33,7 +33,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The cluster behind a proxy that lets no longer requests through, as nginx does; its URL and how many it has refused. */
+/** Starts a proxy to the cluster that rejects requests above `longest`, as nginx does. Returns its URL and its count of rejections. */
 async function narrow(longest: number): Promise<{ readonly url: string; refused(): number }> {
   let refused = 0;
   const server = createServer((request, response) => {
@@ -150,7 +150,7 @@ it('adds no mapping for fields that are not in the schema', async () => {
   }
 });
 
-/** Paths and types of all that is mapped. */
+/** Returns the paths and types of all mapped fields. */
 function fieldsOf(mapping: unknown, path = ''): string[] {
   const { properties, type } = mapping as {
     readonly properties?: Readonly<Record<string, unknown>>;

@@ -91,13 +91,13 @@ test('estimates from the same sample as SQLite', async () => {
   expect(idsOf(own!.items).toSorted()).toEqual(idsOf(expected!.items).toSorted());
 });
 
-test('finds a word in the first ID that is not of hex digits', async () => {
+test('finds a search word in the first transaction ID that is not hexadecimal', async () => {
   expect((await store.traces({ text: 'quirk' })).items).toEqual([]);
   await add([fromBlock('a-Quirky-id', 1100)]);
   expect(idsOf((await store.traces({ text: 'quirk' })).items)).toEqual(['a-Quirky-id']);
 });
 
-test('lists the outcomes of the transactions with a problem like their summaries', async () => {
+test('lists transactions with a problem under the same outcomes as their summaries', async () => {
   const { items } = await store.traces({ hasProblem: true, limit: 1000 });
   const outcomes = await store.problemOutcomes!(1000);
   expect(items.length).toBeGreaterThan(1);

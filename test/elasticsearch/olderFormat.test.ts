@@ -139,7 +139,7 @@ it('gives the same statistics before, during and after rebuilding the summaries 
   expect(await askCluster('POST', `${place.prefix}-traces/_count`, inOldFormat)).toMatchObject({ count: 0 });
 });
 
-it('opens a format 6 store whole, and replaces its nested edges by one document for each trace', async () => {
+it('opens a format 6 store intact, and replaces its nested edges with one document per trace', async () => {
   const place = newPlace();
   const before = await place.open();
   await before.append(exampleRecords());
@@ -262,7 +262,7 @@ it('adds a journal to a store that lacks one, without rebuilding its summaries',
   await store.close();
 });
 
-it('finds a text in the contents of format 6, and in those that it adds to their index', async () => {
+it('finds a text in format 6 contents, and in contents that are added to their index later', async () => {
   const place = newPlace();
   const [earlier, later] = ['aa', 'bb'].map((name) => exampleContents(name, { Owner: 'Zoe Smith' }));
   const before = await place.open();

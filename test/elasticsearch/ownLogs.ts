@@ -8,7 +8,7 @@ import type { TraceStore } from '#store/traceStore.ts';
 import { generateRecords } from '../perf/generateRecords.ts';
 import { type Contents, contentsOf } from './contents.ts';
 
-/** Record streams of a network's nodes, a file each, of `count` records in all; their paths. */
+/** Writes one record stream per node, with `count` records in total, and returns the files' paths. */
 export function writeOwnLogs(folder: string, count: number): string[] {
   mkdirSync(folder, { recursive: true });
   const lines = new Map<string, string[]>();

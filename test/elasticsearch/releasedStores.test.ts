@@ -153,7 +153,7 @@ test('rejects writes while the cluster refuses the conversion, and converts the 
   expect(await formatOf(place)).toBe(SCHEMA_VERSION);
 });
 
-test('does not repeat the repair of shared names in a format 7 store that records it', async () => {
+test('does not repeat the repair of shared names in a format 7 store that is marked as repaired', async () => {
   const { place } = await released(7);
   await askCluster('PUT', `${place.prefix}-state/_doc/shared-names`, { kind: 'shared-names' });
   expect(await (await place.open()).refresh()).toMatchObject({ refreshed: 0, remaining: 0 });

@@ -178,7 +178,7 @@ test.for(['reader', 'observer'])(
     const store = await open();
     await refreshAll(store);
     await store.append([], mark(60, true));
-    // Refresh in place of the index's refresh interval, which a role that may not refresh would have to wait for.
+    // Refresh the index now, because a role that may not refresh would have to wait for the refresh interval.
     await writer.run((client) => client.indices.refresh({ index: state }));
     expect(await list()).toMatchObject({ ...found, stderr: expect.stringContaining('may be out of date') as string });
   },

@@ -62,7 +62,7 @@ class Freezing extends Connection {
   readonly #frozen = Promise.withResolvers<void>();
   readonly #thaw = Promise.withResolvers<void>();
 
-  /** Before the request after so many more. */
+  /** Freezes the connection after this many more requests. */
   freezeAfter(requests: number): Promise<void> {
     this.#before = requests;
     return this.#frozen.promise;
@@ -106,7 +106,7 @@ it('takes over from a frozen collector, and stays correct when that collector re
       const refreshing = (async () => {
         while ((await slow.refresh({ limit: 5 })).remaining > 0) {}
       })();
-      // It may be done before it has sent so many.
+      // The refresh may finish before it has sent that many requests.
       await Promise.race([frozen, refreshing]);
       const other = await place.open();
       await other.append(records);

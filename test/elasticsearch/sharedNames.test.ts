@@ -10,7 +10,7 @@ interface Found {
   };
 }
 
-/** Gives the store the format and the node IDs that 8ee7e662 wrote. */
+/** Rewrites the store with the format and the node IDs that commit 8ee7e662 wrote. */
 async function mergePeers(prefix: string): Promise<void> {
   const index = `${prefix}-traces-000001`;
   const { hits } = await askCluster<Found>('GET', `${index}/_search?size=1000&version=true`);

@@ -20,14 +20,14 @@ const KILLS = IS_LONG ? 3 : 2;
 
 const isCommit = ({ record }: StoredRecord) => record.ftl.point === 'gossip.commit';
 
-/** One record per transaction, and those of the blocks. */
+/** Returns one record per transaction, plus the records of the blocks. */
 function fewRecords(blocks: number): StoredRecord[] {
   return [...storeRecords(blocks * BLOCK)].filter(
     ({ record: { ftl } }) => ftl.tx_id === undefined || ftl.point === 'broadcast.request',
   );
 }
 
-/** The traces that searches or the follower show differently, and `states` if the statistics differ. */
+/** Returns the traces that differ from SQLite's in searches or in the follower, and `states` if the statistics differ. */
 async function differencesFromSqlite(store: TraceStore, follower: ChangesFollower, records: readonly StoredRecord[]) {
   const sqlite = await openStore('sqlite::memory:');
   onTestFinished(() => sqlite.close());
@@ -38,7 +38,7 @@ async function differencesFromSqlite(store: TraceStore, follower: ChangesFollowe
   const [own, other] = await Promise.all([store.statistics({}), sqlite.statistics({})]);
   return [
     ...differences(await summariesOf(store), expected),
-    // Changes do not report that a shortened ID has lost its own trace.
+    // The change feed does not report that the separate trace of a shortened ID was removed.
     ...differences(follower.summaries, expected).filter((key) => expected.has(key)),
     ...(isDeepStrictEqual(own.states, other.states) ? [] : ['states']),
   ];
@@ -90,7 +90,7 @@ it('ends with the summaries of SQLite, in searches and in changes, when one of t
   expect([...processes.totals.values()].filter(({ refreshed }) => refreshed > 0).length).toBeGreaterThanOrEqual(KILLS);
 });
 
-it('gives shares to a process that joins, and summarises each transaction once', async () => {
+it('gives a share of the work to a process that joins, and summarises each transaction once', async () => {
   const place = newPlace();
   const [leader, joiner] = [await place.open(), await place.open()];
   const follower = new ChangesFollower(joiner);
@@ -153,7 +153,7 @@ it('postpones the next batch after a large one, in every process, unless the cal
   expect(await second.refresh()).toEqual({ refreshed: 100, remaining: 0 });
 });
 
-it('summarises all traces of a share whose IDs are in several channels', async () => {
+it('summarises every trace in a share of the work when its transaction IDs occur in several channels', async () => {
   const store = await newPlace().open();
   const records = fewRecords(6).flatMap((one) => [
     one,

@@ -63,7 +63,7 @@ test('deletes an expired index whole, and carries over the records that newer tr
   for (let number = 1; number <= 9; number++) {
     await both(block(number));
   }
-  // In a block here and in one of the second index; and a shortened ID whose transaction comes later.
+  // One transaction is in this block and in a block of the second index. A shortened ID belongs to a transaction that comes later.
   await both([
     ...block(10, again),
     record({ channel: 'mychannel', node: P2, ms: 10_000, point: 'chaincode.invoke', tx_id_prefix: 'facade01' }),
@@ -87,7 +87,7 @@ test('deletes an expired index whole, and carries over the records that newer tr
   for (const [before, traces, left] of [
     [at(10_500), 9, [2, 3]],
     [at(15_500), 5, [2, 3]],
-    // All that are left of block 10, which goes with its transaction in block 20.
+    // These are the remaining records of block 10, which expires together with its transaction in block 20.
     [at(20_900), 8, [3]],
   ] as const) {
     const { records: dropped } = await sqlite.dropBefore(before);
@@ -98,7 +98,7 @@ test('deletes an expired index whole, and carries over the records that newer tr
   expect((await elasticsearch.traces({})).items).toHaveLength(5);
 });
 
-/** Calls before each request that it sends. */
+/** A connection that calls `before` ahead of each request. */
 class Watched extends Connection {
   before: (request: { readonly method?: string; readonly path?: string }) => Promise<void> = async () => undefined;
 
@@ -133,7 +133,7 @@ test('does not let a concurrent process delete carried-over records as duplicate
     if (method !== 'DELETE' || !path.includes('-records-0') || looks > 0) {
       return;
     }
-    // By now it is in the newest index too.
+    // By now the block is also in the newest index.
     for (const store of [sqlite, other]) {
       await store.append(block(6));
     }
@@ -192,7 +192,7 @@ test('chooses the same sample as SQLite, also after more transactions lower the 
   db.close();
 });
 
-test('samples a few days with logs densely although months of blocks have no logs', async () => {
+test('samples densely from a few days with logs, even though months of blocks have no logs', async () => {
   await both(partlyLogged(20, 97, 98, 99));
   const connection = new Connection(parseElasticsearchUrl(place.url));
   const sampled = new TraceStatistics(new Parts(connection).source, 20);

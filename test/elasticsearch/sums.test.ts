@@ -36,7 +36,7 @@ const answersOf = async (store: TraceReader) => ({
 const limited = (store: TraceStore, visibility?: Visibility) =>
   visibility ? new VisibleStore(store, visibility, { shown: async () => [], check: async () => {} }) : store;
 
-/** The same records in SQLite, which has too few of them for sums. */
+/** Also stores the same records in SQLite, where they are too few for precomputed sums. */
 async function setUp() {
   const time = { ms: NOW };
   const clock = () => START + time.ms;
@@ -61,7 +61,7 @@ async function setUp() {
   return { time, store, parts, inBoth, expectSame };
 }
 
-/** Returns the number of summed summaries. */
+/** Checks that there are no stray sums, and returns the number of summaries that the sums cover. */
 async function expectNoGarbage({ cluster, sumIndex }: Parts): Promise<number> {
   const { roots } = (await sumIndex.directory()).directory;
   const periods = [];
@@ -74,7 +74,7 @@ async function expectNoGarbage({ cluster, sumIndex }: Parts): Promise<number> {
   return summariesIn(roots);
 }
 
-test('answers each account from sums like SQLite, also after changes that the sums have not followed yet', async () => {
+test('answers each account from sums like SQLite, even after changes that the sums do not include yet', async () => {
   const { time, store, parts, inBoth, expectSame } = await setUp();
   const keySets = vi.spyOn(store, 'keySets');
   await expectSame();

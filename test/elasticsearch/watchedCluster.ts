@@ -3,10 +3,10 @@ import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 
-/** A cluster behind a proxy that says when bulk requests were answered. */
+/** A cluster behind a proxy that reports when bulk requests have been answered. */
 export interface WatchedCluster {
   readonly url: string;
-  /** Calls once when the cluster has answered as many more bulk requests, before the last answer is passed on. */
+  /** Calls `call` once after the cluster has answered `count` more bulk requests, before the last response is forwarded. */
   afterBulks(count: number, call: () => void): void;
   /** From now on, answers bulk requests like a cluster whose disk is full. */
   fill(): void;

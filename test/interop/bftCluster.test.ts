@@ -14,7 +14,7 @@ const IDS = [1, 2, 3, 4];
 const QUORUM = 3;
 const DECISIONS_PER_LEADER = 2;
 const PEER = 'peer0.org1.example.com';
-/** The second and the third lead the first two new views. The rarer kind is first, because a killed one stays on the blacklist. */
+/** The second and third orderers lead the first two new views. The rarer kind comes first, because a killed orderer stays blacklisted. */
 const MIXES: Readonly<Record<string, readonly Maker[]>> = {
   'one of our BFT orderers with three of Go': ['go', 'ours', 'go', 'go'],
   'two of our BFT orderers with two of Go': ['go', 'ours', 'go', 'ours'],
@@ -46,7 +46,7 @@ describe.each(cases)('%s', { timeout: 240_000, ...bft.options }, (_, tools, mix)
     orderers = stack.use(new BftOrderers(network, HOSTS));
     const genesis = readFileSync(network.folder.genesisBlock(CHANNEL));
     await orderers.withoutLoad(async () => {
-      // The leader last, because Go's does not repeat a proposal that a follower has missed.
+      // Join the leader last, because a Go leader does not resend a proposal that a follower has missed.
       await Promise.all(HOSTS.slice(1).map((host) => orderers.join(host, genesis)));
       await orderers.join(FIRST, genesis);
       await joinPeers(network, PEER);
@@ -69,7 +69,7 @@ describe.each(cases)('%s', { timeout: 240_000, ...bft.options }, (_, tools, mix)
         const leaders = leadersAfter(await lastDecision());
         return (await waiting()).every((host) => !leaders.includes(host));
       });
-      // A slow start has put it on the blacklist, which has room for one.
+      // An orderer that started slowly is on the blacklist, which holds only one orderer.
       if ((await waiting()).length > 0) {
         await killLeader();
       }
@@ -98,8 +98,9 @@ describe.each(cases)('%s', { timeout: 240_000, ...bft.options }, (_, tools, mix)
   });
 
   /**
-   * Kills an orderer under load, if possible of another kind than the leader of the next view. The view changes when its turn comes.
-   * @returns the kinds of the killed one and of the first proposer in the new view
+   * Kills an orderer under load, if possible of a different kind than the next view's leader. The view changes when it is that orderer's
+   * turn to lead.
+   * @returns the kinds of the killed orderer and of the first proposer in the new view
    */
   async function killLeader(): Promise<string> {
     const last = await lastDecision();

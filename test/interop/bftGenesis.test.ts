@@ -17,7 +17,7 @@ const releases = (await GoTools.all()).filter(({ release }) => !release.startsWi
 const BATCH = { timeout: '200ms', maxMessageCount: 10 };
 const hex = (bytes?: Uint8Array): string => Buffer.from(bytes ?? []).toString('hex');
 
-/** All but the organisations, whose policies `configtx.yaml` chooses freely. */
+/** Returns the ordering configuration without the organisations, whose policies `configtx.yaml` chooses freely. */
 function orderingOf(folder: NetworkFolder): unknown {
   const root = ChannelBundle.fromBlock(BlockView.fromBytes(readFileSync(folder.genesisBlock('c')))).config.channelGroup;
   return [root, root?.groups.get('Orderer')].map((group) => ({

@@ -66,7 +66,7 @@ describe.each(bft.cases)(
         await orderers.update(OURS_1, step(['etcdraft', STATE_NORMAL], ['etcdraft', STATE_MAINTENANCE]));
         await orderers.update(OURS_1, toBft);
         await orderers.compareLedgers();
-        // Go's orderers change their consenter when they start.
+        // Go's orderers switch their consensus type only when they start.
         await Promise.all([GO_1, GO_2].map((host) => restart(host)));
         await orderers.update(OURS_1, step(['BFT', STATE_MAINTENANCE], ['BFT', STATE_NORMAL]));
       });
@@ -83,7 +83,8 @@ describe.each(bft.cases)(
           await replaceLeader();
         }
         const [leader, view] = [await currentLeader(), await orderers.view(OURS_1)];
-        // Do not pick the first, which was frozen. After a complaint that nobody shares, a Go orderer forwards nothing until the next view.
+        // Do not pick the first orderer, which was frozen. After a complaint that no other orderer joins, a Go orderer forwards nothing
+        // until the next view.
         const follower = FOUNDERS.findLast((host) => MAKERS[host] !== MAKERS[leader]) as string;
         await orderers.orders(leader, await orderers.submit([follower]));
         expect(await orderers.view(leader)).toBe(view);
@@ -127,7 +128,8 @@ describe.each(bft.cases)(
     });
 
     it("deliver the chain to Go's and FTL's peers, finally only from FTL's orderers, and to FTL's removed orderer", async () => {
-      // Once removed, it keeps its streams open without blocks. A Go peer that has joined the channel as one of Raft would wait there.
+      // A removed Go orderer keeps its streams open but sends no blocks. A Go peer that joined while the channel used Raft would wait on
+      // them.
       await network.stopNode(GO_2);
       await orderers.update(OURS_1, orderers.endpoints([OURS_1, OURS_3]));
       await orderers.grows(OURS_1, 3);

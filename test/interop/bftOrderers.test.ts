@@ -69,7 +69,7 @@ describe.each(bft.cases)('a peer with four Go BFT orderers (%s)', bft.options, (
   it('switches to another orderer when the one that delivers its blocks stops', async () => {
     const ended = ordererWhere((port) => port === subscribedTo());
     await network.stopNode(ended.host);
-    // At once: how long the three that are left take to order again is their own affair.
+    // Check at once, because the test does not depend on how soon the three remaining orderers resume ordering.
     await expect.poll(subscribedTo, { timeout: 10_000 }).not.toBe(ended.port);
     await put(
       'colour',
@@ -80,7 +80,7 @@ describe.each(bft.cases)('a peer with four Go BFT orderers (%s)', bft.options, (
     await same();
   });
 
-  /** Polls our peer, because a change of view takes about 40 s, and by then a peer has closed a waiting client for its pings. */
+  /** Polls our peer, because a view change takes about 40 s, and by then a peer has disconnected a waiting client because of its pings. */
   async function put(key: string, value: string, orderer: OrdererLayout): Promise<void> {
     const to = network.flagsOf(orderer);
     const args = ['-C', CHANNEL, '-n', 'every', '-c', JSON.stringify({ Args: ['put', key, value] })];
@@ -92,7 +92,7 @@ describe.each(bft.cases)('a peer with four Go BFT orderers (%s)', bft.options, (
     return network.ordering.orderers.find(({ port, host }) => is(port, host)) as OrdererLayout;
   }
 
-  /** Port of the orderer whose blocks our peer takes. */
+  /** Returns the port of the orderer from which our peer pulls blocks. */
   function subscribedTo(): number {
     const told = [...network.log(OURS).matchAll(/kind=subscribed address=127[.]0[.]0[.]1:(\d+)/g)];
     return Number(told.at(-1)?.[1]);

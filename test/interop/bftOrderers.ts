@@ -11,7 +11,7 @@ import { until } from './until.ts';
 const ASK_MS = 2000;
 const MAX_STEPS = 100;
 
-/** A leader that is gone is found out within seconds. Go's consenters look at their timers once a second. */
+/** With these options a missing leader is detected within seconds. Go's consenters check their timers once a second. */
 export const QUICK_BFT: Partial<BftOptions> = {
   requestForwardTimeout: '1s',
   requestComplainTimeout: '4s',
@@ -56,8 +56,8 @@ export class BftOrderers extends LoadedOrderers {
   }
 
   /**
-   * Orders one block at a time, each when all members have the previous one. A Go orderer ignores proposals while it pulls blocks, so on a
-   * busy machine it never catches up under load.
+   * Orders one block at a time, and waits until all members have it before ordering the next. A Go orderer ignores proposals while it pulls
+   * blocks, so on a busy machine it never catches up under load.
    */
   async stepUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
     await this.withoutLoad(async () => {
@@ -88,7 +88,7 @@ export class BftOrderers extends LoadedOrderers {
     });
   }
 
-  /** Stops the load, and waits until an orderer has each transaction that that many orderers accepted. */
+  /** Stops the load, and waits until an orderer has ordered every transaction that at least `quorum` orderers accepted. */
   async ordersAllAccepted(host: string, quorum: number): Promise<void> {
     await this.stopLoad();
     const copies = Map.groupBy([...this.accepted.values()].flat(), (txId) => txId);
@@ -99,7 +99,7 @@ export class BftOrderers extends LoadedOrderers {
     });
   }
 
-  /** Raft's, in the blocks before a migration, may differ. */
+  /** Raft's metadata, in the blocks before a migration, may differ between orderers. */
   protected consensusMetadata({ metadata, signatures }: BlockView): readonly Uint8Array[] {
     const signed = common.Metadata.deserializeBinary(metadata[common.BlockMetadataIndex.SIGNATURES] as Uint8Array);
     return signatures.length > 1 ? [signed.getValue_asU8()] : [];

@@ -6,7 +6,7 @@ import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import { nodeUnitsYaml } from '#fabric/msp/nodeUnitsYaml.ts';
 import { type CaServer, REGISTRAR } from './caServer.ts';
 
-/** Gives each subject three units in one relative name. */
+/** Gives each certificate subject three OUs in one relative distinguished name. */
 const AFFILIATION = 'org1.department1';
 
 /** An identity, and the client that registers and enrols it. */
@@ -35,7 +35,7 @@ export async function ftlIdentity({ server, name }: Ca, args: readonly string[],
   return stdout;
 }
 
-/** Replaces all material of an organisation by that of a CA, in the same places. The first member must have a TLS certificate. */
+/** Replaces an organisation's crypto material in place with material from a CA. The first member must have a TLS certificate. */
 export async function enrollOrganization(
   folder: NetworkFolder,
   organization: OrganizationLayout,

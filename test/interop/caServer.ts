@@ -58,13 +58,13 @@ export class CaServer implements AsyncDisposable {
     return `https://${user === undefined ? '' : `${user.name}:${user.secret}@`}127.0.0.1:${this.port}`;
   }
 
-  /** `ftl identity …` at this server. @param input the secret */
+  /** Runs `ftl identity …` against this server. @param input the secret */
   ftl(args: readonly string[], input?: string): Promise<Finished> {
     const flags = ['--url', this.urlOf(), '--tls-roots', this.certificate];
     return runFtl(['identity', ...args, ...flags], input === undefined ? {} : { input });
   }
 
-  /** `fabric-ca-client …` at this server. @throws Error where it fails */
+  /** Runs `fabric-ca-client …` against this server. @throws Error if the command fails */
   async go(args: readonly string[], user?: Parameters<CaServer['urlOf']>[0]): Promise<void> {
     const flags = ['--url', this.urlOf(user), '--tls.certfiles', this.certificate, '--home', join(this.home, 'client')];
     await promisify(execFile)(program('client'), [...args, ...flags], { env: goEnvironment({}) });

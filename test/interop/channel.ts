@@ -15,7 +15,7 @@ export function joinArguments({ folder }: InteropNetwork): readonly string[] {
   return ['join', '--channelID', CHANNEL, '--config-block', folder.genesisBlock(CHANNEL)];
 }
 
-/** Resolves when clients may use it. @throws Error with what it said */
+/** Joins the orderers to the channel, and resolves when clients can use it. @throws Error with the command's output */
 export async function joinOrderer(network: InteropNetwork): Promise<void> {
   for (const orderer of network.ordering.orderers) {
     const { status, stdout, stderr } = await network.osnadmin(joinArguments(network), orderer);
@@ -25,7 +25,7 @@ export async function joinOrderer(network: InteropNetwork): Promise<void> {
   }
   const host = network.organization('Org1').peers[0]?.host as string;
   const fetch = ['channel', 'fetch', 'newest', network.file('newest.block'), '-c', CHANNEL, ...network.ordererFlags];
-  // Go's orderer elects a leader before it serves anybody.
+  // Go's orderer serves no client until it has elected a leader.
   await until('the orderer orders', async () => (await network.peerOf(host).attempt(fetch)).status === 0);
 }
 
@@ -40,7 +40,7 @@ export async function chainInfo(peer: PeerCommand, channel = CHANNEL): Promise<C
   return JSON.parse(printed.slice(printed.indexOf('{'))) as ChainInfo;
 }
 
-/** Waits until the peer has as many blocks. */
+/** Waits until the peer has reached this height. */
 export async function reaches(peer: PeerCommand, height: number): Promise<void> {
   await until(`height ${height}`, async () => (await chainInfo(peer)).height >= height);
 }
@@ -49,9 +49,9 @@ export interface Deployment {
   readonly name: string;
   readonly packageId: string;
   readonly packageFile: string;
-  /** Peers that install it; the first of each organisation approves. */
+  /** The peers that install the chaincode. The first peer of each organisation approves it. */
   readonly hosts: readonly string[];
-  /** `--sequence` 1 and what else the definition says. */
+  /** The flags of the chaincode definition. The default is `--sequence 1`. */
   readonly definition?: readonly string[];
 }
 
@@ -68,7 +68,7 @@ export async function packageNode(
   return { packageFile, packageId: await peer.run('lifecycle', 'chaincode', 'calculatepackageid', packageFile) };
 }
 
-/** Installed, approved and committed with Go's commands. */
+/** Installs, approves and commits a chaincode with Go's commands. */
 export async function deploy(network: InteropNetwork, deployment: Deployment): Promise<void> {
   const { hosts, packageFile } = deployment;
   const flags = definitionFlags(deployment);
@@ -111,7 +111,7 @@ export function definitionFlags({ name, definition }: Pick<Deployment, 'name' | 
   return ['--channelID', CHANNEL, '--name', name, '--version', '1.0', ...(definition ?? ['--sequence', '1'])];
 }
 
-/** Endorsed by these peers, ordered, and waited for at each of them. */
+/** Has these peers endorse a transaction, submits it, and waits until each of them has committed it. */
 export function invoke(
   network: InteropNetwork,
   hosts: readonly string[],

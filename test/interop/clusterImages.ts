@@ -67,7 +67,7 @@ function baseWith(cluster: RealCluster, programs: Readonly<Record<string, string
   }
   for (const [name, program] of Object.entries(programs)) {
     copy(program, `usr/local/bin/${name}`);
-    // It fails for a static program.
+    // `ldd` fails for a statically linked program.
     const libraries = execFileSync('sh', ['-c', 'ldd "$0" 2>/dev/null || true', program], { encoding: 'utf8' });
     for (const library of libraries.match(/\/\S+/g) ?? []) {
       copy(library, library);

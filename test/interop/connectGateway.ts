@@ -6,7 +6,7 @@ import { readSigner } from '#fabric/msp/mspFolder.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import type { InteropNetwork } from './interopNetwork.ts';
 
-/** An application of the peer's organisation, connected until the stack's end. */
+/** Connects an application of the peer's organisation. The connection closes when the stack is disposed. */
 export function connectGateway(
   { folder, layout, mutualTls }: InteropNetwork,
   host: string,

@@ -4,7 +4,7 @@ import type { InteropNetwork } from './interopNetwork.ts';
 
 const PAUSE_MS = 100;
 
-/** Load: transactions of one chaincode, one after the other, until it is disposed of. Whether they succeed is all one. */
+/** Invokes one chaincode repeatedly, one transaction at a time, until it is disposed. Failures are ignored. */
 export class ContinuousInvoker implements AsyncDisposable {
   readonly #network: InteropNetwork;
   readonly #stopping = new AbortController();

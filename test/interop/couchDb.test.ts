@@ -134,7 +134,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
     expect((await propose(['query', query, '40'])).status).toBe(status);
   });
 
-  // Before any key has a policy. After that, Go looks for the policy of an invalid key, fails, and stops the channel.
+  // This test must run before any key has a policy. After that, Go fails to look up the policy of an invalid key, and stops the channel.
   it('both peers give the same codes to writes that no peer with CouchDB endorses', async () => {
     const endorsers = sides().map(({ organization, peer }) =>
       readSigner(network.folder.organization(organization).node(peer.host).msp, organization.mspId),

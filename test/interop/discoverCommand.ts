@@ -6,11 +6,11 @@ import type { InteropNetwork } from './interopNetwork.ts';
 export interface DiscoverOptions {
   /** `host:port` of the peer. */
   readonly server: string;
-  /** CA certificate of its TLS certificate, a path. */
+  /** The path of the CA certificate that issued the peer's TLS certificate. */
   readonly tlsCa: string;
-  /** Paths. */
+  /** The certificate and the key are file paths. */
   readonly user: { readonly mspId: string; readonly certificate: string; readonly key: string };
-  /** Paths; null where the peer does not ask for a client certificate. */
+  /** File paths, or null if the peer does not require a client certificate. */
   readonly clientTls: { readonly certificate: string; readonly key: string } | null;
 }
 

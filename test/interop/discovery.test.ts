@@ -24,7 +24,7 @@ const cases = all.flatMap((tools) => [true, false].map((mutualTls) => ({ release
 const listed = (...peers: readonly object[]): unknown =>
   expect.arrayContaining(peers.map((one) => expect.objectContaining(one)));
 
-/** With peers as told, because `discover` asks only one. */
+/** The peers are statically configured, because `discover` asks only one peer. */
 describe.each(cases)("Fabric's discover command ($release, mutual TLS: $mutualTls)", ({ tools, mutualTls }) => {
   const [org1, org2] = [makeOrganization('Org1MSP', 'peer'), makeOrganization('Org2MSP', 'peer')];
   const ca = authority('ca.users');

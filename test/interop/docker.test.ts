@@ -41,7 +41,7 @@ describe('Docker as a platform', needs('containers'), () => {
   });
 
   it('skips no lines when its reader falls several log files behind', async () => {
-    // More than the engine's and the socket's buffers hold, in files of about 3,000 lines.
+    // The script writes more than the engine's and the socket's buffers hold, into log files of about 3,000 lines.
     const script = `echo 0; until [ -e /tmp/go ]; do sleep 0.1; done
       for n in $(seq 0 29); do seq -f '%0200.0f' $((n * 1000 + 1)) $((n * 1000 + 1000)); sleep 0.1; done; touch /tmp/done; sleep 600`;
     const container = await start('busy', script, '--log-opt=max-size=800k', '--log-opt=max-file=20');

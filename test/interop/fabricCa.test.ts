@@ -32,7 +32,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
   /** Org1 has an intermediate CA. The orderers have the second CA of the root's server. */
   let [intermediate, ordering] = [] as unknown as [Ca, Ca];
 
-  /** Each attempt to start the network needs CAs that know nobody yet. */
+  /** Each attempt to start the network needs new CAs without registered identities. */
   async function startCas(): Promise<void> {
     const { path } = stack.use(temporaryFolder());
     const root = stack.use(await CaServer.start(join(path, 'root'), ['--ca.name', 'root', '--cacount', '1']));
@@ -125,7 +125,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     ]);
   });
 
-  it('refuses a revoked user on both peers and at sign-in, and FTL tells the change and the cause', async () => {
+  it('refuses a revoked user on both peers and at sign-in, and FTL reports the change and the cause', async () => {
     const certificate = new IdentityFolder(org1.user('alice').msp).certificate?.pem ?? '';
     const entries = network.file('sign-in.yaml');
     writeFileSync(entries, JSON.stringify([{ mspId: 'Org1MSP', msp: org1.msp }]));
@@ -164,7 +164,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     }
     await invoke('User1', 'red');
 
-    // The Deliver client has a folder of Go's client, and trusts only the intermediate CA, as Go's tools can.
+    // The Deliver client uses an MSP folder from Go's client, and trusts only the intermediate CA, as Go's tools allow.
     cpSync(intermediate.server.certificate, org1.tlsCaCertificate);
     const store = ['--store', `sqlite:${network.file('ftl.db')}`];
     const deliver = ['--deliver', network.folder.deliver];

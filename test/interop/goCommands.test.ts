@@ -246,7 +246,7 @@ describe.each(cases)("Go's commands drive FTL's network (%s)", (_, tools, materi
     });
   });
 
-  // Release 2.5 does not have these two.
+  // Release 2.5 does not have these two subcommands.
   it.each(tools.release.startsWith('2.') ? [] : ['fetch, update'])('osnadmin channel %s', async () => {
     const [fetched, wanted] = [network.file('fetched.block'), network.file('wanted.block')];
     for (const which of ['oldest', 'newest', 'config', '1']) {

@@ -26,7 +26,7 @@ export async function remakeWithGo(
   await remakeGenesis(tools, folder, layout);
 }
 
-/** Genesis blocks as `configtx.yaml` says. */
+/** Creates the genesis blocks from `configtx.yaml`. */
 export async function remakeGenesis(tools: GoTools, folder: NetworkFolder, layout: Layout): Promise<void> {
   for (const { name } of layout.channels) {
     const block = folder.genesisBlock(name);
@@ -62,7 +62,7 @@ function organizationSpec({ name, domain, users, peers, orderers }: Organization
 }
 
 interface Consensus {
-  /** Capability of the channel that it needs. */
+  /** The channel capability that this consensus type needs. */
   readonly capability: string;
   /** The keys of the section `Orderer`. */
   readonly keys: object;
@@ -82,7 +82,7 @@ function etcdRaft(
   return { capability: 'V2_0', keys };
 }
 
-/** A leader that is gone is found out within seconds. */
+/** With these options a missing leader is detected within seconds. */
 function smartBft(folder: NetworkFolder, ordering: readonly OrganizationLayout[]): Consensus {
   const identities = ordering.flatMap((organization) =>
     organization.orderers.map(({ host }) => {

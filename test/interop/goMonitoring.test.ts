@@ -239,7 +239,7 @@ async function causeConflict(network: InteropNetwork): Promise<void> {
   throw new Error('ten races gave no read conflict');
 }
 
-/** Waits until each peer knows the other of its organisation, which takes its private data, and each organisation has its leader. */
+/** Waits until each organisation has a leader, and each peer knows the other peer of its organisation, which receives its private data. */
 async function gossiping(prometheus: RunningPrometheus): Promise<void> {
   const known = `count(gossip_membership_total_peers_known > 0) == ${PEERS.length}`;
   const led = 'count(sum by (msp) (gossip_leader_election_leader) == 1) == 2';

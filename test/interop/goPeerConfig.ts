@@ -9,7 +9,7 @@ const WITHOUT_DEFAULT = {
       useLeaderElection: false,
       orgLeader: true,
       state: { enabled: false },
-      // Peers that know each other hand private data on, and refuse to without it.
+      // Peers that know each other disseminate private data, and refuse to do so without this timeout.
       pvtData: { pushAckTimeout: '3s' },
     },
     deliveryclient: { reconnectTotalTimeThreshold: '3600s', policy: 'cluster' },
@@ -55,7 +55,7 @@ sed "s/{{.peername}}/$peer/" "$1/connection.json" > "$3/connection.json"`,
   release: 'mkdir -p "$2/chaincode/server" && cp "$1/connection.json" "$2/chaincode/server/connection.json"',
 };
 
-/** Completes a node's `core.yaml`, so that Go's peer takes it too. */
+/** Completes a node's `core.yaml`, so that Go's peer also accepts it. */
 export function completeForGo(folder: string): void {
   const file = join(folder, 'core.yaml');
   const builder = join(folder, 'builder');

@@ -50,7 +50,7 @@ export class GoTools {
     return join(this.folder, program);
   }
 
-  /** Runs a program to its end, whatever that is. */
+  /** Runs a program until it exits, and returns its result even if it fails. */
   attempt(program: Program, args: readonly string[], environment: Environment = {}): Promise<CommandResult> {
     const { promise, resolve } = Promise.withResolvers<CommandResult>();
     execFile(
@@ -65,7 +65,7 @@ export class GoTools {
     return promise;
   }
 
-  /** @throws Error with what it said, where it fails */
+  /** @throws Error with the program's output if it fails */
   async run(program: Program, args: readonly string[], environment: Environment = {}): Promise<CommandResult> {
     const result = await this.attempt(program, args, environment);
     if (result.status !== 0) {

@@ -22,7 +22,7 @@ async function order(network: InteropNetwork, host: string, count: number): Prom
   }
 }
 
-/** Waits until all have as many blocks. @returns the different hashes of their last ones */
+/** Waits until all peers have the same height. @returns the distinct hashes of their last blocks */
 async function lastBlocks(
   network: InteropNetwork,
   hosts: readonly string[],
@@ -41,7 +41,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
     describe.each([
       ["FTL's peer", OURS1],
       ["Go's peer", GO1],
-    ])('%s takes the blocks from the orderer', (__, leader) => {
+    ])('%s pulls the blocks from the orderer', (__, leader) => {
       let network: InteropNetwork;
       beforeAll(async () => {
         network = await InteropNetwork.start(tools, {

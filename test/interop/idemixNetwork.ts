@@ -16,7 +16,7 @@ import { CHANNEL } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
 import { PeerCommand } from './peerCommand.ts';
 
-/** FTL's first, then Go's. */
+/** FTL's peer comes first, then Go's. */
 export const PEERS = ['peer0.org1.example.com', 'peer1.org1.example.com'] as const;
 export const ORDERERS = ['orderer0.example.com', 'orderer1.example.com'] as const;
 
@@ -35,8 +35,8 @@ export interface IdemixNetwork {
 }
 
 /**
- * A peer and an orderer of each maker, and an Idemix organisation that an update adds. Its chaincodes are only defined.
- * @param policies by chaincode, besides `plain`
+ * Starts a peer and an orderer of both FTL and Go, and adds an Idemix organisation with an update. The chaincodes are only defined.
+ * @param policies the policy of each chaincode other than `plain`
  */
 export async function startIdemixNetwork(
   tools: GoTools,

@@ -19,7 +19,7 @@ const BIN = fileURLToPath(new URL('../../bin/ftl.js', import.meta.url));
 const HOST = '127.0.0.1';
 const STOP_MS = 10_000;
 
-/** An orderer and peers in processes of their own, ours and Go's, in a temporary folder; driven by Go's commands. */
+/** A network of FTL and Go nodes, each in its own process. It lives in a temporary folder, and is driven by Go's commands. */
 export class InteropNetwork implements AsyncDisposable {
   readonly tools: GoTools;
   readonly folder: NetworkFolder;
@@ -41,7 +41,7 @@ export class InteropNetwork implements AsyncDisposable {
     this.#orderers = options.ordererSettings ?? (() => ({}));
   }
 
-  /** Makes the network and starts its nodes; nothing is joined. */
+  /** Creates the network and starts its nodes. No node joins a channel yet. */
   static async start(tools: GoTools, options: InteropOptions): Promise<InteropNetwork> {
     for (let tries = 1; ; tries++) {
       try {
@@ -99,7 +99,7 @@ export class InteropNetwork implements AsyncDisposable {
     return this.#replaced.get(host) ?? this.#makers[host] ?? 'ours';
   }
 
-  /** Stops a node if it runs, and starts the other maker's program with the same configuration and folders. */
+  /** Stops a node if it runs, and starts the given implementation with the same configuration and folders. */
   async replaceNode(host: string, maker: Maker, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     await this.stopNode(host, signal);
     this.#replaced.set(host, maker);
@@ -140,7 +140,7 @@ export class InteropNetwork implements AsyncDisposable {
       if (child.exitCode !== null) {
         throw new Error(`${host} ended with ${child.exitCode}: ${this.log(host).slice(-4000)}`, { cause: 'final' });
       }
-      // Far cheaper than one of Go's commands, which would take the CPU from the starting nodes.
+      // Probing the port is far cheaper than running a Go command, which would take CPU time from the starting nodes.
       await accepts(orderer?.adminPort ?? this.#peer(host)[1].port);
       const { status } = await (orderer === undefined
         ? this.peerOf(host).attempt(['channel', 'list'])

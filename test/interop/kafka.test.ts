@@ -14,7 +14,7 @@ const leading = (isLeader: boolean) => ({
   CORE_PEER_GOSSIP_ORGLEADER: String(isLeader),
 });
 
-/** Only a peer that wins an election logs why it cannot pull. State transfer would get it the blocks of the other organisation. */
+/** Only a peer that wins an election logs why it cannot pull blocks. With state transfer, it would get them from the other organisation. */
 const ALONE = {
   CORE_PEER_GOSSIP_USELEADERELECTION: 'true',
   CORE_PEER_GOSSIP_ORGLEADER: 'false',

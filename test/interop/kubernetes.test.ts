@@ -8,7 +8,7 @@ import { InteropNetwork } from './interopNetwork.ts';
 import { assetsAndNobody } from './serviceChaincode.ts';
 
 const PEERS = ['peer0.org1.example.com', 'peer0.org2.example.com'];
-/** Other tests have the nodes log without times. */
+/** Uses Fabric's default log format. In other tests the nodes log without timestamps. */
 const stockLog = () => ({ FABRIC_LOGGING_FORMAT: '' });
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 

@@ -28,11 +28,11 @@ const RESEND_MS = 5000;
 interface Load {
   /** Whether a transaction goes to one consenter or to all. */
   readonly receivers: 'one' | 'all';
-  /** Between two transactions for an orderer. */
+  /** The pause between two transactions that are sent to an orderer. */
   readonly pauseMs: number;
 }
 
-/** Drives the orderers of a network, Go's or FTL's, by their host names. Each gets transactions all the time. */
+/** Drives the orderers of a network, Go's or FTL's, by their host names. Each orderer is under continuous load. */
 export abstract class LoadedOrderers implements AsyncDisposable {
   /** IDs of the transactions that each orderer has answered with SUCCESS. */
   readonly accepted = new Map<string, string[]>();
@@ -102,7 +102,7 @@ export abstract class LoadedOrderers implements AsyncDisposable {
     await until(`${host} has ${goal} blocks`, async () => (await this.channel(host)).height >= goal);
   }
 
-  /** Waits until further transactions that each member accepts are in blocks. */
+  /** Waits until each member has accepted `count` more transactions, and these are in blocks. */
   async ordersForAll(count: number): Promise<void> {
     const before = this.members.map((host) => [host, this.accepted.get(host)?.length ?? 0] as const);
     for (const [host, length] of before) {
@@ -140,7 +140,7 @@ export abstract class LoadedOrderers implements AsyncDisposable {
   }
 
   /**
-   * Waits until these orderers have the blocks that any of them has now. Their signatures differ.
+   * Waits until these orderers reach the highest of their current heights, and compares their blocks, except for the signatures.
    * @throws Error if headers, data, the consenters' metadata or the numbers of the configuration blocks differ
    */
   async compareLedgers(hosts = this.members): Promise<void> {
@@ -172,7 +172,7 @@ export abstract class LoadedOrderers implements AsyncDisposable {
     }
   }
 
-  /** Lists only these orderers for peers. */
+  /** Returns a change that makes these orderers the only endpoints for peers. */
   endpoints(hosts: readonly string[]): ConfigChange {
     const { mspId, orderers } = this.network.ordering;
     const changes = orderers.map(({ host }) => endpointChange(mspId, this.address(host), hosts.includes(host)));

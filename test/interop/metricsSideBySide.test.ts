@@ -11,7 +11,7 @@ const PEER = 'peer0.org1.example.com';
 const ORDERER = 'orderer.example.com';
 const KINDS = ['peer', 'orderer'] as const;
 
-/** Series that only one of the two has, or with another count, and why. */
+/** Series that only one implementation exports, or whose counts differ, with the reason for each. */
 const DIFFERENT: readonly (readonly [series: RegExp, why: string])[] = [
   [/^(?:go|process|promhttp|nodejs|ftl|etcd)_/, 'of the language, a library, or ours'],
   [/^logging_entries_/, 'each has its own lines'],
@@ -67,7 +67,7 @@ describe.each(cases)("the metrics of FTL's and Go's nodes after the same workloa
   });
 });
 
-/** Makes a network of one peer and one orderer, has everything happen to them that is counted, and asks them. */
+/** Starts a network of one peer and one orderer, triggers every event that the metrics count, and scrapes both nodes. */
 async function lifeOf(tools: GoTools, maker: Maker): Promise<Record<(typeof KINDS)[number], Map<string, string>>> {
   await using stack = new AsyncDisposableStack();
   const network = stack.use(
@@ -88,7 +88,7 @@ async function lifeOf(tools: GoTools, maker: Maker): Promise<Record<(typeof KIND
   const ask = (kind: (typeof KINDS)[number]): Promise<Map<string, string>> => scrape(network, kind);
   const peer = network.peerOf(PEER);
   const { height } = await chainInfo(peer);
-  // The orderer writes down that a call has ended after the client has heard so.
+  // The orderer counts a call as ended only after the client has received the response.
   await until('all is counted', async () => {
     const counted = await ask('orderer');
     return counted.get(`ledger_blockchain_height{channel="${CHANNEL}"}`) === String(height);

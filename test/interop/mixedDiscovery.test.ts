@@ -94,7 +94,7 @@ describe.each(all)("Discovery at FTL's and Go's peers of one channel ($release)"
 
   it('finds the same endorsers', async () => {
     let [ours, go]: (readonly object[] | undefined)[] = [];
-    // The answers contain ledger heights, which may still be on their way.
+    // The responses contain ledger heights, which gossip may not have delivered yet.
     await until('both have heard the same heights', async () => {
       const answers = await atBoth('endorsers', '--channel', CHANNEL, '--chaincode', 'every');
       [ours, go] = answers.map((answer) => layoutsOf((answer as [Descriptor])[0]));

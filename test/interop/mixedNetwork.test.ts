@@ -256,7 +256,7 @@ function invocation(
   return ['chaincode', 'invoke', ...what, ...network.ordererFlags, ...network.peerFlags(...hosts)];
 }
 
-/** Waits until all have as many blocks as the one that has most. */
+/** Waits until all peers reach the height of the highest peer. */
 async function level(network: InteropNetwork): Promise<number> {
   const heights = await Promise.all(PEERS.map(async (host) => (await chainInfo(network.peerOf(host))).height));
   const height = Math.max(...heights);

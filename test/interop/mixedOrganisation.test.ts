@@ -25,7 +25,7 @@ const GO_LOGS: Environment = {
     'info:endorser=debug:gateway=debug:peer.blocksprovider=debug:gossip.comm=debug:gossip.gossip=debug:gossip.state=debug',
 };
 
-/** A gateway may have asked a peer that was stopping, before it asked another. The others depend on how busy the machine is. */
+/** A gateway may have asked a peer that was stopping, before it asked another. The other findings depend on how busy the machine is. */
 const EXPECTED: ReadonlySet<string> = new Set(['endorsement_failed', 'late_commit', 'slow_stage']);
 
 describe.each(await GoTools.all())("an organisation of FTL's and Go's peers ($release)", (tools) => {

@@ -28,7 +28,7 @@ describe.each(cases)(
     });
     afterAll(() => network?.[Symbol.asyncDispose]());
 
-    it('commands with one deploy, invoke and query; peers of both makers follow', async () => {
+    it('commands with a client certificate deploy, invoke and query, and FTL and Go peers commit the blocks', async () => {
       await deploy(network, { ...(await packageNode(network, CONTRACT, 'every_1')), name: 'every', hosts: [OURS] });
       await invoke(network, [OURS], 'every', ['put', 'colour', 'blue']);
       expect(await query(network, OURS, 'every', ['get', 'colour'])).toBe('blue');
@@ -37,7 +37,7 @@ describe.each(cases)(
       expect(await chainInfo(network.peerOf(GO))).toEqual(info);
     });
 
-    it('commands without one get nothing', async () => {
+    it('commands without a client certificate are refused', async () => {
       const { status } = await network.peerOf(OURS).attempt(['channel', 'list'], {
         CORE_PEER_TLS_CLIENTAUTHREQUIRED: 'false',
       });

@@ -38,7 +38,7 @@ const SPECS = [
   '{"spec":"<a>&é=debug"}',
 ] as const;
 
-/** Bodies that are not JSON or have another form. The reason is ours, the refusal is Go's. */
+/** Bodies that are not JSON or have the wrong shape. FTL refuses them as Go does, but gives its own reason. */
 const MALFORMED = [
   '{"spec":"debug"',
   '{"spec":5}',
@@ -168,7 +168,7 @@ describe.each(cases)("FTL's operations service over TLS, compared with Go's (%s)
   });
 });
 
-/** Path of a new file. */
+/** Writes a new file, and returns its path. */
 function written(folder: string, name: string, text: string): string {
   const path = join(folder, name);
   writeFileSync(path, text);

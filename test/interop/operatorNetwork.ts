@@ -154,7 +154,7 @@ export class OperatorNetwork implements Disposable {
     await this.kubectl('exec', pod, '--', 'dd', 'if=/dev/zero', 'of=/tmp/large', 'bs=1M', 'count=60');
     await this.kubectl('wait', pod, '--for=jsonpath={.status.reason}=Evicted', '--timeout=300s');
     await this.rolledOut(peer);
-    // It would block the next rollout.
+    // The evicted pod would block the next rollout.
     await this.kubectl('delete', pod);
   }
 

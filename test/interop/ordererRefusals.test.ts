@@ -111,7 +111,7 @@ function fetch(which: string, channel: string, host = PEER): Ask {
   };
 }
 
-/** Sent by the ordering service's administrator. */
+/** Sends a configuration update as the ordering service's administrator. */
 function update(
   change: (config: ConfigJson) => void,
   by: (network: InteropNetwork) => PeerCommand = (network) => network.ordererAdmin,

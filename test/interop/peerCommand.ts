@@ -14,13 +14,13 @@ export class PeerCommand {
     return this.#tools.attempt('peer', args, { ...this.#environment, ...environment });
   }
 
-  /** Gives what it printed. @throws Error with what it said, where it fails */
+  /** Returns the command's output. @throws Error with that output if the command fails */
   async run(...args: readonly string[]): Promise<string> {
     const { stdout } = await this.#tools.run('peer', args, this.#environment);
     return stdout.trim();
   }
 
-  /** Gives what it said. @throws Error where it succeeds */
+  /** Returns the output of a command that must fail. @throws Error if the command succeeds */
   async fails(...args: readonly string[]): Promise<string> {
     const { status, stdout, stderr } = await this.attempt(args);
     if (status === 0) {

@@ -32,7 +32,7 @@ const QUICK: Environment = {
 };
 /** How many other peers an endorser must send private data to, by chaincode. */
 const OTHERS = { sent: 3, kept: 0 };
-/** They leave to reconciliation what endorsers did not send them. */
+/** These peers rely on reconciliation for private data that endorsers did not send them. */
 const RECONCILING: ReadonlySet<string> = new Set([GO1, OURS2]);
 
 const releases = await GoTools.all();

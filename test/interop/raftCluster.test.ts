@@ -12,7 +12,7 @@ import { InteropNetwork } from './interopNetwork.ts';
 import { RaftOrderers } from './raftOrderers.ts';
 import { until } from './until.ts';
 
-/** The one of its kind, the two of the other kind, and a second of the first kind that joins later. */
+/** `SINGLE` is of one kind (FTL or Go), and `FIRST` and `SECOND` are of the other. `SPARE` is of `SINGLE`'s kind, and joins later. */
 const [SINGLE, FIRST, SECOND, SPARE] = ordererHosts(4) as readonly [string, string, string, string];
 const PEERS = { 'peer0.org1.example.com': 'ours', 'peer1.org1.example.com': 'go' } as const;
 const RAFT = {
@@ -128,7 +128,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       expect(await orderers.leader()).not.toBe(leader);
     });
 
-    it('adds an orderer of the first kind, which has a separate cluster listener', async () => {
+    it('adds a second orderer of the minority kind, which has a separate cluster listener', async () => {
       const port = await freePort();
       const { certificate, key } = network.folder.organization(network.ordering).node(SPARE).tls;
       spareSettings = {
@@ -151,7 +151,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       expect(await orderers.channel(SPARE)).toMatchObject({ consensusRelation: 'consenter', status: 'active' });
     });
 
-    it('removes the leader, which is of the other kind and becomes a follower', async () => {
+    it('removes the leader, which is of the majority kind and becomes a follower', async () => {
       expect(await orderers.leader()).toBe(FIRST);
       orderers.members = [SINGLE, SECOND, SPARE];
       const snapshotsBefore = orderers.members.map(snapshotsOf);

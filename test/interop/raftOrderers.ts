@@ -6,7 +6,7 @@ import type { InteropNetwork } from './interopNetwork.ts';
 import { LoadedOrderers } from './loadedOrderers.ts';
 import { until } from './until.ts';
 
-/** Twice the blocks that a leader sends without an acknowledgement, which a frozen follower finds in its socket. */
+/** Twice the number of blocks that a leader sends without an acknowledgement. A frozen follower later finds those blocks in its socket. */
 const BEHIND_BLOCKS = 10;
 
 /** Waits until exactly one of these orderers leads. */
@@ -35,7 +35,7 @@ export class RaftOrderers extends LoadedOrderers {
     return raftLeader(this.network, among);
   }
 
-  /** Makes one of three members the leader. The third falls behind, so only this one can win when the leader freezes. */
+  /** Makes one of three members the leader. The third member falls behind, so only `host` can win when the leader freezes. */
   async elect(host: string): Promise<void> {
     for (let leader = await this.leader(); leader !== host; leader = await this.leader()) {
       const third = this.members.find((one) => one !== host && one !== leader) as string;

@@ -18,7 +18,7 @@ import { until } from './until.ts';
 
 const LONG_MS = 1_200_000;
 const POLL = { timeout: 120_000, interval: 2000 };
-/** Transactions need neither of them. */
+/** Transactions need neither of these two nodes. */
 const [SPARE_PEER, SPARE_ORDERER] = [PEERS[1], ORDERERS[2]];
 const [tools] = await GoTools.all();
 
@@ -123,7 +123,8 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
     await network.createChannel(run);
     contract = await network.connect(run);
     await untilWorking();
-    // Calls fail until the peers have met. The verdict rightly counts them while they are among the latest 50.
+    // Calls fail until the peers have discovered each other. The verdict correctly counts those failures while they are among the latest
+    // 50.
     for (let round = 0; round < 25; round++) {
       await Promise.all([transact(), transact()]);
     }

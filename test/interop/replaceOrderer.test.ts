@@ -22,7 +22,7 @@ async function joinAll(network: InteropNetwork, orderers: LoadedOrderers): Promi
   }
 }
 
-/** Waits until all that these orderers have accepted since `from` is in blocks. */
+/** Waits until all transactions that these orderers have accepted since `from` are in blocks. */
 async function ordersAccepted(orderers: LoadedOrderers, from: ReadonlyMap<string, number>): Promise<void> {
   await until('all accepted transactions are in blocks', async () => {
     const ordered = new Set(await orderers.ordered(orderers.members[0] as string));
@@ -85,7 +85,7 @@ describe.each(releases)("replacing Go's Raft orderers (%s)", { timeout: 900_000 
     await expect(orderers.compareLedgers()).resolves.toBeUndefined();
   });
 
-  it('replaces each leader after kill -9 under load, and commits a block that only the log of the first one has', async () => {
+  it("replaces each leader after kill -9 under load, and commits a block that is only in the first leader's log", async () => {
     await using network = await startGoOrderers(tools, 3, {
       raft: { consenters: 3, options: { ...QUICK_RAFT, ElectionTick: 40 } },
     });
@@ -102,7 +102,7 @@ describe.each(releases)("replacing Go's Raft orderers (%s)", { timeout: 900_000 
         readFileSync(join(wal, '0000000000000000-0000000000000000.wal')).includes(txId),
       );
       await network.replaceNode(first, 'ours', 'SIGKILL');
-      // Its log is the longer one, so only ours can win.
+      // Our orderer has the longer log, so only it can win the election.
       await network.startNode(second);
       await until('the block is committed', async () => (await orderers.ordered(second)).includes(txId));
       await network.startNode(third);

@@ -106,7 +106,7 @@ describe("ftl replay on a ledger that Go peers wrote with fabric-samples' chainc
   });
 
   it.each(CHANGES)(
-    'finds $title in exactly the calls that it concerns',
+    'finds $title in exactly the calls that it affects',
     async ({ name, file, from, to, concerns, field }) => {
       using copy = temporaryFolder();
       cpSync(samples[name].folder, copy.path, { recursive: true });

@@ -6,7 +6,7 @@ export interface Change {
   readonly title: string;
   readonly name: SampleName;
   readonly file: string;
-  /** Its first occurrence is replaced. */
+  /** The text to replace. Only its first occurrence is replaced. */
   readonly from: string;
   readonly to: string;
   readonly concerns: (args: Committed['args']) => boolean;

@@ -33,7 +33,7 @@ export const OWN_CHAINCODE: Service = {
   folder: fileURLToPath(new URL('../kit/replay/chaincode', import.meta.url)),
 };
 
-/** Runs it until the stack's end. */
+/** Runs the service until the stack is disposed. */
 export async function serve(service: Service, port: number, id: string, stack: AsyncDisposableStack): Promise<void> {
   const [program, ...args] = service.command;
   const own = { CHAINCODE_SERVER_ADDRESS: `127.0.0.1:${port}`, CORE_CHAINCODE_ID_NAME: id };
@@ -54,7 +54,7 @@ export async function serve(service: Service, port: number, id: string, stack: A
 }
 
 export interface CallOptions extends Pick<ProposalRequest, 'transient' | 'isInit'> {
-  /** Organisations. Default: all. */
+  /** The endorsing organisations. The default is all organisations. */
   readonly endorsers?: readonly string[];
   /** The client's organisation. Default: the first. */
   readonly client?: string;
@@ -148,7 +148,7 @@ export class ReplayNetwork implements AsyncDisposable {
     return { txId: proposal.txId, chaincode, args, result, envelope };
   }
 
-  /** Waits for all peers. @throws Error if the validation code is another one */
+  /** Submits a transaction, and waits until all peers have committed it. @throws Error if the validation code is not `expected` */
   async commit({ envelope, ...call }: Endorsed, expected = 'VALID'): Promise<Committed> {
     const signal = AbortSignal.timeout(LIMIT_MS);
     const watchers = this.#organizations.map((name) => this.#connections.watcher(...this.#peerOf(name), CHANNEL));

@@ -110,7 +110,7 @@ const transfer = (owner: string) => ['TransferAsset', 'asset4', owner];
 async function useQueries(network: ReplayNetwork): Promise<void> {
   const call = (...args: string[]) => network.submit('queries', args);
   await call('InitLedger');
-  // More results than a peer sends at once, or keeps without a Merkle summary.
+  // The query has more results than a peer sends in one message, or stores without a Merkle summary.
   await Promise.all(Array.from({ length: 110 }, (_, n) => call(...create(`bulk${n}`, 'grey'))));
   await call('TransferAsset', 'asset1', 'Bob');
   await call('TransferAsset', 'asset2', 'cem');

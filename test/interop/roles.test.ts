@@ -41,7 +41,7 @@ describe.each(await GoTools.all())('a committer and its endorsers beside a Go pe
     await joinOrderer(network);
     await joinPeers(network, COMMITTER, ...ENDORSING);
     const served = await serveChaincode(network, stack, { name: NAME, folder: CONTRACT });
-    // The committer does not announce it although it has it.
+    // The chaincode is installed on the committer too, but the committer does not announce it.
     for (const host of [COMMITTER, SECOND]) {
       await network.peerOf(host).run('lifecycle', 'chaincode', 'install', served.packageFile);
     }

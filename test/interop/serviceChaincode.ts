@@ -10,7 +10,7 @@ type ServicePackage = Omit<Deployment, 'hosts'>;
 
 const ASSETS = fileURLToPath(new URL('../../localnet/sample', import.meta.url));
 
-/** Chaincode of a folder, which runs as a service until the stack's end, and the package by which peers find it. */
+/** Runs a folder's chaincode as a service until the stack is disposed, and creates the package with which peers find it. */
 export async function serveChaincode(
   network: InteropNetwork,
   stack: AsyncDisposableStack,

@@ -57,7 +57,7 @@ describe.each(cases)('the metrics that nodes send to a StatsD server (%s)', (_, 
     socket.close();
   });
 
-  /** Buckets with the kind of their values, as one of the two has sent them. */
+  /** Returns the buckets that the node with this prefix has sent, each with its metric type. */
   const told = (prefix: string): Set<string> =>
     new Set(
       lines

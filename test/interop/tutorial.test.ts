@@ -59,7 +59,7 @@ describe.each(cases)(
       return (stdout.match(/^ *[✔?✖] .*/gm) ?? []).map((line) => line.trim().replaceAll(/ +/g, ' ').split('. ')[0]!);
     }
 
-    /** @param inTerminal differs where only the server has the peers' metrics */
+    /** @param inTerminal the lines of `ftl status`, which differ where only the server has the peers' metrics */
     async function expectLines(lines: readonly unknown[], inTerminal = lines): Promise<void> {
       await expect.poll(overview, POLL).toEqual(lines);
       await expect.poll(terminal, POLL).toEqual(inTerminal);
@@ -83,13 +83,13 @@ describe.each(cases)(
     }, STEP_MS);
     afterAll(() => stack.disposeAsync());
 
-    it('asks for the network before it exists', async () => {
+    it('asks the user to start the network before it exists', async () => {
       await expect.poll(ftl.printed).toContain('Start the network');
       await expect.poll(terminal, POLL).toEqual(['? No logs or blocks have been read']);
       await expect.poll(async () => Status.parse(await get('status')).detail, POLL).toContain('Start the network');
     });
 
-    it('calls nothing in order or broken after up', async () => {
+    it('reports nothing as in order or as broken after up', async () => {
       await network.script('network.sh', 'up');
       await expectLines([
         '? The records do not show whether the network is in order',
@@ -114,11 +114,11 @@ describe.each(cases)(
       await network.deployCCAAS();
       await expectLines(working(2, 5, NO_CALLS));
       await expectSubmitted(6);
-      // A peer whose attempt to connect lasts until the service is there logs no error.
+      // A peer logs no error if the service starts while the peer is still trying to connect.
       expect((await incidents()).filter(({ to, severity }) => to === null || severity !== 'warning')).toEqual([]);
     });
 
-    it('counts invokes as submitted, and queries not', async () => {
+    it('counts invokes as submitted, but not queries', async () => {
       await network.invoke('InitLedger');
       expect(await network.query(1, 'GetAllAssets')).toContain('asset6');
       await network.invoke('TransferAsset', 'asset6', 'Christopher');

@@ -4,8 +4,8 @@ const LIMIT_MS = 60_000;
 const PAUSE_MS = 100;
 
 /**
- * Waits for something that processes bring about by themselves.
- * @throws Error after the limit; whatever the condition throws with the cause `final`, at once
+ * Polls until a condition holds.
+ * @throws Error on timeout. If the condition throws an error with the cause `final`, it is rethrown at once.
  */
 export async function until(
   what: string,

@@ -28,7 +28,7 @@ kafkaCompliance('a real broker', [broker], () => onTopic(uniqueTopic()));
 kafkaCompliance('a real broker, by ID', [broker], () => onTopic(uniqueTopic()), true);
 
 describe('orderers on a real broker', () => {
-  it('catch up beyond deleted records, stop when their topic is replaced, and continue on the one that they adopt', async () => {
+  it('catch up beyond deleted records, stop when their topic is replaced, and resume after adopting the new topic', async () => {
     const topic = uniqueTopic();
     await using channel = await KafkaChannel.joined({
       size: 2,

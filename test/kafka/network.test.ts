@@ -43,7 +43,7 @@ afterAll(async () => {
   folder.remove();
 });
 
-it('a local network on Kafka deploys a chaincode, has no leader to kill, joins an orderer again that lost its disk, and replaces it', async () => {
+it('a local network on Kafka deploys a chaincode, has no leader to kill, rejoins an orderer that lost its disk, and replaces it', async () => {
   expect(await up('first', { brokers }, [{ name: 'assets', port: 0 }])).toMatch(/^0: /);
   expect(await network('first', 'chaos', 'kill', 'leader', channel)).toMatch(/^[1-9].*on Kafka has no leader/s);
   expect(await network('first', 'add-orderer')).toMatch(/^0: /);

@@ -90,7 +90,7 @@ describe('a partition on a real broker', () => {
     expect(await other.fetch(5)).toEqual({ records: [], endOffset: 5 });
   });
 
-  it('writes a batch once that is sent again on a new connection, and the next batch after one in doubt', async () => {
+  it('deduplicates a batch that is resent on a new connection, and writes the next batch after a batch with an unknown outcome', async () => {
     const { topic, partition } = await created();
     const producer = new IdempotentProducer(topic, 30_000);
     const send = async (texts: readonly string[], isAnswered: boolean): Promise<void> => {
@@ -172,7 +172,7 @@ describe('a partition on a real broker', () => {
     await expect.poll(() => outcome(other.describe(false))).toMatch(/^no_topic/);
     await other.describe(true);
     await other.produce(values('new', 'new'));
-    // First on the connections that were open, then on new ones.
+    // The calls fail first on the open connections, then on new connections.
     expect(await outcome(partition.fetch(1))).toMatch(/^no_topic: /);
     expect(await outcome(partition.produce(values('lost')))).not.toBe('done');
     for (const call of [partition.fetch(1), partition.produce(values('lost'))].map(outcome)) {

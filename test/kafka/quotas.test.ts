@@ -4,7 +4,7 @@ import { KafkaBroker } from '../kit/kafka/kafkaBroker.ts';
 import { administer, brokerSettings, uniqueTopic } from '../kit/kafka/kafkaClient.ts';
 import { until } from '../kit/until.ts';
 
-/** Its own, because a quota applies to all orderers. */
+/** This file has its own broker, because a quota applies to all orderers. */
 let broker: KafkaBroker;
 beforeAll(async () => {
   broker = await KafkaBroker.start();
@@ -21,7 +21,7 @@ async function limited(key: 'consumer_byte_rate' | 'producer_byte_rate') {
     const entries = [{ entities, ops: [{ key, value, remove: false as const }] }];
     await administer(broker.address, (admin) => admin.alterClientQuotas({ entries }));
   };
-  // Before the topic, because a broker applies changes in their order.
+  // Set the quota before creating the topic, because a broker applies changes in order.
   await setQuota(BYTES_PER_SECOND);
   const throttles: number[] = [];
   const partition = await kafkaPartitions(brokerSettings({ requestTimeoutMs: TIMEOUT_MS }))({

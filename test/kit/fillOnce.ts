@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Fills a folder. A suite does this once for each key, and its files get copies. */
+/** Fills a folder. A suite runs `fill` once per key, and each test file gets a copy of the result. */
 export async function fillOnce(folder: string, key: string, fill: (folder: string) => Promise<void>): Promise<void> {
   const scratch = process.env['TEST_SCRATCH'];
   if (scratch === undefined) {

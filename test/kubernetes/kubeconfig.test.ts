@@ -101,7 +101,7 @@ describe('the user of a kubeconfig', () => {
     await expect(containersWith({ token, ...asAuditor })).rejects.toThrow('refuses the impersonation');
   });
 
-  it('passes over an empty file among the kubeconfigs', async () => {
+  it('skips an empty file among the kubeconfigs', async () => {
     expect(await (await lister(cluster.write('empty', ''), kubeconfig({ token: cluster.adminToken })))()).toBe(
       CONTAINERS,
     );
@@ -168,7 +168,7 @@ describe('a credential plugin', () => {
     });
   });
 
-  it('runs again when its certificate has expired, and the new one is used', async () => {
+  it('runs again when its certificate has expired, and FTL uses the new certificate', async () => {
     const { user, write } = plugin('cat "$0.answer"');
     const offer = (name: string) => {
       const { certificatePem, keyPem } = issueTls(cluster.authority, name, [], new Date());

@@ -32,7 +32,7 @@ async function open(options: KubernetesOptions = {}): Promise<Platform> {
   return platform;
 }
 
-/** Each call gives the next list. */
+/** Watches a platform. Each call of the returned function gives the next list of containers. */
 function watching(platform: Platform) {
   const lists = platform.watch(signal)[Symbol.asyncIterator]();
   return async () => (await lists.next()).value as [Container, ...Container[]];
@@ -52,7 +52,7 @@ async function filesOf(path: string, useSecrets: boolean) {
 const dial = (address: string) => connect(Number(address.split(':')[1]), '127.0.0.1');
 
 describe('the containers of a namespace', () => {
-  it('follows a container through a kill for memory, a restart, an eviction and its deletion', async () => {
+  it('follows a container through an out-of-memory kill, a restart, an eviction and its deletion', async () => {
     const pod = await namespace.run(bevelOperator(PEER));
     const next = watching(await open());
     expect((await next())[0]).toMatchObject({
@@ -72,7 +72,7 @@ describe('the containers of a namespace', () => {
     await expect.poll(next).toEqual([]);
   });
 
-  it('tells when a pod was deleted, also after its process was killed', async () => {
+  it('reports when a pod was deleted, even after its process was killed', async () => {
     const pod = await namespace.run(bevelOperator(PEER));
     const next = watching(await open());
     await next();
@@ -130,7 +130,7 @@ describe('the containers of a namespace', () => {
 });
 
 describe('the log of a container', () => {
-  it("keeps a crashed run's lines apart, and drops half a line of a running process", async () => {
+  it('keeps the lines of a crashed run separate, and drops an incomplete line of a running process', async () => {
     const pod = await namespace.run(bevel(PEER));
     pod.log.write(['panic: 界'.repeat(10_000)]);
     await pod.crash(2, 'Error');
@@ -165,7 +165,7 @@ describe('the log of a container', () => {
     await expect.poll(() => linesOf(platform, peer)).toEqual(['before', 'after']);
   });
 
-  it("reports the kubelet's error at its end as a problem", async () => {
+  it('reports a kubelet error at the end of the log as a problem', async () => {
     (await namespace.run(bevel(PEER))).log.end('failed to create fsnotify watcher: too many open files');
     const platform = await open();
     const [peer] = await watching(platform)();
@@ -219,7 +219,7 @@ describe('problems', () => {
     );
   });
 
-  it('names an invalid token, and takes a new one from the kubeconfig', async () => {
+  it('reports an invalid token, and reads a new token from the kubeconfig', async () => {
     const platform = await open({ location: { files: [cluster.kubeconfig('expired', 'renewed')] } });
     await expect(watching(platform)()).rejects.toThrow('has expired or is invalid. Sign in to the cluster again.');
     cluster.kubeconfig(cluster.adminToken, 'renewed');

@@ -110,7 +110,7 @@ it('reads each line once through crashes and restarts of the API server and of F
 
   const { traces } = await traceRecording(RECORDING, { logs: 'all', blocks: true });
   expect(traces.length).toBeGreaterThan(10);
-  // Block files are read at their own pace.
+  // Poll, because block files are read independently of the logs.
   await expect.poll(async () => committed(await second.traces()), SLOWLY).toBe(committed(traces));
   await second.end();
   expect(comparable(await allTraces(second.store))).toEqual(comparable(traces));

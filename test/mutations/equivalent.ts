@@ -1,4 +1,4 @@
-/** Mistakes that change nothing that anybody could notice, by their IDs, with the reason. */
+/** The IDs of the mutants that have no observable effect, each with the reason. */
 export const EQUIVALENT: Readonly<Record<string, string>> = {
   '37f52060': 'A time is converted once more, with the same result.',
   '6a2c9197': 'A time is converted once more, with the same result.',

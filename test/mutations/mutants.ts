@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { parseSync } from 'vite';
 
-/** A small mistake in one place of the code. */
+/** A small bug introduced at one place in the code. */
 export interface Mutant {
   /** An ID that stays the same while the line's text is unchanged. */
   readonly id: string;
@@ -12,7 +12,7 @@ export interface Mutant {
   readonly replacement: string;
   /** The line with the mistake in it. */
   readonly shown: string;
-  /** The one test that must notice it. Otherwise any may. */
+  /** The test that must detect this mutant. If omitted, any test may detect it. */
   readonly test?: string;
 }
 
@@ -23,7 +23,7 @@ interface Node {
   readonly [key: string]: unknown;
 }
 
-/** Texts are joined by templates, so that a sum is one of numbers. */
+/** The code joins strings with templates, so `+` always adds numbers. */
 const OPERATORS: Readonly<Record<string, string>> = {
   '<': '<=',
   '<=': '<',
@@ -50,13 +50,13 @@ const METHODS: ReadonlyMap<string, string> = new Map([
   ['find', 'findLast'],
 ]);
 
-/** Messages may be worded in many ways. */
+/** These syntax nodes are not mutated, because messages may be worded in many ways. */
 const LEFT_ALONE = new Set(['ImportDeclaration', 'ThrowStatement', 'TemplateLiteral']);
 
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && typeof (value as Node).type === 'string';
 
-/** Types are erased; what they are asserted of is not. */
+/** Types are erased at run time, but the expression inside a type assertion is not. */
 const isErased = (node: Node): boolean => node.type.startsWith('TS') && !isNode(node['expression']);
 
 /** Returns every mutant that can be generated from a file. */
@@ -138,7 +138,7 @@ export function mutantsOf(file: string, source: string): Mutant[] {
   return found;
 }
 
-/** `count` of them, the same ones for the same seed. */
+/** Picks `count` mutants. The same seed picks the same mutants. */
 export function chosen(mutants: readonly Mutant[], count: number, seed: string): Mutant[] {
   const rankOf = ({ id }: Mutant): string => createHash('sha256').update(`${seed}:${id}`).digest('hex');
   return mutants

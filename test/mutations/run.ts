@@ -1,10 +1,9 @@
 /**
- * Which small mistakes in the code that decides no unit test notices: `npm run test:mutations -- [--count 300] [--seed 1] [--room node/commit]
- * [--only ID,ID] [--jobs 1]`. Each mistake is made in a copy of the checkout, and the tests of its room that reach the file are run, the
- * nearest first. Survivors are listed, those that change nothing with the reason (equivalent.ts). Stryker would do most of it, but makes no
- * mistakes in numbers, and reads no configuration of TypeScript 7.
- *
- * With `--deliberate`, the mistakes are those of deliberate.ts, and the run fails if one survives.
+ * Finds the mutants of decision-making code that no unit test detects: `npm run test:mutations -- [--count 300] [--seed 1] [--room
+ * node/commit] [--only ID,ID] [--jobs 1]`. Each mutant is applied in a copy of the checkout. The tests of its room (folder) that import the
+ * file then run, nearest first. Survivors are listed, and equivalent mutants are listed with their reason (equivalent.ts). Stryker would do
+ * most of this, but it does not mutate numbers and cannot read a TypeScript 7 configuration. With `--deliberate`, the mutants come from
+ * deliberate.ts, and the run fails if one survives.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -22,7 +21,7 @@ import { ROOMS, TestsOf } from './testsOf.ts';
 const NEAREST = 4;
 const LIMIT_MS = 10 * 60_000;
 
-/** Its tests need a real one. */
+/** The tests of the Elasticsearch store need a real cluster. */
 const withoutElasticsearch = 'notThere' in elasticsearchPlace();
 const { values } = parseArgs({
   options: {
@@ -67,7 +66,7 @@ interface Report {
   }[];
 }
 
-/** The file whose test failed, or that could not be loaded. Those that did not run any more count as failed, too, and say nothing. */
+/** Returns the file whose test failed, or that could not be loaded. Files that never ran are also marked as failed, but have no message. */
 const failedIn = ({ testResults }: Report): string | undefined =>
   testResults.find(
     ({ message, assertionResults }) => message !== '' || assertionResults.some(({ status }) => status === 'failed'),
@@ -77,7 +76,7 @@ const failedIn = ({ testResults }: Report): string | undefined =>
 class Place {
   readonly root = mkdtempSync(join(tmpdir(), 'ftl-mutations-'));
   #tests: ChildProcess | null = null;
-  /** Tests that fail without a mistake, too. */
+  /** The test files that fail even without a mutant. */
   readonly #failing = new Set<string>();
   readonly #sound = new Set<string>();
 
@@ -89,7 +88,7 @@ class Place {
     mkdirSync(join(this.root, 'temporary'));
   }
 
-  /** The test file that notices the mistake, or undefined. */
+  /** Returns the test file that detects the mutant, or undefined. */
   async try({ file, start, end, replacement, test: only }: Mutant): Promise<string | undefined> {
     const path = join(this.root, file);
     const source = readFileSync(path, 'utf8');
@@ -131,7 +130,7 @@ class Place {
       '1',
       '--maxWorkers',
       '1',
-      // A busy machine must not look like a test that notices.
+      // A timeout on a busy machine must not count as detecting the mutant.
       '--testTimeout',
       '30000',
       '--reporter',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 
-/** Tests of each room: those in it, and those named here, by how their paths begin. */
+/** The path prefixes of the tests that belong to each room (folder), in addition to the tests inside it. */
 const TESTS_ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
   'trace/assemble': ['trace/findings/', 'test/unit/assemble', 'test/unit/cuts', 'test/unit/golden', 'test/unit/truth'],
   'trace/findings': ['trace/assemble/', 'test/unit/cuts', 'test/unit/fieldCases', 'test/unit/golden'],
@@ -26,10 +26,10 @@ const TESTS_ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
 
 export const ROOMS = Object.keys(TESTS_ELSEWHERE);
 
-/** They need more than the code. */
+/** These suites need more than the source code to run. */
 const OTHER_SUITES = /^test\/(?:browser|e2e|elasticsearch|interop)\//;
 
-/** Which tests reach a file by imports: those of its room, the nearest first, and those elsewhere that import the file itself. */
+/** Finds the tests that import a file: the tests of its room (folder), nearest first, and tests elsewhere that import it directly. */
 export class TestsOf {
   /** The files that import each file. */
   readonly #importers = new Map<string, string[]>();

@@ -15,8 +15,8 @@ import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 
 /**
- * Microseconds to assemble a trace, beside what parsing the same records from JSON takes in the same run (a store does at least
- * that much to read them). `node test/perf/assemble.ts [traces]`
+ * Measures the microseconds to assemble a trace, compared with parsing the same records from JSON, which is the least that a store does to
+ * read them. Run: `node test/perf/assemble.ts [traces]`.
  */
 const COUNT = Number(process.argv[2] ?? 5000);
 const ROUNDS = 7;
@@ -35,7 +35,7 @@ function cases(make: (options: { txId: string; block: number; at: number }) => S
   });
 }
 
-/** The median round, CPU microseconds of this thread for each case: other work on the machine does not count. */
+/** Returns the CPU microseconds per case in the median round. Only this thread counts, so other load on the machine does not. */
 function measure<T>(list: readonly T[], run: (one: T) => unknown): number {
   let made = 0;
   const times = Array.from({ length: ROUNDS }, () => {

@@ -1,11 +1,11 @@
 /**
- * How fast shipped lines become records: events over mutual TLS in compressed windows of 2,048, acknowledged when the SQLite store has
- * them; beside it the same file followed by the same collector.
+ * Measures how fast shipped lines become records. Events arrive over mutual TLS in compressed windows of 2,048, and are acknowledged once
+ * the SQLite store has them. The baseline is the same collector following the same file.
  *
  *     node --heap-growing-percent=50 test/perf/beats.ts [--count 300000] [--workers 2] [--filebeat PATH]
  *
- * The sender is a process of its own: the tests' shipper, or with `--filebeat` (or FILEBEAT) that program. CPU is the collector's.
- * Summaries are left out on both sides.
+ * The sender runs in its own process. It is the tests' shipper, or the Filebeat that `--filebeat` or FILEBEAT names. Only the collector's
+ * CPU is counted, and summaries are left out in both cases.
  */
 import { type ChildProcess, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -33,9 +33,9 @@ const WARM_UP = 3000;
 
 interface Figures {
   readonly rate: number;
-  /** For one transaction, of all four orderers. */
+  /** The CPU time per transaction, summed over all four orderers. */
   readonly cpuMs: number;
-  /** Of the largest orderer. */
+  /** The memory of the largest orderer. */
   readonly memoryMb: number;
 }
 

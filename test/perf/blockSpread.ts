@@ -1,6 +1,6 @@
 /**
- * How long a block takes from the leading peer to all four peers of its organisation, on a real network with a load of 60 transactions a
- * second and blocks of 100; the same for those that take their blocks from the orderer themselves:
+ * Measures how long a block takes from the leading peer to all four peers of its organisation, on a real network with 60 transactions per
+ * second and blocks of 100. It measures the same for peers that pull their blocks from the orderer themselves:
  *
  *     node test/perf/blockSpread.ts [--blocks 20]
  */

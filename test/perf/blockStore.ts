@@ -9,10 +9,10 @@ import { type BlockDurability, BlockStore } from '#node/ledger/blocks/blockStore
 import { generatedChain, generatedTxId } from '#test/kit/blocks/generatedChain.ts';
 
 /**
- * What storing and finding blocks costs, over a generated chain (blocks of 100 transactions of 3.5 kB): blocks and MB a second,
- * and CPU time a block, of the block store with each durability, beside appending the same bytes to a plain file. Rounds by turns,
- * medians. Whoever commits has decoded the headers before: so have the views here, and data hashes are computed.
- * Run: `node test/perf/blockStore.ts [blocks] [rounds] [folder]`.
+ * Measures the cost of storing and finding blocks in a generated chain (blocks of 100 transactions of 3.5 kB). It reports blocks and MB per
+ * second and CPU time per block for each durability setting, compared with appending the same bytes to a plain file. The cases run in
+ * alternating rounds, and medians are reported. As in a real commit, the headers are already decoded and the data hashes computed. Run:
+ * `node test/perf/blockStore.ts [blocks] [rounds] [folder]`.
  */
 const count = Number(process.argv[2] ?? 200);
 const rounds = Number(process.argv[3] ?? 5);
@@ -69,7 +69,7 @@ async function openToRead(): Promise<void> {
   await store.close();
 }
 
-/** As many transactions as a block has, of each block: known or new. */
+/** For each block, looks up as many transaction IDs as the block has. The IDs are either all known or all new. */
 async function duplicates(prefix: string): Promise<void> {
   const store = await BlockStore.open(join(folder, 'store'), 'generated');
   for (let block = 0; block < count; block++) {

@@ -5,10 +5,10 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import { vendoredBlocks, VERSIONS } from '#test/kit/blocks/recordedBlocks.ts';
 
 /**
- * What decoding a block costs, in CPU-microseconds a transaction, over the vendored blocks of real networks (without the rare
- * configuration blocks, whose certificates cost more than everything else): google-protobuf's
- * `deserializeBinary` of the same messages, our views of them, and the records made of them. One process, the three by turns,
- * each figure the median of the rounds. Run: `node test/perf/blocks.ts [rounds]`.
+ * Measures the CPU microseconds per transaction to decode the vendored blocks of real networks. Configuration blocks are left out, because
+ * they are rare and their certificates cost more than everything else. It compares google-protobuf's `deserializeBinary`, our views, and
+ * the records made from the views. The three cases alternate in one process, and each figure is the median of the rounds. Run: `node
+ * test/perf/blocks.ts [rounds]`.
  */
 const rounds = Number(process.argv[2] ?? 60);
 const blocks = VERSIONS.flatMap((version) => vendoredBlocks(version).blocks).filter(({ transactions: list }) =>
@@ -16,7 +16,7 @@ const blocks = VERSIONS.flatMap((version) => vendoredBlocks(version).blocks).fil
 );
 const transactions = blocks.reduce((sum, block) => sum + block.transactions.length, 0);
 
-/** Every message that the views decode, with the generated code alone. No identity is parsed, no hash computed. */
+/** Decodes the same messages as the views, using only the generated code. It parses no identity and computes no hash. */
 function plain(bytes: Uint8Array): number {
   let seen = 0;
   const block = common.Block.deserializeBinary(bytes);
@@ -51,7 +51,7 @@ function plain(bytes: Uint8Array): number {
   return seen;
 }
 
-/** The same parts through the views, and the header's hash. */
+/** Decodes the same parts through the views, and computes the header's hash. */
 function views(bytes: Uint8Array): number {
   let seen = 0;
   const block = BlockView.fromBytes(bytes);

@@ -1,5 +1,5 @@
 /**
- * What the pages with graphs take in a real Chromium, with a network of 20 organisations, 100 peers, 600 clients and 5 orderers.
+ * Measures the pages with graphs in a real Chromium, with a network of 20 organisations, 100 peers, 600 clients and 5 orderers.
  *
  *     node build/web.ts && node test/perf/browser.ts [--runs N] [--traces N]
  *
@@ -166,7 +166,7 @@ async function visit(page: Page, path: string): Promise<void> {
   }, path);
 }
 
-/** After a garbage collection. */
+/** Measures the page's memory after a garbage collection. */
 async function memory(page: Page, session: CDPSession): Promise<string> {
   await session.send('HeapProfiler.collectGarbage');
   await session.send('HeapProfiler.collectGarbage');

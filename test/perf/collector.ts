@@ -39,12 +39,12 @@ const STARTS = /"name":"(nodeCmd|gossip\.service)"|self membership of Endpoint/;
 
 interface Figures {
   readonly phase: string;
-  /** Lines for the baseline, else lines read. */
+  /** The number of lines that the baseline parsed or the collector read. */
   readonly lines: number;
   readonly records: number;
   readonly seconds: number;
   readonly cpuUs: number;
-  /** Resident set: at the start, at its highest. */
+  /** The resident set size at the start and at its peak. */
   readonly rssStart: number;
   readonly rssPeak: number;
   readonly diskBytes: number;
@@ -147,7 +147,7 @@ async function baseline(file: string, measured: () => void): Promise<Measured> {
       try {
         JSON.parse(bytes.toString('latin1', start, end));
       } catch {
-        // A stock log has a few lines that are none.
+        // A stock log has a few lines that are not JSON.
       }
     },
     tooLong: () => undefined,
@@ -235,7 +235,7 @@ async function linesOf(file: string): Promise<number> {
   return lines;
 }
 
-/** The recorded stock JSON logs again and again, each time with other transaction IDs, block numbers and times. */
+/** Writes the recorded stock JSON logs repeatedly, each time with different transaction IDs, block numbers and times. */
 function writeStock(file: string, count: number): void {
   const folder = fileURLToPath(new URL('../../localnet/recording/logs/', import.meta.url));
   const recorded = readdirSync(folder)
@@ -253,7 +253,7 @@ function writeStock(file: string, count: number): void {
     const mask = createHash('sha256').update(`${round}`).digest('hex');
     const lines: string[] = [];
     for (const line of recorded[round % recorded.length] ?? []) {
-      // A node starts once for each time that its log is repeated, not all over again.
+      // Skip the start-up lines in later rounds, so that a node does not appear to restart each time its log is repeated.
       if (round >= recorded.length && STARTS.test(line)) {
         continue;
       }
@@ -267,7 +267,7 @@ function writeStock(file: string, count: number): void {
   closeSync(out);
 }
 
-/** Transaction IDs in a line; other runs of 64 digits are PKI-IDs and hashes. */
+/** Returns the transaction IDs in a line. Other strings of 64 hex digits are PKI-IDs and hashes. */
 function txIdsIn(line: string): string[] {
   return [...line.matchAll(/(?:"txID":"|TxId \[|txid = \[|Validating Tx |Transaction |txId = )([0-9a-f]{64})/g)].map(
     (match) => match[1] ?? '',

@@ -1,10 +1,10 @@
 /**
  * How fast a peer validates and commits: `node test/perf/commit.ts [--count 5000] [--block 100] [--value 1024] [--in-flight N] [--ahead N] [--semi-space MB] [--only leveldb]`.
  *
- * A chain is generated with keys made on the spot: transactions of two endorsements each, 3 to 4 kB, that read and write one key.
- * Each configuration is measured in a process of its own, on one and the same chain: the bound first (nothing but the three
- * signatures of each transaction, on the same thread pool), then the whole way from bytes to the ledger, then with each of
- * FastFabric's ideas switched off in turn. On a machine that others use too the share by CPU time is the one to trust.
+ * It generates a chain with fresh keys. Each transaction has two endorsements, takes 3 to 4 kB, and reads and writes one key. Each
+ * configuration runs in its own process on the same chain: first the upper bound (only the three signatures of each transaction, on the
+ * same thread pool), then the whole path from bytes to the ledger, and then that path with each of FastFabric's ideas switched off in turn.
+ * On a shared machine, trust the figures that are based on CPU time.
  *
  * With `--json` it runs exactly the phases in `--only`, `--rounds` times. Their names may combine switches, as in
  * `leveldb-no-overlap-decode-again`.
@@ -53,7 +53,7 @@ export interface Figures {
   readonly cpuSeconds: number;
   /** The times for the second half of the chain, after the JIT has warmed up; null if they were not measured separately. */
   readonly warm: { readonly seconds: number; readonly cpuSeconds: number } | null;
-  /** Resident set in MB: when half of the chain was in, and at the end. */
+  /** The resident set size in MB, halfway through the chain and at the end. */
   readonly rssHalf: number;
   readonly rssEnd: number;
   readonly steps: Readonly<Record<string, number>>;
@@ -151,7 +151,7 @@ function inProcess(phase: string, folder: string): Figures {
   return JSON.parse(child.stdout) as Figures;
 }
 
-/** Writes the chain, one file a block; the size of a transaction. */
+/** Writes the chain with one file per block, and returns the size of a transaction. */
 function generate(count: number, perBlock: number, folder: string): number {
   const [org1, org2] = [makeOrganization('Org1MSP', 'peer'), makeOrganization('Org2MSP', 'peer')];
   const orderers = makeOrganization('OrdererMSP', 'orderer');
@@ -205,7 +205,7 @@ async function run(phase: string, folder: string): Promise<Figures> {
   return phase.startsWith('bound') ? runBound(folder) : runPipeline(phase, folder);
 }
 
-/** Everything but the checks themselves is prepared before the clock runs. */
+/** Everything except the signature checks themselves is prepared before the timing starts. */
 async function runBound(folder: string): Promise<Figures> {
   const requests: VerifyRequest[] = [];
   let bundle: ChannelBundle | null = null;

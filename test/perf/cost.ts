@@ -5,9 +5,9 @@
  *                            [--rate 1000] [--elasticsearch]
  *                            [--logs GLOB… --deliver FILE --load COMMAND --pids PID,…  |  --recording FOLDER]
  *
- * The real `ftl start` of both checkouts follow the same network at the same time. The kernel counts the CPU of all their threads, from
- * before the first transaction until they rest with all transactions summarised. Each network first carries its number to warm the
- * processes up, then the same again, then `--times` as many. A number of 0 leaves a row out.
+ * The real `ftl start` processes of both checkouts follow the same network at the same time. The kernel counts the CPU of all their
+ * threads, from before the first transaction until they are idle with all transactions summarised. Each network first carries the given
+ * number of transactions as a warm-up, then the same number again, and then `--times` as many. A number of 0 leaves a row out.
  *
  * `--go` needs a new Go Fabric network that runs: its logs, a file for `ftl start --deliver`, a shell command that sends `$TRANSACTIONS`
  * transactions and waits for their commit, and the process IDs of its peers and orderers. Without one, `--recording` replays `logs/` and
@@ -52,7 +52,7 @@ const folder = mkdtempSync(join(tmpdir(), 'ftl-perf-cost-'));
 interface Network {
   readonly title: string;
   readonly source: (into: string) => Source;
-  /** The transactions of each run. */
+  /** The number of transactions in each run. */
   readonly sizes: readonly number[];
 }
 

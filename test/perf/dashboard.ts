@@ -80,7 +80,7 @@ async function untilAtRest(pid: number): Promise<string> {
   return seconds(begin, performance.now());
 }
 
-/** @returns paths, or functions of the number of the request where the same question would be answered from memory */
+/** @returns the paths to request. If a repeated request would be answered from a cache, the path is a function of the request's number. */
 function questions(): readonly (readonly [name: string, path: string | ((n: number) => string)])[] {
   const blocks = traces / TXS_PER_BLOCK;
   const range = 'from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z';
@@ -125,7 +125,7 @@ async function ask(url: string, question: string | ((n: number) => string)): Pro
   return columns(times);
 }
 
-/** With an empty cache each time, until what it is about is shown. */
+/** Times how long a page takes to show its main content, each time with an empty cache. */
 async function load(browser: Browser, url: string, [path, shown]: readonly [string, string]): Promise<string> {
   const times: number[] = [];
   let bytes = 0;
@@ -144,7 +144,7 @@ async function load(browser: Browser, url: string, [path, shown]: readonly [stri
   return `${columns(times)}  ${(bytes / 1000).toFixed(0)} kB compressed`;
 }
 
-/** The first time, the median and the longest. */
+/** Formats the first, the median and the longest time. */
 function columns(times: readonly number[]): string {
   return [times[0], median(times) ?? undefined, Math.max(...times)]
     .map((ms = Number.NaN) => ms.toFixed(1).padStart(8))

@@ -84,7 +84,7 @@ for (const [index, { name }] of servers.entries()) {
   }
 }
 
-// As a peer's chaincodes, so that FTL follows their logs and samples them. Other containers cost only their place in a list.
+// Start the containers as a peer's chaincodes, so that FTL follows their logs and samples them. Other containers cost only a list entry.
 await importHostImage(engine, engine.folder, 'idle');
 await pLimit(4).map(numbers(IDLE_CONTAINERS), (n) =>
   engine.run(

@@ -4,10 +4,10 @@
  *
  *     node test/perf/elasticsearch.ts [--count 1000000] [--filebeat PATH] [--heap MIB]
  *
- * `--filebeat` (or FILEBEAT) names its program; without one its row is left out, and said to be. Both reach Elasticsearch through the
- * same proxy, which answers `GET /`: Filebeat asks it, and the minimal distribution has no answer. CPU is that of the shipping process.
- * Filebeat's index has the mapping of ours, its bulks 2,000 events, two workers. Our collector also bounds, numbers and checks what it
- * reads; summaries come after and are timed apart.
+ * `--filebeat` or FILEBEAT names the Filebeat program. Without it, that row is left out with a note. Both shippers reach Elasticsearch
+ * through the same proxy, which answers `GET /`, because Filebeat sends that request and the minimal distribution cannot answer it. Only
+ * the CPU of the shipping process is counted. Filebeat uses our index's mapping, bulk requests of 2,000 events, and two workers. Our
+ * collector also bounds, numbers and checks the lines that it reads. Summaries are made afterwards and timed separately.
  */
 import { type ChildProcess, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -66,7 +66,7 @@ async function main(count: number): Promise<void> {
     );
     console.log('| | lines/s | CPU-s a million lines | peak RSS MB | documents |');
     console.log('| --- | ---: | ---: | ---: | ---: |');
-    // Elasticsearch compiles what it does often: neither of the two is to pay for that.
+    // Warm up Elasticsearch's JIT compiler, so that neither shipper pays for it.
     const warmUp = join(folder, 'warm-up.log');
     writeOwnLog(warmUp, Math.min(count, WARM_UP));
     await inChild(warmUp, `elasticsearch:${url}/warm-up`);
@@ -222,7 +222,7 @@ async function request(url: string, method: string, body?: object): Promise<unkn
   return response.json();
 }
 
-/** Samples the resident memory of a process until it is asked for the highest. */
+/** Samples the resident memory of a process. The returned function stops sampling and gives the peak. */
 function peakOf(pid: number): () => number {
   let peak = 0;
   const timer = setInterval(() => {

@@ -49,7 +49,7 @@ interface Run {
   readonly cwd: string;
   readonly store: readonly string[];
   readonly countTraces: () => Promise<number>;
-  /** Leaves out the CPU so far. */
+  /** Excludes the CPU time used so far from the measurement. */
   readonly begin: () => Promise<void>;
 }
 

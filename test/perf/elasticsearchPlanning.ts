@@ -1,8 +1,8 @@
 /**
- * The step of summarising in Elasticsearch that processes don't share, alone: the leader finds the IDs of a batch and offers them.
- * `node test/perf/elasticsearchPlanning.ts [--processes 4] [--runs 7]`, in a node that is started, or in the cluster of ELASTICSEARCH_URL,
- * where it leaves the indices `perf-planning-*`.
- * Each run plans the same batch, of the size that so many processes get. The figures are the medians.
+ * Measures the only step of summarising in Elasticsearch that processes do not share: the leader finds the IDs of a batch and offers them.
+ * Run: `node test/perf/elasticsearchPlanning.ts [--processes 4] [--runs 7]`. It starts a node, or uses the cluster of ELASTICSEARCH_URL,
+ * where it leaves the indices `perf-planning-*`. Each run plans the same batch, which is sized for `--processes` processes. The figures are
+ * medians.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';

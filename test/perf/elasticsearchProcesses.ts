@@ -103,7 +103,7 @@ async function killUnderLoad(store: TraceStore, processes: Summarisers): Promise
       if (!(await Promise.race([processes.killOneAtWork().then(() => true), delay(KILL_EVERY_MS, false)]))) {
         return;
       }
-      // This also notes which records exist now.
+      // This call also notes which records exist now.
       await store.backlog();
       const killedAt = Date.now();
       while (Date.parse((await store.backlog()).oldestAt ?? '') <= killedAt) {

@@ -2,9 +2,9 @@
  * What endorsing a proposal costs a peer, without network and chaincode process: `node test/perf/endorse.ts [--count 4000] [--value 256]
  * [--in-flight 24]`.
  *
- * Signed proposals, made beforehand, go through all checks, a chaincode that is a function of this process and that reads and writes one
- * key, and the peer's signature. CPU is of the whole process, the threads that verify and sign included; "main" is the share of the event
- * loop's thread. The bound beside it is one verification and one signature by node:crypto, nothing else.
+ * Proposals are signed beforehand. Each passes all checks, runs an in-process chaincode that reads and writes one key, and is signed by the
+ * peer. CPU time covers the whole process, including the threads that verify and sign. "main" is the share of the event loop's thread. The
+ * baseline is just one verification and one signature by node:crypto.
  */
 import { generateKeyPairSync, sign, verify } from 'node:crypto';
 import { parseArgs } from 'node:util';

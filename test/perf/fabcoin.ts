@@ -46,15 +46,15 @@ if (!SIZES.every((mb) => mb > 0 && mb <= 64) || !(Number(values.count) >= 1)) {
 
 const BIN = fileURLToPath(new URL('../../bin/ftl.js', import.meta.url));
 const MB = 2 ** 20;
-/** Of a spend, roughly. */
+/** The approximate size of a spend transaction. */
 const TX_BYTES = 3140;
-/** Just above a whole number of blocks, also of mints, so that little work goes into the last block, which is not counted. */
+/** Just above a whole number of blocks, for mints too, so that little work goes into the last block, which is not counted. */
 const MIN_BLOCKS = 5.05;
 const SETTLE_MS = 1000;
 const KINDS = ['mint', 'spend'] as const;
 const WARM_UP = 'warmup';
 const PACED = 'paced';
-/** Of the saturated rate. The paper also measures just below saturation. */
+/** The fraction of the saturated rate. The paper also measures just below saturation. */
 const PACE = 0.8;
 const SAMPLE_MS = 20;
 const NEVER = new AbortController().signal;
@@ -65,12 +65,12 @@ export interface RateRow {
   readonly mb: number;
   readonly kind: Kind;
   readonly perSecond: number;
-  /** Mean, from the proposal to the commit. */
+  /** The mean latency from the proposal to the commit. */
   readonly latencyMs: number;
-  /** Of one peer for one transaction. */
+  /** One peer's CPU time per transaction. */
   readonly peerCpuMs: number;
   readonly txBytes: number;
-  /** Median. */
+  /** The median number of transactions per block. */
   readonly txPerBlock: number;
 }
 
@@ -107,10 +107,7 @@ const LAYOUT = JSON.stringify({
 
 const totalMs = ({ latencies: { commit } }: LoadReport): number => commit.mean * commit.count;
 
-/**
- * From the start of a phase until `count` transactions are committed.
- * @param samples the first is from before the start
- */
+/** Measures from the start of a phase until `count` transactions are committed. @param samples the first sample is from before the start */
 function upTo(count: number, samples: readonly LoadReport[]) {
   const first = samples[0]!;
   const last = samples.find(({ done }) => done >= first.done + count)!;
@@ -149,7 +146,7 @@ async function runPhases(
 
 const firstPeer = (connections: NetworkConnections) => connections.organization('Org1').peers[0] as PeerLayout;
 
-/** The sizes of the transactions of each block, by the function of its first one. */
+/** Returns the transaction sizes of each block, grouped by the function of the block's first transaction. */
 async function blocksOf(connections: NetworkConnections, channelId: string): Promise<Map<string | null, number[][]>> {
   const organization = connections.organization('Org1');
   const client = connections.peer(organization, firstPeer(connections));

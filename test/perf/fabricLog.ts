@@ -9,7 +9,7 @@ import { gunzipSync } from 'node:zlib';
 import { createStreamDecoder } from '#collector/decoders/registry.ts';
 
 const ROUNDS = 5;
-/** A round reads at least so many lines, the folder's files again and again, so that it is the warm program that is measured. */
+/** A round repeats the folder's files until it has read this many lines, so that the measured code is warm. */
 const LINES_A_ROUND = 100_000;
 
 function linesOf(file: string): string[] {
@@ -17,7 +17,7 @@ function linesOf(file: string): string[] {
   return (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8').split('\n');
 }
 
-/** The best of several rounds: other work on the machine only ever adds. */
+/** Returns the best of several rounds, because other load on the machine can only add time. */
 function microsecondsOf(repeats: number, work: () => void): number {
   let best = Infinity;
   for (let round = 0; round < ROUNDS; round += 1) {
@@ -55,7 +55,7 @@ for (const folder of process.argv.slice(2)) {
         try {
           JSON.parse(line);
         } catch {
-          // Console lines: what the attempt costs is part of the baseline.
+          // Console lines fail to parse. The cost of the attempt is part of the baseline.
         }
       }
     }

@@ -16,7 +16,7 @@ import { parseArgs, promisify } from 'node:util';
 import type { openStore } from '#store/openStore.ts';
 import { largeNetworkRecords, TXS_PER_BLOCK } from './largeNetwork.ts';
 
-/** After as many blocks, the network repeats its clients, endorsers and functions. */
+/** After this many blocks, the network repeats its clients, endorsers and functions. */
 const BLOCKS = 60;
 const BLOCK_US = 2_000_000;
 const START_US = Date.UTC(2026, 0, 1) * 1000;
@@ -24,11 +24,11 @@ const BUCKETS = 60;
 
 export interface Timing {
   readonly wallMs: number;
-  /** Of FTL's process, including the threads that compile its code and collect its garbage. */
+  /** The CPU time of FTL's process, including its compiler and garbage collector threads. */
   readonly cpuMs: number;
-  /** Of the thread that answers. For SQLite on an idle machine, this is about the time until the answer. */
+  /** The CPU time of the thread that responds. For SQLite on an idle machine, this is about the response time. */
   readonly threadCpuMs: number;
-  /** Of all nodes of Elasticsearch; 0 for SQLite. */
+  /** The CPU time of all Elasticsearch nodes, or 0 for SQLite. */
   readonly clusterCpuMs: number;
   /** The longest time for which other requests had to wait. */
   readonly longestStepMs: number;
@@ -37,7 +37,7 @@ export interface Timing {
 export interface OverviewTimings {
   readonly transactions: number;
   readonly first: Timing;
-  /** The same range moved by one bar, so that the whole answer is not in memory. */
+  /** The same range shifted by one bar, so that the complete response is not cached. */
   readonly moved: Timing;
   readonly repeated: Timing;
 }
@@ -59,7 +59,7 @@ export async function firstOverview({ checkout, transactions, elasticsearch }: O
   try {
     await fill(checkout, url, transactions);
     if (elasticsearch !== undefined) {
-      // A cluster runs for months, so its code is compiled. Only its caches are cleared.
+      // Warm the cluster up, because a real cluster runs for months and has compiled its code. Only its caches are cleared.
       await measureInNewProcess(checkout, url, transactions);
       await measureInNewProcess(checkout, url, transactions);
     }

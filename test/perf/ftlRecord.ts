@@ -1,7 +1,7 @@
 /**
- * How fast our own records are decoded: microseconds of CPU a record, beside JSON.parse alone and the schema alone over the same
- * lines (records made of the recorded networks' logs); and the same records numbered and hashed as a node writes them, with and
- * without their stream being followed.
+ * Measures the CPU microseconds to decode one of our own records, compared with JSON.parse alone and the schema check alone on the same
+ * lines. The records come from the recorded networks' logs. It also measures the same records numbered and hashed as a node writes them,
+ * with and without checking their stream.
  *
  *     node test/perf/ftlRecord.ts
  */

@@ -3,15 +3,15 @@ import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 
 const PEERS = ['peer0.org1.example.com', 'peer1.org1.example.com', 'peer0.org2.example.com', 'peer1.org2.example.com'];
 export const BLOCK_SIZE = 10;
-/** Six of each transaction, one of the orderer, two of each peer. */
+/** Six records per transaction, one from the orderer, and two from each peer. */
 export const RECORDS_PER_BLOCK = 6 * BLOCK_SIZE + 1 + 2 * PEERS.length;
 const START_MS = Date.UTC(2026, 0, 1);
 
 /**
- * Records of a network of two organisations with two peers each, block after block, as instrumented nodes write them: ten
- * transactions a block, each endorsed by one peer of each organisation; the same for the same count.
+ * Generates the records that instrumented nodes write, block after block, for two organisations with two peers each. A block has ten
+ * transactions, each endorsed by one peer of each organisation. The same count gives the same records.
  *
- * @param count records in all, to within a block
+ * @param count the total number of records, accurate to within a block
  */
 export function* generateRecords(count: number, batchSize: number): Generator<StoredRecord[]> {
   let batch: StoredRecord[] = [];

@@ -2,9 +2,9 @@
  * How gossip spreads blocks, and what it keeps in memory: `node test/perf/gossip.ts [--peers 100] [--organizations 5] [--blocks 10]
  * [--megabytes 1] [--fan-out 2,3,7] [--minutes 60] [--only spread|memory] [--external]`.
  *
- * All peers run in this process, with the real gossip code and the values of Fabric's `core.yaml`. Time is simulated: 2 to 5 ms from peer to
- * peer, and 1 Gbit/s for what each of them sends. So the figures do not depend on this machine. Blocks spread within an organisation: with
- * `--external` the organisations know each other, too, which takes several times as long and shows what else peers tell each other.
+ * All peers run in this process, with the real gossip code and the values of Fabric's `core.yaml`. Time is simulated, with 2 to 5 ms
+ * between peers and an uplink of 1 Gbit/s per peer, so the figures do not depend on this machine. Blocks spread within an organisation.
+ * With `--external`, the organisations also know each other, which takes several times as long and shows the peers' other traffic.
  */
 import { parseArgs } from 'node:util';
 import { median, quantile } from '#base/quantile.ts';
@@ -37,7 +37,7 @@ function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** A block of this size whose bytes differ from those of others. */
+/** Returns unique block data of the configured size. */
 function data(number: number): Uint8Array {
   const bytes = new Uint8Array(BLOCK_BYTES);
   new DataView(bytes.buffer).setUint32(0, number);
@@ -117,7 +117,7 @@ async function measureSpread(fanOut: number): Promise<void> {
   network.stop();
 }
 
-/** One peer with the real gossip; its members only tell that they are alive and which height they have. */
+/** Measures one peer with the real gossip. The other members only announce that they are alive, and their heights. */
 async function measureMemory(): Promise<void> {
   const network = new Simulation({ peers: [1] });
   const [peer] = network.peers as [SimulatedPeer];
@@ -133,7 +133,7 @@ async function measureMemory(): Promise<void> {
   for (let second = 0; second < Number(values.minutes) * 60; second += 5) {
     if (second % 10 === 0) {
       const { number } = network.orderer.order(data(second));
-      // The ledger is not gossip's.
+      // Replace old blocks with a stub, because the ledger's memory does not count as gossip's.
       for (const { blocks } of [network.orderer, peer.chain]) {
         blocks.fill(stub, Math.max(0, number - 5), Math.max(0, number - 1));
       }
@@ -160,7 +160,7 @@ async function measureMemory(): Promise<void> {
   network.stop();
 }
 
-// First, because the simulations of whole networks leave memory behind that is freed later.
+// Measure memory first, because simulations of whole networks leave garbage that is freed only later.
 if (values.only !== 'spread') {
   await measureMemory();
 }

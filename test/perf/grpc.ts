@@ -2,9 +2,8 @@
  * What a gRPC call costs each side, server and client being processes of their own: `node test/perf/grpc.ts [--count 20000]
  * [--in-flight 32] [--bytes 1500] [--rounds 3]`.
  *
- * Calls of one message there and one back; messages on one stream, as Broadcast has them; messages of one stream to the client, as Deliver
- * has them. With and without TLS. Beside them @grpc/grpc-js as it is, with the same bytes: what our own layer adds is the difference. The
- * best of the rounds counts.
+ * It measures unary calls, a stream to the server as in Broadcast, and a stream to the client as in Deliver, each with and without TLS. The
+ * baseline is plain @grpc/grpc-js with the same bytes, so the difference is the cost of our own layer. The best round counts.
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -124,7 +123,7 @@ async function all(client: GrpcClient): Promise<void> {
   await stream.send(new Uint8Array(0));
   stream.end();
   for await (const _ of stream) {
-    // Taken.
+    // Discard the message.
   }
 }
 

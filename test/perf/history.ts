@@ -53,7 +53,7 @@ const storeFlags = (ledger: Ledger, store: StoreName) => [
 const importInto = (ledger: Ledger, store: StoreName, path: string) =>
   costOf(spawnFtl(['import', ...storeFlags(ledger, store), path], within(ledger)));
 
-/** Returns a function that makes a figure of FTL's CPU time and that of the store's server since now. */
+/** Returns a function that builds a figure from FTL's CPU time and the CPU time that the store's server uses from now on. */
 async function cpuMeter(): Promise<(name: string, ownMs: number) => Promise<Figure>> {
   const before = await stores.serverCpuMs();
   return async (name, ownMs) => {
@@ -207,7 +207,7 @@ try {
   for (const part of parts) {
     const byLength: Figure[][] = [];
     for (const ledger of ledgers) {
-      // An interrupted run may have left it.
+      // An interrupted run may have left the scratch store behind.
       await stores.remove(ledger, 'scratch');
       byLength.push(await PARTS[part]!(ledger));
       await stores.remove(ledger, 'scratch');

@@ -1,13 +1,14 @@
 /**
- * How long `GET /api/v1/traces/{txId}` takes over HTTP with kept connections, and how much of it is the store's.
+ * Measures how long `GET /api/v1/traces/{txId}` takes over keep-alive connections, and how much of that time is spent in the store.
  *
  *     node test/perf/http.ts [STORE [--generated]] [--records N] [--requests N] [--elasticsearch] [--search] [--sign-in]
  *
- * STORE is the path of an SQLite store; without it one of N (100,000) records is made and removed (`--generated`: STORE
- * is one of these, kept from elsewhere; `--elasticsearch`: in an Elasticsearch started for it, 512 MB of heap). `--search` brings
- * the summaries up to date and then asks for pages of searches as well. With `--sign-in`, each request has the cookie of a session. Clients run in a thread of their
- * own, so that their work is not counted as the server's; `CPU ms` is what one request costs the server's thread, store included. Goals: p99 below 15 ms at 5,000,000 records in SQLite; in Elasticsearch at 2,000,000
- * p50 below 5 ms, p99 below 30 ms, and a page of a search below 150 ms.
+ * STORE is the path of an SQLite store. Without it, a store of N (100,000) records is generated and removed afterwards. `--generated` says
+ * that STORE is such a generated store. `--elasticsearch` generates it in a new Elasticsearch with 512 MB of heap. `--search` brings the
+ * summaries up to date, and also requests pages of searches. With `--sign-in`, each request has a session cookie. Clients run in their own
+ * thread, so that their work is not counted as the server's. `CPU ms` is the cost of one request in the server's thread, including the
+ * store. The goal for SQLite with 5,000,000 records is a p99 below 15 ms. The goals for Elasticsearch with 2,000,000 records are a p50
+ * below 5 ms, a p99 below 30 ms, and a page of a search below 150 ms.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { Agent, get } from 'node:http';
@@ -44,7 +45,7 @@ interface LoadResult {
 
 const SAMPLE = 500;
 const WARM_UP = 1000;
-/** A cluster at rest: as long as it still sorts what was just written, that would be measured as well. */
+/** The longest wait for the cluster to become idle. Its merging of freshly written data would distort the measurement. */
 const LONGEST_REST_MS = 300_000;
 /** What the search page asks for. */
 const SEARCHES = [
@@ -126,7 +127,7 @@ async function main(): Promise<void> {
   }
 }
 
-/** The store, with the milliseconds that each request spends in `find` and `trace` together. */
+/** Wraps the store to record the milliseconds that each request spends in `find` and `trace` together. */
 function timed(store: TraceStore, into: number[]): TraceStore {
   let finding = 0;
   return new Proxy(store, {
@@ -185,7 +186,7 @@ async function search(server: Pick<Load, 'url' | 'cookie'>, store: TraceStore, c
   }
 }
 
-/** Without summaries: one trace is found and assembled from its records alone. */
+/** Fills the store without summaries, because a single trace is found and assembled from its records alone. */
 async function fill(store: TraceStore, count: number): Promise<void> {
   for (const batch of generateRecords(count, 5000)) {
     await store.append(batch);
@@ -196,7 +197,7 @@ interface MergeStats {
   readonly nodes: Readonly<Record<string, { readonly indices: { readonly merges: { readonly current: number } } }>>;
 }
 
-/** Until no segments are merged any more. */
+/** Waits until the cluster has stopped merging segments. */
 async function rest(url: string): Promise<void> {
   const start = performance.now();
   for (let idle = 0; idle < 5; idle++) {
@@ -212,7 +213,7 @@ async function rest(url: string): Promise<void> {
   }
 }
 
-/** IDs from all over what was generated. */
+/** Returns IDs that are spread evenly over the generated transactions. */
 async function generatedIds(store: TraceStore): Promise<string[]> {
   const blocks = Math.floor((await store.info()).records / RECORDS_PER_BLOCK);
   return Array.from({ length: SAMPLE }, (_none, at) =>
@@ -250,7 +251,7 @@ async function inWorker(load: Load): Promise<LoadResult> {
   });
 }
 
-/** So many requests over so many kept connections, one after the other on each. */
+/** Sends the load's requests over its keep-alive connections, one request at a time on each connection. */
 async function runLoad(load: Load): Promise<LoadResult> {
   const agent = new Agent({ keepAlive: true, maxSockets: load.connections });
   const milliseconds: number[] = [];

@@ -2,7 +2,7 @@
  * What incidents cost beside a collector: `node test/perf/incidents.ts [--seconds 30] [--rate 300]`.
  *
  * Transactions of five nodes arrive in a store in real time, while the incidents are read every second, as for alerts. The CPU time of
- * reading them stands beside that of storing and summarising the same transactions.
+ * reading the incidents is compared with the CPU time of storing and summarising the same transactions.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

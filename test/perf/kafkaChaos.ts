@@ -1,9 +1,9 @@
 /**
  * Three orderers as real processes on a real Kafka, and a Broadcast client, first with whole transactions and then by ID. Each round under
- * load kills an orderer, kills and restarts the partition's leader, updates the configuration and freezes an orderer. A killed orderer stays down
- * until the others have all that it accepted in their blocks, so by ID they do without the holder of those payloads. At the end it reads
- * all ledgers. With three brokers, ordering must continue while the leader is down.
- * It keeps the network's folder if something is lost or differs.
+ * load kills an orderer, kills and restarts the partition's leader, updates the configuration and freezes an orderer. A killed orderer
+ * stays down until the others have all that it accepted in their blocks, so in ID mode they must order without the payloads' holder. At the
+ * end it reads all ledgers. With three brokers, ordering must continue while the leader is down. It keeps the network's folder if something
+ * is lost or differs.
  *
  *     node test/perf/kafkaChaos.ts [--rounds 5] [--full-load 10] [--brokers 1] [--seed 1] [--mode whole|by-id]
  */

@@ -1,8 +1,8 @@
 /**
- * How long the page of a key with a long history takes: `node test/perf/keyHistory.ts [--versions 100000] [--url http://…]`. With the URL
- * of an Elasticsearch, that store is measured. Its indices `perf-keys-VERSIONS-*` stay, so that only the first run has to fill them. Every
- * tenth version has an attempt that lost to it. The baseline is a key with 10 versions in the same store. The first time includes compiling
- * and cold caches.
+ * Measures how long the page of a key with a long history takes: `node test/perf/keyHistory.ts [--versions 100000] [--url http://…]`. With
+ * the URL of an Elasticsearch, that store is measured. Its indices `perf-keys-VERSIONS-*` stay, so that only the first run has to fill
+ * them. Every tenth version causes an MVCC conflict in another transaction. The baseline is a key with 10 versions in the same store. The
+ * first measurement includes compiling and cold caches.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,7 +29,7 @@ const store =
         new Connection(parseElasticsearchUrl(`elasticsearch:${values.url}/perf-keys-${values.versions}`)),
       );
 
-/** The writes are blind, which is the slower case: each stretch between two versions has to be checked for gaps. */
+/** The writes are blind, which is the slower case: each block range between two versions has to be checked for gaps. */
 function transactionsOf(number: number): GivenTx[] {
   const id = (n: number) => txIdOf(`${number.toString(16).padStart(6, '0')}${n.toString(16).padStart(2, '0')}`);
   const versions = Array.from({ length: PER_BLOCK }, (_, n) => ({

@@ -35,7 +35,7 @@ export class LiveHeap {
     throw new Error(`process ${pid} opened no inspector`);
   }
 
-  /** After a full garbage collection, which takes some tens of milliseconds. */
+  /** Measures the heap after a full garbage collection, which takes some tens of milliseconds. */
   async megabytes(): Promise<number> {
     const socket = new WebSocket(this.#inspector);
     await once(socket, 'open');
@@ -62,7 +62,7 @@ function listeningPorts(pid: number): readonly number[] {
       try {
         return /^socket:\[(\d+)\]$/.exec(readlinkSync(`/proc/${pid}/fd/${name}`))?.[1] ?? [];
       } catch {
-        // It has been closed meanwhile.
+        // The file descriptor was closed meanwhile.
         return [];
       }
     }),

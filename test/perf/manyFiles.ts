@@ -1,10 +1,10 @@
 /**
  * What following many log files costs: `node test/perf/manyFiles.ts [--files 10,1000,10000] [--rest 20]`.
  *
- * For each number of files one `ftl start` follows them in one folder. Printed are its memory (highest and at rest), the time until
- * all lines are stored, its CPU at rest as a share of one core over `--rest` seconds, the time until a line that is appended to a
- * file is found by the API (a file at rest for all that time, and one that was written to a second ago), and the times of small API
- * answers from the start on. The first number is the baseline. Linux alone (`/proc`).
+ * For each number of files, one `ftl start` follows that many files in one folder. It prints the peak and idle memory, the time until all
+ * lines are stored, and the idle CPU as a share of one core over `--rest` seconds. It also prints the time until the API finds an appended
+ * line (in a file that was idle all that time, and in a file that was written a second ago), and the times of small API requests since the
+ * start. The first number of files is the baseline. It works only on Linux (`/proc`).
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { hash } from 'node:crypto';
@@ -24,7 +24,7 @@ const { values } = parseArgs({
   },
 });
 
-/** Of each file; every tenth is a record of ours, the others are a stock log's that say nothing of a transaction. */
+/** The number of lines per file. Every tenth line is an FTL record, and the others are stock log lines without a transaction. */
 const LINES = 20;
 const RECORDS_EVERY = 10;
 /** Lines that are appended to measure how long each takes. */
@@ -106,7 +106,7 @@ class Answers {
   }
 }
 
-/** A share of one core, with nobody asking. */
+/** Measures the CPU use without any requests, as a share of one core. */
 async function cpuAtRest(pid: number, ms: number, answers: Answers): Promise<number> {
   answers.pause(true);
   await delay(500);
@@ -117,7 +117,10 @@ async function cpuAtRest(pid: number, ms: number, answers: Answers): Promise<num
   return used / ms;
 }
 
-/** Milliseconds until the API finds each of some new lines; `after` a line that was written so many milliseconds before, if not 0. */
+/**
+ * Returns the milliseconds until the API finds each of some new lines. If `after` is not 0, another line is written to the same file that
+ * many milliseconds earlier.
+ */
 async function newLines(url: string, files: readonly string[], after: number): Promise<number[]> {
   const times: number[] = [];
   for (let round = 0; round < APPENDED; round++) {

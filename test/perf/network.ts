@@ -6,11 +6,11 @@
  *                               [--gossip on|off|both]
  *                               [--against CHECKOUT] [--flags=V8-FLAGS] [--profile FOLDER]
  *
- * With `--tracing both` two such networks stand side by side, with and without trace records, and the load goes to them in turn (ABBA): each
- * process is as warm as its counterpart, and what else the machine does meets both. So do, with `--against`, a network of this checkout
- * and one of another, such as the state before a change (`.`: the same without the flags). CPU is what the kernel counted for all threads
- * of a process, in the time from a run's first proposal to its last commit. `--profile` writes a CPU profile of every process.
- * With `--gossip` the first organisation has two peers, which exchange blocks or not.
+ * With `--tracing both`, two such networks run side by side, with and without trace records, and get the load in turn (ABBA). Each process
+ * is then as warm as its counterpart, and other load on the machine affects both. `--against` compares this checkout with another checkout
+ * in the same way, such as the state before a change (`.` is this checkout without the flags). CPU is the kernel's count for all threads of
+ * a process, from a run's first proposal to its last commit. `--profile` writes a CPU profile of every process. With `--gossip`, the first
+ * organisation has two peers, with or without block gossip between them.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -76,11 +76,11 @@ interface Kind {
   readonly tracing: boolean;
   readonly gossip: boolean;
   readonly checkout: string;
-  /** For V8, of each process but the load's. */
+  /** The V8 flags of every process except the load generator. */
   readonly flags: readonly string[];
 }
 
-/** What a run took, per transaction and part. */
+/** The cost of a run, per transaction and part. */
 interface Measured extends LoadResult {
   readonly use: Readonly<Record<Part, ProcessUse>>;
 }
@@ -142,7 +142,7 @@ class Bench {
     return { ...result, use };
   }
 
-  /** Megabytes of each process. */
+  /** Returns the resident memory of each process, in megabytes. */
   resident(part: Part): readonly number[] {
     return this.#pids[part].map(residentMb);
   }

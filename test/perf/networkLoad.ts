@@ -15,7 +15,10 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 export interface LoadRun {
   readonly count: number;
   readonly inFlight: number;
-  /** When the next may begin: as soon as the orderer has one, as Tape's clients do, or when both peers have committed it. */
+  /**
+   * When the next transaction may begin: once the orderer has accepted the previous one, as with Tape, or once both peers have committed
+   * it.
+   */
   readonly until: 'ordered' | 'committed';
 }
 
@@ -85,7 +88,7 @@ async function load({ count, inFlight, until }: LoadRun): Promise<LoadResult> {
     room = Promise.withResolvers<void>();
   };
 
-  /** Resolves when the orderer has it. */
+  /** Resolves when the orderer has accepted the transaction. */
   const transact = async (number: number): Promise<{ readonly committed: Promise<void> }> => {
     const signer = users[number % users.length] as (typeof users)[number];
     const started = performance.now();

@@ -26,7 +26,7 @@ const SHAPE = { transactions: 100, envelopeBytes: 4000 };
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const millis = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
 
-/** Prints the CPU time for each unit, and the most that the main thread spent between two timers, which is what a commit waits for. */
+/** Prints the CPU time per unit, and the main thread's longest blocking time, which is how long a commit may have to wait. */
 async function measure(what: string, units: number, run: () => Promise<unknown>): Promise<void> {
   const start = process.cpuUsage();
   let [last, longest] = [process.threadCpuUsage(), 0];

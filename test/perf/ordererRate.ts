@@ -41,7 +41,7 @@ const { values } = parseArgs({
 });
 const CHANNEL_BATCH = { timeout: '50ms', maxMessageCount: 100 };
 const IN_FLIGHT = 100;
-/** Assumed for the first run, in messages a second. */
+/** The rate that is assumed for the first run, in messages per second. */
 const FIRST_RATE = 500;
 const WARM_UPS = 3;
 
@@ -171,7 +171,7 @@ const broker = values.consensus === 'kafka' ? await KafkaBroker.start({ optimisi
 try {
   const brokers = broker === null ? null : [broker.address];
   if (brokers !== null) {
-    // Otherwise the first mode would pay for Java's compilers.
+    // Warm the broker up, or the first mode would pay for Java's JIT compilation.
     await run('O-II', brokers, 0);
   }
   const rows: OrdererRow[] = [];

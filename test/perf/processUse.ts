@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** Threads of a Node process by what they do: JavaScript, V8's helpers (garbage, compiling), our own workers, libuv's pool, others. */
 export const THREADS = ['main', 'v8', 'workers', 'libuv', 'others'] as const;
-/** Milliseconds of CPU so far, of threads that live. */
+/** The milliseconds of CPU that the live threads have used so far. */
 export type ProcessUse = Readonly<Record<(typeof THREADS)[number], number>>;
 
 const NAMES: Readonly<Record<string, keyof ProcessUse>> = {
@@ -11,7 +11,7 @@ const NAMES: Readonly<Record<string, keyof ProcessUse>> = {
   'libuv-worker': 'libuv',
 };
 
-/** To the nanosecond, where `/proc/PID/stat` counts in steps of 10 ms; Linux alone has it. */
+/** Reads CPU times with nanosecond precision, whereas `/proc/PID/stat` counts in steps of 10 ms. Works only on Linux. */
 export function processUse(pid: number): ProcessUse {
   const threads = `/proc/${pid}/task`;
   const use = { main: 0, v8: 0, workers: 0, libuv: 0, others: 0 };
@@ -34,7 +34,7 @@ export function residentMb(pid: number): number {
   return Number(kilobytes) / 1024;
 }
 
-/** Milliseconds of CPU of a process with all its threads and child processes, also those that have ended. In steps of 10 ms. */
+/** Milliseconds of CPU of a process with all its threads and child processes, including those that have exited. In steps of 10 ms. */
 export function treeCpuMs(pid: number): number {
   // After the name, which may contain spaces: utime, stime, cutime and cstime, in hundredths of a second.
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
@@ -68,7 +68,7 @@ export function endedChildrenMs(): number {
   return (Number(user) + Number(system)) * 10;
 }
 
-/** Milliseconds of CPU of a Java process. Its compilers count apart, because they need many minutes to finish. */
+/** Milliseconds of CPU of a Java process. Its JIT compilers are counted separately, because they need many minutes to finish. */
 export function javaCpuMs(pid: number): { readonly work: number; readonly compilers: number } {
   const folder = `/proc/${pid}`;
   const compilers = readdirSync(`${folder}/task`)

@@ -14,7 +14,7 @@ import { type Done, recordsOfAll } from '#test/kit/behaviour/habitRecords.ts';
 const [wanted = '30000', path = ':memory:'] = process.argv.slice(2);
 const BATCH = 2000;
 
-// Whole histories, of the clients with the fewest transactions first.
+// Use whole histories, starting with the clients that have the fewest transactions.
 const all: Done[] = [];
 const clients = [...Map.groupBy(generatedMonth(1).acts, ({ identity }) => identity).values()];
 for (const acts of clients.toSorted((a, b) => a.length - b.length)) {

@@ -45,7 +45,7 @@ async function fullLoad(seconds: number): Promise<void> {
   );
 }
 
-/** Each orderer restarts while it leads, unless it never gets the leadership. */
+/** Restarts each orderer while it is the leader, unless it never becomes the leader. */
 async function rollingRestart(): Promise<void> {
   const waiting = new Set(orderers.hosts);
   let leaders = 0;

@@ -28,7 +28,7 @@ using temporary = temporaryFolder();
 interface Ledger {
   readonly folder: string;
   readonly transactions: number;
-  /** The time that the network needed to write it. */
+  /** The time that the network needed to write the ledger. */
   readonly seconds: number;
 }
 

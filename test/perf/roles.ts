@@ -31,7 +31,7 @@ const IDLE_MS = 4000;
 const LEAN = { state: { stateDatabase: 'memory' }, history: { enableHistoryDatabase: false } };
 const NAMES = ['committer', 'endorser', 'endorser, state in memory and no history', 'full peer'];
 
-/** CPU for one block, also without what the peer uses when idle. */
+/** The CPU time per block, with and without the peer's idle CPU use. */
 export interface RoleRow {
   readonly peer: string;
   readonly cpuMs: number;
@@ -90,7 +90,7 @@ try {
   await commit(blocksOf(values['warm-up']));
   const blocks = blocksOf(values.blocks);
   const busy = await measured(pids, () => commit(blocks));
-  // First, compilers and databases finish their work.
+  // Let the JIT compilers and the databases finish their work first.
   await delay(IDLE_MS);
   const idle = await measured(pids, () => delay(IDLE_MS));
   const all = busy.cpu.map((ms) => ms / blocks.length);

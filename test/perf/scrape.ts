@@ -1,7 +1,7 @@
 /**
- * What a scrape of `/metrics` takes of a busy peer's event loop, where it holds up all else: milliseconds of its
- * thread's CPU for one scrape, of the loop at work (more where others want the processor), its longest stretch without a break. The client is a thread of its own, which asks over
- * HTTP as Prometheus does, with compression; the peer's metrics are filled as those of channels with 8 chaincodes each.
+ * Measures how long a scrape of `/metrics` blocks a busy peer's event loop. It reports the thread's CPU milliseconds per scrape, the time
+ * that the loop is busy (which is longer on a loaded machine), and the longest time without a break. The client runs in its own thread, and
+ * scrapes over HTTP with compression as Prometheus does. The peer has the metrics of channels with 8 chaincodes each.
  *
  *     node test/perf/scrape.ts
  */

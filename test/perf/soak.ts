@@ -1,8 +1,8 @@
 /**
- * Whether FTL keeps its shape: `node test/perf/soak.ts [--minutes 60] [--every 10]`. Runs `ftl start` with its own network under its own load,
- * asks for pages as a browser does, and samples memory, open files and disk of each process; every ten minutes, what lives in its
- * JavaScript heap. Printed are the samples and, once warm (the first third left out), their slopes. Ends early, with the slopes so far, at
- * Ctrl-C. Linux alone, by /proc.
+ * Checks whether FTL leaks resources: `node test/perf/soak.ts [--minutes 60] [--every 10]`. It runs `ftl start` with its own network and
+ * load, and requests pages as a browser does. It samples the memory, open files and disk use of each process, and every ten minutes its
+ * live JavaScript heap. It prints the samples and their slopes, leaving out the first third as a warm-up. Ctrl-C ends it early, with the
+ * slopes so far. It works only on Linux, through /proc.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ interface Sample {
   readonly minutes: number;
   /** By the process's name. */
   readonly memoryMb: ReadonlyMap<string, number>;
-  /** Empty in most samples. */
+  /** The heap is measured only now and then, so this is empty in most samples. */
   readonly heapMb: ReadonlyMap<string, number>;
   readonly files: ReadonlyMap<string, number>;
   readonly diskMb: number;
@@ -31,7 +31,7 @@ const folder = mkdtempSync(join(tmpdir(), 'ftl-soak-'));
 const stop = new AbortController();
 process.once('SIGINT', () => stop.abort());
 
-/** Processes that one has started, those that they have, and itself: ID by name. */
+/** Returns the IDs of a process and all its descendants, by name. */
 function processesUnder(pid: number): Map<string, number> {
   const parents = new Map<number, number>();
   for (const name of readdirSync('/proc').filter((one) => /^\d+$/.test(one))) {
@@ -49,12 +49,12 @@ function textOf(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {
-    // It has ended meanwhile.
+    // The process has exited meanwhile.
     return '';
   }
 }
 
-/** `start`, or the folder that a node's configuration is in. */
+/** Returns `start` for FTL itself, or the name of a node's configuration folder. */
 function nameOf(pid: number): string {
   const words = textOf(`/proc/${pid}/cmdline`).split('\0');
   const config = /^FABRIC_CFG_PATH=(.*)$/m.exec(textOf(`/proc/${pid}/environ`).replaceAll('\0', '\n'))?.[1];
@@ -80,7 +80,7 @@ function text(figures: ReadonlyMap<string, number>): string {
   return [...figures].map(([name, mb]) => `${name} ${mb.toFixed(0)}`).join(', ');
 }
 
-/** Per hour, by least squares. */
+/** Returns the least-squares slope per hour. */
 function slope(points: readonly (readonly [minutes: number, value: number])[]): number {
   const mean = (at: 0 | 1) => points.reduce((sum, point) => sum + point[at], 0) / points.length;
   const [x, y] = [mean(0), mean(1)];

@@ -13,11 +13,12 @@ import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
 import { commitHash } from '#node/ledger/state/updateBytes.ts';
 
 /**
- * World state by itself: keys written in blocks (with versions and savepoint), versions read as MVCC reads them (those of a block
- * at once), keys scanned, and MVCC with commit hash of transfers (two reads and two writes each), over both state databases.
- * Beside them what the ground gives: a plain Map and a plain LevelDB with the same keys and values.
+ * Measures the world state alone, in both state databases: writing keys in blocks (with versions and savepoint), reading a block's versions
+ * at once as MVCC does, scanning keys, and MVCC with the commit hash for transfers (two reads and two writes each). The baselines are a
+ * plain Map and a plain LevelDB with the same keys and values.
  *
- * `node test/perf/state.ts [--keys 200000] [--value 256] [--json]`; per second of CPU time, one process. Give `--expose-gc` for the memory.
+ * Run: `node test/perf/state.ts [--keys 200000] [--value 256] [--json]`. Rates are per second of CPU time, in one process. Pass
+ * `--expose-gc` to measure memory.
  */
 const { values: options } = parseArgs({
   options: { keys: { type: 'string' }, value: { type: 'string' }, json: { type: 'boolean', default: false } },
@@ -49,7 +50,7 @@ function cell(figure: number | null): string {
   return (figure === null ? '' : figure.toLocaleString('en')).padStart(14);
 }
 
-/** Items a second of CPU time, all threads: what else runs on the machine counts less than by the clock. */
+/** Returns items per second of CPU time in all threads, which other load on the machine affects less than wall-clock time. */
 async function rate(items: number, run: () => Promise<void> | void): Promise<number> {
   const start = process.cpuUsage();
   await run();

@@ -38,7 +38,7 @@ export const BLOCKS_PER = (count: number, withBlocks = false): number =>
   Math.ceil(count / (BLOCK_SIZE * (withBlocks ? 7 : 6) + (withBlocks ? 10 : 9)));
 export const TXS_PER_BLOCK = BLOCK_SIZE;
 
-/** A small generator of numbers from 0 to 1 that gives the same each time. */
+/** Returns a deterministic generator of numbers from 0 to 1. */
 function dice(seed: number): () => number {
   let state = seed;
   return () => {

@@ -1,6 +1,6 @@
 /**
- * What one record costs: microseconds of the calling thread (waiting for nothing), and of CPU of the whole process with writing, for a
- * transaction's records and for a block's. Beside it: the same fields through JSON.stringify alone, and tracing switched off.
+ * Measures the cost of one record, for transaction records and block records: the microseconds in the calling thread, and the CPU time of
+ * the whole process including writing. The baselines are JSON.stringify alone on the same fields, and tracing switched off.
  *
  *     node test/perf/tracing.ts
  */

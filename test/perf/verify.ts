@@ -12,10 +12,10 @@ import { parsePolicy } from '#fabric/policy/policyDsl.ts';
 import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
 
 /**
- * Signatures checked a second, over messages as large as an endorsed answer: node:crypto alone on one thread (the bound of one core),
- * then our rules on one thread, then on libuv's pool. CPU is of the whole process, for each signature; "main" is the share of the
- * event loop's thread, which nothing else can use meanwhile; the share of the bound is by CPU time, which other work on the machine
- * changes least. `[UV_THREADPOOL_SIZE=n] node test/perf/verify.ts [signatures]`
+ * Measures signature checks per second, for messages the size of a proposal response: node:crypto alone on one thread (the upper bound for
+ * one core), then our rules on one thread, and then on libuv's pool. CPU time is that of the whole process per signature. "main" is the
+ * share of the event loop's thread, which nothing else can use meanwhile. The comparison with the bound uses CPU time, which other load on
+ * the machine affects least. Run: `[UV_THREADPOOL_SIZE=n] node test/perf/verify.ts [signatures]`
  */
 const COUNT = Number(process.argv[2] ?? 6000);
 const MESSAGE_BYTES = 3500;
@@ -41,7 +41,7 @@ async function measure(count: number, run: () => unknown): Promise<Measured> {
       mainUs: (own.user + own.system) / count,
     });
   }
-  // The best round: other work on the machine only takes away.
+  // Take the best round, because other load on the machine can only lower the rate.
   return rounds.toSorted((one, other) => other.perSecond - one.perSecond)[0] as Measured;
 }
 

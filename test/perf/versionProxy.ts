@@ -20,7 +20,7 @@ export async function versionProxy(port: number, version: string): Promise<{ rea
     keep(open, upstream);
     upstream.pipe(client);
     client.once('close', () => upstream.destroy());
-    // Neither client sends a request before the answer to the one before: it begins where a chunk does.
+    // Neither client pipelines its requests, so each request starts at the beginning of a chunk.
     client.on('data', (chunk: Buffer) => {
       if (ROOT.test(chunk.subarray(0, 64).toString('latin1'))) {
         client.write(answer);

@@ -9,7 +9,7 @@ import { RECORDINGS_FOLDER } from '#test/kit/setup/needs.ts';
 
 const FOLDER = join(RECORDINGS_FOLDER, 'etcd-raft');
 
-/** The files that need what Fabric does not use. All others run, also those that are added later. */
+/** The case files that need features that Fabric does not use. All other files run, including files that are added later. */
 const LEFT_OUT = {
   'asynchronous storage': ['testdata/async_storage_writes', 'testdata/async_storage_writes_append_aba_race'],
   'lease reads': ['testdata/forget_leader_read_only_lease_based'],
@@ -61,7 +61,7 @@ describe("the Raft core on etcd's case files", () => {
     expect(wanted.length).toBeGreaterThanOrEqual(19);
   });
 
-  it.each(wanted.filter((name) => !name.startsWith('quorum/')))('has the states and messages of %s', (name) => {
+  it.each(wanted.filter((name) => !name.startsWith('quorum/')))('reproduces the states and messages of %s', (name) => {
     const cluster = new CaseCluster();
     const compared = commandsOf(name).flatMap((command) => {
       const lines = cluster.run(command);
@@ -73,7 +73,7 @@ describe("the Raft core on etcd's case files", () => {
     }
   });
 
-  it.each(wanted.filter((name) => name.startsWith('quorum/')))('has the results of %s', (name) => {
+  it.each(wanted.filter((name) => name.startsWith('quorum/')))('reproduces the results of %s', (name) => {
     // A configuration without voters exists only as one half of a joint one.
     const commands = commandsOf(name).filter(({ options }) => options.has('cfg'));
     expect(commands.length).toBeGreaterThan(10);

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Reporter, TestModule } from 'vitest/node';
 import type { FileOutcome } from './stageResult.ts';
 
-/** Vitest shortens the values in a message, and has them in full in the difference. */
+/** Vitest truncates the values in an error's message, but includes them in full in its diff. */
 const textOf = (error: { message: string; diff?: string | undefined }): string =>
   stripVTControlCharacters(`${error.message} ${error.diff ?? ''}`);
 

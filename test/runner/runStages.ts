@@ -3,8 +3,8 @@ import type { Stage } from './stages.ts';
 import type { FinishedStage } from './summary.ts';
 
 /**
- * Runs stages in their order. One for the background waits for those before it, but the foreground does not wait for it, and its output
- * follows at the end.
+ * Runs the stages in order. A background stage waits for the earlier stages, but later foreground stages do not wait for it. Its output is
+ * printed at the end.
  */
 export async function runStages(
   stages: readonly Stage[],

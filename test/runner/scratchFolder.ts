@@ -17,8 +17,8 @@ function isMemoryUsable(): boolean {
 }
 
 /**
- * The temporary folder of one suite. It is in memory where there is room and TMPDIR names no other place: stores and ledgers sync
- * each write, which takes a disk milliseconds, and a killed process loses the same either way.
+ * Creates a suite's temporary folder. It is in memory if there is room and TMPDIR is not set. Stores and ledgers sync each write, which
+ * takes milliseconds on a disk, and a killed process loses the same data either way.
  */
 export function scratchFolder(): { readonly path: string } & Disposable {
   const parent = process.env['TMPDIR'] === undefined && isMemoryUsable() ? IN_MEMORY : tmpdir();

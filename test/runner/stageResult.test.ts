@@ -31,7 +31,7 @@ it('does not fail the tests that a filter of titles leaves out', () => {
   expect(suiteResult('/repository', [file(tests)], true)).toMatchObject({ passed: 1, failures: [], skips: [] });
 });
 
-it('reports a failed hook once instead of each test behind it', () => {
+it('reports a failed hook once, instead of reporting each test that it prevented', () => {
   expect(resultOf(file([{ name: 'sends', state: 'skipped' }], true)).failures).toEqual([
     'a.test.ts: failed to load, or in a hook',
   ]);

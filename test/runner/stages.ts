@@ -8,7 +8,7 @@ import type { Suite } from './suites.ts';
 
 export interface Stage {
   readonly name: string;
-  /** It runs beside the stages that follow it. */
+  /** Whether the stage runs in parallel with the stages that follow it. */
   readonly isBackground: boolean;
   /** @param vitestArguments such as the files to run */
   run(vitestArguments: readonly string[], node: Launch): Promise<StageResult>;
@@ -16,7 +16,7 @@ export interface Stage {
 
 const failed = (why: string): StageResult => ({ ...NOTHING, failures: [why] });
 
-/** Counts as one test. */
+/** Creates a stage for a static check, which counts as one test. */
 const check = (name: string, ...commands: readonly (readonly string[])[]): Stage => ({
   name,
   isBackground: true,

@@ -13,15 +13,18 @@ export interface Suite {
   readonly servesPage?: true;
   /** All files share one server, which `globalSetup.ts` in the suite's folder starts. */
   readonly sharesServer?: true;
-  /** It runs beside the suites that follow it, on the CPU time that they leave. It must not need their ports, nor any speed. */
+  /** The suite runs in parallel with the later suites, on spare CPU time. It must not need their ports or depend on speed. */
   readonly isBackground?: true;
-  /** Its files share processes, because loading the modules again for each takes longer than the tests. */
+  /** The suite's files share processes, because reloading the modules for each file takes longer than the tests. */
   readonly sharesProcesses?: true;
-  /** Files at once; by default one for each core of a small machine. More pay where tests wait for timers or a server. */
+  /**
+   * The number of files that run at once. The default is one per core of a small machine. More workers help if tests wait for timers or a
+   * server.
+   */
   readonly workers?: number;
 }
 
-/** The main job from end to end, with nothing but what `npm ci` installs: logs in, traces out, in the terminal and in the browser. */
+/** End-to-end tests of the main use case, from logs to traces in the terminal and the browser. They need only what `npm ci` installs. */
 const SMOKE = [
   'test/e2e/recordedNetworks.test.ts',
   'test/e2e/traceCommands.test.ts',
@@ -30,8 +33,8 @@ const SMOKE = [
 ];
 
 /**
- * Unit tests that compute for long: generated cases, simulations and whole recordings. They run on spare CPU time, and so at any speed:
- * none may use a socket, a real timer or a timeout of its own.
+ * Unit tests that compute for long: generated cases, simulations and whole recordings. They run on spare CPU time, and may be arbitrarily
+ * slow, so none may use a socket, a real timer or its own timeout.
  */
 const HEAVY = [
   '{collector,diagnosis,evidence,fabric,localnet,node,trace}/**/*.{property,fuzz}.test.ts',
@@ -46,7 +49,7 @@ const HEAVY = [
   'trace/behaviour/observe.test.ts',
 ];
 
-/** Unit tests that take long, and need a machine that answers in time. */
+/** Unit tests that take long and depend on timing, so they cannot run in the background. */
 const SLOW = [
   'node/orderer/consensus/bft/bft{Cluster,Compliance}.test.ts',
   'server/visibility/{contents,marker}Sweep.test.ts',

@@ -23,7 +23,7 @@ let s3: S3Server;
 let network: LiveNetwork;
 beforeAll(async () => {
   s3 = running.use(await S3Server.start());
-  // It starts while the store warms up.
+  // The network starts while the object store warms up.
   const archive = s3.peerSettings({ prefix: 'net', fileSize: '16 KB', localSize: 0, timeout: '1m' });
   const peers = { ...archive, 'peer.gossip.useLeaderElection': false, 'peer.gossip.orgLeader': true };
   network = running.use(await LiveNetwork.start({ steady: true, peers }));
@@ -161,7 +161,7 @@ describe('a peer with object storage', () => {
     expect(log).not.toContain(CREDENTIALS.secretAccessKey);
   });
 
-  it('catches up from the bucket alone, and its records say so', async () => {
+  it('catches up from the bucket alone, and its records name the bucket as the source', async () => {
     await network.down();
     const listed = await runFtl(['ledger', 'archive', 'list', '--channel', CHANNEL], { cwd: paths(other).folder });
     const last = Math.max(...Array.from(listed.stdout.matchAll(/"last":(\d+)/g), ([, number]) => Number(number)));

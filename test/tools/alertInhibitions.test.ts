@@ -10,7 +10,7 @@ const OF_STOPPED_NODE = ['PeerDown', 'OrdererDown', 'PeerBehind', 'PeerStuck', '
 
 type Case = readonly [Partial<Incident>, string];
 
-/** An incident and the rule that repeats it. */
+/** Pairs of an incident and the alert rule that reports the same fault. */
 const CASES: Case[] = [
   ...OF_STOPPED_NODE.map((rule) => [{}, `Ftl${rule}`] as const),
   [{ kind: 'node_slow' }, 'FtlCommitSlow'],
@@ -37,7 +37,7 @@ test('Alertmanager inhibits the rules that repeat an incident, but not rules abo
   await using webhook = await AlertWebhook.start();
   await using alertmanager = await RunningAlertmanager.start(webhook.url, { incidentsInhibit: true });
   const url = `${alertmanager.url}/api/v2/alerts`;
-  // Each case has a place of its own, so that no rule inhibits another.
+  // Each case has its own node and channel, so that no rule inhibits another.
   const alerts = CASES.flatMap(([incident, alertname]) => [
     describeAsAlert(sampleIncident({ nodes: [`Org1MSP/${alertname}`], channel: alertname, ...incident })),
     { labels: labelsOf(alertname) },

@@ -13,7 +13,7 @@ test("Alertmanager notifies of a pushed incident, its end and a test alert in th
   // Go leaves out trailing zeros of a time, so the milliseconds must have none.
   const open = sampleIncident({ from: new Date(new Date(Date.now() - 100_000).setMilliseconds(123)).toISOString() });
   let incidents = [open];
-  // An end is sent a minute after it was seen.
+  // A resolved alert is sent a minute after the incident's end was seen.
   let lateMs = 61_000;
   const pushTo = (url: string, format: 'alertmanager' | 'webhook'): AlertPush =>
     new AlertPush(

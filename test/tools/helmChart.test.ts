@@ -57,7 +57,7 @@ describe('the Helm chart', () => {
     expect(schema.safeParse(values).success).toBe(false);
   });
 
-  it('has each value that messages name instead of a flag', () => {
+  it("defines every Helm value that FTL's messages name in place of a command-line flag", () => {
     const values = parse(readFileSync(join(CHART, 'values.yaml'), 'utf8')) as YamlMap;
     const isValue = (key: OptionKey, path = chartValueOf(key).split('.')) =>
       path[0] === 'config'
@@ -100,7 +100,7 @@ describe('the Helm chart, rendered', () => {
     expect(() => optionsIn(renderChart({ config: { logLevel: 'loud' } }))).toThrow(/^config\.logLevel is "loud"/);
   });
 
-  it('makes FTL name values when it refuses to start', async () => {
+  it('makes FTL name Helm values instead of flags when it refuses to start', async () => {
     const environment = { FTL_FROM_CHART: 'true', FTL_LOGS: 'none.log', FTL_INBOX: 'true', FTL_PORT: '0' };
     // FTL would read the ftl.yaml that other tests write to the folder.
     const cwd = mkdtempSync(join(folder, 'empty-'));

@@ -10,7 +10,7 @@ import { requireProgram } from '#test/kit/setup/needs.ts';
 
 const run = promisify(execFile);
 
-/** Values a minute, and what an expression is of them then. */
+/** Checks an expression with promtool, given one sample per minute and the results that are expected at certain times. */
 async function check(values: string, expr: string, course: Readonly<Record<string, number>>): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-panels-'));
   try {
@@ -33,7 +33,7 @@ describe('the queries of the panels', () => {
     const sum = `sum(${grown('x{code="c"}')}) or vector(0)`;
     const course = { '8m': 0, '15m': 1, '65m': 1, '80m': 0 };
     expect(await check('_x9 1x100', sum, course)).toContain('SUCCESS');
-    // 120 a minute apart, so that what Prometheus adds at the edges is nothing.
+    // Use 120 samples a minute apart, so that Prometheus's extrapolation at the edges has no effect.
     expect(await check('0x90 0+1x120 120x90', sum, { '89m': 0, '180m': 60, '300m': 0 })).toContain('SUCCESS');
   });
 });

@@ -12,7 +12,7 @@ import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 
 const run = promisify(execFile);
 
-/** Scrapes, a quarter of a minute apart. */
+/** The number of scrapes, which are 15 seconds apart. */
 const LENGTH = 480;
 const EVENT = 260;
 
@@ -50,7 +50,7 @@ function seriesOf(node: Node): object[] {
 
 interface Course {
   readonly value: number;
-  /** After a restart. */
+  /** The value after a restart. */
   readonly after: number;
   readonly grows: number;
   readonly isUp: boolean;
@@ -79,7 +79,7 @@ const FTL = Object.entries({
   ftl_collector_dropped_records_total: 0,
   'ftl_collector_dead_letters_total{code="x"}': 4,
   'ftl_collector_lag_seconds{file="a.log"}': 0,
-  // A client that asks peers by proposals which it never sends on, again and again.
+  // Simulate a client that repeatedly queries peers with proposals that it never submits.
   'ftl_endorsed_never_ordered{channel="mychannel"}': '40+5',
   'ftl_sent_never_ordered{channel="mychannel"}': 2,
   'ftl_partially_committed{channel="mychannel"}': 0,
@@ -119,7 +119,7 @@ const network = (fate: Fate): Node[] => [
   { name: 'orderer2', msp: 'OrdererMSP', kind: 'orderer', fate: 'stays', leads: false },
 ];
 
-/** Until `EVENT`, each of these is also a network in which all nodes stay. */
+/** Until `EVENT`, each of these cases also covers a network in which no node changes. */
 const CHANGES = ['misses a scrape', 'is restarted', 'is no target any more'] as const;
 
 describe('an idle network of Go’s nodes', () => {

@@ -25,7 +25,7 @@ it('systemd accepts the unit file', async () => {
     // The check requires that the unit's program exists, so point it at Node.
     writeFileSync(file, unit.replace('/usr/local/bin/ftl', process.execPath));
     const { stderr } = await promisify(execFile)(requireProgram('systemd-analyze'), ['verify', file]);
-    // It says what it thinks of the machine's own units, too.
+    // systemd also reports on the machine's own units, so keep only the lines about ours.
     expect(stderr.split('\n').filter((line) => line.includes('ftl.service'))).toEqual([]);
   } finally {
     rmSync(folder, { recursive: true });

@@ -36,7 +36,7 @@ export interface Report {
 }
 
 export interface CompareOptions {
-  /** Greatest difference of a commit's time that still counts as the same line, microseconds. */
+  /** The largest difference in a commit's time, in microseconds, that still counts as the same log line. */
   readonly toleranceUs?: number;
 }
 
@@ -65,7 +65,7 @@ class Tally {
     }
   }
 
-  /** Sets of facts; those of `allowed` are neither demanded nor wrong. */
+  /** Compares sets of facts. The facts in `allowed` are neither required nor wrong. */
   set(
     txId: string,
     aspect: Aspect,
@@ -169,7 +169,7 @@ function compareCommits(tally: Tally, truth: Truth, tx: TruthTransaction, trace:
   tally.set(tx.txId, 'commits', facts, new Set(stated));
 }
 
-/** `block:index`, or the block alone. */
+/** Formats `block:index`, or only the block number if the index is unknown. */
 function place(block: number | null | undefined, index: number | null | undefined): string | null {
   if (block === null || block === undefined) {
     return null;
@@ -189,7 +189,7 @@ function compareOne(tally: Tally, truth: Truth, tx: TruthTransaction, trace: Tra
   tally.value(tx.txId, 'outcome', tx.code ?? NOT_ORDERED, outcomeOf(tx, trace));
   const stated = place(trace.block?.number, trace.block?.index);
   const exact = place(tx.block, tx.index);
-  // A trace may know the block without the place in it.
+  // A trace may know the block without knowing the transaction's position in it.
   tally.value(tx.txId, 'block', exact, stated === `${tx.block}` ? exact : stated);
   tally.value(
     tx.txId,

@@ -47,7 +47,7 @@ function byStart(a: TruthLeader, b: TruthLeader): number {
   return micros(a.from) - micros(b.from);
 }
 
-/** How the leaders that FTL states differ from those that were, in lines for people; empty if they do not. */
+/** Lists, as readable lines, how the leaders that FTL states differ from the true leaders. Empty if they match. */
 export function compareLeaders(truth: Truth, terms: readonly LeaderTerm[]): string[] {
   const mine = terms.filter(({ channel }) => channel === truth.channel);
   const gossip = mine.filter(({ kind }) => kind === 'gossip');

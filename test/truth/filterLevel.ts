@@ -56,7 +56,7 @@ function headOf(line: string): { level: string; logger: string } | null {
   return match === null ? null : { level: (match[1] as string).toLowerCase(), logger: match[2] as string };
 }
 
-/** The lowest severity that a spec lets through for each logger; a logger's level holds for those below it (`a` for `a.b`). */
+/** Returns the lowest severity that a spec lets through for each logger. A logger's level also applies to its children (`a` to `a.b`). */
 function thresholds(spec: string): (logger: string) => number {
   const levels = new Map<string, number>();
   for (const part of spec.split(':')) {
@@ -76,7 +76,7 @@ function thresholds(spec: string): (logger: string) => number {
   };
 }
 
-/** The lines that a node with this spec would have written, unaltered; lines without a head follow the line before them. */
+/** Returns the lines that a node with this spec would have written, unaltered. Continuation lines are kept or dropped with their entry. */
 export function filterLevel(lines: readonly string[], spec: string): string[] {
   const threshold = thresholds(spec);
   let keep = true;

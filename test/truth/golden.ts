@@ -15,7 +15,7 @@ export interface GoldenEdge {
   readonly point: TruthPoint;
   readonly from: string;
   readonly to: string;
-  /** The hand-over's request; null where it is only known that it happened. */
+  /** The time of the call's request, or null if only the call itself is known. */
   readonly at: string | null;
   readonly respondedAt: string | null;
   /** The status of the response, or for `commit` the name of the validation code. */
@@ -52,7 +52,7 @@ export interface Golden {
   readonly notes: readonly string[];
   /** In order of time. */
   readonly edges: readonly GoldenEdge[];
-  /** Tries of which nothing arrived; a trace may show them with an error or leave them out. */
+  /** Attempts that never reached the receiver. A trace may show them with an error, or leave them out. */
   readonly attempts?: readonly { readonly point: TruthPoint; readonly from: string; readonly to: string }[];
   readonly commits: readonly { readonly peer: string; readonly at: string; readonly code: string }[];
 }
@@ -72,7 +72,7 @@ export function readGolden(): ReadonlyMap<string, Golden> {
 const keyOf = ({ point, from, to, block }: { point: string; from: string | null; to: string; block: number | null }) =>
   `${point} ${from} → ${to}${block === null ? '' : ` block ${block}`}`;
 
-/** Whether a stated time is that of one of the lines; a time worked out of several lines counts too. */
+/** Whether a stated time matches one of the edge's lines. A time that is derived from several lines also counts. */
 function isTimeOf(stated: string, edge: GoldenEdge, toleranceUs: number): boolean {
   const times = [edge.at, edge.respondedAt, edge.sentAt ?? null, ...edge.evidence.map(({ at }) => at)];
   return times.some((time) => time !== null && Math.abs(micros(time) - micros(stated)) <= toleranceUs);

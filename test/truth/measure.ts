@@ -16,7 +16,7 @@ import type { RECORDINGS } from './truth.ts';
 export type RecordingName = (typeof RECORDINGS)[number];
 
 export interface EvidenceSet {
-  /** Logs as a network with this logging would have written them; null: no logs. */
+  /** The log level to simulate, or null for no logs. */
   readonly logs: LoggingLevel | null;
   readonly blocks: boolean;
 }

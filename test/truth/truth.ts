@@ -47,7 +47,10 @@ export interface TruthTransaction {
   readonly txId: string;
   /** `full`: some log line or block has the whole ID; `prefix`: only its first 8 digits are in the evidence. */
   readonly known: 'full' | 'prefix';
-  /** Step of the scenario; `setup` for those before it and for configuration blocks, `unlisted` for what only a log shows. */
+  /**
+   * The step of the scenario. It is `setup` for earlier transactions and configuration blocks, and `unlisted` if only a log shows the
+   * transaction.
+   */
   readonly step: string;
   /** HeaderType's name; null if it never reached a block. */
   readonly type: string | null;
@@ -61,9 +64,9 @@ export interface TruthTransaction {
   readonly creatorMsp: string | null;
   readonly chaincode: string | null;
   readonly function: string | null;
-  /** Whose endorsements the block holds, in order of ID; empty if never ordered. */
+  /** The peers whose endorsements the block holds, sorted by ID. Empty if the transaction was never ordered. */
   readonly endorsers: readonly string[];
-  /** Orderers that took it in, in order of time. */
+  /** The orderers that accepted the transaction, in order of time. */
   readonly orderers: readonly string[];
   readonly gateway: string | null;
   /** The edges of this transaction alone: gateway, endorse and broadcast. */
@@ -90,7 +93,7 @@ export interface Truth {
     readonly kind: 'peer' | 'orderer';
     readonly address: string;
     readonly pkiId: string | null;
-    /** Consensus number. */
+    /** The orderer's consenter ID. */
     readonly node: number | null;
   }[];
   readonly gossipLeaders: readonly (TruthLeader & { readonly msp: string })[];
@@ -99,7 +102,7 @@ export interface Truth {
   readonly transactions: readonly TruthTransaction[];
 }
 
-/** All true hand-overs of a transaction, those of the block that counts included. */
+/** Returns all true edges of a transaction, including the edges of the block that holds its effective copy. */
 export function edgesOf(truth: Truth, transaction: TruthTransaction): TruthEdge[] {
   const block = truth.blocks.find(({ number }) => number === transaction.block);
   return [...transaction.edges, ...(block?.edges ?? [])];

@@ -108,7 +108,7 @@ describe('a real peer with a wrong clock', () => {
       const moved = new Date(Date.parse(`${time.slice(0, 23)}Z`) + ms).toISOString().slice(0, 23);
       return { id, record: { ...record, '@timestamp': `${moved}${time.slice(23)}` } };
     });
-  // While that peer ran, before it was killed.
+  // Use the transactions from before that peer was killed.
   const early = debug.traces.filter(({ trace: { block } }) => block !== null && block.number > 4 && block.number < 40);
 
   test.for([-7000, 7000])('detects a clock offset of %i ms, and keeps the same edges', (ms) => {

@@ -172,14 +172,14 @@ it('names SM2 as the reason why a CA certificate cannot be trusted', () => {
 describe('Fabric-X', () => {
   const REFUSED = { code: 'fabric_x', message: expect.stringContaining('Fabric-X') };
 
-  it("refuses each block of Fabric-X by that name, also in an orderer's copy", () => {
+  it("refuses each Fabric-X block, even an orderer's copy, with a message that names Fabric-X", () => {
     for (const bytes of [...FABRIC_X, ...FABRIC_X.map(ordererCopy), asJson(FABRIC_X[1]!)]) {
       expect(() => decodeBlock(bytes)).toThrow(expect.objectContaining(REFUSED));
     }
   });
 
   it.each(['fabric', 'fabric_x'] as const)(
-    'is refused by name in an empty genesis block with the hash of %s',
+    'refuses an empty genesis block with the hash of %s, and names Fabric-X',
     (dialect) => {
       const header = {
         channel_header: { type: 1, version: 1, channel_id: channel },
@@ -193,7 +193,7 @@ describe('Fabric-X', () => {
     },
   );
 
-  it('refuses Fabric-X by name in a ledger, in evidence and as a trusted block', async () => {
+  it('names Fabric-X when refusing it in a ledger, in evidence and as a trusted block', async () => {
     expect(await imported(FABRIC_X)).toMatchObject({ errors: ['fabric_x'], records: [] });
     await expect(verified(FABRIC_X)).rejects.toMatchObject(REFUSED);
     await expect(committed(FABRIC_X)).rejects.toMatchObject(REFUSED);
@@ -242,7 +242,7 @@ it('checks the signatures of a block with the type and status of Fabric-X in a c
   expect(() => source.decode(asJson(FABRIC_X[1]!))).toThrow('does not match');
 });
 
-it('finds evidence wrong whose whole chain was hashed again with SM3, given the true first block', async () => {
+it('reports evidence as wrong if its whole chain was rehashed with SM3 and the true first block is given', async () => {
   const evidence = await exported(rehashedChain(FABRIC, 'sm3'));
   expect((await evidence.verified(root)).result).toBe('incomplete');
   expect((await evidence.verified(root, { certificates: [], blocks: [view(FABRIC[0])] })).result).toBe('wrong');

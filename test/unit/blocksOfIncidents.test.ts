@@ -78,7 +78,7 @@ describe.for(['fabric-incidents', 'fabric-incidents-bft', 'fabric-incidents-v2.5
   const expected = read(`${recording}/expected.json`) as Expected;
   const { channel } = expected;
 
-  it('names the orderer that created each block, and those that signed the collected copy', async () => {
+  it('names the orderer that created each block, and the orderers that signed the collected copy', async () => {
     const { items } = await (await whole(recording)).blocks({ channel, limit: 1000 });
     expect(
       items.toReversed().map(({ number, createdBy, signedBy }) => ({ number, cutBy: createdBy, signedBy })),
@@ -118,7 +118,7 @@ describe('the recording of Raft and CouchDB incidents', () => {
   const { channel } = expected;
   const replaced = expected.blocks.filter(({ proposals }) => proposals !== undefined);
 
-  it('dates a block by its own creation, and lists the discarded block of the deposed leader apart', async () => {
+  it('dates a block by its own creation, and lists the discarded block of the deposed leader separately', async () => {
     expect(replaced.map(({ number }) => number)).toEqual([63, 64, 65]);
     for (const { number, proposals: [lost, kept] = [] } of replaced) {
       const block = await (await whole()).block(channel, number);
@@ -197,7 +197,7 @@ describe('the recording of Raft and CouchDB incidents', () => {
     );
   });
 
-  it('reports a median total latency above that of ordering, and none during an outage', async () => {
+  it('reports a median total latency above the ordering latency, and no median during an outage', async () => {
     await tracesOfAll();
     const { latency, states } = await (await whole()).statistics({});
     expect(latency.total.count).toBeLessThanOrEqual(states.valid! + states.invalid!);

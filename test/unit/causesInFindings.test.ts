@@ -49,7 +49,7 @@ describe('findings about broken networks', () => {
     expect(messagesOf(await traceOf(name, label))).toMatch(answer);
   });
 
-  test('tells the incident in a finding of an exported trace', async () => {
+  test('includes the incident in a finding of an exported trace', async () => {
     const key = await traceOf('no-anchor-peers', 'gateway-failed');
     const store = stores.at(-1)!;
     const exported = await new TraceExplainer(store).selfContained((await store.trace(key))!);
@@ -91,7 +91,7 @@ describe('problems of nodes in the traces of a recording with incidents', () => 
 
   test('attaches node events only to transactions that an incident affected', () => {
     const incidents = readFileSync(vectorPath('fabric-incidents/incidents.json'), 'utf8');
-    // The recording lists what clients noticed, which a late commit on another peer is not.
+    // The recording lists only what clients noticed, and they do not notice a late commit on another peer.
     const unaffected = traces.filter(
       ({ txId, findings }) => !incidents.includes(txId) && findings.every(({ code }) => code !== 'late_commit'),
     );

@@ -14,7 +14,7 @@ const NOTHING = new Uint8Array(0);
 const org = makeOrganization('Org1MSP', 'peer');
 const orderers = makeOrganization('OrdererMSP', 'orderer');
 const more = makeOrganization('OtherMSP', 'orderer');
-/** Four consenters tolerate one that lies: three must sign. */
+/** Four consenters tolerate one Byzantine consenter, so three must sign. */
 const consenters = [orderers.node, orderers.other, orderers.client, org.node];
 
 /** The configuration of a BFT channel, as SmartBFT orderers use it. */

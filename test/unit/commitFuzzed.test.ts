@@ -61,7 +61,7 @@ describe('mutated blocks of a real network', () => {
   });
   afterAll(() => test[Symbol.asyncDispose]());
 
-  // The next block changes the configuration, the one after holds ordinary transactions.
+  // Block `height` changes the configuration, and the block after it holds ordinary transactions.
   it.each([height, height + 1, 0, height - 1])(
     'fails with a typed error, and leaves the ledger unchanged (block %i)',
     async (number) => {

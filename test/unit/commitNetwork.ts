@@ -33,7 +33,7 @@ export const BOTH = policyText("AND('Org1MSP.peer','Org2MSP.peer')");
 export const EITHER = policyText("OR('Org1MSP.peer','Org2MSP.peer')");
 export const MAJORITY = policyReference('/Channel/Application/Endorsement');
 
-/** A transaction of chaincode `basic` that both organisations endorsed, apart from what is said. */
+/** Builds a transaction of the chaincode `basic` that both organisations endorsed. `more` overrides its parts. */
 export function transaction(namespaces: readonly NamespaceWrites[], more: Partial<TransactionParts> = {}): Uint8Array {
   return signedTransaction({
     channelId: CHANNEL,
@@ -53,7 +53,7 @@ export const put = (key: string, value = 'v', namespace = 'basic'): NamespaceWri
 export const define = (parts: DefinitionParts): Uint8Array =>
   transaction([definitionWrites(parts)], { chaincode: '_lifecycle', version: 'syscc' });
 
-/** A channel of two organisations with chaincode `basic`, whose policy is MAJORITY of them, in a ledger of its own. */
+/** Creates a channel of two organisations in its own ledger. Its chaincode `basic` has the policy MAJORITY. */
 export async function ownChannel(
   options: TestLedgerOptions = {},
   definitions: readonly DefinitionParts[] = [{ name: 'basic', policy: MAJORITY }],

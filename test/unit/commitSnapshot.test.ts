@@ -41,7 +41,7 @@ async function snapshotOf(ledger: PeerLedger, name: string): Promise<unknown> {
 }
 
 describe('a Go peer’s channel with private data that expires', () => {
-  it.each(['leveldb', 'memory'] as const)('comes out the same, snapshots included (%s)', async (state) => {
+  it.each(['leveldb', 'memory'] as const)('gives the same results and snapshots as the Go peer (%s)', async (state) => {
     await using test = await testLedger({ channelId: EXPIRY_CHANNEL, state });
     const first = await commitAll(test.pipeline, blocks.slice(0, FIRST));
     const made = join(folder, `made-${state}`);

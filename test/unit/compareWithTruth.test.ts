@@ -168,7 +168,7 @@ describe('compareWithTruth', () => {
     expect(aspects.edges).toEqual({ true: 7, found: 3, wrong: 0 });
   });
 
-  it('neither demands nor refutes gossip where the logs are silent about it', () => {
+  it('neither requires nor refutes gossip edges that the logs do not show', () => {
     const silent: Truth = { ...truth, gossipKnown: false, blocks: [] };
     const { edgesByPoint } = compareWithTruth(silent, [perfect, query]);
     expect(edgesByPoint.gossip).toBeUndefined();

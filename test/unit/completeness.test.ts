@@ -30,7 +30,7 @@ async function serve(options: Partial<ServerOptions> = {}) {
   return { ...server, setUnread, json };
 }
 
-test('status, headers, errors and metrics say from when answers are complete, and the verdict stays the same', async () => {
+test('status, headers, errors and metrics report the time from which data is complete, and the verdict stays the same', async () => {
   const server = await serve();
   const { completeness, ...verdict } = await server.json('/api/v1/status');
   expect(completeness).toMatchObject({
@@ -63,7 +63,7 @@ test('a limited account learns nothing of other channels, nor the number and tim
   });
 });
 
-test('the server stays healthy however much of the past waits for its summaries', async () => {
+test('the server stays healthy regardless of how many old transactions wait for their summaries', async () => {
   const server = await serve({ limits: { backlog: 1 } });
   await server.store.append([73, 74, 75].flatMap((number) => block(number, PENDING.before - DAY)));
   expect(await server.json('/healthz')).toMatchObject({ status: 'OK' });
@@ -96,7 +96,7 @@ test('the diagnosis reads failed transactions of the backfill only when it has e
   expect(records).toHaveBeenCalledWith(expect.objectContaining({ txId: txIdOf('75-') }));
 });
 
-test('evidence of a period admits unread blocks only of its own channel and time', async () => {
+test('evidence for a period reports only the unread blocks of its own channel and time range', async () => {
   const completeness = await readCompleteness((await serve()).store);
   const lacking = [{}, { from: FROM }, { channel: 'other' }].map(
     (limit) => unreadPast({ kind: 'period', ...limit }, completeness).length,
@@ -128,7 +128,7 @@ test('the terminal gets one line for each step of the backfill', async () => {
   expect(lines).toEqual([expect.stringContaining('25 %'), expect.stringContaining('--since'), 'History is complete.']);
 });
 
-test('the list of networks says from when the figures of each are complete', async () => {
+test("the list of networks reports the time from which each network's figures are complete", async () => {
   const server = await serve();
   await expect
     .poll(async () => server.json('/api/v1/networks?range=all'))

@@ -34,30 +34,33 @@ const stored: Tracing = async (records) => {
 
 /** The last recording has fifty times as many lines, so it is used only if `CUTS_RUNS` is set. */
 const recordings = process.env['CUTS_RUNS'] === undefined ? CUT_RECORDINGS.slice(0, -1) : CUT_RECORDINGS;
-/** A cut of the incidents has five times as many transactions as one of the others. */
+/** A cut of the incidents recording has five times as many transactions as a cut of any other recording. */
 const runsOf = (recording: string) =>
   recording === 'fabric-incidents' ? { pure: runs(20), stored: runs(2) } : { pure: runs(50), stored: runs(4) };
 
-test.for(recordings)('finds no contradiction in %s, and detects those of an altered trace', (recording) => {
-  const truth = truthOf(recording);
-  expect(truth.traces.flatMap((trace) => contradictionsOf(truth, trace))).toEqual([]);
-  const trace = truth.traces.find(({ code, commits }) => code === 'MVCC_READ_CONFLICT' && commits.length > 1)!;
-  const [first, ...others] = trace.commits;
-  const changed: Trace = {
-    ...trace,
-    state: 'valid',
-    code: 'VALID',
-    creator: first!.peer,
-    endorsers: ['somebody'],
-    commits: [first!, { ...others[0]!, code: 'VALID' }],
-    missing: [first!.peer],
-    edges: trace.edges.map((edge) => (edge.point === 'deliver' ? { ...edge, from: edge.to } : edge)),
-    findings: [{ ...trace.findings.find(({ code }) => code === 'mvcc_conflict')!, message: 'It is in block 999.' }],
-  };
-  const kinds = new Set(contradictionsOf(truth, changed).map(({ kind }) => kind));
-  const expected = ['state', 'code', 'creator', 'endorser', 'commit code', 'missing', 'edge deliver'];
-  expect([...kinds].toSorted()).toEqual([...expected, 'facts of mvcc_conflict'].toSorted());
-});
+test.for(recordings)(
+  'finds no contradiction in %s, and detects the contradictions in an altered trace',
+  (recording) => {
+    const truth = truthOf(recording);
+    expect(truth.traces.flatMap((trace) => contradictionsOf(truth, trace))).toEqual([]);
+    const trace = truth.traces.find(({ code, commits }) => code === 'MVCC_READ_CONFLICT' && commits.length > 1)!;
+    const [first, ...others] = trace.commits;
+    const changed: Trace = {
+      ...trace,
+      state: 'valid',
+      code: 'VALID',
+      creator: first!.peer,
+      endorsers: ['somebody'],
+      commits: [first!, { ...others[0]!, code: 'VALID' }],
+      missing: [first!.peer],
+      edges: trace.edges.map((edge) => (edge.point === 'deliver' ? { ...edge, from: edge.to } : edge)),
+      findings: [{ ...trace.findings.find(({ code }) => code === 'mvcc_conflict')!, message: 'It is in block 999.' }],
+    };
+    const kinds = new Set(contradictionsOf(truth, changed).map(({ kind }) => kind));
+    const expected = ['state', 'code', 'creator', 'endorser', 'commit code', 'missing', 'edge deliver'];
+    expect([...kinds].toSorted()).toEqual([...expected, 'facts of mvcc_conflict'].toSorted());
+  },
+);
 
 test.for(recordings)('makes no false statement from a partial copy of %s', async (recording) => {
   expect(await searchCuts(recording, pure, { seed, numRuns: runsOf(recording).pure * times })).toBeNull();

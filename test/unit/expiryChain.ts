@@ -22,7 +22,7 @@ export async function openExpiryChain(folder: string): Promise<BlockReader> {
   return (await openGoLedger(folder)).open(EXPIRY_CHANNEL);
 }
 
-/** Its blocks, as the peer stored them. */
+/** Returns the channel's blocks, as the peer stored them. */
 export async function expiryBlocks(folder: string): Promise<readonly Uint8Array[]> {
   const blocks: Uint8Array[] = [];
   const reader = await openExpiryChain(folder);

@@ -89,7 +89,7 @@ test.for<[Partial<Diagnosis>, boolean, string, number]>([
   expect([score?.isPlaced, score?.cause, score?.wrong.length]).toEqual(outcome);
 });
 
-test('an incident that spans two faults notices only the first', () => {
+test('an incident that spans two faults counts only for the first fault', () => {
   expect(scoreOf({ txIds: ['tx100', 'tx200'] }).faults).toMatchObject([
     { diagnoses: [{ id: '1' }], transactions: { tied: 1, tiedElsewhere: 0 } },
     { diagnoses: [], transactions: { tied: 0, tiedElsewhere: 1 } },
@@ -101,7 +101,7 @@ test('an incident is a false alarm during maintenance, and neutral during harm w
   expect(scoreOf({ from: 401_000 })).toMatchObject({ falseAlarms: [], neutral: [{ id: '1' }] });
 });
 
-test('a replay counts further IDs, repeated and needless notifications, and differences from the import', async () => {
+test('a replay counts additional incident IDs, repeated and needless notifications, and differences from the import', async () => {
   const [first, second] = [diagnosis({}), diagnosis({ id: '2', from: 105_000 })];
   const steps = [
     { at: 110_000, diagnoses: [first], notified: ['1'] },

@@ -76,13 +76,13 @@ describe.each<[string, (line: string) => string]>([
     ['a record of FTL', JSON.stringify(decode([panic(1)]).records[0])],
     ['a line of another container', `peer1.org2  | ${panic(7)}`],
     ['a line of another file', `==> peer1.log <==\n${panic(7)}`],
-  ])('%s within a chaincode name is a dead letter, also across checkpoints', (_what, forged) => {
+  ])('%s within a chaincode name is a dead letter, even across checkpoints', (_what, forged) => {
     const expected = { records: decode(around('harmless')).records, dead: ['forged_line'] };
     expect(decode(around(forged))).toEqual(expected);
     expect(decode(around(forged), true)).toEqual(expected);
   });
 
-  it('a panic with the next number gives no record if Fabric logs the name twice', () => {
+  it('a forged panic with the next entry number gives no record if Fabric logs the name twice', () => {
     const again = QUOTING.replace('0032', '0033');
     const lines = [QUOTING, panic(51), 'y', again, panic(51), 'y', other(52), other(53)];
     expect(exitsAndStarts(decode(lines.map(wrap)).records)).toEqual([]);
@@ -111,7 +111,7 @@ describe.each<[string, (line: string) => string]>([
   });
 });
 
-it('reports a crash that ends a followed log after a second', () => {
+it('reports a crash in the last line of a followed log after waiting one second', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const batcher = new Batcher(BATCHER_DEFAULTS);

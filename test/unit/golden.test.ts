@@ -11,7 +11,7 @@ import { vectorPath } from '../kit/setup/vectorPath.ts';
 const goldens = [...readGolden()];
 const truths = new Map(RECORDINGS.map((name) => [name as string, readTruth(name)]));
 
-/** All lines of a recording's logs as `file time logger`, to look a quoted one up. */
+/** Indexes all lines of a recording's log by `file time logger`, so that a quoted line can be looked up. */
 function linesOf(recording: string, file: string): Map<string, string[]> {
   const lines = new Map<string, string[]>();
   for (const { at, logger, msg } of readLog(vectorPath(recording, `logs/${file}.gz`))) {
@@ -28,7 +28,7 @@ function messagesAt(recording: string, file: string, at: string, logger: string)
   return lines.get(`${at} ${logger}`) ?? [];
 }
 
-/** A trace that says what the golden file says. */
+/** Builds a trace that matches the golden file. */
 function traceOf(golden: Golden): Trace {
   const edges = golden.edges.map((edge, i): Edge => {
     const { point, from, to, at, respondedAt, status, block } = edge;

@@ -7,7 +7,7 @@ import { incidentContradictions } from '#test/truth/incidents/contradictions.ts'
 import { runs } from '#test/kit/setup/testRuns.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 
-/** `CUTS_SEED` tries other cuts, `CUTS_RUNS` that many times as many. */
+/** `CUTS_SEED` selects other cuts, and `CUTS_RUNS` multiplies their number. */
 const seed = Number(process.env['CUTS_SEED'] ?? 1);
 const times = Number(process.env['CUTS_RUNS'] ?? 1);
 const RUNS = runs(6);
@@ -16,7 +16,7 @@ const anyRange = fc
   .tuple(fc.integer({ min: -END / 2, max: END - 500 }), fc.integer({ min: 500, max: 1.5 * END }))
   .map(([from, length]): Range => [Math.max(0, from), Math.min(END, Math.max(0, from) + length)]);
 
-/** The logs of some nodes for some time, with the blocks of the whole recording or without any. */
+/** Returns a cut with some nodes' logs for a time range, and with either all blocks or no blocks. */
 const cutOf = (recording: Recording['name'], logs: readonly string[], range: Range, hasBlocks = false): Cut => ({
   recording,
   logs: logs.map((log) => ({ log, level: 'all', range, hole: null })),
@@ -39,7 +39,7 @@ const anyCut = ({ name, logs }: Recording): fc.Arbitrary<Cut> =>
     .map(({ some, range, hasBlocks }) => cutOf(name, some, range, hasBlocks));
 
 test.for(INCIDENT_RECORDINGS)(
-  'no cut of %s states a cause, a node or an end that the whole contradicts',
+  'no cut of %s states a cause, a node or an end that the whole recording contradicts',
   async (name) => {
     const recording = readRecording(name);
     const whole = await ofWhole(recording);

@@ -24,7 +24,7 @@ const crash = (node: string, ms: number, error = 'index out of range'): Given[] 
   { node, sender: peer(node), ms: ms + 2000, point: 'node.start', source: 'log' },
 ];
 
-/** One peer works between its crashes, and another never does. */
+/** One peer commits between its crashes, and another peer never does. */
 function round(number: number, ms: number): StoredRecord[] {
   const seen = {
     node: P1,

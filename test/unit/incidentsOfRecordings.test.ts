@@ -122,7 +122,7 @@ describe.for(INCIDENT_RECORDINGS)('%s', (folder) => {
     for (const [index, { from, to }] of inOrder(await imported(folder)).entries()) {
       const real = truth[index]!;
       expect(Math.abs(Date.parse(from) - Date.parse(real.from)), real.kind).toBeLessThan(10_000);
-      // The time of a step was taken up to 4 s late.
+      // The recording noted the time of a step up to 4 s late.
       expect(Date.parse(to ?? '9999'), real.kind).toBeGreaterThan(Date.parse(real.to ?? '2000') - 4000);
     }
   });
@@ -172,7 +172,7 @@ describe('fabric-incidents', () => {
     expect(render(quorum.cause).zh).toContain('3 个排序节点中有 1 个响应');
   });
 
-  test('draws the frozen leader as leader, silent, without a leader and leader again', async () => {
+  test("draws the frozen leader's timeline as leading, silent, leaderless and leading again", async () => {
     const { lanes, nodes } = (await imported('fabric-incidents')).incidents.find(({ kind }) => kind === 'node_frozen')!;
     const states = lanes.find(({ node }) => node === nodes[0])!.periods.map(({ state }) => state);
     expect(states.filter((state, index) => state !== 'leader' || index !== 2)).toEqual([
@@ -278,7 +278,7 @@ describe('a broken network', () => {
     expect(incidents).toMatchObject([{ kind: 'quorum_lost', to: expect.stringContaining('22:11:05') as string }]);
   });
 
-  test('counts each crash of a loop as a relapse, and no restart as its end', async () => {
+  test('counts each crash of a crash loop as a relapse, and does not end the incident at a restart', async () => {
     const { incidents } = await imported('broken-networks/raft-log-lost', ['crash-loop.txt']);
     expect(incidents).toMatchObject([{ kind: 'node_crashing', relapses: 2, to: null }]);
   });

@@ -8,7 +8,7 @@ async function countsOf(store: TraceStore) {
   return { states, findings };
 }
 
-test('the kept counts of lost and rejected transactions stay the same while retention passes through their incidents', async () => {
+test('the stored counts of lost and rejected transactions stay the same while retention deletes parts of their incidents', async () => {
   const store = await importedRecording('fabric-incidents');
   onTestFinished(() => store.close());
   const expected = await countsOf(store);

@@ -16,7 +16,7 @@ test.each([
   ['v3.0.0', /This is a known defect of Fabric 3\.0\.0/],
   ['latest', /If the node runs Fabric/],
   ['v3.1.0', /^(?!.*defect).*index out of range \[-1\], in gossip\/util\.RandomUInt64/],
-])('judges one crash by its stack trace and the release %s', async (release, cause) => {
+])('diagnoses a single crash from its stack trace and the release %s', async (release, cause) => {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-defect-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, FILE), LOG.replace('v3.0.0', release));

@@ -22,7 +22,7 @@ async function importSince(since: number, ...logs: string[]) {
   return server;
 }
 
-test('the verdict names --since if that has left out every block', async () => {
+test('the verdict names --since if that option has excluded every block', async () => {
   const server = await importSince(timeOf(LEDGER.at(-1)!) + 1);
   expect(await (await server.get('/api/v1/status')).json()).toMatchObject({
     state: 'unknown',

@@ -13,7 +13,7 @@ const isBy = ({ record }: StoredRecord, n: number) => record['service.node.name'
 const blockOf = (number: number, records = BFT_RECORDS) =>
   assembleBlock(records, number, { channel: 'turns', network });
 
-/** Another record of the orderer 4 about block 9. */
+/** Returns another record of orderer 4 about block 9. */
 function claim(fields: Partial<FtlFields>): StoredRecord {
   const { record } = BFT_RECORDS.find((one) => isBy(one, 4) && one.record.ftl.block?.number === 9)!;
   return { id: 'f'.repeat(16), record: { ...record, ftl: { ...record.ftl, ...fields } } };
@@ -51,7 +51,7 @@ test('draws proposer, signers, phases and complaints in the terminal', () => {
   expect(drawn).toMatch(/signed {5}by orderer.* \(as the orderers recorded it\)/);
 });
 
-test('claims no Raft term, no copy, no clock error and no slow orderer for a transaction that went to all orderers', () => {
+test('reports no Raft term, no duplicate, no clock error and no slow orderer for a transaction that went to all orderers', () => {
   const { edges, findings, clockOffsets, state } = bftTrace();
   expect(edges.filter(({ consensus }) => consensus !== undefined)).toEqual([]);
   expect(edges.filter(({ point }) => point === 'forward').map(({ to, held }) => [to, held?.reason])).toEqual(

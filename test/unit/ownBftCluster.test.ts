@@ -9,7 +9,7 @@ import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { render } from '#trace/texts/render.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
-/** Oldest first. */
+/** Returns the incidents of a recording, oldest first. */
 async function incidentsIn(path: string): Promise<Incident[]> {
   const store = await openStore('sqlite::memory:');
   try {
@@ -36,7 +36,7 @@ test("reports each kill and freeze of FTL's BFT orderers as one incident that ha
   expect(incidents.filter(({ to, accusation }) => to === null || accusation !== undefined)).toEqual([]);
 });
 
-test("reports each lie of one of FTL's BFT orderers as one incident, and proves only the equivocation", async () => {
+test('reports each Byzantine behaviour of an FTL BFT orderer as one incident, and proves only the equivocation', async () => {
   // `ftl network chaos` restarts an orderer to make it lie.
   const incidents = (await incidentsIn('lies')).filter(({ kind }) => kind !== 'node_down');
   expect(incidents.map(({ kind, nodes, accusation }) => [kind, nodes, accusation?.basis, accusation?.suspect])).toEqual(

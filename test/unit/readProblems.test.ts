@@ -20,7 +20,7 @@ const read = async (from: Parameters<typeof readProblems>[0], max = 1000) => {
   return { kept, count, oldest };
 };
 
-test('skips long periods of lone conflicts, and keeps the same problems as without skipping', async () => {
+test('skips long periods of isolated conflicts, and finds the same problems as without skipping', async () => {
   const store = await openSqliteStore(':memory:');
   onTestFinished(() => store.close());
   const CONFLICT = 'MVCC_READ_CONFLICT';

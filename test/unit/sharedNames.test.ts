@@ -35,7 +35,7 @@ describe('a network whose nodes share common names', () => {
   let store: TraceStore;
   beforeAll(async () => {
     store = await open('whole.db');
-    // The blocks first, so that their summaries must be computed again.
+    // Import the blocks first, so that their summaries must be recomputed.
     await importSharedNames(store, 'blocks');
     await importSharedNames(store, 'logs');
   });
@@ -61,7 +61,7 @@ describe('a network whose nodes share common names', () => {
     expect(replaced.map(({ identity }) => identity)).toEqual([SHARING_PEERS[0]]);
   });
 
-  test('keeps the expired certificates of a shared name until as many later ones are known', async () => {
+  test('keeps the expired certificates of a shared name until the same number of newer certificates is known', async () => {
     const old = (await store.certificates()).filter(({ use, role }) => use === 'tls' && role === 'orderer');
     const dates = { notBefore: '2027-12-01T00:00:00.000Z', notAfter: '2028-12-01T00:00:00.000Z' };
     const renewed = old.map((one) => Object.assign({}, one, dates));
@@ -86,7 +86,7 @@ describe('a network whose nodes share common names', () => {
   });
 });
 
-test('names consenters by their addresses and no endorser from blocks alone', async () => {
+test('names consenters by their addresses, and names no endorser, when only blocks are known', async () => {
   const store = await open('blocks.db');
   await importSharedNames(store, 'blocks');
   expect(await idsOf(store)).toEqual([22010, 22020, 22030].map((port) => `OrdererMSP/127.0.0.1:${port}`));

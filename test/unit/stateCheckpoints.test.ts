@@ -24,7 +24,7 @@ const secret = (ledger: PeerLedger) => ledger.state.get(privateNamespace('basic'
 const secretWrite = () =>
   transaction([{ ...put('s'), reads: [{ key: 's', version: null }], collections: [hashed('few', 'secret')] }]);
 
-/** A ledger with blocks 0 and 1 in its checkpoint, whose time passes on demand. */
+/** Creates a ledger with a fake clock, whose checkpoint includes blocks 0 and 1. */
 async function running(blockToLive = 0) {
   const channel = await ownChannel({ state: 'memory' }, [
     { name: 'basic', policy: MAJORITY, collections: [{ name: 'few', blockToLive }] },

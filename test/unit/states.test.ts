@@ -31,7 +31,7 @@ function expectedOf(recording: string): readonly Expected[] {
   return (JSON.parse(text) as { transactions: Expected[] }).transactions;
 }
 
-/** Counts the transactions whose state is not the client's, by both states. */
+/** Counts the transactions whose state differs from the state that their client saw, keyed by both states. */
 function differences(recording: string, find: (txId: string) => Pick<Trace, 'state' | 'code'> | undefined) {
   const counts: Record<string, number> = {};
   for (const { txId, state, code } of expectedOf(recording)) {
@@ -44,7 +44,7 @@ function differences(recording: string, find: (txId: string) => Pick<Trace, 'sta
   return counts;
 }
 
-// Calls without a trace reached no log with their ID: the gateway was down, or it ran no chaincode for them.
+// A call has no trace if no log has its ID, because the gateway was down or ran no chaincode for it.
 describe.for<[string, Record<string, number>]>([
   ['fabric-incidents', { 'not_endorsed: no trace': 8 }],
   ['fabric-incidents-bft', { 'not_endorsed: no trace': 17, 'query_failed: no trace': 5 }],
@@ -53,10 +53,10 @@ describe.for<[string, Record<string, number>]>([
     {
       'not_endorsed: no trace': 36,
       'query_failed: no trace': 3,
-      // The recording ends in an outage, so the orderer may still hold these.
+      // The recording ends in an outage, so the orderer may still hold these transactions.
       'lost: unknown': 1,
       'not_accepted: unknown': 2,
-      // It ran in the same millisecond as other proposals.
+      // This query ran in the same millisecond as other proposals.
       'query: unknown': 1,
     },
   ],
@@ -140,7 +140,7 @@ describe('broken networks', () => {
     expect(messagesOf(sent) + messagesOf(withoutBlock)).not.toContain('response was lost');
   });
 
-  it('times each endorser separately, and does not mistake a running call for one over the concurrency limit', async () => {
+  it('times each endorser separately, and does not mistake a running call for a call over the concurrency limit', async () => {
     const { trace, summaries } = await brokenNetwork('concurrency-limit');
     expect(messagesOf(trace('8eef37df'))).toMatch(
       /Endorsement took 1\.67 s \(threshold.* peer0\.bakery\.example took 818 ms/,

@@ -49,7 +49,7 @@ async function acknowledge(store: TraceStore, id: string): Promise<void> {
   await store.addToJournal({ at: '2026-12-26T00:00:00.000Z', by: 'Ann', verified: false, ...entry });
 }
 
-/** As a new process would. */
+/** Reads the incidents with a new reader, as a new process would. */
 const read = (store: TraceStore) => new IncidentReader(store).read();
 
 test('keeps every ID when logs are imported one after the other, also in a copy of the store', async () => {
@@ -89,7 +89,7 @@ test('neither changes nor writes ended incidents after 3,100 later failures', as
   expect(save.mock.calls.flat(2).map(({ id }) => id)).not.toContain(ended.at(-1)!.id);
 });
 
-test('answers while the disk is full, saves later, and then neither derives nor writes again', async () => {
+test('responds while the disk is full, saves the incidents later, and then neither derives nor writes them again', async () => {
   const store = await add(await open(), LOGS[0]!);
   let now = 0;
   const reader = new IncidentReader(store, () => now);
@@ -105,7 +105,7 @@ test('answers while the disk is full, saves later, and then neither derives nor 
   expect(save).toHaveBeenCalledTimes(2);
 });
 
-test('finds the incident of an acknowledged ID that an earlier release computed from another start', async () => {
+test('finds the incident of an acknowledged ID that an earlier release computed from a different start time', async () => {
   const { incidents } = await read(await add(await open(), LOGS[0]!));
   const { id, nodes, from, evidence } = incidents.find(
     (one) => one.nodes.length === 1 && one.kind.startsWith('node_'),
@@ -119,7 +119,7 @@ test('finds the incident of an acknowledged ID that an earlier release computed 
   );
 });
 
-/** As 473096cb computed them from this recording. */
+/** The incident IDs that commit 473096cb computed from this recording. */
 const EARLIER_IDS = {
   '1fef96b5552d': 'orderer_removed',
   c2ba91457a7a: 'certificate_revoked',

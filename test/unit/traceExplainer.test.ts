@@ -70,7 +70,7 @@ test.for<[string, StoredRecord[]]>([
   expect(events).toEqual([]);
 });
 
-test('a transaction that is proved to be in no block cites an orderer that a probe missed a second later', async () => {
+test('a transaction that is provably in no block cites an orderer that failed a probe a second later', async () => {
   const later = blockRecords({ number: 2, ms: START + 600_000, txs: { [txIdOf('22')]: 'VALID' } });
   const { findings } = await explained([...ENDORSED, ...period('not_answering', 1000, 20_000), ...later]);
   expect(findings).toMatchObject([{ code: 'never_ordered', message: expect.stringContaining('did not respond') }]);
@@ -93,7 +93,7 @@ test.for<[string, string, string, number, NodeEventKind[]]>([
   expect(trace.events.map(({ kind }) => kind)).toEqual(kinds);
 });
 
-test("a limited account sees the reports of its own nodes in a trace, and not those of others' nodes", async () => {
+test("a limited account sees the reports of its own nodes in a trace, but not those of other organisations' nodes", async () => {
   const records = [REQUEST, overdue(P1, 'basic'), event('not_answering', 1000, { error: 'their secret' })];
   const trace = await explained(records, ['Org1MSP']);
   expect(trace.events.map(({ kind }) => kind)).toEqual(['chaincode_overdue']);

@@ -148,7 +148,7 @@ describe('on the recorded network', () => {
       trace.findings.some(({ code, severity }) => code === 'never_ordered' && severity === 'warning'),
     );
     expect(await read('ftl_endorsed_never_ordered')).toEqual(new Map([[CHANNEL, never.length]]));
-    // They may be on their way.
+    // Commits may still be in progress, so no transaction counts as partially committed yet.
     expect(await read('ftl_partially_committed')).toEqual(new Map([[CHANNEL, 0]]));
     await look(60 * SECOND);
     expect(await read('ftl_partially_committed')).toEqual(
@@ -250,7 +250,7 @@ describe('on the recorded network', () => {
     );
     const committed = [...told].filter(([labels]) => labels.startsWith('_count') && labels.includes(' commit '));
     expect(committed.reduce((sum, [, count]) => sum + count, 0)).toBe(commits.length);
-    // Within a millisecond, since dates have no microseconds.
+    // Allow a millisecond of tolerance, because dates have no microseconds.
     const bounds = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
     const bound = bounds.find((one) => one > Math.max(...commits) + 0.001)!;
     const longest = [...told].filter(([labels]) => labels.startsWith('_bucket') && labels.includes(' commit '));
@@ -276,7 +276,7 @@ describe('on the recorded network', () => {
       .toBe((all[`${CHANNEL} VALID`] ?? 0) - (known['VALID'] ?? 0));
   });
 
-  test('does not count old transactions that change after a start that has not read them', async () => {
+  test('does not count old transactions that change after start-up, even if they were not read at start-up', async () => {
     const { store, feed } = await watch();
     await feed(
       [1, 2, 3].flatMap((number) => blockRecords({ number, txs: { [txIdOf(`${number}`)]: 'VALID' } })),

@@ -14,7 +14,7 @@ describe('the ground truth', () => {
     const entries = [...transactions, ...transactions.flatMap(({ duplicates }) => duplicates)].map(({ code }) => code);
     const count = (code: string) => entries.filter((one) => one === code).length;
     expect(blocks).toHaveLength(82);
-    // 226 of chaincode, 2 of configuration.
+    // These are 226 chaincode transactions and 2 configuration transactions.
     expect(count('VALID')).toBe(228);
     expect(count('MVCC_READ_CONFLICT')).toBe(4);
     expect(count('ENDORSEMENT_POLICY_FAILURE')).toBe(3);

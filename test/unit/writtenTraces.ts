@@ -27,7 +27,7 @@ function plain(value: unknown): string {
   });
 }
 
-/** A field a line, an item of a list a line. */
+/** Serialises a trace with one line per field and one line per list item. */
 function written(trace: Trace): string {
   const lines = Object.entries(trace).map(([key, value]) =>
     Array.isArray(value) && value.some((item) => typeof item === 'object')

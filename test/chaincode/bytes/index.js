@@ -26,7 +26,7 @@ class Bytes extends Contract {
     return hex(await (collection === '' ? ctx.stub.getState(key) : ctx.stub.getPrivateData(collection, key)));
   }
 
-  /** Writes what it has read. */
+  /** Copies the value of one key to another key. */
   async copy(ctx, from, to) {
     await ctx.stub.putState(to, await ctx.stub.getState(from));
   }

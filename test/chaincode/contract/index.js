@@ -5,7 +5,7 @@ const { Contract } = require('fabric-contract-api');
 const COLLECTION = 'secrets';
 const text = (bytes) => Buffer.from(bytes).toString();
 
-/** Everything of an iterator, closed at its end. */
+/** Reads all results of an iterator, and then closes it. */
 async function all(iterator, map) {
   const found = [];
   for (let step = await iterator.next(); ; step = await iterator.next()) {
@@ -46,7 +46,7 @@ class EveryCall extends Contract {
     }
   }
 
-  /** As a developer does who forgot to wait. */
+  /** Simulates a developer who forgot `await`. */
   async putWithoutWaiting(ctx, key, value) {
     ctx.stub.putState(key, Buffer.from(value));
   }
@@ -67,7 +67,7 @@ class EveryCall extends Contract {
     return JSON.stringify(await all(await ctx.stub.getStateByRange(start, end), keyAndValue));
   }
 
-  /** Opens a range and leaves it. */
+  /** Opens a range iterator and does not close it. */
   async leaveRange(ctx, start, end) {
     const iterator = await ctx.stub.getStateByRange(start, end);
     const { value } = await iterator.next();
@@ -204,7 +204,7 @@ class EveryCall extends Contract {
     throw new Error(message);
   }
 
-  /** Several requests at once: the shim has to send them one after the other. */
+  /** Makes several requests at once, which the shim must send one after the other. */
   async parallel(ctx, keys) {
     return JSON.stringify(await Promise.all(keys.split(' ').map(async (key) => text(await ctx.stub.getState(key)))));
   }
@@ -219,7 +219,7 @@ class EveryCall extends Contract {
     for (;;) {}
   }
 
-  /** Holds up nothing but itself. */
+  /** Never returns, but does not block other transactions. */
   async never(ctx) {
     await ctx.stub.getState('key');
     await new Promise(() => {});

@@ -2,7 +2,7 @@
 
 const { Contract } = require('fabric-contract-api');
 
-/** A contract that does what it should, and whatever else chaincode has been seen to do. */
+/** A contract with normal functions, and with functions that imitate known chaincode faults. */
 class Faulty extends Contract {
   constructor() {
     super('Faulty');
@@ -12,7 +12,7 @@ class Faulty extends Contract {
     await ctx.stub.putState(key, Buffer.from(value));
   }
 
-  /** Event `announced` with the value. */
+  /** Writes the value, and emits it in the event `announced`. */
   async announce(ctx, key, value) {
     await ctx.stub.putState(key, Buffer.from(value));
     ctx.stub.setEvent('announced', Buffer.from(value));
@@ -22,7 +22,7 @@ class Faulty extends Contract {
     return Buffer.from(await ctx.stub.getState(key)).toString();
   }
 
-  /** Writes what it has read before. */
+  /** Appends to the key's current value. */
   async append(ctx, key, value) {
     await ctx.stub.putState(key, Buffer.concat([await ctx.stub.getState(key), Buffer.from(value)]));
   }
@@ -48,7 +48,7 @@ class Faulty extends Contract {
     throw new Error(reason);
   }
 
-  /** Something else in each process. */
+  /** Writes a different value in each process. */
   async differ(ctx, key) {
     await ctx.stub.putState(key, Buffer.from(`process ${process.pid}`));
   }
@@ -66,7 +66,7 @@ class Faulty extends Contract {
     process.exit(3);
   }
 
-  /** Holds up nothing but itself. */
+  /** Never returns, but does not block other transactions. */
   async hang(ctx) {
     await ctx.stub.getState('key');
     await new Promise(() => {});

@@ -12,7 +12,7 @@ export interface Done {
   readonly ms: number;
   readonly name: string;
   readonly key: string;
-  /** The block whose write of the key it read. */
+  /** The block that wrote the version of the key that the transaction read. */
   readonly read?: number;
   /** Null deletes the key. */
   readonly value: number | null;

@@ -6,7 +6,7 @@ import { THRESHOLDS } from '#trace/behaviour/rules.ts';
 import { surroundingsOf } from '#trace/behaviour/surroundings.ts';
 import { DAYS, generatedMonth, type Planted } from './generatedMonth.ts';
 
-/** The weeks of the month in which the rules can say anything. */
+/** The number of weeks in the month for which the rules have enough history. */
 export const JUDGED_WEEKS = (DAYS - THRESHOLDS.history.days) / 7;
 
 /** Returns the unusual behaviour that the rules find in these transactions. */
@@ -28,7 +28,8 @@ function isDuring({ identity, at }: Observation, planted: Planted): boolean {
 
 /**
  * An anomaly is found if an observation has its client, hour and kind. An observation of another kind in that hour, such as the burst of a
- * mass deletion, counts neither way. Every other one is a false alarm, also a rare function that is truly called for the first time.
+ * mass deletion, counts neither way. Every other observation is a false alarm, even a rare function that is truly called for the first
+ * time.
  */
 export function scoredMonth(seed: number) {
   const { acts, planted } = generatedMonth(seed);

@@ -13,30 +13,30 @@ import type { BftConfig, BftEvent } from '#node/orderer/consensus/bft/core/nodeT
 import { decodeViewData } from '#node/orderer/consensus/bft/core/wire.ts';
 import * as blocks from './modelBlocks.ts';
 
-/** Written apart from the core's `quorum.ts`, so that a mistake there does not move the yardstick. */
+/** Implemented separately from the core's `quorum.ts`, so that a mistake there does not also affect the check. */
 export const toleratedFaults = (size: number): number => Math.floor((size - 1) / 3);
-/** The smallest size at which two sets of consenters share an honest one. */
+/** The smallest size at which any two sets of consenters have an honest consenter in common. */
 export const quorumSize = (size: number): number => Math.floor((size + toleratedFaults(size)) / 2) + 1;
 
-/** Watches the honest consenters of a simulation, and throws as soon as one of them breaks a promise. */
+/** Watches the honest consenters of a simulation, and throws as soon as one of them violates an invariant. */
 export class BftInvariants {
   /** The blocks that any ledger has, from the genesis block. */
   readonly chain: Proposal[] = [blocks.GENESIS.proposal];
   /** The IDs of the ordered requests. */
   readonly ordered = new Set<string>();
-  /** No consenter has begun a later view. */
+  /** The highest view that any consenter has begun. */
   highestView = 0;
   /** The configuration after each block. */
   readonly #configs: BftConfig[];
   readonly #liars: ReadonlySet<number>;
   /** By sequence and signed content, the honest consenters that have signed it. */
   readonly #signers = new Map<number, Map<string, Set<number>>>();
-  /** By sequence, the view by which a block had a quorum of signatures once the liars add theirs. A peer would accept it. */
+  /** For each sequence, the view by which a block had a quorum of signatures, counting the liars'. A peer would accept that block. */
   readonly #certified = new Map<number, number>();
 
   /** The view of each consenter's latest view data. Voting in an earlier view afterwards would break that promise. */
   readonly #promisedViews = new Map<number, number>();
-  /** By `ID/sequence`, the digest of its last lock, until it votes for another proposal. */
+  /** The digest of a consenter's last lock, keyed by `ID/sequence`. It is kept until the consenter votes for another proposal. */
   readonly #locks = new Map<string, string>();
   /** By digest, the honest consenters that have voted for it. */
   readonly #voters = new Map<string, Set<number>>();
@@ -144,7 +144,7 @@ export class BftInvariants {
     const seq = blocks.numberOf(lastDecision ?? blocks.GENESIS.proposal) + 1;
     const admitted = inFlightProposal !== null && inFlightPrepared ? blocks.contentOf(inFlightProposal) : null;
     const lock = this.#locks.get(`${id}/${seq}`);
-    // It may have saved a vote for another proposal that it has not sent.
+    // The consenter may have saved a vote for another proposal without sending it.
     if (
       lock !== undefined &&
       admitted === null &&

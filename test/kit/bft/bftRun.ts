@@ -23,8 +23,9 @@ function broadcast(simulation: BftSimulation, requestId: string): BftMachine[] {
 }
 
 /**
- * Submits requests under faults, heals, and waits until all honest consenters have ordered what they owe. A quorum has f + 1 honest members.
- * The core keeps requests in memory, so a request is owed while f + 1 of those that accepted it have neither crashed nor been removed.
+ * Submits requests under faults, heals the network, and waits until all honest consenters have ordered the requests that they owe. A quorum
+ * has f + 1 honest members. The core keeps requests in memory, so a request is owed while f + 1 of the consenters that accepted it have
+ * neither crashed nor been removed.
  */
 export function runToRecovery(simulation: BftSimulation): Readonly<Record<string, number>> {
   const { dice, invariants } = simulation;
@@ -47,7 +48,7 @@ export function runToRecovery(simulation: BftSimulation): Readonly<Record<string
     return unordered().filter((id) => (holders.get(id) ?? []).filter((node) => running.has(node)).length > faults);
   };
   const owedAtHealing = owed().length;
-  // A liar can keep the chain growing, so the others need only reach the height at which nothing was owed.
+  // A liar can keep the chain growing, so the others need only reach the height at which all owed requests were ordered.
   let height = Infinity;
   for (let round = 0; round < ROUNDS_TO_RECOVER; round += 10) {
     for (let step = 0; step < 10; step++) {

@@ -18,7 +18,7 @@ export const OPTIONS: BftOptions = {
   requestPoolSize: 200,
   requestForwardTimeout: 500,
   requestComplainTimeout: 2500,
-  // A request that is dropped is not owed, so no run lasts that long.
+  // A dropped request no longer has to be ordered, so this timeout is longer than any run.
   requestAutoRemoveTimeout: 3_600_000,
   viewChangeResendInterval: 500,
   viewChangeTimeout: 2000,
@@ -33,16 +33,16 @@ export const OPTIONS: BftOptions = {
 interface Packet {
   readonly from: number;
   readonly to: SimulatedConsenter;
-  /** A text is the ID of a forwarded request. */
+  /** A string is the ID of a forwarded request. */
   readonly content: Message | string;
 }
 
 export interface Scenario {
   readonly size: number;
   readonly rotation: boolean;
-  /** The seed chooses them unless they are given. */
+  /** If omitted, the seed chooses the faults. */
   readonly faults?: readonly Fault[];
-  /** Sees all that happens, to explain a failure. */
+  /** Called for every message and event, to help explain a failure. */
   readonly observe?: (round: number, address: number, what: Message | BftEvent | string, to?: number) => void;
 }
 
@@ -54,7 +54,7 @@ export class BftSimulation {
   readonly consenters: SimulatedConsenter[] = [];
   readonly dice: Dice;
   readonly invariants: BftInvariants;
-  /** By ID. */
+  /** The fault of each faulty consenter, by ID. */
   readonly faults: ReadonlyMap<number, Fault>;
   readonly #scenario: Scenario;
   readonly #genesis: BftConfig;
@@ -302,7 +302,7 @@ export class BftSimulation {
     ])();
   }
 
-  /** Replaces a consenter, adds one, or removes one after that, so f stays the same. No ID is used again. */
+  /** Replaces a consenter, adds one, or removes one after an addition, so that f stays the same. No ID is used again. */
   #reconfigure(): void {
     const { nodes, verificationSequence } = this.invariants.config;
     const removed = this.dice.pick(nodes);

@@ -11,7 +11,7 @@ import * as blocks from './modelBlocks.ts';
 
 export const FLOOD_BYTES = 6000;
 
-/** A message that no other equals, for a view and sequence at, near or far from the victim's. Its signatures are valid. */
+/** Returns a unique message with valid signatures. Its view and sequence are at, near or far from the victim's. */
 export function floodMessage(signer: number, victim: BftStatus, last: Proposal, dice: Dice): Message {
   const near = (number: number) => Math.max(0, number + dice.pick([-1, 0, 0, 0, 1, 2, dice.below(1e9)]));
   const [view, seq] = [near(victim.currentView), near(victim.seq)];

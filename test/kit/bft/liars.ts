@@ -42,14 +42,14 @@ export interface LiarContext {
 }
 
 export interface Liar {
-  /** Takes the place of sending a message of its core. */
+  /** Called instead of sending a message from the liar's core. */
   readonly send?: (to: readonly number[], message: Message) => void;
   readonly receive?: (from: number, message: Message) => void;
   readonly ignores?: (requestId: string) => boolean;
   readonly round?: () => void;
 }
 
-/** Stops for long stretches, at any point of a phase, and in the end for ever. */
+/** A liar that falls silent for long periods, at any point of a phase, and finally for good. */
 function silent({ dice, send }: LiarContext): Liar {
   let silence = dice.pick([0, 0, Infinity]);
   return {
@@ -162,7 +162,7 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
         to.forEach((one) => send(one, message));
       }
     },
-    // It agrees with everybody.
+    // The liar agrees with every other consenter.
     receive: (from, message) => {
       if (message.type === 'viewChange' && dice.chance(support / 4)) {
         send(from, message);

@@ -65,7 +65,7 @@ export function withRequests({ header, metadata, verificationSequence }: Proposa
   return proposalAt(textOf(header).split('/')[0] as string, ids, metadata, verificationSequence);
 }
 
-/** Why it is not a valid block after `previous`, or null. */
+/** Returns the reason why the proposal is not a valid block after `previous`, or null. */
 export function refusalOf(proposal: Proposal, previous: Proposal, config: BftConfig): string | null {
   const ids = requestIdsOf(proposal);
   if (textOf(proposal.header) !== textOf(assemble(previous, ids, NO_BYTES, config).header)) {

@@ -1,7 +1,7 @@
 import type { Message } from '#node/orderer/consensus/bft/core/messages.ts';
 import type { Dice } from '../simulation/dice.ts';
 
-/** The messages whose loss leaves a phase half done, and the share of the addresses that miss them in a storm. */
+/** The message types whose loss leaves a phase half done, each with the fraction of addresses that miss it in a storm. */
 const STORM_LOSS = {
   prePrepare: 0.15,
   prepare: 0.5,
@@ -37,7 +37,7 @@ export class PhaseFilter {
     this.#blocked.set(dice.pick(PHASE_MESSAGES), blocked);
   }
 
-  /** Called for each view, it drags one sequence through many views, in each of which other nodes get further. */
+  /** Called for each view. It drags one sequence through many views, with different nodes making progress in each view. */
   storm(addresses: readonly number[], round: number): void {
     for (const type of PHASE_MESSAGES) {
       const blocked = addresses.filter(() => this.#dice.chance(STORM_LOSS[type]));

@@ -31,7 +31,7 @@ export class ScriptedCluster {
   readonly #members = new Map<number, Member>();
   #now = 0;
 
-  /** @param first a configuration block that all have, and that has left these consenters */
+  /** @param first a configuration block that all consenters start with, and after which these consenters remain */
   constructor(size = 4, options: Partial<BftOptions> = {}, first?: Decision) {
     const nodes = Array.from({ length: size }, (_, index) => index + 1);
     const config = { nodes, options: { ...OPTIONS, ...options }, verificationSequence: first === undefined ? 0 : 1 };

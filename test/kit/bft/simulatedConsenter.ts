@@ -13,10 +13,10 @@ export interface ConsenterSurroundings {
   readonly send: (from: SimulatedConsenter, to: readonly number[], message: Message) => void;
   readonly forward: (from: SimulatedConsenter, to: number, requestId: string) => void;
   readonly report: (from: SimulatedConsenter, event: BftEvent) => void;
-  /** It is about to sync records of its log. */
+  /** Called just before a consenter syncs records of its log. */
   readonly saving: (consenter: SimulatedConsenter) => void;
   readonly appended: (to: SimulatedConsenter, decision: Decision) => void;
-  /** The blocks that it can pull now, after those that it has. */
+  /** Returns the blocks above a consenter's height that it can pull now. */
   readonly pull: (to: SimulatedConsenter) => readonly Decision[];
 }
 
@@ -31,7 +31,7 @@ interface Process {
 /** A `BftNode` with its ledger and write-ahead log. Writes and tasks take their time, and tasks end in any order. */
 export class SimulatedConsenter {
   readonly id: number;
-  /** Its place in the network. Twins have one ID and two addresses. */
+  /** The consenter's address in the simulated network. Twins have one ID and two addresses. */
   readonly address: number;
   readonly ledger: Decision[] = [blocks.GENESIS];
   /** The configuration after the last block. */
@@ -50,7 +50,7 @@ export class SimulatedConsenter {
     this.#surroundings = surroundings;
   }
 
-  /** Null while it is down. */
+  /** Null while the consenter is down. */
   get node(): BftMachine | null {
     return this.#process?.node ?? null;
   }
@@ -91,7 +91,7 @@ export class SimulatedConsenter {
     return this.#unsynced.crash(this.#surroundings.dice.random());
   }
 
-  /** @returns whether it has accepted the request */
+  /** @returns whether the consenter has accepted the request */
   submit(requestId: string, from?: number): boolean {
     if (!blocks.isValidRequest(requestId, this.config)) {
       return false;
@@ -134,7 +134,7 @@ export class SimulatedConsenter {
     }
   }
 
-  /** @returns whether it still runs */
+  /** @returns whether the consenter is still running */
   #release(process: Process): boolean {
     const { dice, now, slowness, saving, send, forward, report } = this.#surroundings;
     const runs = () => this.#process === process;

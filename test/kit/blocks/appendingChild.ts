@@ -3,8 +3,8 @@ import { BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import { generatedBlock } from '#test/kit/blocks/generatedChain.ts';
 
 /**
- * For tests: appends generated blocks until it is killed or the disk is full, and says which ones are stored.
- * Arguments: folder, bytes in a file, durability.
+ * A child process that appends generated blocks until it is killed or the disk is full, and prints which blocks are stored. Its arguments
+ * are the folder, the maximum file size and the durability.
  */
 const [folder, maxFileBytes, durability] = process.argv.slice(2) as [string, string, 'each' | 'group'];
 const store = await BlockStore.open(folder, 'generated', { maxFileBytes: Number(maxFileBytes), durability });

@@ -4,7 +4,10 @@ import { BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import { generatedBlock } from '#test/kit/blocks/generatedChain.ts';
 import { PrivateDataStore } from '#node/ledger/privateData/privateDataStore.ts';
 
-/** Commits blocks with private data (every third has none) until it is killed, and says how many. Argument: folder. */
+/**
+ * A child process that commits blocks until it is killed, and prints their count. Two of every three blocks have private data. Its argument
+ * is the folder.
+ */
 const [folder] = process.argv.slice(2) as [string];
 const blocks = await BlockStore.open(folder, 'generated');
 const store = await PrivateDataStore.open(folder, 'generated', () => 0);

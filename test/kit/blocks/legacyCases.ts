@@ -34,7 +34,7 @@ const withWrites = (name: string, ...keys: string[]) => ({
   writes: keys.map((key) => ({ key, value: chaincodeData({ name }) })),
 });
 
-/** Instantiates the chaincodes that the other cases use, whose names end in `n`, and tries each way to do it wrong. */
+/** Instantiates the chaincodes that the other cases use, whose names end in `n`, and tries every kind of invalid instantiation. */
 export function instantiations(n: string, { client2, peer1, orderer }: Members): Blocks {
   let count = 0;
   const deploy = (parts: Partial<LsccParts>) => lsccCall('deploy', { name: `try${count++}${n}`, ...parts });
@@ -138,7 +138,7 @@ export function calls(n: string, key: string, { peer1, peer2 }: Members): Blocks
     ],
   ];
   const next: Case[] = [
-    // Its ID is in the ledger.
+    // This transaction's ID is already in the ledger.
     ['write', write],
     ['write by the key policy', { ...call(both, put(both, owned)), ...by1 }],
     ['write against the key policy', { ...call(both, put(both, owned)), endorsers: [peer2] }],

@@ -22,7 +22,7 @@ import {
 import { lsccCall, ORG2 } from './lsccTransactions.ts';
 import { BlockMaker, definitionWrites, readWriteSet, signedEnvelope, signedTransaction } from './signedBlocks.ts';
 
-/** Capabilities of the sections, separated by spaces. */
+/** The capabilities of each configuration section, separated by spaces. */
 interface Stage {
   readonly channel: string;
   readonly orderer: string;
@@ -105,7 +105,7 @@ function afterUpgrade(n: string, members: Members): Blocks {
       ['deploy', lsccCall('deploy', { name: 'late' })],
       ['upgrade', lsccCall('upgrade', { name, version: '9' })],
     ],
-    // These would fail in two namespaces with different codes, of which a Go peer picks one at random.
+    // The omitted calls would fail in two namespaces with different codes, and a Go peer picks one of the codes at random.
     ...calls(n, 'upgraded', members).map((block) => block.filter(([title]) => !/^call .scc$/.test(title))),
     ...privateCalls(n, 'upgraded', members),
     [
@@ -164,7 +164,7 @@ async function updateTo(current: Config, wanted: Config, { channelId, org1, org2
   };
 }
 
-/** A line with title and validation code for each transaction of a peer's copy of the chain. */
+/** Returns the title and validation code of each transaction in a peer's copy of the chain, one line each. */
 export function titledCodes(blocks: readonly BlockView[]): readonly string[] {
   return blocks.flatMap(({ envelopes, transactionsFilter }) =>
     envelopes.map(({ signatureHeader: { nonce } }, index) => {

@@ -39,7 +39,7 @@ export interface LsccParts extends ChaincodeDataParts {
   readonly collections?: Uint8Array;
   /** Changes the arguments of the call. */
   readonly args?: (usual: readonly (string | Uint8Array)[]) => readonly (string | Uint8Array)[];
-  /** Instead of the usual writes to `lscc`. */
+  /** Replaces the usual writes to `lscc`. */
   readonly writes?: NamespaceWrites['writes'];
   readonly reads?: NamespaceWrites['reads'];
   /** The writes of the chaincode's `Init`. */

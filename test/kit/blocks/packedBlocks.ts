@@ -1,4 +1,4 @@
-/** Blocks in one buffer, each after its length (4 bytes, big-endian). */
+/** Packs blocks into one buffer, each prefixed with its length (4 bytes, big-endian). */
 export function packBlocks(blocks: readonly Uint8Array[]): Buffer {
   return Buffer.concat(
     blocks.flatMap((block) => {

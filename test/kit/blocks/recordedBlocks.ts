@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { vectorPath } from '../setup/vectorPath.ts';
 
-/** Blocks of real Fabric networks, each set with what its network said of them (`validation.json`). */
+/** Blocks of real Fabric networks, each set with the validation results of its network (`validation.json`). */
 export interface RecordedTransaction {
   readonly index: number;
   readonly txId: string;
@@ -47,7 +47,7 @@ export function vendoredBlocks(version: (typeof VERSIONS)[number]): RecordedSet 
   return chosen === null ? set : { ...set, blocks: set.blocks.filter(({ number }) => chosen.includes(number)) };
 }
 
-/** All blocks of such a recording. */
+/** Returns all blocks of a recording in the repository. */
 export function vendoredRecording(version: (typeof VERSIONS)[number]): RecordedSet {
   const folder = vectorPath(`fabric-${version}`);
   return readSet(`fabric-${version}`, folder, join(folder, 'blocks'));

@@ -6,20 +6,20 @@ import { type BlockParts, BlockView } from '#fabric/protos/blockView.ts';
 const digest = (dialect: Dialect, bytes: Uint8Array) => hash(dialect === 'sm3' ? 'sm3' : 'sha256', bytes, 'buffer');
 const withLength = (one: Uint8Array) => [Buffer.from(one.length.toString(16).padStart(8, '0'), 'hex'), one];
 
-/** A block with other parts. No hash is adjusted. */
+/** Returns a block with some parts replaced, without recomputing any hash. */
 export function withParts(bytes: Uint8Array, parts: Partial<BlockParts>): Uint8Array {
   const { number, previousHash, dataHash, data, metadata } = BlockView.fromBytes(bytes);
   return BlockView.fromParts({ number, previousHash, dataHash, data, metadata, ...parts }).bytes;
 }
 
-/** A block with the data hash of a dialect. */
+/** Returns a block whose data hash is recomputed for a dialect. */
 export function rehashed(bytes: Uint8Array, dialect: Dialect): Uint8Array {
   const { data } = BlockView.fromBytes(bytes);
   const all = Buffer.concat(dialect === 'fabric_x' ? data.flatMap(withLength) : data);
   return withParts(bytes, { dataHash: digest(dialect, all) });
 }
 
-/** The blocks as a chain of a dialect from block 0. Their signatures no longer fit. */
+/** Relinks the blocks from block 0 with the hashes of a dialect. Their signatures become invalid. */
 export function rehashedChain(blocks: readonly Uint8Array[], dialect: Dialect): Uint8Array[] {
   let previousHash: Uint8Array = new Uint8Array(0);
   return blocks.map((bytes, number) => {

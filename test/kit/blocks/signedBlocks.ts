@@ -18,7 +18,7 @@ export interface NamespaceWrites {
   readonly writes?: readonly { readonly key: string; readonly value: Uint8Array | string | null }[];
   /** Key-level endorsement policies: serialised `common.SignaturePolicyEnvelope`s. */
   readonly policies?: readonly { readonly key: string; readonly policy: Uint8Array }[];
-  /** Private writes: `privateHash` is the SHA-256 of the `kvrwset.KVRWSet` that is handed round. */
+  /** Private writes: `privateHash` is the SHA-256 of the `kvrwset.KVRWSet` that peers disseminate. */
   readonly collections?: readonly {
     readonly name: string;
     readonly keys: readonly string[];
@@ -108,18 +108,18 @@ export interface TransactionParts {
   readonly args?: readonly (string | Uint8Array)[];
   readonly results: Uint8Array;
   readonly nonce?: Uint8Array;
-  /** Instead of what it should be. */
+  /** Overrides the correct transaction ID. */
   readonly txId?: string;
   readonly type?: number;
   readonly epoch?: number;
-  /** The name in the chaincode action, where it is not the one that was asked for. */
+  /** The chaincode name in the chaincode action, if it differs from the name in the proposal. */
   readonly ranChaincode?: string;
   readonly event?: Uint8Array;
   readonly proposalHash?: Uint8Array;
   readonly actions?: number;
   /** The copy of the signature header inside the action. */
   readonly actionHeader?: Uint8Array;
-  /** Instead of the serialised message that should be there. */
+  /** Bytes that replace the correct serialised messages. */
   readonly instead?: {
     readonly headerExtension?: Uint8Array;
     readonly proposal?: Uint8Array;
@@ -277,7 +277,7 @@ export function definitionWrites(parts: DefinitionParts): NamespaceWrites {
   };
 }
 
-/** Makes blocks that follow each other, signed by an orderer. */
+/** Builds consecutive blocks, signed by an orderer. */
 export class BlockMaker {
   readonly #orderer: Signer;
   #number = 0;

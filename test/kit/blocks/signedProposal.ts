@@ -14,7 +14,7 @@ export interface ProposalParts {
   readonly transient?: Readonly<Record<string, string>>;
   readonly isInit?: boolean;
   readonly nonce?: Uint8Array;
-  /** Instead of what it should be. */
+  /** Overrides the correct transaction ID. */
   readonly txId?: string;
   readonly type?: number;
   readonly epoch?: number;
@@ -85,7 +85,7 @@ export function signedProposal(parts: ProposalParts): TestProposal {
   return { txId, bytes, channelHeader, signatureHeader, payload, creator };
 }
 
-/** A serialised `protos.SignedProposal` over these bytes, whatever they are. */
+/** Signs arbitrary bytes, and returns a serialised `protos.SignedProposal`. */
 export function signProposal(proposal: Uint8Array, creator: Signer, signature?: Uint8Array): Uint8Array {
   const signed = new peer.SignedProposal();
   signed.setProposalBytes(proposal);

@@ -9,7 +9,7 @@ import { type ConfigUpdate, encodeConfigUpdate } from '#fabric/channel/configUpd
 import { decodeToJson, encodeFromJson } from '#fabric/channel/json/protolator.ts';
 import { configUpdateEnvelope, signConfigUpdate } from '#fabric/client/signConfigUpdate.ts';
 
-/** JSON that may be changed in place, as deep as one likes. */
+/** JSON that tests may change in place, at any depth. */
 // oxlint-disable-next-line typescript/no-explicit-any -- a test names members of many messages
 export type Tree = any;
 
@@ -27,7 +27,7 @@ export function recordedEnvelope(version: (typeof VERSIONS)[number], number: num
   return (envelope as NonNullable<typeof envelope>).payload.data;
 }
 
-/** The recorded channel with organisations of which we hold the keys. */
+/** The recorded channel, with organisations whose keys the tests hold. */
 export class OwnChannel {
   readonly tree: Tree;
   readonly bundle: ChannelBundle;
@@ -64,7 +64,7 @@ export class OwnChannel {
     return computeUpdate('mychannel', this.bundle.config, config);
   }
 
-  /** The envelope of an update, signed by all administrators unless said otherwise. */
+  /** Returns the envelope of an update, signed by all administrators by default. */
   async envelope(update: ConfigUpdate, signers: readonly Signer[] = this.#everybody): Promise<Uint8Array> {
     const configUpdate = encodeConfigUpdate(update);
     const signatures = await Promise.all(signers.map((signer) => signConfigUpdate(configUpdate, signer)));

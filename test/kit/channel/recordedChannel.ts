@@ -6,7 +6,7 @@ import { type RecordedSet, type VERSIONS, vendoredBlocks } from '#test/kit/block
 import { MspManager } from '#fabric/msp/mspManager.ts';
 import { mspVersionOf } from '#fabric/msp/mspVersion.ts';
 
-/** The channel of a recorded network as its last configuration in (or before) some block says. */
+/** The channel of a recorded network, as defined by the latest configuration at a given block. */
 export interface RecordedChannel {
   readonly msps: MspManager;
   readonly root: ConfigGroupNode;
@@ -27,7 +27,7 @@ export function channelOf(block: BlockView): RecordedChannel {
   return { msps: MspManager.fromConfigs(mspConfigs(config.root), { version }), root: config.root };
 }
 
-/** The channel as its genesis block says. */
+/** Returns the channel as its genesis block defines it. */
 export function vendoredChannel(version: (typeof VERSIONS)[number]): RecordedChannel {
   const [genesis] = vendoredBlocks(version).blocks;
   return channelOf(BlockView.fromBytes((genesis as NonNullable<typeof genesis>).bytes));

@@ -15,7 +15,7 @@ export interface LetterLine {
   readonly line: string;
 }
 
-/** A collector that takes events of Beats, and senders that are cut off when it is removed. */
+/** A collector that receives Beats events. Its senders are disconnected when the rig is removed. */
 export class BeatsRig extends CollectorRig {
   readonly #clients: LumberjackClient[] = [];
 
@@ -42,7 +42,7 @@ export class BeatsRig extends CollectorRig {
     return client;
   }
 
-  /** A collector and its first sender. */
+  /** Starts the collector, and connects its first sender. */
   async connected(options: Partial<BeatsOptions> = {}): Promise<LumberjackClient> {
     await this.listen(options);
     return this.connect();

@@ -49,7 +49,7 @@ export class CollectorRig {
     await running?.stop();
   }
 
-  /** Resolves when the condition holds; how long that takes is the test runner's business. */
+  /** Resolves when the condition holds. Only the test's own timeout limits the wait. */
   async until(condition: () => boolean): Promise<void> {
     while (!condition()) {
       await new Promise((wake) => {

@@ -22,7 +22,7 @@ export const recordedLedger = (network: string): BlockView[] =>
     BlockView.fromBytes(readFileSync(vectorPath(network, 'blocks', `trade_${number}.block`))),
   );
 
-/** The records of blocks by their ID. Of the sightings of an identity or certificate only the earliest time counts. */
+/** Returns the blocks' records by ID. For the sightings of an identity or certificate, only the earliest time is compared. */
 export function comparable(records: Iterable<StoredRecord>): Record<string, string> {
   const all: Record<string, string> = {};
   for (const one of [...records].filter(({ record }) => record.ftl.source === 'block')) {
@@ -72,7 +72,7 @@ export class HistoryRig extends CollectorRig implements AsyncDisposable {
     }
   }
 
-  /** Runs until all is read, and returns the number of dead letters. */
+  /** Runs until all blocks are read, and returns the number of dead letters. */
   async run(history: Partial<HistoryOptions> = {}): Promise<number> {
     const collector = await this.start({ history: { ...SMALL_LIMITS, ...history } });
     await collector.untilCaughtUp();
@@ -85,7 +85,7 @@ export class HistoryRig extends CollectorRig implements AsyncDisposable {
     return importAll({ paths: [this.path('trade')], history }, modules);
   }
 
-  /** The numbers of the blocks with such a record, ascending. */
+  /** Returns the numbers of the blocks that have a record of this point, in ascending order. */
   blocksWith(point = 'block.header'): number[] {
     const own = this.store.records.values().filter(({ record }) => record.ftl.point === point);
     return [...new Set(own.map(({ record }) => record.ftl.block!.number))].toSorted((a, b) => a - b);

@@ -5,7 +5,7 @@ import { deflateSync } from 'node:zlib';
 export interface LumberjackTarget {
   readonly host?: string;
   readonly port: number;
-  /** Without it, the client uses plain text. */
+  /** If omitted, the client connects without TLS. */
   readonly tls?: ConnectionOptions;
 }
 
@@ -65,7 +65,7 @@ export function filebeatEvent(line: {
   };
 }
 
-/** The events of a file's lines, as a Filebeat that reads it from its beginning makes them. */
+/** Returns the events that Filebeat creates when it reads a file from its beginning. */
 export function filebeatEvents(content: Buffer, path: string, host?: string): object[] {
   const events: object[] = [];
   for (let offset = 0; offset < content.length; ) {
@@ -129,14 +129,14 @@ export class LumberjackClient {
     this.#socket.write(bytes);
   }
 
-  /** Resolves when the bytes have left, which a peer that does not read delays. */
+  /** Resolves when the bytes have been sent, which is delayed if the other side does not read. */
   async flush(bytes: Buffer): Promise<void> {
     await new Promise<void>((resolve) => {
       this.#socket.write(bytes, () => resolve());
     });
   }
 
-  /** Says that no more will be written. */
+  /** Closes the sending side of the connection. */
   end(): void {
     this.#socket.end();
   }
@@ -145,7 +145,7 @@ export class LumberjackClient {
     this.#socket.destroy();
   }
 
-  /** Resolves when the acknowledgements fit; rejects if the connection ends before. */
+  /** Resolves when the acknowledgements meet the condition. Rejects if the connection ends first. */
   async until(fits: (acks: readonly number[]) => boolean): Promise<void> {
     while (!fits(this.acks)) {
       if (this.closed) {

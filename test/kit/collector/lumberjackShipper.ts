@@ -9,7 +9,7 @@ export interface ShipperOptions {
   readonly windowSize: number;
   /** Called after every acknowledgement with the total number of acknowledged events. */
   readonly onAcknowledged: (events: number) => void;
-  /** Ends the retries with its reason. */
+  /** Aborting this signal ends the retries with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
@@ -58,7 +58,7 @@ class Worker {
     this.#client?.cut();
   }
 
-  /** How many of the events, from the first, are acknowledged; none if the connection can't be had or is cut before. */
+  /** Returns how many of the leading events were acknowledged, or 0 if the connection fails or is cut first. */
   async #send(events: readonly object[]): Promise<number> {
     let client = this.#client;
     try {

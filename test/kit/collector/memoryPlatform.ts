@@ -29,7 +29,7 @@ interface Entry {
   readonly files: Map<string, Uint8Array | string>;
 }
 
-/** Containers in memory. As Kubernetes it has a log per run and no `stat`. */
+/** A platform with containers in memory. Like Kubernetes, it has one log per run and no `stat`. */
 export class MemoryPlatform implements Platform {
   readonly kind: Platform['kind'];
   readonly hasLogPerRun: boolean;
@@ -110,7 +110,7 @@ export class MemoryPlatform implements Platform {
     this.#changed();
   }
 
-  /** The logs of a machine's containers stay open and silent, and its pings fail. */
+  /** Stalls a machine. The logs of its containers stay open but silent, and its pings fail. */
   stall(machine: Container['machine'], isStalled = true): void {
     this.#stalled[isStalled ? 'add' : 'delete'](machine);
     this.#events.emit('change');
@@ -131,7 +131,7 @@ export class MemoryPlatform implements Platform {
     const entry = this.#entries.get(id);
     const log = (previous ? entry?.previous : entry?.log) ?? [];
     const run = entry?.container.run;
-    // Both platforms begin at a whole second.
+    // Both Docker and Kubernetes resume a log at a whole second.
     for (let next = log.findLastIndex(({ time }) => time < (since ?? '').slice(0, 19)) + 1; this.#isOpen(signal); ) {
       if (this.#stalled.has(machine)) {
         await once(this.#events, 'change', { signal });

@@ -2,7 +2,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import type { AppendResult } from '#store/traceStore.ts';
 import type { RecordStore } from '#collector/pipeline/storeWriter.ts';
 
-/** The writing side of a store, in memory, for tests that look at nothing else. Keeps what it was given in order. */
+/** The writing side of a store in memory, for tests that need nothing else. It keeps the records in order of arrival. */
 export class MemoryRecords implements RecordStore {
   readonly records = new Map<string, StoredRecord>();
   readonly saved = new Map<string, string>();

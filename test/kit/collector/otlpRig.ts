@@ -20,7 +20,7 @@ import type { RecordStore } from '#collector/pipeline/storeWriter.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-/** A collector that takes spans into an SQLite store. */
+/** A collector that receives spans and writes them to an SQLite store. */
 export class OtlpRig {
   readonly #folder = mkdtempSync(join(tmpdir(), 'ftl-otlp-'));
   registry = new Registry();

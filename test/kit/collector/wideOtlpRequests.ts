@@ -31,7 +31,7 @@ const field = (number: number, message: Uint8Array = Buffer.alloc(0)): Buffer =>
 const repeat = (count: number, bytes: Buffer): Buffer => Buffer.alloc(count * bytes.length, bytes);
 const inScope = (spans: Buffer): Buffer => field(1, field(2, spans));
 
-/** Requests of OTLP that consist of many empty parts, at each place where a request can have them. */
+/** Returns OTLP requests with many empty parts, for each place in a request where such parts can occur. */
 export function wideRequests(parts: number): readonly WideRequest[] {
   const spans = 100;
   const each = Math.floor(parts / spans);

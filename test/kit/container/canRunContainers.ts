@@ -16,7 +16,7 @@ export function canRunContainers(): boolean {
   if (isRoot && !['/sys/fs/cgroup/cgroup.procs', '/sys/fs/cgroup/pids/cgroup.procs'].some(isWritable)) {
     return false;
   }
-  // Other users than root need a range of subordinate IDs (/etc/subuid) for the image's user.
+  // Non-root users need a range of subordinate IDs (/etc/subuid) for the image's user.
   const asRoot = isRoot ? [] : ['--map-root-user', '--map-auto'];
   const namespaces = ['--mount', '--pid', '--net', '--ipc', '--uts', '--fork', '--mount-proc'];
   const { error, status } = spawnSync('unshare', [...asRoot, ...namespaces, 'setpriv', '--reuid=1000', 'true']);

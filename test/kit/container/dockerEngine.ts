@@ -20,7 +20,7 @@ import { type Finished, finished, type RunOptions } from '../processes/ftlProces
 import { requireProgram } from '../setup/needs.ts';
 import { CHECKOUT } from './hostImage.ts';
 
-/** The first process of the namespaces. When its input closes, the kernel ends all others. */
+/** The init process of the namespaces. When its input closes it exits, and the kernel kills all other processes in them. */
 const INIT = 'ip link set lo up && mount -t tmpfs tmpfs /run && echo ready && cat; exit';
 const RELAY = `const [, path, port] = process.argv;
 net.createServer((one) => stream.pipeline(one, net.connect(port, '127.0.0.1'), one, () => {})).listen(path);`;
@@ -32,7 +32,7 @@ net.createServer((one) => stream.pipeline(one, net.connect(port, '127.0.0.1'), o
 export class DockerEngine implements AsyncDisposable {
   readonly folder = mkdtempSync(join(tmpdir(), 'ftl-docker-'));
   readonly environment = { DOCKER_HOST: `unix://${this.path('docker.sock')}`, DOCKER_CONFIG: this.path('config') };
-  /** For `runFtl` and `spawnServing`: FTL beside the engine, where it reads the volumes. */
+  /** Options for `runFtl` and `spawnServing` that run FTL on the engine's host, where it can read the volumes. */
   readonly ftl: RunOptions = { command: this.path('ftl'), cwd: this.folder, environment: this.environment };
   /** FTL over TCP, where it gets files only through the API, as with Docker Desktop. */
   readonly remoteFtl: RunOptions = {
@@ -62,7 +62,7 @@ export class DockerEngine implements AsyncDisposable {
     return this.inside([requireProgram('docker'), ...args]);
   }
 
-  /** Runs a program where the published ports are, and returns its output. The script `inside` in `folder` does the same. */
+  /** Runs a program in the engine's network namespace, and returns its output. The script `inside` in `folder` does the same. */
   async inside(command: readonly string[], environment: NodeJS.ProcessEnv = {}): Promise<string> {
     const env = { PATH: process.env['PATH'], HOME: this.folder, ...this.environment, ...environment };
     const { status, stdout, stderr } = await finished(
@@ -145,7 +145,7 @@ export class DockerEngine implements AsyncDisposable {
       config,
       'version = 2\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.internal.v1.opt"]\n',
     );
-    // The engine's name server needs iptables, and not every kernel has what its nftables variant needs.
+    // Use iptables-legacy. The engine's DNS server needs iptables, and not every kernel supports the nftables variant.
     mkdirSync(this.path('bin'));
     symlinkSync(requireProgram('iptables-legacy'), this.path('bin/iptables'));
     const settings = {

@@ -10,12 +10,14 @@ export interface EngineCommand {
 
 export const CHECKOUT = resolve(import.meta.dirname, '../../..');
 
-/** Options of `run` that lend this machine's programs and this checkout to a container. */
+/** Options of `run` that mount this machine's programs and this checkout into a container. */
 export const HOST_MOUNTS = [...new Set(['/usr', '/bin', '/lib', '/lib64', CHECKOUT, dirname(process.execPath)])]
   .filter((path) => existsSync(path))
   .map((path) => `--volume=${path}:${path}:ro`);
 
-/** An image without programs, under each of these names. It needs no registry and no time, and its containers need `HOST_MOUNTS`. */
+/**
+ * Imports an image without programs under each of these names. This is fast and needs no registry, but its containers need `HOST_MOUNTS`.
+ */
 export async function importHostImage(
   engine: EngineCommand,
   folder: string,

@@ -17,7 +17,7 @@ export interface ImageAdditions {
 
 /**
  * Creates a replacement for the official Node image, which needs a registry. It has this machine's Node, npm and shell at the same paths,
- * and the user `node`. It has far fewer programs, so what builds and runs on it does not depend on others.
+ * and the user `node`. It has far fewer programs, so code that builds and runs on it needs no other programs.
  *
  * @param folder for temporary files
  */

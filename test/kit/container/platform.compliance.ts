@@ -70,7 +70,7 @@ export function dockerPlatformCompliance(subject: () => Subject) {
   });
 
   it.each(['false', 'true'])('joins long lines and resumes at a line, with --tty=%s', async (tty) => {
-    // Two bytes each, because the driver json-file stores U+FFFD for a character that it splits.
+    // Each character takes two bytes, because the json-file driver stores U+FFFD when it splits a character.
     const long = 'é'.repeat(22_500);
     const container = await start(`lines-${tty}`, `{ echo first; echo ${long}; echo; echo last; } >&2`, `--tty=${tty}`);
     await until(() => exits(container.name).length > 0);

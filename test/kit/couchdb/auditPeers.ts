@@ -14,7 +14,7 @@ export interface PeerAudit {
   readonly height: number;
   readonly commitHash: string;
   readonly keys: number;
-  /** Entries that only CouchDB has, or only a replay of the blocks. */
+  /** The entries that are only in CouchDB, or only in the state replayed from the blocks. */
   readonly different: readonly string[];
 }
 

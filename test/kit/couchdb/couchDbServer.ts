@@ -53,7 +53,7 @@ export class CouchDbServer implements AsyncDisposable {
     return this.#running?.child.pid ?? null;
   }
 
-  /** The keys of a layout, or of one of its peers. */
+  /** The CouchDB keys for a network layout, or for one peer in a layout. */
   layout(): object {
     const couchDB = { address: this.address, username: COUCHDB_ADMIN.username, passwordFile: this.#path('password') };
     return { stateDatabase: 'couchdb', couchDB };
@@ -80,7 +80,7 @@ export class CouchDbServer implements AsyncDisposable {
     };
   }
 
-  /** Starts it with the same port and data, after a kill if it runs. Resolves when it answers. */
+  /** Starts CouchDB with the same port and data, killing it first if it is running. Resolves when it responds. */
   async restart(): Promise<void> {
     await this.kill();
     const program = realpathSync(requireProgram('couchdb'));
@@ -121,7 +121,7 @@ export class CouchDbServer implements AsyncDisposable {
     this.#folder.remove();
   }
 
-  /** It creates its system databases after it has begun to listen. */
+  /** CouchDB creates its system databases only after it has begun to listen. */
   async #isUp(): Promise<boolean> {
     const headers = { authorization: `Basic ${btoa(`${COUCHDB_ADMIN.username}:${COUCHDB_ADMIN.password}`)}` };
     const response = await fetch(`http://${this.address}/_users`, { method: 'HEAD', headers }).catch(() => null);

@@ -1,7 +1,7 @@
 import type { ChannelPeer, GossipPeer, KnownPeers } from '#node/gossip/gossipPeer.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 
-/** A peer as gossip would know it. Its envelopes are texts that name it. */
+/** Creates a peer as gossip reports it. Its envelopes are plain texts with its name. */
 export function fakePeer(signer: Signer, more: Partial<ChannelPeer> = {}): ChannelPeer {
   const name = `peer.${signer.mspId}`;
   return {

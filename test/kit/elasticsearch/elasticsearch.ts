@@ -11,7 +11,7 @@ import { QUICK_JAVA } from '../processes/javaPrograms.ts';
 import { OrphanGuard } from '../processes/orphanGuard.ts';
 
 export interface ElasticsearchOptions {
-  /** Added to `elasticsearch.yml`, flat. */
+  /** Settings that are added to `elasticsearch.yml`, with flat keys. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Further files in its configuration folder. */
   readonly files?: Readonly<Record<string, string>>;
@@ -31,7 +31,7 @@ const QUICK_SERVER = [
   '-XX:-UseCodeCacheFlushing',
   // Otherwise loading its classes causes four full collections.
   '-XX:MetaspaceSize=512m',
-  // The archive's checksum is pinned.
+  // Skipping bytecode verification is safe, because the archive's checksum is pinned.
   '-XX:+UnlockDiagnosticVMOptions',
   '-XX:-BytecodeVerificationRemote',
   '-XX:-AlwaysPreTouch',
@@ -89,7 +89,7 @@ export class ElasticsearchNode {
     return join(this.#folder, 'config');
   }
 
-  /** Starts it on the same data and port; it must not run. */
+  /** Starts the stopped node again, with the same data and port. */
   async restart(): Promise<void> {
     await writeFile(join(this.configFolder, 'elasticsearch.yml'), this.#settings());
     const ports = join(this.#folder, 'logs', 'http.ports');
@@ -134,7 +134,7 @@ export class ElasticsearchNode {
     this.#guard = null;
   }
 
-  /** Neither answers nor ends until `resume`. */
+  /** Freezes the node until `resume`. */
   pause(): void {
     if (this.#child !== null) {
       signalGroup(this.#child, 'SIGSTOP');
@@ -147,7 +147,7 @@ export class ElasticsearchNode {
     }
   }
 
-  /** Ends it and removes its data. */
+  /** Stops the node and removes its data. */
   async stop(): Promise<void> {
     await this.kill();
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 5 });

@@ -46,7 +46,7 @@ export function startablePlace(): { readonly javaHome: string } | { readonly not
   return { javaHome };
 }
 
-/** The folder of the unpacked distribution, got and unpacked now if need be. */
+/** Returns the folder of the unpacked distribution, downloading and unpacking it if necessary. */
 export function elasticsearchHome(javaHome: string): Promise<string> {
   const cache = cacheFolder();
   return cached(homeIn(cache), async (work) => {

@@ -8,7 +8,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 
 export interface Totals {
   readonly refreshed: number;
-  /** Since it has opened the store. */
+  /** The CPU time since the process opened the store. */
   readonly cpuUs: number;
 }
 
@@ -43,7 +43,7 @@ export class Summarisers {
     }
   }
 
-  /** Kills the next process that reports progress with SIGKILL, `afterMs` later. */
+  /** Waits until a process reports progress, and kills it with SIGKILL `afterMs` later. */
   async killOneAtWork(afterMs = 0): Promise<void> {
     const [child] = (await once(this.#events, 'worked')) as [ChildProcess];
     await delay(afterMs);

@@ -14,12 +14,12 @@ import type { Trace } from '#trace/trace.ts';
 /** The path of a file in `test/vectors/evidence/`. */
 export const evidenceVector = (name: string): string => join(import.meta.dirname, '../../vectors/evidence', name);
 
-/** The codes of the statements with this status, each once. */
+/** Returns the distinct codes of the statements with this status. */
 export const codesOf = ({ statements }: Verification, status: ProofStatus): string[] => [
   ...new Set(statements.filter((one) => one.verdict === status).map(({ code }) => code)),
 ];
 
-/** The files of an evidence file, to be changed. */
+/** The contents of an evidence archive, which a test can modify. */
 export class EvidenceFiles {
   readonly files: Map<string, Buffer>;
   manifest: Manifest;
@@ -55,7 +55,7 @@ export class EvidenceFiles {
     this.edit(name, (text) => `${change(text.trimEnd().split('\n')).join('\n')}\n`);
   }
 
-  /** @param fits computes the data hash in the header again */
+  /** @param fits whether to recompute the data hash in the header */
   editBlock(number: number, change: (block: common.Block) => void, fits = false): void {
     const path = (this.manifest.parts.find((part) => part.number === number) as Part).path;
     const block = common.Block.deserializeBinary(this.files.get(path) as Buffer);

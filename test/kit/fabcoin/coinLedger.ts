@@ -11,7 +11,7 @@ import type { NamespaceWrites, TransactionParts } from '../blocks/signedBlocks.t
 import { channelConfig } from '../channel/signedChannel.ts';
 
 export const FABCOIN = 'fabcoin';
-/** Any two of them can mint. */
+/** Any two of these banks can mint together. */
 export const BANKS = [org1.client, org2.client, org2.other] as const;
 const TWO_OF_THREE = "OutOf(2,'Org1MSP.client','Org2MSP.client','Org2MSP.peer')";
 
@@ -57,7 +57,7 @@ export function draftOf(
 ): Draft {
   const { nonce, txId } = newTransactionId(creator, given);
   const scope = { channel: CHANNEL, chaincode: FABCOIN, txId };
-  // A simulation lists each key once, also if the request repeats it.
+  // A simulation lists each key once, even if the request repeats it.
   const spent = request.kind === 'spend' ? [...new Set(request.inputs)] : [];
   return {
     scope,

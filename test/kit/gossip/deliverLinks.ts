@@ -5,7 +5,7 @@ import type { Clock } from '#base/clock.ts';
 export class DeliverLinks {
   readonly #clock: Clock;
   readonly #bytesPerMs: number;
-  /** When each orderer's line is free again. */
+  /** The time at which each orderer's link is free again. */
   readonly #busyUntil: number[];
   #streams = 0;
 
@@ -17,8 +17,8 @@ export class DeliverLinks {
   }
 
   /**
-   * The `transfer` of one peer's source. With their first block, streams are given to the orderers in turn.
-   * @param bytesPerMs what one connection to the peer's site carries
+   * Returns the `transfer` function for one peer's block source. Streams are assigned to orderers round-robin at their first block.
+   * @param bytesPerMs the bandwidth of one connection to the peer's site
    */
   stream(bytesPerMs: number): (block: BlockView) => Promise<void> {
     let orderer: number | undefined;

@@ -4,7 +4,7 @@ import type { Random } from '#node/gossip/random.ts';
 
 export interface LinkConditions {
   readonly latencyMs: number;
-  /** Added to the latency, at random up to this. */
+  /** The maximum random delay that is added to the latency. */
   readonly jitterMs: number;
   /** Share of messages that get lost, 0 to 1. */
   readonly loss: number;
@@ -24,7 +24,7 @@ export class MemoryLinks {
   readonly #random: Random;
   readonly #listeners = new Map<string, (link: GossipLink) => void>();
   readonly #open = new Set<{ readonly ends: readonly [string, string]; readonly close: () => void }>();
-  /** When each peer's line is free again. */
+  /** The time at which each peer's link is free again. */
   readonly #busyUntil = new Map<string, number>();
   #isCut: (one: string, other: string) => boolean = () => false;
 
@@ -181,7 +181,7 @@ class Direction implements AsyncIterable<Uint8Array> {
     }
   }
 
-  /** Closes the connection when all that was sent has arrived. */
+  /** Closes the connection once all sent messages have arrived. */
   end(close: () => void): void {
     this.#links.after(Math.max(0, this.#lastArrival - this.#links.now()) + 1, close);
   }

@@ -16,7 +16,7 @@ import { testIdentity, testSignature } from './testIdentities.ts';
 
 const NOTHING = new Uint8Array(0);
 
-/** A member of an organisation that says only what a test has it say, true or not. */
+/** A gossip member that sends only the messages that a test scripts, whether true or false. */
 export class ScriptedMember {
   readonly identity: KnownIdentity;
   readonly address: string;

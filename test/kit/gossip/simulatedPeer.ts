@@ -30,12 +30,12 @@ export class SimulatedPeer {
   readonly counts = { sent: 0, received: 0, overflowed: 0 };
   readonly settings: GossipSettings;
   tracer: Tracer = NO_TRACER;
-  /** Reads the chaincodes that it can endorse with. */
+  /** Returns the chaincodes for which this peer can endorse. */
   chaincodes = async (): Promise<readonly InstalledChaincode[]> => [{ name: 'basic', version: '1' }];
   /** The gossip service of the current run, which a restart replaces. */
   gossip!: Gossip;
   orderers!: TestOrdererSource;
-  /** Whether it leads, as its metrics say. */
+  /** Whether the peer's metrics report it as the leader. */
   leads = false;
   readonly #modules: SimulatedPeerModules;
   #ending: AbortController | null = null;
@@ -53,7 +53,7 @@ export class SimulatedPeer {
     return this.#ending !== null;
   }
 
-  /** Other peers that it counts as alive. */
+  /** The other peers that this peer considers alive. */
   get others(): readonly string[] {
     return this.gossip
       .peers()

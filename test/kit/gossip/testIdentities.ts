@@ -8,7 +8,7 @@ import { isOrdered } from './testBlocks.ts';
 
 const NEVER = new Date('2100-01-01T00:00:00Z');
 
-/** An identity whose PKI-ID and signatures are hashes, so that a whole network costs little. */
+/** Creates an identity whose PKI-ID and signatures are hashes, so that a whole network is cheap to simulate. */
 export function testIdentity(mspId: string, name: string): KnownIdentity {
   const bytes = new WireWriter().string(1, mspId).string(2, name).finish().slice();
   return { pkiId: hash('sha256', bytes).slice(0, 32), mspId, bytes, expiresAt: NEVER };
@@ -26,7 +26,7 @@ export interface TestTrust {
   readonly revoked: Set<string>;
   /** Identities that only the channels have revoked. A local MSP or another channel still accepts them. */
   readonly revokedInChannels: Set<string>;
-  /** When identities expire, by PKI-ID. Those that are missing never do. */
+  /** The expiry time of identities, by PKI-ID. Identities that are not listed never expire. */
   readonly expiry: Map<string, Date>;
 }
 

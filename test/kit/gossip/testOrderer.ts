@@ -39,7 +39,7 @@ export class TestOrdererSource implements BlockSource {
   readonly starts: number[] = [];
   /** Blocks that arrive in place of the right ones. */
   readonly wrong = new Map<number, BlockView>();
-  /** Resolves when a block has crossed the network. Null: at once. */
+  /** Resolves when a block has crossed the network. If null, blocks arrive at once. */
   transfer: ((block: BlockView) => Promise<void>) | null = null;
   readonly #orderer: TestOrderer;
   readonly #chain: FedChain;

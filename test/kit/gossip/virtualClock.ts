@@ -7,7 +7,7 @@ interface Entry extends Timer {
   run: (() => void) | null;
 }
 
-/** Time that passes only in `run`, so that hours of a whole network take seconds. */
+/** A clock that advances only in `run`, so that hours of network activity take seconds to simulate. */
 export class VirtualClock implements Clock {
   /** A binary heap. */
   readonly #entries: Entry[] = [];
@@ -107,7 +107,7 @@ function isBefore(one: Entry, other: Entry): boolean {
   return one.at < other.at || (one.at === other.at && one.order < other.order);
 }
 
-/** Resolves when all promises that can settle without time have settled. */
+/** Resolves when all promises that do not wait for a timer have settled. */
 export function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

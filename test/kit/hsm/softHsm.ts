@@ -52,7 +52,7 @@ export class SoftHsm {
     this.#run('--init-token', '--token', this.#label, '--label', this.#label, '--pin', pin, '--so-pin', 'officer');
   }
 
-  /** Removes the token from all its users. @returns a function that puts it back */
+  /** Makes the token unavailable to all processes that use it. @returns a function that puts it back */
   remove(): () => void {
     renameSync(this.#tokens, `${this.#tokens}.away`);
     return () => renameSync(`${this.#tokens}.away`, this.#tokens);

@@ -116,7 +116,7 @@ export const CASES = {
   configuration: casesOf(
     [
       ...Object.entries(CONFIGS),
-      // Another name makes it another MSP.
+      // Changes of the name are left out, because a different name makes it a different MSP.
       ...[...eachFieldChanged(VALID.config, KEY_MESSAGES)].filter(([name]) => !name.startsWith('1 ')),
       ...ofSigner,
       ['a long tag in the issuer key', replaced(VALID.config, '2.9', ({ raw }) => join([0xca, 0], raw.subarray(1)))],

@@ -79,10 +79,7 @@ const OF_MESSAGE: Readonly<Record<string, Change>> = {
   },
 };
 
-/**
- * Every change of every field in turn, by name.
- * @param nested paths of the fields that are messages
- */
+/** Returns every mutation of every field, keyed by a name. @param nested paths of the fields that are messages */
 export function eachFieldChanged(message: Uint8Array, nested: readonly string[]): ReadonlyMap<string, Uint8Array> {
   const changed = new Map<string, Uint8Array>();
   const visit = (bytes: Uint8Array, prefix: string): void => {

@@ -74,7 +74,9 @@ export const POLICIES = {
 const secret = randomScalar();
 const [asMember, asAdmin] = [borrowedSigner(member.idBytes, secret), borrowedSigner(admin.idBytes, secret)];
 
-/** Endorsers, and whether they satisfy the policy. Several have the same pseudonym, so that a result cached by it would be wrong. */
+/**
+ * Endorsers, and whether they satisfy the policy. Several have the same pseudonym, so that caching a result by pseudonym would be wrong.
+ */
 export const ENDORSERS: Readonly<Record<string, readonly [keyof typeof POLICIES, readonly Signer[], boolean]>> = {
   'two pseudonyms': ['two', [asMember, borrowedSigner()], true],
   'one pseudonym twice': ['two', [asMember, asMember], false],

@@ -36,7 +36,7 @@ const LONGEST_START_MS = 180_000;
 const LISTENERS = 4;
 const STARTED = 'Kafka Server started';
 const SCRAM = ['SCRAM-SHA-256', 'SCRAM-SHA-512'];
-/** The checksum of the jars is pinned. */
+/** Skipping bytecode verification is safe, because the checksum of the jars is pinned. */
 const QUICK = [...QUICK_JAVA, '-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
 const LOGGING = ['defaultLogLevel=warn', 'log.kafka.server.KafkaRaftServer=info', 'showDateTime=true'].map(
   (setting) => `-Dorg.slf4j.simpleLogger.${setting}`,
@@ -60,7 +60,7 @@ const SETTINGS = {
 export class KafkaBroker {
   /** `host:port` of the listener without TLS and SASL. */
   readonly address: string;
-  /** Null unless it was asked for. */
+  /** Null unless the option `secured` was set. */
   readonly secured: SecuredListeners | null;
   readonly #folder: string;
   readonly #java: string;
@@ -98,7 +98,7 @@ export class KafkaBroker {
     ];
   }
 
-  /** Ready for clients when it returns. @throws Error with the end of its log if it does not start */
+  /** Starts a broker, and resolves when it is ready for clients. @throws Error with the end of its log if it does not start */
   static async start(options: KafkaBrokerOptions = {}): Promise<KafkaBroker> {
     return (await KafkaBroker.startCluster(1, options))[0] as KafkaBroker;
   }
@@ -131,7 +131,7 @@ export class KafkaBroker {
     return brokers;
   }
 
-  /** Starts it on the same data and ports; it must not run. */
+  /** Starts the stopped broker again, with the same data and ports. */
   async restart(): Promise<void> {
     const log = join(this.#folder, 'output.log');
     const output = openSync(log, 'w');
@@ -159,7 +159,7 @@ export class KafkaBroker {
     this.#guard = null;
   }
 
-  /** Ends it and removes its data. */
+  /** Stops the broker and removes its data. */
   async stop(): Promise<void> {
     await this.kill();
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 5 });

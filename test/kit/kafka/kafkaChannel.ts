@@ -47,7 +47,7 @@ export class KafkaChannel implements AsyncDisposable {
     return new KafkaChannel(cluster, adopted);
   }
 
-  /** Starts and joins the orderers, and waits until each takes messages. */
+  /** Starts and joins the orderers, and waits until each accepts messages. */
   static async joined(setup: KafkaChannelSetup): Promise<KafkaChannel> {
     const channel = await KafkaChannel.start(setup);
     await channel.cluster.joinAll();

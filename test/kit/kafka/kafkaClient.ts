@@ -14,7 +14,7 @@ export function uniqueTopic(): string {
   return `channel-${randomBytes(6).toString('hex')}`;
 }
 
-/** Does what an administrator of the cluster does with Kafka's tools. Brokers apply the changes a moment later. */
+/** Runs administrative requests, as Kafka's own tools do. Brokers apply the changes a moment later. */
 export async function administer<T>(broker: string, work: (admin: Admin) => Promise<T>): Promise<T> {
   const admin = new Admin({ clientId: 'test', bootstrapBrokers: [broker], connectTimeout: 30_000, timeout: 30_000 });
   try {
@@ -35,7 +35,7 @@ export async function deleteTopic(broker: string, topic: string): Promise<void> 
   await administer(broker, (admin) => admin.deleteTopics({ topics: [topic] }));
 }
 
-/** Has the effect of a limited retention. */
+/** Deletes old records, as a limited retention period would. */
 export async function deleteRecordsBefore(broker: string, topic: string, offset: number): Promise<void> {
   const topics = [{ name: topic, partitions: [{ partition: 0, offset: BigInt(offset) }] }];
   await administer(broker, (admin) => admin.deleteRecords({ topics }));

@@ -24,7 +24,7 @@ export interface PartitionFaults {
   readonly before?: (call: 'describe' | 'produce' | 'fetch') => void | Promise<void>;
   /** Called after the values are written. */
   readonly afterProduce?: () => void;
-  /** The most records of one fetch. */
+  /** The maximum number of records that one fetch returns. */
   readonly fetchLimit?: () => number;
 }
 

@@ -104,7 +104,7 @@ export class Namespace {
   }
 }
 
-/** Reports of a pod's first container what a kubelet would. The others keep running. */
+/** Reports the status of a pod's first container as a kubelet would. The other containers keep running. */
 export class Pod {
   readonly #cluster: Cluster;
   readonly #kubelet: StandInKubelet;
@@ -137,7 +137,7 @@ export class Pod {
 
   start(): Promise<void> {
     this.#runs.push(new RunLog());
-    // A status has whole seconds, and no kubelet starts a container twice in one.
+    // A status has one-second precision, and no kubelet starts a container twice within a second.
     this.#startedAt = new Date(Math.max(Date.now(), this.#startedAt.getTime() + 1000));
     return this.#report({ running: { startedAt: this.#startedAt } });
   }

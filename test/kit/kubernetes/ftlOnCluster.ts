@@ -19,7 +19,7 @@ export const BLOCK_READER = [
   { resources: ['secrets'], verbs: ['get'] },
 ];
 
-/** The real `ftl start --kubernetes`, until the end of the test. Each namespace has one store. */
+/** Runs the real `ftl start --kubernetes` until the test ends. Each namespace has its own store. */
 export async function startOnCluster(
   { cluster, name }: Pick<Namespace, 'cluster' | 'name'>,
   kubeconfig: string,

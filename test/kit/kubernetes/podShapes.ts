@@ -57,7 +57,7 @@ export function bevelOperator(node: ShapedNode): PodShape {
   };
 }
 
-/** The command is the image's, so the pod does not show it. */
+/** The command comes from the image, so the pod's spec does not show it. */
 export function fabricOperator(node: ShapedNode): PodShape {
   const { name, kind } = describe(node);
   return {

@@ -31,7 +31,9 @@ const HOST_VOLUMES = '/var/lib/volumes';
 export class RealCluster implements AsyncDisposable {
   readonly script = process.env['CLUSTER_SCRIPT']!;
   readonly folder: string;
-  /** For temporary files. Not in the run's temporary folder, which can be in memory and closed to the cluster's users. */
+  /**
+   * A folder for temporary files. It is outside the run's temporary folder, which may be in memory and inaccessible to the cluster's users.
+   */
   readonly work = mkdtempSync('/var/tmp/ftl-cluster-');
   readonly #stack = new AsyncDisposableStack();
 

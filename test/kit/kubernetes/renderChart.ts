@@ -8,7 +8,7 @@ import { temporaryFolder } from '../temporaryFolder.ts';
 
 export const CHART = fileURLToPath(new URL('../../../deploy/helm/ftl', import.meta.url));
 
-/** The objects of a release of the name `ftl`. */
+/** Renders the chart as the release `ftl`, and returns its objects. */
 export function renderChart(values: YamlMap, namespace = 'tracing'): readonly YamlMap[] {
   using folder = temporaryFolder();
   const { path } = folder;

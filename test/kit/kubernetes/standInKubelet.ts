@@ -30,7 +30,7 @@ export class RunLog {
     this.#followers.forEach((response) => response.write(lines.join('')));
   }
 
-  /** Open requests get nothing more, as when a kubelet misses a rotation. */
+  /** Stops sending lines to the open requests, as when a kubelet misses a log rotation. */
   stall(): void {
     this.#followers.clear();
   }

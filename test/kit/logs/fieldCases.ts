@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** Lines of a small log as people bring them (test/vectors/field-cases). */
+/** Returns the lines of a small log of the kind that users provide (test/vectors/field-cases). */
 export function fieldCase(path: string): string[] {
   const text = readFileSync(new URL(`../../../test/vectors/field-cases/${path}`, import.meta.url), 'utf8');
   return text.split('\n').slice(0, -1);

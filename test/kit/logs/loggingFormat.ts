@@ -29,7 +29,7 @@ interface Entry extends Record<string, unknown> {
   readonly msg: string;
 }
 
-/** Go's layouts show how they write 2 January 2006, 15:04:05. */
+/** Go's time layouts are written as the reference time, 2 January 2006, 15:04:05. */
 function timeAs(layout: string, seconds: number): string {
   const time = new Date(Math.floor(seconds * 1000 + 1e-4));
   const iso = time.toISOString();

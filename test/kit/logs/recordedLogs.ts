@@ -75,7 +75,7 @@ function requireValues(part: object): void {
   }
 }
 
-/** All of a stream, to its end. */
+/** Decodes all lines of a stream. */
 export function decodeAll(lines: Iterable<string>, decoder: StreamDecoder): DecodedLog {
   const records: TraceRecord[] = [];
   const dead: DeadLetter[] = [];

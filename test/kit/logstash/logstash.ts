@@ -79,12 +79,12 @@ export class Logstash {
     return this.#died.signal;
   }
 
-  /** Waits for something that needs Logstash. @throws Error with the end of its log as soon as it dies */
+  /** Awaits a promise that depends on Logstash. @throws Error with the end of Logstash's log as soon as Logstash dies */
   whileAlive<T>(waiting: PromiseLike<T>): Promise<T> {
     return orAborted(Promise.resolve(waiting), this.died);
   }
 
-  /** Resolves when these pipelines run. @throws Error with the end of its log if Logstash ends before */
+  /** Resolves when these pipelines run. @throws Error with the end of its log if Logstash exits first */
   async start(pipelines: readonly string[] = ['intake']): Promise<void> {
     const folder = this.#folder;
     const output = openSync(join(folder, 'output.log'), 'a');

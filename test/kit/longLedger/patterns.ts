@@ -12,7 +12,7 @@ function once<K, V>(make: (key: K) => V): (key: K) => V {
 const keysOf = once((_subject: string) => generateKeyPairSync('ec', { namedCurve: 'P-256' }));
 const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der' });
 
-/** Fabric refuses other signatures. */
+/** Fabric refuses signatures with a high S. */
 const hasLowS = (signature: Buffer): boolean => signature.readUInt8(5 + signature.readUInt8(3)) <= 32;
 
 /** Signs with the new key of a certificate's subject. */
@@ -38,7 +38,10 @@ const reissue = once((pem: string) => {
   return new X509Certificate(der).toString();
 });
 
-/** A block of the recorded incidents. Its certificates are valid from the year 2000, and have keys that last as long as the process. */
+/**
+ * Returns a block from the recording of incidents. Its certificates are reissued to be valid from the year 2000, with keys generated for
+ * this process.
+ */
 export const patternBlock = once((number: number) => {
   const file = new URL(`../../vectors/fabric-incidents/blocks/trade_${number}.block`, import.meta.url);
   const block = Buffer.from(readFileSync(file, 'latin1').replaceAll(CERTIFICATE, reissue), 'latin1');

@@ -59,7 +59,7 @@ interface Field {
   readonly end: number;
 }
 
-/** Skips the fields that are numbers. */
+/** Returns the fields of a message, except for the numeric fields. */
 export function fields(message: Buffer): Field[] {
   const found: Field[] = [];
   for (const reader = new Reader(message); reader.hasMore; ) {

@@ -15,7 +15,7 @@ export const LONG_LEDGER_END = Date.UTC(2025, 11, 31);
 export const LATER_BLOCKS = ['1-ordinary.block', '2-upgrade.block', '3-config.block'] as const;
 
 export interface LongLedger {
-  /** A multiple of 10. Each takes about 4 kB. */
+  /** The number of transactions, a multiple of 10. Each takes about 4 kB. */
   readonly transactions: number;
   /** At most 25. */
   readonly years?: number;
@@ -71,7 +71,10 @@ export function writeLongLedger(folder: string, options: LongLedger): void {
   LATER_BLOCKS.forEach((name, index) => writeFileSync(join(folder, name), fetchedBlock(later[index]!)));
 }
 
-/** Creates assets, and transfers some of the previous block. @param left counts from the end of the ledger, whose last block has 1 */
+/**
+ * Creates assets, and transfers some assets of the previous block.
+ * @param left the block's position from the end of the ledger, where the last block is 1
+ */
 function assetBlock(chain: Chain, left: number, ms: number, isFirst: boolean): Block {
   const hasConflict = left % 10 === 0 && !isFirst;
   const codes = Array.from({ length: PER_BLOCK }, (_, index) =>

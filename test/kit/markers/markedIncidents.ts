@@ -115,7 +115,7 @@ function inContainers(): Pick<Scenario, 'records'> {
   return { records: parts.flatMap(({ records }) => records) };
 }
 
-/** A scenario with each kind of event twice: once on a channel, and once with the channel only in its message. */
+/** A scenario with each kind of event twice: once with a channel field, and once with the channel only in the message. */
 function everyEvent(): Scenario {
   const scenario = working();
   for (const [n, event] of NODE_EVENT_KINDS.entries()) {

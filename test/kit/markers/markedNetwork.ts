@@ -171,8 +171,9 @@ function aboutOthers(): StoredRecord[] {
 }
 
 /**
- * The records of a network with every kind of finding and incident, and its channels without a marker.
- * @param org2 whether the peers of Org2 on the marked channels are also on open ones, or belong to an organisation that is on none
+ * Returns the records of a network with every kind of finding and incident, and the names of its unmarked channels.
+ * @param org2 whether Org2's peers on the marked channels are also on open channels, or belong to an organisation that is on no open
+ * channel
  */
 export function markedNetwork(org2: 'member' | 'stranger' = 'member') {
   const isStranger = org2 === 'stranger';

@@ -23,7 +23,7 @@ export const WATCHED_PEER = 'peer0.org1.e0.example.com';
 export interface Answer {
   readonly call: Call;
   readonly status: number;
-  /** Headers and body. Of an archive, its files. */
+  /** The response's headers and body. For an archive, the body is replaced by its files. */
   readonly text: string;
 }
 
@@ -95,7 +95,7 @@ async function bodyOf(response: Response, folder: string, revision: number): Pro
   let text = '';
   for await (const part of response.body!.pipeThrough(new TextDecoderStream())) {
     text += part;
-    // The past ends with the store's revision.
+    // The replay of past events ends when it reaches the store's revision.
     if ([...text.matchAll(/^id: (\d+)\n/gm)].some(([, id]) => Number(id) >= revision)) {
       break;
     }

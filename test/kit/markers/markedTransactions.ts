@@ -19,7 +19,7 @@ import {
 import { Scenario } from '../trace/scenario.ts';
 import { MARKERS } from './markers.ts';
 
-/** A client, and the words in its transactions. */
+/** A client of Org2, and the marker words that its transactions contain. */
 export const OF_ORG2 = {
   ...MARKERS,
   creator: { id: `Org2MSP/${MARKERS.client}`, kind: 'client', msp: 'Org2MSP', name: MARKERS.client },
@@ -106,7 +106,7 @@ export class Transactions extends Scenario {
     return this;
   }
 
-  /** Commits it as invalid, with the reason that FTL's peers record and Go's log. */
+  /** Commits the transaction as invalid, with the reason that FTL's peers record and that Go's peers log. */
   invalid(code: string, reason: string, logged: Partial<Fields> = {}, tx: Partial<Fields> = {}): this {
     this.commit({ code, reason, tx });
     const place = { tx_id: this.id, block: { number: this.block }, tx_index: 0, receiver: P01.full };
@@ -144,7 +144,7 @@ export function everyFinding(by: Starter): StoredRecord[] {
   next().invalid('BAD_CREATOR_SIGNATURE', error);
   next().invalid('MVCC_READ_CONFLICT', `${key} changed`, { conflict: { namespace: 'basic', key } });
 
-  // Org2 adds a key to the range: in a transaction that Org1 endorsed, and in one that it does not see.
+  // Org2 adds a key to the range twice: in a transaction that Org1 endorsed, and in a transaction that Org1 cannot see.
   const range = { namespace: 'basic', reads: [], writes: [], range_queries: [{ start_key: 'm', end_key: 'n' }] };
   const phantom = () =>
     next().invalid(

@@ -45,7 +45,7 @@ export const DASHBOARDS: readonly Dashboard[] = readdirSync(join(GRAFANA, 'dashb
   (file) => JSON.parse(readFileSync(join(GRAFANA, 'dashboards', file), 'utf8')) as Dashboard,
 );
 
-/** Every question of every panel, with all nodes, channels and chaincodes chosen. */
+/** Every query of every panel, with all nodes, channels and chaincodes selected. */
 export const PANELS: readonly Expression[] = DASHBOARDS.flatMap(({ title, panels }) =>
   panels.flatMap((panel) =>
     (panel.targets ?? []).flatMap(({ expr }) =>
@@ -54,7 +54,7 @@ export const PANELS: readonly Expression[] = DASHBOARDS.flatMap(({ title, panels
   ),
 );
 
-/** Every question of a table to FTL's API. */
+/** Every query that a table sends to FTL's API. */
 export const TABLES: readonly TableQuery[] = DASHBOARDS.flatMap(({ title, panels }) =>
   panels.flatMap((panel) =>
     (panel.targets ?? []).flatMap(({ url, root_selector = '', columns = [] }) =>
@@ -77,7 +77,7 @@ export async function answers(prometheus: RunningPrometheus, expr: string): Prom
   return (await prometheus.query(expr)).some(({ value }) => Number.isFinite(value));
 }
 
-/** Asks until all expressions have an answer, or patience ends. Gives those without. */
+/** Polls until every expression has a result, or until the timeout. Returns the expressions without a result. */
 export async function unanswered(
   prometheus: RunningPrometheus,
   asked: readonly Expression[],

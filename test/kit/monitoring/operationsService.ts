@@ -14,7 +14,7 @@ export interface OperationsService extends AsyncDisposable {
 
 const quiet = (): void => {};
 
-/** The operations service of an FTL node, without the node; with TLS it wants clients of the material's authority. */
+/** Starts the operations service of an FTL node without the node. With TLS, it requires client certificates from the material's CA. */
 export async function operationsService(
   options: Partial<NodeOperationsOptions> = {},
   tls?: TlsMaterial,

@@ -209,7 +209,7 @@ export class RunningAlertmanager extends Server {
     const atOnce = { group_wait: '100ms', group_interval: '1s' };
     const config = {
       route: { ...example.route, ...atOnce, routes: example.route.routes.map((route) => ({ ...route, ...atOnce })) },
-      // Live tests wait for the alerts of rules, and timing decides whether an incident comes first.
+      // Live tests wait for the alerts of rules. An incident could fire first and inhibit them, so that inhibition is off by default.
       inhibit_rules: example.inhibit_rules.filter(
         (rule) => incidentsInhibit || !rule.source_matchers.join().includes('FtlIncident'),
       ),

@@ -5,11 +5,11 @@ export interface Selector {
 }
 
 const KEYWORDS = new Set(['and', 'or', 'unless', 'offset', 'bool', 'inf', 'nan']);
-/** Which labels count; no metric is in there. */
+/** Matches grouping clauses, which contain only label names and no metric names. */
 const GROUPING = /\b(?:by|without|on|ignoring|group_left|group_right)\s*\([^)]*\)/g;
 /** Matches numbers, so that a unit or an exponent is not mistaken for a name. */
 const NUMBERS = /\b\d+(?:\.\d+)?(?:e[+-]?\d+|ms|[smhdwy])?\b/g;
-/** Quoted text; a name with the bracket that follows it; a range; matchers without a name. */
+/** Matches quoted text, a name with the bracket that follows it, a range, or matchers without a name. */
 const PARTS = /"(?:[^"\\]|\\.)*"|([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(\(|\{(?:[^}"]|"(?:[^"\\]|\\.)*")*\})?|\[[^\]]*\]|\{/g;
 
 /** Returns every selector of a PromQL expression. @throws if a selector has no name, because it would select every metric */

@@ -85,14 +85,14 @@ export class PushWorld {
     this.set(id, { to: this.time() });
   }
 
-  /** Deletes the reserve, which a server on another machine would not have. */
+  /** Deletes the reserve file, which a server on another machine would not have. */
   loseReserve(): void {
     rmSync(join(this.#folder, 'receiver'));
   }
 
-  /** @param store instead of the simulated one */
+  /** @param store a store to use instead of the simulated store */
   start(store?: RecordWriter): Server {
-    /** A dead server gets no further. */
+    /** Stops a dead server from taking any further step. */
     const step = async (unnoted?: readonly PushedAlert[]): Promise<void> => {
       if (!this.servers.has(server) || (unnoted !== undefined && this.dies(unnoted))) {
         this.kill(server);
@@ -170,7 +170,7 @@ export class PushWorld {
     this.kill(server);
   }
 
-  /** Returns what the receiver accepts meanwhile, such as `firing ID`. */
+  /** Advances the clock, and returns the alerts that the receiver accepted meanwhile, such as `firing ID`. */
   async run(seconds: number): Promise<string[]> {
     const before = this.received.length;
     for (const until = this.now + seconds * 1000; this.now < until; ) {

@@ -12,7 +12,7 @@ export interface OtlpReceiver extends AsyncDisposable {
   readonly spans: ReceivedSpan[];
   /** Headers or metadata of the last request. */
   readonly headers: () => Readonly<Record<string, unknown>>;
-  /** Status with which it responds from now on; accepts nothing unless it is 200. */
+  /** Sets the status of all further responses. The receiver accepts no spans unless it is 200. */
   respond(status: number): void;
   /** Responds with 400 to requests with spans of this trace. */
   reject(traceId: string): void;
@@ -57,7 +57,7 @@ export interface GrpcReceiver extends Omit<OtlpReceiver, 'respond' | 'reject'> {
   refuse(error: Partial<StatusObject>): void;
 }
 
-/** @param limits.maxBytes of a message */
+/** @param limits.maxBytes the maximum size of a message */
 export async function grpcReceiver({ maxBytes = 4 * 1024 * 1024 } = {}): Promise<GrpcReceiver> {
   let refusal: Partial<StatusObject> | null = null;
   const spans: ReceivedSpan[] = [];

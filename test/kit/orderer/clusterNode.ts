@@ -42,7 +42,7 @@ export class ClusterNode {
   readonly warnings: string[] = [];
   readonly #network: OrdererNetwork;
   readonly #setup: NodeSetup;
-  /** Holds the port while the orderer is down, and passes connections on while it is up. */
+  /** Holds the port while the orderer is down, and forwards connections while it is up. */
   readonly #front: Server;
   readonly #sockets = new Set<Socket>();
   #running: Running | null = null;

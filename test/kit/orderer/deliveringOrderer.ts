@@ -51,7 +51,7 @@ export function plainClient({ address }: OrdererEndpoint): GrpcClient {
   return connect({ address, tlsRoots: null });
 }
 
-/** A configuration with other orderer endpoints, and with another consensus where that is named. */
+/** Returns the configuration with these orderer endpoints, and optionally with another consensus type. */
 export function withOrderers(config: Config, addresses: readonly string[], consensusType?: string): Config {
   const root = config.channelGroup as ConfigGroup;
   const group = root.groups.get('Orderer') as ConfigGroup;

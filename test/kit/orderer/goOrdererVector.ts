@@ -26,9 +26,9 @@ export function unpackGoOrderers(folder: string): Promise<void> {
 
 const hash = (path: string): string => createHash('sha256').update(readFileSync(path)).digest('hex');
 
-/** A copy of a recorded orderer's folders. Ours opens it without a network, and the test plays the other consenters. */
+/** A copy of a recorded Go orderer's folders. FTL's orderer opens it without a network, and the test acts as the other consenters. */
 export class GoOrdererCopy implements Disposable {
-  /** Consensus messages of our orderer. */
+  /** The consensus messages that FTL's orderer has sent. */
   readonly sent: Uint8Array[] = [];
   readonly clock = new VirtualClock();
   readonly #folder = temporaryFolder();

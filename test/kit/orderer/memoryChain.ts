@@ -17,7 +17,7 @@ export class MemoryChain implements Chain {
   readonly #blocks: BlockView[];
   readonly #waiting = new Set<() => void>();
 
-  /** @param blocks the first of them a configuration, if it has number 0 */
+  /** @param blocks if the first block has number 0, it must be a configuration block */
   constructor(
     channelId: string,
     blocks: readonly Uint8Array[],
@@ -96,7 +96,7 @@ export function tell(answer: DeliverAnswer): number | string {
   }
 }
 
-/** Answers to some requests over one call. */
+/** Sends requests over one call, and returns the responses. */
 export function answered(
   service: DeliverService,
   delivery: Delivery,

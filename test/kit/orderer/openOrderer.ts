@@ -30,7 +30,7 @@ export const CALLER: CallContext = {
   signal: new AbortController().signal,
 };
 
-/** Sends envelopes on one stream and gives the answers until it ends. */
+/** Sends envelopes on one stream, and returns the responses received until it ends. */
 export async function broadcast(
   orderer: Orderer,
   envelopes: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,

@@ -64,7 +64,7 @@ export class OrdererCluster implements AsyncDisposable {
   }
 
   /**
-   * Updates the channel to these consenters, through the first of them unless told otherwise. Retries while the update is refused as
+   * Updates the channel to these consenters, through the first of them by default. Retries while the update is refused as
    * unavailable, or because the consenter has not heard of enough active nodes yet.
    * @returns the configuration block, once that node has it
    */
@@ -84,7 +84,7 @@ export class OrdererCluster implements AsyncDisposable {
   }
 
   /**
-   * Broadcasts new transactions, each again while it is refused as unavailable. With BFT, the other consenters that run get them too.
+   * Broadcasts new transactions, and retries each while it is refused as unavailable. With BFT, the other running consenters get them too.
    * @returns their IDs, once all are accepted
    */
   async send(through: ClusterNode, count: number): Promise<string[]> {

@@ -30,7 +30,7 @@ export interface TestChannelOptions {
   readonly consensusType?: string;
   /** Makes `kafka` the default consensus type. */
   readonly kafkaBrokers?: readonly string[];
-  /** Makes `BFT` the default consensus type, with these changes to short timeouts. */
+  /** Makes `BFT` the default consensus type. These options override the tests' short timeouts. */
   readonly bft?: TestBftOptions;
   /** Whether a new channel has the capability V3_0. Default: with `bft`. */
   readonly v3?: boolean;
@@ -110,7 +110,7 @@ export class OrdererNetwork {
     });
   }
 
-  /** An update to another configuration of the ordering service, signed by its administrators unless said otherwise. */
+  /** Builds an update of the ordering service's configuration, signed by its administrators by default. */
   async update(
     bundle: ChannelBundle,
     options: TestChannelOptions,
@@ -241,7 +241,7 @@ function raftMetadata(consenters: readonly TestConsenter[], channel: TestChannel
   return metadata.serializeBinary();
 }
 
-/** `common.Status` by name, of a broadcast response. */
+/** Returns the name of the `common.Status` and the info of a broadcast response. */
 export function answerOf(response: Uint8Array): { readonly status: string; readonly info: string } {
   const message = orderer.BroadcastResponse.deserializeBinary(response);
   const [status] = Object.entries(common.Status).find(([, number]) => number === message.getStatus()) ?? ['?'];

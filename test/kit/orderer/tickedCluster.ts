@@ -9,9 +9,14 @@ import { OrdererNetwork, type TestChannelOptions } from './ordererNetwork.ts';
 
 const TICK_MS = 20;
 const POLL_MS = 3;
-/** A leader steps down after ten ticks without an answer, and answers take real time. So it ticks only at every so many polls. */
+/**
+ * A leader steps down after ten ticks without a response, and responses take real time. It therefore ticks only once per this many polls.
+ */
 const LEADER_POLLS = 15;
-/** Ends a wait during which a leader has stepped down, because its followers vote again only when their own clocks advance. */
+/**
+ * After this many polls, all clocks advance. This ends a wait during which a leader has stepped down, because its followers vote again
+ * only when their own clocks advance.
+ */
 const STALLED_POLLS = 2000;
 
 /**
@@ -66,12 +71,12 @@ export class TickedCluster implements AsyncDisposable {
     }
   }
 
-  /** Lets this many ticks pass at once, for an orderer that waits for no answer. */
+  /** Advances an orderer's clock by this many ticks at once. The orderer must not be waiting for a response. */
   async skip(node: ClusterNode, ticks: number): Promise<void> {
     await this.#clocks.get(node)?.run(ticks * TICK_MS);
   }
 
-  /** Lets time pass until something has ended. */
+  /** Advances these orderers' clocks until the promise settles. */
   async during<T>(nodes: readonly ClusterNode[], running: Promise<T>): Promise<T> {
     let hasEnded = false;
     const ended = (): boolean => (hasEnded = true);

@@ -90,7 +90,7 @@ export function revocationList(
 
 const unit = (name: string) => ({ name, certificate: new Uint8Array(0) });
 
-/** Node units by their usual names. */
+/** The NodeOUs with their usual names. */
 export const NODE_UNITS = {
   enable: true,
   client: unit('client'),

@@ -6,7 +6,7 @@ export interface PemPair {
 }
 
 export interface TlsMaterial {
-  /** Certificate of the authority that issued both. */
+  /** The certificate of the CA that issued the server and client certificates. */
   readonly ca: string;
   readonly server: PemPair;
   readonly client: PemPair;

@@ -12,7 +12,7 @@ export interface SystemChaincodeCall {
   readonly signedProposal?: SignedProposalMessage;
 }
 
-/** Runs a system chaincode. @returns its response, and what it read and wrote; null where it was refused, or outside a channel */
+/** Runs a system chaincode. @returns its response, and its read-write set, which is null if the call was refused or had no channel */
 export async function callSystemChaincode(
   chaincode: SystemChaincode,
   { args, channel, signedProposal = NO_PROPOSAL }: SystemChaincodeCall,

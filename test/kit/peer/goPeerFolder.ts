@@ -59,7 +59,7 @@ export class GoPeerFolder implements Disposable {
     return join(this.go.path('blocks'), 'chains', CHANNEL, 'blockfile_000000');
   }
 
-  /** Leaves Go's files as they were at another time. */
+  /** Replaces Go's files with those of another recording, as if the Go peer had run meanwhile. */
   async runGo(recording: GoRecording): Promise<void> {
     this.removeGo();
     await unpack(vectorPath(`go-peer/${recording}.tar.gz`), this.root);

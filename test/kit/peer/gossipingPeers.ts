@@ -179,7 +179,7 @@ export class GossipingPeers implements AsyncDisposable {
     return this.#orderer.stop();
   }
 
-  /** Has the orderer make this many blocks. Their transactions lack endorsements, which does not matter for their way. */
+  /** Has the orderer cut this many blocks. Their transactions lack endorsements, which does not affect their delivery. */
   async order(blocks: number): Promise<void> {
     const organization = this.#organizations.find(({ peers }) => peers.length > 0) as OrganizationLayout;
     const creator = this.#connections.signer(organization, 'Admin');

@@ -13,15 +13,15 @@ export interface TestStub {
   readonly namespace: string;
   readonly args: readonly string[];
   readonly simulator: TxSimulator;
-  /** @param target as the shim's `invokeChaincode` has it */
+  /** @param target the target in the format of the shim's `invokeChaincode` */
   readonly call: (target: string, args: readonly string[]) => Promise<ChaincodeResult>;
   readonly event: (name: string, payload: string) => void;
 }
 
-/** Text answers with status 200; throwing is what a chaincode does that fails. */
+/** A returned string becomes a response with status 200. Throwing simulates a chaincode failure. */
 export type TestChaincode = (stub: TestStub) => Promise<string | ResponseMessage>;
 
-/** Chaincode that is a function of this process, run against the simulator by the package's ID. */
+/** Runs chaincodes as functions in this process, against the simulator. They are looked up by package ID. */
 export class InProcessChaincodes implements ChaincodeSupport {
   readonly byPackage = new Map<string, TestChaincode>();
   caller: ChaincodeCaller | null = null;

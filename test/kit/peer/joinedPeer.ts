@@ -60,7 +60,7 @@ export interface JoinedPeer extends AsyncDisposable {
   readonly channels: JoinedChannels;
   readonly sources: Map<string, ListSource>;
   readonly failures: unknown[];
-  /** Ends the peer and starts it again on what is on the disk. */
+  /** Stops the peer, and starts it again from its data on disk. */
   restart(): Promise<JoinedChannels>;
 }
 

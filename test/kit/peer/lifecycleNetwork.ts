@@ -29,7 +29,7 @@ export interface LifecyclePeer {
   readonly packages: InstalledPackages;
   readonly definitions: ChaincodeDefinitionCache;
   readonly lifecycle: LifecycleChaincode;
-  /** @returns status, message and payload of the answer, and what it would write */
+  /** @returns the status, message and payload of the response, and the simulated writes */
   run(
     name: LifecycleFunction,
     args: { serializeBinary(): Uint8Array } | Uint8Array,
@@ -68,7 +68,7 @@ export class LifecycleNetwork implements AsyncDisposable {
     return [this.org1, this.org2];
   }
 
-  /** A block of these transactions on both peers; private data go to the peer named. */
+  /** Commits a block of these transactions on both peers. Only the named peer gets the private data. */
   async commit(
     transactions: readonly Uint8Array[],
     to?: { readonly peer: LifecyclePeer; readonly privateData: readonly TxPrivateData[] },
@@ -81,7 +81,7 @@ export class LifecycleNetwork implements AsyncDisposable {
     return committed as CommittedBlock;
   }
 
-  /** Runs a function at one peer, has it endorsed by that one (or by all), and commits what it wrote. @returns the validation code */
+  /** Runs a function at one peer, has that peer (or all peers) endorse it, and commits its writes. @returns the validation code */
   async submit(
     at: LifecyclePeer,
     name: 'ApproveChaincodeDefinitionForMyOrg' | 'CommitChaincodeDefinition',

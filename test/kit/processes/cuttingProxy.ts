@@ -6,7 +6,7 @@ export interface CuttingProxy {
   close(): void;
 }
 
-/** Passes on what goes to a port of this machine, and cuts the connection after so many bytes of one direction. */
+/** Proxies connections to a local port, and cuts each connection after the given number of bytes in either direction. */
 export async function cuttingProxy(
   port: number,
   after: { readonly up: number; readonly down: number },

@@ -42,7 +42,7 @@ export async function followProfile(
       'Org2MSP/peer0.org2.example.com': [],
     });
 
-    // The log has been read beyond the first requests.
+    // Wait until the log has been read past the first requests.
     await expect.poll(() => ask('blocks/second/0'), PATIENTLY).toMatchObject({ commits: [expect.anything()] });
     // Poll, because summaries appear some time after their records.
     const outside = () => ask<Traces>('traces?channel=-');

@@ -22,7 +22,7 @@ export interface RunOptions {
   readonly umask?: string;
 }
 
-/** Starts the real `ftl` as a user would; the caller ends it. */
+/** Starts the real `ftl` as a user would. The caller must stop it. */
 export function spawnFtl(args: readonly string[], options: RunOptions = {}): ChildProcess {
   const command = options.command === undefined ? [process.execPath, BIN] : [options.command];
   const shell = options.umask === undefined ? [] : ['/bin/sh', '-c', 'umask "$0" && exec "$@"', options.umask];
@@ -36,7 +36,7 @@ export function spawnFtl(args: readonly string[], options: RunOptions = {}): Chi
   return child;
 }
 
-/** Runs `ftl` to its end. */
+/** Runs `ftl` until it exits. */
 export async function runFtl(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
   return finished(spawnFtl(args, options));
 }
@@ -51,7 +51,7 @@ export async function finished(child: ChildProcess): Promise<Finished> {
   return promise;
 }
 
-/** The caller's own FTL settings must not reach a test. The range of ports is the worker's. */
+/** The caller's own FTL settings must not reach a test. Only the worker's port range is kept. */
 function withoutFtl(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(environment).filter(([key]) => !key.startsWith('FTL_') || key === PORTS_VARIABLE),

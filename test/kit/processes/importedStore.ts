@@ -13,7 +13,7 @@ async function runImport(folder: string, files: readonly string[]): Promise<void
   }
 }
 
-/** Fills a new store as `ftl import` does. A suite imports each recording once, and its files get copies. */
+/** Fills a new store as `ftl import` does. A suite imports each recording once, and each test file gets a copy. */
 export async function importInto(folder: string, files: readonly string[]): Promise<void> {
   const isUnchanging = files.every((file) => file.startsWith(VECTORS) || file.startsWith(SHIPPED_RECORDING));
   await (isUnchanging

@@ -45,9 +45,9 @@ export type NodeSettings = Readonly<Record<string, unknown>>;
 export interface LiveNetworkOptions {
   readonly peers?: NodeSettings;
   readonly orderer?: NodeSettings;
-  /** Whether there is the chaincode `steady` too. */
+  /** Whether to also deploy the chaincode `steady`. */
   readonly steady?: boolean;
-  /** Whether there is the sample chaincode `assets` too, which runs as a service. */
+  /** Whether to also deploy the sample chaincode `assets`, which runs as a service. */
   readonly service?: boolean;
   /** Called when the folder exists, and no node runs yet. */
   readonly beforeStart?: (network: LiveNetwork) => void;
@@ -117,7 +117,7 @@ export class LiveNetwork implements AsyncDisposable {
     await Promise.all(this.commits.map((one) => one.ready(AbortSignal.timeout(WAIT_MS))));
   }
 
-  /** Number of the process that a node runs in. */
+  /** Returns the process ID of a node. */
   async pidOf(host: string): Promise<number> {
     const pid = await runningProcess(this.folder.node(host).pid);
     if (pid === null) {
@@ -126,7 +126,7 @@ export class LiveNetwork implements AsyncDisposable {
     return pid;
   }
 
-  /** Ends a node at once, in the midst of whatever it does. */
+  /** Kills a node with SIGKILL. */
   async kill(host: string): Promise<void> {
     process.kill(await this.pidOf(host), 'SIGKILL');
     while ((await runningProcess(this.folder.node(host).pid)) !== null) {
@@ -134,7 +134,7 @@ export class LiveNetwork implements AsyncDisposable {
     }
   }
 
-  /** Changes a node's configuration; it takes it with its next start. */
+  /** Changes a node's configuration. The change takes effect at the node's next start. */
   configure(host: string, settings: NodeSettings): void {
     const { folder } = this.folder.node(host);
     const name = readdirSync(folder).find((file) => /^(?:core|orderer)\.yaml$/.test(file)) as string;
@@ -151,7 +151,7 @@ export class LiveNetwork implements AsyncDisposable {
     writeFileSync(join(folder, name), stringify(tree));
   }
 
-  /** Ends all processes as an operator does; the folder stays. */
+  /** Stops all processes gracefully, and keeps the folder. */
   async down(): Promise<void> {
     await this.connections.close();
     await downNetwork(this.folder);
@@ -207,7 +207,7 @@ export class LiveNetwork implements AsyncDisposable {
     return { port, tlsRoots: readFileSync(this.folder.organization(organization).tlsCaCertificate) };
   }
 
-  /** A connection of its own, which the caller closes. @param through port of a proxy before the node */
+  /** Opens a new connection, which the caller must close. @param through the port of a proxy in front of the node */
   connectTo(host: string, through?: number): GrpcClient {
     const { port, tlsRoots } = this.addressOf(host);
     return connect({ address: `127.0.0.1:${through ?? port}`, serverName: host, tlsRoots });
@@ -231,7 +231,7 @@ export class LiveNetwork implements AsyncDisposable {
     return { channelId: CHANNEL, chaincode: CHAINCODE, args, ...more };
   }
 
-  /** Hands a proposal to peers and gives what each answered, whatever it is; calls that fail are thrown. */
+  /** Sends a proposal to peers, and returns their responses, including refusals. Throws if a call fails. */
   async propose(
     request: ProposalRequest,
     way: Way = {},
@@ -254,7 +254,7 @@ export class LiveNetwork implements AsyncDisposable {
     return assembleTransaction(endorsed.proposal, endorsed, signer);
   }
 
-  /** Hands it to the orderer. @throws ClientError */
+  /** Submits the envelope to the orderer. @throws ClientError */
   order(envelope: Uint8Array): Promise<void> {
     return broadcast(this.orderer, envelope);
   }
@@ -265,7 +265,7 @@ export class LiveNetwork implements AsyncDisposable {
     return status as CommitStatus;
   }
 
-  /** Hands a transaction to the orderer and waits for the block. @throws ClientError */
+  /** Submits a transaction to the orderer, and waits for its block. @throws ClientError */
   async commit(txId: string, envelope: Uint8Array): Promise<CommitStatus> {
     const committed = this.committed(txId);
     committed.catch(() => {});
@@ -273,7 +273,7 @@ export class LiveNetwork implements AsyncDisposable {
     return committed;
   }
 
-  /** A transaction as it should be. @throws ClientError */
+  /** Endorses and submits a well-formed transaction, and waits for its commit. @throws ClientError */
   async submit(args: readonly string[], way: Way = {}): Promise<CommitStatus> {
     const endorsed = await this.endorse(args, way);
     return this.commit(endorsed.proposal.txId, await this.envelope(endorsed, way.signer));

@@ -82,7 +82,7 @@ case "$program" in
 esac
 `;
 
-/** Speaks with the tests' own FTL alone. A live stream ends after a second. */
+/** A wrapper for `curl` that contacts only the tests' own FTL. It ends a live stream after a second. */
 const CURL = `#!/bin/sh
 case " $* " in *" $FTL_URL"*) ;; *) echo "curl: not of this test: $*" >&2; exit 1 ;; esac
 PATH=\${PATH#*:}
@@ -143,7 +143,7 @@ export class ManualShell {
     );
   }
 
-  /** Runs a script as a shell does that ends at the first error. */
+  /** Runs a script in a shell that exits at the first error. */
   run(script: string): Promise<Finished> {
     const shell = spawn('sh', ['-eu', '-c', this.adapt(script)], {
       cwd: this.folder,
@@ -167,7 +167,7 @@ export class ManualShell {
   }
 }
 
-/** The list of peers that a network has written, to be read from another folder. */
+/** Returns the list of peers that a network has written, adapted so that it can be read from another folder. */
 export function peersOf(file: string): string {
   const { deliver } = parse(readFileSync(file, 'utf8')) as { readonly deliver: unknown };
   const paths = new Set(['tlsRoots', 'msp']);

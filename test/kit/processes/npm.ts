@@ -2,16 +2,16 @@ import { spawn } from 'node:child_process';
 import { finished } from './ftlProcess.ts';
 
 export interface Npm {
-  /** Runs npm in a folder, to its end. @throws Error with what it said where it fails */
+  /** Runs npm in a folder until it exits. @throws Error with npm's output if it fails */
   (cwd: string, ...args: readonly string[]): Promise<string>;
 }
 
 /** Returns a clean shell environment in which npm uses the given registry and an empty cache. */
 export function npmEnvironment(registry: string, cache: string): Readonly<NodeJS.ProcessEnv> {
-  // Run by `npm test`, this has settings in its environment that are about the checkout.
+  // Under `npm test`, the environment has npm settings for the checkout, which must be removed.
   const environment = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'));
   const settings = { npm_config_registry: registry, npm_config_cache: cache, npm_config_noproxy: '127.0.0.1' };
-  // Without headers there and a compiler, optional addons are not compiled, and node-gyp does not download any.
+  // Without Node's headers and a compiler, optional addons are not compiled. Setting `nodedir` keeps node-gyp from downloading headers.
   const others = { npm_config_update_notifier: 'false', npm_config_nodedir: cache, CC: 'false', CXX: 'false' };
   return { ...Object.fromEntries(environment), ...settings, ...others };
 }

@@ -35,7 +35,7 @@ const RETRY_MS = 50;
 export type Fault = 'kill' | 'freeze' | 'restart';
 
 export interface Load {
-  /** Transactions that wait for a response, for each orderer. */
+  /** The number of transactions per orderer that wait for a response. */
   readonly inFlight: number;
   /** The pause of a sender after each response. */
   readonly pauseMs: number;
@@ -45,7 +45,7 @@ export interface Load {
 export interface Audit {
   readonly accepted: number;
   readonly lost: readonly string[];
-  /** Further copies of a transaction. The client sends each only once. */
+  /** The number of duplicate transactions in the ledger. The client sends each transaction only once. */
   readonly duplicates: number;
   readonly blocks: number;
   /** Whether all orderers have the same headers and data. */
@@ -132,7 +132,7 @@ export class OrderersUnderLoad {
     );
   }
 
-  /** Takes an orderer away until `meanwhile` resolves, and waits until it responds again. `restart` stops it gracefully. */
+  /** Applies a fault to an orderer until `meanwhile` resolves, and waits until it responds again. `restart` stops it gracefully. */
   async disturb(name: string, fault: Fault, meanwhile: () => Promise<unknown>): Promise<void> {
     const node = { name, pid: this.#context.folder.node(name).pid };
     if (fault === 'restart') {
@@ -144,7 +144,7 @@ export class OrderersUnderLoad {
     await (fault === 'freeze' ? resumeNode(node) : this.#start([name]));
   }
 
-  /** Waits until all orderers have the blocks that any has now. @returns their number */
+  /** Waits until all orderers reach the highest of their current heights. @returns that height */
   async caughtUp(): Promise<number> {
     const height = Math.max(...(await this.#eventually('an orderer', () => this.#heights())));
     await this.#eventually('an orderer', async () => {
@@ -259,7 +259,7 @@ export class OrderersUnderLoad {
     const ordered = new Set<string>();
     const missing = (): string[] => [...this.#accepted].filter((txId) => !ordered.has(txId));
     let [blocks, duplicates, grownAt] = [0, 0, Date.now()];
-    // A duplicate may follow the last transaction, so it also waits for a second without blocks.
+    // A duplicate may follow the last transaction, so also wait until no block has arrived for a second.
     while (Date.now() - grownAt < (missing().length > 0 ? PATIENCE_MS : 1000)) {
       const height = await this.caughtUp();
       for (const { orderer, digest } of height > blocks ? ledgers : []) {
@@ -267,7 +267,7 @@ export class OrderersUnderLoad {
         for await (const block of this.#blocks(orderer, { from: blocks, to: height - 1 })) {
           digest.update(block.hash).update(block.computedDataHash);
           for (const { channelHeader } of orderer === this.#orderers[0] ? block.envelopes : []) {
-            // Configurations have no ID.
+            // Configuration transactions have no ID.
             duplicates += Number(channelHeader.txId !== '' && ordered.has(channelHeader.txId));
             ordered.add(channelHeader.txId);
           }

@@ -13,7 +13,7 @@ for pid in $pids; do rm -f "/tmp/.java_pid$pid"; done
 [ "$word" = keep ] || rm -rf "$1"
 `;
 
-/** Sees to it that a process group that works in a temporary folder does not outlive this process. */
+/** Ensures that a process group that works in a temporary folder does not outlive this process. */
 export class OrphanGuard {
   readonly #child: ChildProcess;
   readonly #ended: Promise<void>;

@@ -16,17 +16,17 @@ const UNUSED_FILES = [
   /\.map$|\/(?:readme|changelog|history)\.md$/i,
   // Types that FTL's own declarations do not need.
   /^(?:antd|@ant-design|@antv|@rc-component|@aws-sdk|@smithy|@opentelemetry|@platformatic|@tanstack)\/.*\.[cm]?ts$/,
-  // Other builds than the ones that Vite and Node choose.
+  // The builds that neither Vite nor Node uses.
   /^(?:antd|@rc-component\/[\w-]+)\/(?:dist|lib)\/(?!.*locale)/,
   /^@ant-design\/icons(?:-svg)?\/(?!es\/|package\.json|LICENSE)/,
   /^(?:@antv\/(?:g6|util|component)\/lib|@antv\/vendor|@(?:aws-sdk|smithy)\/[\w-]+\/dist-es)\/(?!package\.json)/,
   /^(?:zod\/src|lodash\/fp|classic-level\/deps|(?:bintrees|pino|ssh2)\/test)\//,
 ];
-/** Node as a package, over 200 MB. Its program runs the Node of this process. */
+/** Matches Node's own packages, which exceed 200 MB. Their program is replaced by a script that runs this process's Node. */
 const NODE = /^node-(?:linux|win)-/;
 const RUN_THIS_NODE = `#!/bin/sh\nexec '${process.execPath}' "$@"\n`;
 
-/** An npm registry on this machine that has what this checkout has installed, and nothing else. */
+/** A local npm registry that serves only the packages that this checkout has installed. */
 export interface PackageRegistry {
   readonly url: string;
   close(): Promise<void>;
@@ -83,7 +83,7 @@ export async function startPackageRegistry(): Promise<PackageRegistry> {
 
 /** Returns the installed packages, keyed by `name@version`. */
 function installedPackages(): ReadonlyMap<string, Installed> {
-  // npm's own list of what it installed. Some packages say that they are of another version than the one they were published as.
+  // Use npm's own list of installed packages, because some manifests state a different version than the published one.
   const list = JSON.parse(readFileSync(join(ROOT, 'node_modules/.package-lock.json'), 'utf8')) as {
     readonly packages: Readonly<Record<string, { readonly version: string }>>;
   };

@@ -30,7 +30,7 @@ const { signal: NEVER } = new AbortController();
 
 export interface RolesOptions {
   readonly endorsers: number;
-  /** Whether a second organisation has a full peer, or how many. */
+  /** Whether a second organisation has a full peer, or the number of its full peers. */
   readonly fullPeer: boolean | number;
   readonly batchTimeout?: string;
   /** Further keys of a peer of the first organisation in the layout. */
@@ -53,7 +53,7 @@ export interface ForeignPeer {
 const summaryOf = (height: number, hashes: SnapshotHashes): string =>
   `height ${height}, commit hash ${hashes.last_block_commit_hash}, state ${hashes.snapshot_hash}`;
 
-/** An orderer, a committer, its endorsers and the sample chaincode as real processes, and clients that read what they have written. */
+/** Runs an orderer, a committer, its endorsers and the sample chaincode as real processes, with clients that read back their own writes. */
 export class RolesUnderLoad {
   readonly folder: NetworkFolder;
   readonly layout: Layout;
@@ -106,7 +106,7 @@ export class RolesUnderLoad {
     await downNetwork(this.folder);
   }
 
-  /** Takes a peer away until `meanwhile` resolves, and waits until it responds again. */
+  /** Applies a fault to a peer until `meanwhile` resolves, and waits until it responds again. */
   async disturb(name: string, fault: 'kill' | 'freeze', meanwhile: () => Promise<unknown>): Promise<void> {
     const node = { name, pid: this.folder.node(name).pid };
     await (fault === 'kill' ? killNode : pauseNode)(node);
@@ -177,7 +177,7 @@ export class RolesUnderLoad {
     return found;
   }
 
-  /** Raises a public and a private counter in turn, each time through another gateway, and reads it at every endorser. */
+  /** Increments a public and a private counter in turn, each time through another gateway, and reads the value at every endorser. */
   async #client(number: number, pauseMs: number, signal: AbortSignal): Promise<void> {
     const { peers } = this.#own;
     const id = `asset${number}`;
@@ -206,7 +206,7 @@ export class RolesUnderLoad {
     }
   }
 
-  /** @returns whether it is valid */
+  /** @returns whether the transaction is valid */
   async #submit(peer: PeerLayout, args: readonly string[], details: string): Promise<boolean> {
     const gateway = new GatewayClient(this.connections.peer(this.#own, peer));
     const transient = { details: Buffer.from(details) };

@@ -5,19 +5,19 @@ import type { Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { endProcessesWith } from './leftProcesses.ts';
 
-/** Its value is in the environment of all programs of one run of the tests. */
+/** All programs of one test run have this variable in their environment, with the same value. */
 export const RUN_VARIABLE = 'TEST_RUN_ID';
 
 /** How long to wait for programs that got the signal too, so that they can exit by themselves. */
 const GRACE_MS = 1000;
 
 /**
- * Ends the programs that this process starts from now on, and theirs, once it has exited. Nodes of a local network have sessions of their
- * own, so Ctrl-C does not reach them, and it skips the hooks that would stop them.
+ * Once this process exits, kills the programs that it starts from now on, and their children. Nodes of a local network have sessions of
+ * their own, so Ctrl-C does not reach them, and it skips the hooks that would stop them.
  */
 export function guardRun(): void {
   const id = randomUUID();
-  // In its own session, so that it outlives Ctrl-C. The system closes its input when this process exits, even after SIGKILL.
+  // The guard runs in its own session, so that it outlives Ctrl-C. The system closes its input when this process exits, even after SIGKILL.
   const guard = spawn(process.execPath, [import.meta.filename, id], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],

@@ -6,7 +6,7 @@ import { assembleTransaction } from '#fabric/client/transaction.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
 import { CHANNEL, type LiveNetwork, STEADY } from './liveNetwork.ts';
 
-/** Between two looks, and between two transactions unless it is asked to take its time. */
+/** The pause between two polls, and the default pause between two transactions. */
 const PAUSE_MS = 10;
 const CALL_MS = 20_000;
 
@@ -15,7 +15,7 @@ const CALL_MS = 20_000;
  * working if it can reach no other peer.
  */
 export class SteadyClient {
-  /** IDs of those that the orderer took. */
+  /** The IDs of the transactions that the orderer accepted. */
   readonly acknowledged: string[] = [];
   readonly failures: unknown[] = [];
   readonly #network: LiveNetwork;
@@ -35,7 +35,7 @@ export class SteadyClient {
     this.#running = this.#run(options.prefix);
   }
 
-  /** Resolves when so many more have been acknowledged. @throws Error when one has failed, unless some may */
+  /** Resolves when `count` more transactions have been acknowledged. @throws Error if a transaction fails, unless `failing` is set */
   async more(count: number, options: { readonly failing?: boolean } = {}): Promise<void> {
     const wanted = this.acknowledged.length + count;
     while (this.acknowledged.length < wanted) {
@@ -46,7 +46,7 @@ export class SteadyClient {
     }
   }
 
-  /** Ends after the transaction that is under way. */
+  /** Stops after the transaction that is in progress. */
   async stop(): Promise<void> {
     this.#stop.abort();
     await this.#running;

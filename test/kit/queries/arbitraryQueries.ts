@@ -100,7 +100,7 @@ const { selector } = fc.letrec<{ selector: object }>((tie) => ({
 
 const columns = fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'n.x', '_id'), { minLength: 1, maxLength: 2 });
 
-/** Index files. Two may have one name. */
+/** Generates index files. Two indexes may have the same name. */
 export const arbitraryIndexes = fc.array(
   fc.record({
     index: fc.oneof(
@@ -115,7 +115,7 @@ export const arbitraryIndexes = fc.array(
 
 const rarely = <T>(one: fc.Arbitrary<T>) => fc.oneof({ arbitrary: fc.constant(undefined), weight: 3 }, one);
 
-/** @param indexed the fields of each index, so that most sorts have one */
+/** @param indexed the fields of each index, so that most sorts have a matching index */
 export function arbitraryQuery(indexed: readonly (readonly string[])[]): fc.Arbitrary<object> {
   const sortFields = fc.constantFrom(
     ['_id'],

@@ -24,7 +24,7 @@ import { until } from '../until.ts';
 const WAIT_MS = 60_000;
 const MODULES = { connect, onProgress: () => {} };
 
-/** The organisations, by what answers the rich queries of their only peer. */
+/** The organisations, keyed by the engine that answers rich queries on their only peer. */
 const ORGANIZATIONS = { couchdb: 'Org1', peer: 'Org2' } as const;
 export type Database = keyof typeof ORGANIZATIONS;
 export const DATABASES = ['couchdb', 'peer'] as const;
@@ -90,7 +90,7 @@ export class QueryNetwork implements AsyncDisposable {
     return (await this.#endorse(database, { channelId: CHANNEL, chaincode, args })).answer;
   }
 
-  /** Resolves when both peers have committed it as valid. */
+  /** Submits a transaction, and resolves when both peers have committed it as valid. */
   async submit(database: Database, request: Omit<ProposalRequest, 'channelId'>): Promise<void> {
     const { proposal, signer, answer } = await this.#endorse(database, { channelId: CHANNEL, ...request });
     const signal = AbortSignal.timeout(WAIT_MS);
@@ -128,7 +128,7 @@ export class QueryNetwork implements AsyncDisposable {
     const layout: Layout = this.connections.layout;
     const name = this.member(database).peer.host;
     await restartNode({ folder, layout, commands: FTL, name }, MODULES, AbortSignal.timeout(WAIT_MS));
-    // The old connections would wait before they try again.
+    // Open new connections, because the old connections would wait for their reconnect backoff.
     await this.connections.close();
     this.#connections = new NetworkConnections({ folder, layout }, { connect });
   }

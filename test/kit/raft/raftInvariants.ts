@@ -3,13 +3,13 @@ import { changedVoters } from '#node/orderer/consensus/raft/core/quorum.ts';
 import { decodeConfChange } from '#node/orderer/consensus/raft/core/wire.ts';
 import type { SimulatedNode } from './simulatedNode.ts';
 
-/** Watches all nodes of a simulation, and throws as soon as one of them breaks a promise of Raft. */
+/** Watches all nodes of a simulation, and throws as soon as one of them violates an invariant of Raft. */
 export class RaftInvariants {
   /** The committed entries, from index 1. */
   readonly history: Entry[] = [];
   /** The voters after the last committed entry. */
   voters: readonly number[] = [];
-  /** By term. */
+  /** The leaders, by term. */
   readonly leaders = new Map<number, { readonly id: number; commit: number }>();
   readonly #votes = new Map<string, number>();
   /** The last committed entry, and the term by which it was committed. */

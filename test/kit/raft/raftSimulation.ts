@@ -57,7 +57,7 @@ export class RaftSimulation {
     return this.invariants.history;
   }
 
-  /** The running nodes that take themselves for the leader. */
+  /** The running nodes that consider themselves the leader. */
   get leaders(): readonly RaftNode[] {
     return this.nodes.flatMap(({ raft }) => (raft?.role === 'leader' ? [raft] : []));
   }
@@ -177,7 +177,7 @@ export class RaftSimulation {
     }
   }
 
-  /** The number of voters stays within one of that of the founders. As in Fabric, no ID is used again. */
+  /** The number of voters differs by at most one from the initial number. As in Fabric, no ID is reused. */
   #changeMembership(leader: RaftNode | null): void {
     if (leader === null) {
       return;

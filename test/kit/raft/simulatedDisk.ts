@@ -29,7 +29,7 @@ export class SimulatedDisk {
     }
   }
 
-  /** Saves a snapshot of the node's own state. As with whole files, some entries before it remain. */
+  /** Saves a snapshot of the node's own state. Some earlier entries remain, because the real log deletes only whole files. */
   writeSnapshot(snapshot: Snapshot, keep: number): void {
     this.#unsynced.push(() => {
       this.#snapshot = snapshot;
@@ -46,7 +46,9 @@ export class SimulatedDisk {
     return this.#unsynced.crash(share);
   }
 
-  /** Null until a hard state is saved. The entries before it are dropped then, because nothing depends on them. */
+  /**
+   * Returns null until a hard state is saved. Entries that were saved without a hard state are dropped, because nothing depends on them.
+   */
   restore(): Restored | null {
     if (this.#hardState === null) {
       this.#snapshot = null;

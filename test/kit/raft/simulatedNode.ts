@@ -16,7 +16,7 @@ export class SimulatedNode {
   readonly disk = new SimulatedDisk();
   /** Null while the node is down. */
   raft: RaftNode | null = null;
-  /** Index, term and voters of what is applied. */
+  /** The index, term and voters of the applied state. */
   state: Snapshot = { index: 0, term: 0, voters: [], data: NO_DATA };
   readonly #options: RaftOptions;
   readonly #founders: readonly number[];

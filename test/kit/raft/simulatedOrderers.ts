@@ -17,7 +17,7 @@ const BUNDLE = { sequence: 0, orderer: { batchTimeoutMs: 2000 } } as ChannelBund
 
 const unused = () => Promise.reject(new Error('the configuration never changes'));
 
-/** The life of an orderer between a start and a crash. */
+/** The state of an orderer between a start and a crash. */
 interface Process {
   readonly raft: RaftNode;
   readonly accepted: AcceptedMessages;
@@ -127,7 +127,7 @@ export class SimulatedOrderers {
     if (process === null) {
       return;
     }
-    // The next start reads a copy, so it does not get what `close` writes.
+    // The next start reads a copy of the folder, so that it does not see the data that `close` writes.
     orderer.folder = this.#newFolder();
     cpSync(folder, orderer.folder, { recursive: true });
     orderer.height = Math.max(0, orderer.height - this.#simulation.dice.pick([0, 0, 2]));

@@ -79,7 +79,10 @@ export class S3Server implements AsyncDisposable {
     return Object.fromEntries(Object.entries(this.layout(more)).map(([key, value]) => [`ftl.archive.${key}`, value]));
   }
 
-  /** Starts it with the same ports and data, after a kill if it runs. Resolves when it lists the bucket and holds all its ports. */
+  /**
+   * Starts the server with the same ports and data, killing it first if it is running. Resolves when it lists the bucket and holds all its
+   * ports.
+   */
   async restart(): Promise<void> {
     await this.kill();
     const { master, ...own } = this.#ports;
@@ -119,7 +122,7 @@ export class S3Server implements AsyncDisposable {
           this.#hasBucket = true;
         }
         await this.keys('none');
-        // Until a service listens, a network that is created next may choose its port.
+        // Wait for all services, because a network that is created next could otherwise choose the port of one that is not listening yet.
         await Promise.all(Object.values(this.#ports).flatMap(({ http, grpc }) => [accepts(http), accepts(grpc)]));
         return;
       } catch (cause) {
@@ -130,7 +133,7 @@ export class S3Server implements AsyncDisposable {
     }
   }
 
-  /** Kills the process with the API, the names and the bytes of the objects. */
+  /** Kills the process that serves the API and stores the objects' names and data. */
   async kill(): Promise<void> {
     await this.#server?.kill();
     this.#server = null;

@@ -17,7 +17,7 @@ export class Weed {
   readonly #guard: OrphanGuard;
   readonly #services: Readonly<Record<string, ServicePorts>>;
 
-  /** @param services those that the command starts */
+  /** @param services the services that the command starts */
   constructor(folder: string, services: Readonly<Record<string, ServicePorts>>, command: readonly string[]) {
     this.#services = services;
     this.#child = spawn(requireProgram('weed'), ['-logtostderr', ...command, '-ip=127.0.0.1', '-ip.bind=127.0.0.1'], {

@@ -19,10 +19,10 @@ const SEARCHES = [
 const OWN = /"[\da-f]{12}(-[\da-f]{16})?"|"saved":\{.*?\}|"next":"[^"]*"/g;
 
 /**
- * Saves some rules, and returns by path what a network answers about keys, contents, changes, behaviour, rules, advice, conflicts and
+ * Saves some rules, and returns a network's API responses, by path, about keys, contents, changes, behaviour, rules, advice, conflicts and
  * differences.
- * @param api the address that ends with `/api/v1`
- * @param most keys and transactions that are opened
+ * @param api the URL that ends with `/api/v1`
+ * @param most the maximum number of keys and transactions to open
  */
 export async function analysisAnswers(api: string, most: number): Promise<ReadonlyMap<string, string>> {
   const answers = new Map<string, string>();

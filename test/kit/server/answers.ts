@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { Problem } from '#server/http/schemas.ts';
 import type { ProblemCode, ProblemDocument } from '#server/http/problems.ts';
 
-/** A 200 whose body fits the schema and holds nothing besides. */
+/** Expects a 200 response whose body matches the schema and has no other fields. */
 export async function expectAnswer<T extends z.ZodType>(response: Response, schema: T): Promise<z.output<T>> {
   const body: unknown = await response.json();
   expect({ status: response.status, body }).toMatchObject({ status: 200 });

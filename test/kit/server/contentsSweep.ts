@@ -48,7 +48,7 @@ export const WITHOUT_RIGHT = (Object.keys(USERS) as User[]).filter((user) => use
 /** Enough days and values for the analysis of unusual values. The last of Org2's valid transactions has the outlier. */
 const HISTORY = 34;
 export const PLANTED_BLOCK = HISTORY + 1;
-/** Enough for an incident. */
+/** This many conflicts are enough to open an incident. */
 const CONFLICTS = 10;
 const LAST_BLOCK = PLANTED_BLOCK + CONFLICTS + 1;
 /** Matches a rule's ID, which is random. */
@@ -75,7 +75,7 @@ function ledger(word: string, outlier: number): LedgerTransaction[] {
   ];
 }
 
-/** Like real evidence files, it has the contents for every user, but only those of the user's organisations. */
+/** Like real evidence files, the fake export includes contents for every user, but only the contents of the user's organisations. */
 const blocksOf = (transactions: readonly LedgerTransaction[]): EvidenceExport => ({
   async write({ visibility }, output) {
     const shown = transactions.filter(({ msp = 'Org1MSP' }) => visibility?.organizations?.includes(msp) !== false);
@@ -84,10 +84,10 @@ const blocksOf = (transactions: readonly LedgerTransaction[]): EvidenceExport =>
   missingBlocks: async () => [],
 });
 
-/** Rules on contents that the holder has saved. The holder removes the second. */
+/** Two rules on contents, saved by the holder of the right to see contents. The holder later removes the second rule. */
 const [KEPT_RULE, REMOVED_RULE] = ['00000000000a', '00000000000b'];
 
-/** Changes of accounts would end the sweep. Neither they nor the API's description use a store. */
+/** Operations that change accounts are left out, because they would end the sweep. Neither they nor the API's description use a store. */
 export const SWEPT = OPERATIONS.filter(
   (one) => (one.tag !== 'access' || methodOf(one) === 'get') && one.id !== 'openapi' && one.id !== 'docs',
 );
@@ -172,7 +172,7 @@ const MEASURED = new Set(['metrics']);
 export const differing = (answered: readonly Answered[]): Answered[] =>
   answered.filter(({ call, answers: [one, other] }) => one !== other && !MEASURED.has(call.operation));
 
-/** The answers that contain planted contents or depend on them. Errors, notices and the user's own rules may repeat what was sought. */
+/** The answers that contain planted contents or depend on them. Errors, notices and the user's own rules may repeat the search term. */
 export const leaksOf = (answered: readonly Answered[]): Answered[] => [
   ...answered.filter(({ answers: [text = ''] }) => PLANTED.test(text.replaceAll(/plantedOwner/gi, ''))),
   ...differing(answered),
@@ -256,7 +256,7 @@ async function addUsers(path: string): Promise<ReadonlyMap<string, string>> {
   return tokens;
 }
 
-/** Through the journal, so that they have the same IDs on both servers. */
+/** Saves the rules through the journal, so that they have the same IDs on both servers. */
 async function saveRules(store: TraceStore): Promise<void> {
   const rule = { search: `Value>${100 + HISTORY - 2}`, severity: 'error', from: null, usesContents: true };
   for (const subject of [KEPT_RULE, REMOVED_RULE]) {
@@ -292,7 +292,7 @@ async function ask(url: string, token: string, { operation, method, path, body }
   let text = '';
   for await (const part of response.body?.pipeThrough(new TextDecoderStream()) ?? []) {
     text += part;
-    // The past ends with the store's revision.
+    // The replay of past events ends when it reaches the store's revision.
     const past = isStream ? /^.*?\nid: [1-9]\d*\n\n/s.exec(text) : null;
     if (past !== null) {
       // Elasticsearch reports the changes of one revision in any order.

@@ -3,7 +3,7 @@ import { REPORT_EXAMPLE } from '#server/report/example.ts';
 
 const many = <T>(make: (n: number) => T): T[] => Array.from({ length: 40 }, (_, n) => make(n));
 
-/** Every list is too long, every row as high as it can be, and every note applies. */
+/** Builds a worst-case report: every list is too long, every row is as tall as possible, and every note applies. */
 export function crowdedReport(language: PeriodReport['language']): PeriodReport {
   const long = (language === 'zh' ? '排序节点停止运行，' : 'An orderer stopped working. ').repeat(20);
   const channel = 'trade-finance-'.repeat(5);

@@ -21,7 +21,7 @@ export interface Values {
 export function callsOf(operation: Operation, { known, tried, bodyFor }: Values): Call[] {
   const shape = operation.query instanceof z.ZodObject ? (operation.query.shape as Record<string, z.ZodType>) : {};
   const example = Object.fromEntries(new URLSearchParams(operation.exampleQuery));
-  // Optional conditions would narrow the answer. One of them may be needed, so the example is called too.
+  // Optional parameters would narrow the response, so they are omitted. One of them may be needed, so the example is called too.
   const required = Object.keys(shape).filter((name) => !shape[name]?.safeParse(undefined).success);
   const queryWith = (names: string[]) =>
     Object.fromEntries(names.map((name) => [name, known[name] ?? example[name] ?? '']));

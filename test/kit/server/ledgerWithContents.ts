@@ -17,7 +17,7 @@ export interface LedgerTransaction {
   readonly writes: Readonly<Record<string, object | null>>;
   /** Keys whose endorsement policy it sets. */
   readonly policies?: readonly string[];
-  /** Its argument, return value and event. */
+  /** The word that the transaction uses as its argument, return value and event. */
   readonly word?: string;
   /** Its time after the start. Defaults to that of its position in the ledger. */
   readonly ms?: number;

@@ -32,11 +32,11 @@ export interface OpenIdServer {
   readonly issuer: string;
   /** The person who signs in next, without a prompt. With null, the person cancels. With undefined, the provider's page asks for a name. */
   person: string | null | undefined;
-  /** They apply from the next request on. */
+  /** Changes to the quirks apply from the next request. */
   quirks: Quirks;
   /** How the client sent its secret in each request to the token endpoint. */
   readonly tokenRequests: ('basic' | 'post')[];
-  /** Until then, the address answers every request with 503. */
+  /** Starts the provider. Until this is called, the address answers every request with 503. */
   start(client: OpenIdRegistration): void;
   stop(): Promise<void>;
 }
@@ -109,7 +109,7 @@ export async function openIdServer(
           rpInitiatedLogout: { logoutSource: (context, form) => void (context.body = signOutPage(form)) },
         },
         interactions: { url: (_context, { uid }) => `/login/${uid}` },
-        // People are not asked what FTL may read.
+        // Skip the consent prompt.
         async loadExistingGrant(context) {
           const { client, session, provider: own } = context.oidc;
           const grant = new own.Grant({ clientId: client?.clientId ?? '', accountId: session?.accountId ?? '' });

@@ -15,7 +15,7 @@ export interface PrefixProxy {
   stop(): void;
 }
 
-/** A reverse proxy that serves another server below a path. It changes `Host`, and neither bodies nor `Location`. */
+/** A reverse proxy that serves another server under a path prefix. It rewrites `Host`, but not bodies or `Location`. */
 export async function prefixProxy(prefix: string): Promise<PrefixProxy> {
   const server = createServer((request, response) => {
     const { method, url = '' } = request;

@@ -18,7 +18,7 @@ export interface TestServer extends RunningServer {
   stop(): Promise<void>;
 }
 
-/** A server on a free port over a store that holds the sample, or these records. */
+/** Starts a server on a free port, with a store that holds the given records or the sample records. */
 export async function testServer(
   options: Partial<ServerOptions> = {},
   records: readonly StoredRecord[] = sampleRecords(),

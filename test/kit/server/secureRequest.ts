@@ -9,7 +9,7 @@ export interface SecureAnswer {
   readonly serialNumber: string;
 }
 
-/** A request over HTTPS; `fetch` can trust no CA of a test. */
+/** Sends a request over HTTPS. `fetch` is not used because it cannot be made to trust a test's CA. */
 export async function secureRequest(
   url: string,
   { body, ...options }: RequestOptions & { readonly body?: string } = {},

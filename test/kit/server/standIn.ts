@@ -11,13 +11,13 @@ export interface StandIn extends AsyncDisposable {
   readonly address: string;
 }
 
-/** Answers requests as it likes; over TLS where its certificate is given. */
+/** Starts a mock server with this handler. It uses TLS if a certificate is given. */
 export async function standIn(answer: RequestListener, tls?: ServerOptions, port = 0): Promise<StandIn> {
   const server = tls === undefined ? createServer(answer) : createHttpsServer(tls, answer);
   return listening(server, tls === undefined ? 'http' : 'https', port);
 }
 
-/** Answers each path with what is JSON, a text, or what happens then; all others with 404. */
+/** Returns a handler that answers each listed path with JSON, a text or a custom listener, and all other paths with 404. */
 export function answers(paths: Readonly<Record<string, object | string | RequestListener>>): RequestListener {
   return (request, response) => {
     const answer = paths[(request.url ?? '').replace(/\?.*$/s, '')];

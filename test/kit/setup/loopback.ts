@@ -7,7 +7,7 @@ LOOPBACK.addAddress('::1', 'ipv6');
 LOOPBACK.addAddress('0.0.0.0');
 LOOPBACK.addAddress('::', 'ipv6');
 
-/** Whether what is sent to this name or address stays on this machine, and its look-up too. */
+/** Whether traffic to this name or address, including its DNS look-up, stays on this machine. */
 export function isLoopback(host: string): boolean {
   const family = isIP(host);
   if (family === 0) {
@@ -16,7 +16,7 @@ export function isLoopback(host: string): boolean {
   return LOOPBACK.check(host.replace(/%.*/s, ''), family === 4 ? 'ipv4' : 'ipv6');
 }
 
-/** Whether a socket is where the machine's own Docker or Podman listens. Fabric's sample files name it. */
+/** Whether a path is the socket of the machine's own Docker or Podman. Fabric's sample files name that socket. */
 export function isMachineEngine(path: string): boolean {
   return /^(?:\/host)?(?:\/var)?\/run\/(?:user\/\d+\/)?(?:docker|podman\/podman)\.sock$|\/\.docker\/run\//.test(path);
 }

@@ -34,7 +34,7 @@ export function guardLoopback(report: Report, nodeOptions: string): void {
   syncBuiltinESMExports();
 }
 
-/** This and the others are exported for tests, which have stubs in the place of the real methods. */
+/** This function and the following ones are exported for tests, which pass stubs in place of the real methods. */
 export function guardConnections(socket: Methods, report: Report): void {
   const connect = socket['connect'] as Any;
   socket['connect'] = function guarded(this: unknown, ...args: unknown[]) {
@@ -80,7 +80,7 @@ export function guardDatagrams(socket: Methods, report: Report): void {
   for (const name of ['send', 'connect']) {
     const method = socket[name] as Any;
     socket[name] = function guarded(this: Pick<dgram.Socket, 'emit'>, ...args: unknown[]) {
-      // The first is the message, or the port.
+      // The first argument is the message or the port.
       const host = args.slice(1).findLast((one) => typeof one === 'string');
       if (host === undefined || isLoopback(host)) {
         return method.apply(this, args);

@@ -4,8 +4,8 @@ import { guardLoopback } from './loopbackGuard.ts';
 import { isOfCheckout, resolveImportsQuickly } from './quickImports.ts';
 
 /**
- * Preloaded by Node programs that tests start, and by those that these start. What was refused goes into the file that this module's
- * own URL names, a line each.
+ * Preloaded by the Node programs that tests start, and by their children. Each refused target is written as a line to the file named in
+ * this module's URL.
  */
 const report = new URL(import.meta.url).searchParams.get('report');
 if (report !== null) {

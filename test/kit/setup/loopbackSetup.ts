@@ -29,7 +29,7 @@ function fail(): void {
 afterEach(fail);
 // Also catch attempts in hooks and after the last test.
 afterAll(fail);
-// All programs that tests start, and those that these start, have the report's name in their environment.
+// All programs that tests start, and their children, have the report's name in their environment.
 afterAll(async () => {
   const left = await endProcessesWith(basename(REPORT), GRACE_MS);
   const commands = left.map(({ command }) => command);

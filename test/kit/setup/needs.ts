@@ -48,13 +48,13 @@ export function skipReason(...wanted: readonly Need[]): string | null {
   return unmet === undefined ? null : NEEDS[unmet].reason;
 }
 
-/** The options of a `describe` or `it` that is skipped, with its reason in the report, where the machine lacks one of these. */
+/** Returns options for `describe` or `it` that skip the test, and report why, if the machine does not meet these needs. */
 export function needs(...wanted: readonly Need[]): { skip?: true; meta?: { skipReason: string } } {
   const reason = skipReason(...wanted);
   return reason === null ? {} : { skip: true, meta: { skipReason: reason } };
 }
 
-/** The path of a program that a registry serves, under the first of its names that is installed. @throws where none is */
+/** Returns the path of a program that a package registry provides, trying its names in order. @throws if it is not installed */
 export function requireProgram(...names: readonly [string, ...string[]]): string {
   const path = findProgram(...names);
   if (path === null) {

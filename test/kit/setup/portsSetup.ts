@@ -1,5 +1,8 @@
 import { PORTS_VARIABLE } from '#localnet/ports.ts';
 
-/** Each worker has its own ports. Otherwise a network could choose those of another file's node that is stopped or still starts. */
+/**
+ * Each worker has its own port range. Otherwise a network could take the ports of another test file's node that is stopped or still
+ * starting.
+ */
 const lowest = 20_000 + 1000 * (Number(process.env['VITEST_POOL_ID'] ?? 0) % 12);
 process.env[PORTS_VARIABLE] = `${lowest}-${lowest + 999}`;

@@ -10,7 +10,7 @@ export function isOfCheckout(program: string): boolean {
 }
 
 /**
- * From now on, the checkout's modules find each other by their names alone. Node would ask the file system and a `package.json` for each
+ * Resolves imports between the checkout's modules from their names alone. Node would ask the file system and a `package.json` for each
  * of some thousand imports, which is a third of the CPU time that a node needs to start. The type check proves that these modules exist,
  * and the tests of the installed package leave the search to Node.
  */

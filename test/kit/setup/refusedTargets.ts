@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { RUN_VARIABLE } from '../processes/runGuard.ts';
 
 /**
- * Where programs that the tests of this file start write down what they were refused. It also carries the run's ID to programs that
- * get an environment of their own.
+ * The file in which the programs that this test file starts record their refused connections. Its name also passes the run's ID to programs
+ * that get their own environment.
  */
 export const REPORT = join(tmpdir(), `ftl-refused-${process.env[RUN_VARIABLE] ?? ''}-${randomUUID()}`);
 const here: string[] = [];

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 
-/** Writes the files of a `.tar.gz` among the vectors into a folder. */
+/** Unpacks a `.tar.gz` test vector into a folder. */
 export async function unpack(archive: PathLike, folder: string): Promise<void> {
   for await (const entry of createReadStream(archive).pipe(createGunzip()).pipe(extract())) {
     const chunks: Uint8Array[] = [];

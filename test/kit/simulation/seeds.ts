@@ -1,4 +1,4 @@
-/** `TEST_SEED` is the first seed, and `TEST_RUNS` their number. */
+/** Returns the seeds to run. `TEST_SEED` is the first seed, and `TEST_RUNS` is the number of seeds. */
 export function simulationSeeds(defaultRuns: number): readonly number[] {
   const given = process.env['TEST_SEED'] ?? '1';
   const first = given === 'random' ? Math.floor(Math.random() * 2 ** 31) : Number(given);

@@ -34,7 +34,7 @@ export class SimulatedNetwork<Packet> {
     return this.#isHealed;
   }
 
-  /** Starts the next round. @returns what arrives in it */
+  /** Starts the next round. @returns the packets that arrive in that round */
   advance(): readonly Packet[] {
     const arriving = this.#packets.get(++this.#round) ?? [];
     this.#packets.delete(this.#round);

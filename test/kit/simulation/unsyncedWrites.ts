@@ -12,7 +12,7 @@ export class UnsyncedWrites {
     }
   }
 
-  /** @param share of the writes that survive, in [0, 1) @returns how many are lost */
+  /** @param share the fraction of the writes that survive, in [0, 1) @returns the number of lost writes */
   crash(share: number): number {
     const lost = this.#writes.splice(Math.floor(share * (this.#writes.length + 1))).length;
     this.sync();

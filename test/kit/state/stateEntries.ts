@@ -1,6 +1,6 @@
 import type { StateReader, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
 
-/** Keys that order, delimit and encode differently. */
+/** Keys that cover the edge cases of ordering, delimiters and encoding. */
 export const KEYS = [
   'a',
   'a\0',

@@ -100,7 +100,7 @@ export class BftScenario {
     return this;
   }
 
-  /** Consenters 2 to 4 replace the leader 1 by 2. @param reason of their complaints, if those are recorded */
+  /** Consenters 2 to 4 replace leader 1 with consenter 2. @param reason the reason for their complaints, if complaints are recorded */
   replace(second: number, reason?: 'request'): this {
     const error = 'view change to view 1: a quorum has complained about leader 1';
     for (const node of [2, 3, 4]) {

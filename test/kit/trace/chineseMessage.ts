@@ -5,10 +5,10 @@ interface Told {
   readonly translations?: { readonly 'zh-CN': string } | undefined;
 }
 
-/** Names of products, log levels, units and such, which Chinese texts have as they are. */
+/** Product names, log levels, units and similar words, which stay untranslated in Chinese texts. */
 const NAMES = new Set(['FTL', 'ID', 'TLS', 'CA', 'debug', 'ms', 's', 'min', 'h']);
 const WORDS = /[A-Za-z]+/g;
-/** IDs, addresses, numbers, times and codes: what has a digit, a dot, slash or underscore inside, or capitals only. */
+/** Matches IDs, addresses, numbers, times and codes: words that contain a digit, dot, slash or underscore, or have only capitals. */
 const VALUES = /[\w/:.-]*(?:\d|\w[./]\w|_)[\w/:.-]*|\w+(?=…)|\b[A-Z]{2,}\b/g;
 const QUOTES = /“([^”]*)”/g;
 

@@ -6,7 +6,7 @@ import { parseMicros } from '#trace/assemble/time.ts';
 
 /**
  * Records of a small network for tests and benchmarks: three orderers, two organisations with two peers each, and one client. It has one
- * transaction, as each kind of source records it.
+ * transaction, with records from each kind of source.
  */
 export const CHANNEL = 'mychannel';
 export const TX_ID = 'be8ab01d0afab9121a7de06e94f71f70767c7842172d1c8920f20747bc844ff7';
@@ -54,7 +54,7 @@ export type Fields = Partial<FtlFields> & Pick<FtlFields, 'point'>;
 const self = (one: ExampleNode) => ({ kind: one.kind, name: one.name });
 const withPki = (one: ExampleNode) => ({ ...one.full, pki_id: one.pkiId });
 
-/** A record as a store holds it; its ID is a hash of its content. `writer` null: a block source. */
+/** Builds a stored record, whose ID is a hash of its content. A null `writer` stands for a block source. */
 export function stored(us: number, writer: ExampleNode | null, fields: Fields): StoredRecord {
   const record: TraceRecord = {
     '@timestamp': formatTime(us),

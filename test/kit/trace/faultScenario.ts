@@ -28,7 +28,7 @@ type Seconds = (peer: ExampleNode) => number;
 
 /** The effects of a fault on one call. Numbers are additional seconds. */
 export interface Effects {
-  /** Until an endorser reads the proposal. */
+  /** The delay until an endorser reads the proposal. */
   readonly reach?: Seconds;
   readonly simulate?: Seconds;
   /** The client's pause before it submits. */
@@ -53,7 +53,7 @@ export interface FaultScenario {
   readonly fault: (call: PlannedCall) => Effects;
   /** The effects on the calls that the fault does not affect. */
   readonly otherwise?: (call: PlannedCall) => Effects;
-  /** Calls a second. Default: 1. */
+  /** Calls per second. The default is 1. */
   readonly rate?: (second: number) => number;
   readonly until?: number;
 }

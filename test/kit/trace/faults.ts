@@ -5,7 +5,7 @@ import { type FaultScenario, on } from './faultScenario.ts';
 
 interface Fault extends FaultScenario {
   readonly kind: IncidentKind;
-  /** Also without any check. */
+  /** The place that is expected even when no check runs. */
   readonly place: Partial<Place>;
   readonly words: RegExp;
 }
@@ -16,7 +16,7 @@ const TOO_LARGE = {
   error: 'BAD_REQUEST: message payload is 303333 bytes and exceeds maximum allowed 262144 bytes',
 };
 
-/** Each is tested with all checks, without any, and for what limited accounts see of it. */
+/** Each fault is tested with all checks, with no checks, and for what limited accounts can see of it. */
 export const FAULTS: Readonly<Record<string, Fault>> = {
   'a slow function': {
     fault: ({ isSettle }) => (isSettle ? { simulate: () => 2 } : {}),

@@ -78,7 +78,7 @@ export function gossipFacts(): StoredRecord[] {
 }
 
 /**
- * One block's path through two organisations with gossip. In Org1, peer3 gets it at third hand and peer4 pulls it. In Org2, the leader
+ * One block's path through two organisations with gossip. In Org1, peer3 gets it from peer2 and peer4 pulls it. In Org2, the leader
  * changes before the block arrives, and peer2, which was offline, gets it by state transfer.
  */
 export function gossipRecords(): StoredRecord[] {

@@ -17,7 +17,7 @@ export interface Sketch {
   readonly commitMs?: number;
 }
 
-/** A transaction of the chaincode `basic` on the channel `trade`, as the rules of advice take it. */
+/** Builds a transaction of the chaincode `basic` on the channel `trade`, in the form that the advice rules take as input. */
 export function ordered(sketch: Sketch): OrderedTransaction {
   const { block, index, code = 'VALID', reads = {}, writes = [], startMs = 0, waitMs, commitMs = 20 } = sketch;
   const key = { channel: 'trade', txId: `tx-${block}-${index}` };

@@ -3,8 +3,8 @@ import { Signer } from '#fabric/crypto/sign.ts';
 import { RecordWriter, type RecordDestination } from '#node/tracing/recordWriter.ts';
 
 /**
- * For tests: records without end, until it is told to stop, and says on standard error how many it wrote by then. Arguments: how it
- * ends (`close` on SIGTERM, `exit` and `throw` without having closed), destination and key material as JSON files.
+ * A child process that writes records until it is stopped, and prints their count on standard error. Its arguments are how it ends (`close`
+ * on SIGTERM, or `exit` or `throw` without closing), and the destination and key material as JSON files.
  */
 const [ending, destinationText, materialPath] = process.argv.slice(2) as [string, string, string];
 const material = JSON.parse(readFileSync(materialPath, 'utf8')) as {

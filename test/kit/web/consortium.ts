@@ -22,7 +22,7 @@ export const consortiumTxId = (organisations: number, index: number): string =>
   hash('sha256', `${organisations} ${index}`);
 
 /**
- * Synthetic records of a channel with three peers an organisation and three orderers. Each organisation submits one transaction, which a
+ * Synthetic records of a channel with three peers per organisation and three orderers. Each organisation submits one transaction, which a
  * majority endorses, so that every pair of organisations has calls. All are in one block, which `LATE_PEER` commits 7 s late.
  */
 export function consortiumRecords(organisations: number): StoredRecord[] {

@@ -6,12 +6,12 @@ import { type ServingFtl, spawnServing } from '../../kit/processes/servingFtl.ts
 import { treeCpuMs, treeResidentMb } from '../processUse.ts';
 import type { Source } from './sources.ts';
 
-/** Longer than the metrics wait before they count a trace, so that this work is included. */
+/** Longer than the delay after which the metrics count a trace, so that this work is included. */
 const REST_SECONDS = 7;
-/** Milliseconds of CPU in a second of rest. */
+/** A process counts as idle if it uses at most this many milliseconds of CPU per second. */
 const RESTING_MS = 60;
 const MAX_RESTS = 20;
-/** A process that never rests is asked at this interval. */
+/** A process that never becomes idle is polled at this interval. */
 const PATIENCE_SECONDS = 60;
 const MEMORY_EVERY_MS = 250;
 
@@ -19,7 +19,7 @@ export interface FollowerOptions {
   readonly checkout: string;
   /** The folder for the store and FTL's other files. */
   readonly folder: string;
-  /** A URL with the prefix of the indices. SQLite unless given. */
+  /** An Elasticsearch URL with the prefix of the indices. If omitted, the store is SQLite. */
   readonly elasticsearch?: string;
 }
 
@@ -151,7 +151,7 @@ interface Run {
 }
 
 /**
- * Lets all checkouts follow the same network at the same time, so that whatever else the machine does meets them alike.
+ * Lets all checkouts follow the same network at the same time, so that other load on the machine affects them equally.
  *
  * @param sizes the transactions of each run, one after the other into the same stores
  * @returns for each checkout, the cost of each run

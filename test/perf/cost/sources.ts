@@ -14,7 +14,7 @@ import { treeCpuMs } from '../processUse.ts';
 export interface Source {
   /** The flags with which `ftl start` follows it. */
   readonly flags: readonly string[];
-  /** Makes the network carry about this many transactions. Resolves with their least number when the last one is committed. */
+  /** Sends about this many transactions. Resolves with a lower bound of their number when the last is committed. */
   run(transactions: number): Promise<number>;
   /** Milliseconds of CPU that the nodes have used so far. */
   readonly nodesCpuMs?: () => number;
@@ -43,7 +43,7 @@ export function liveNetwork({ logs, deliver, load, pids }: LiveNetwork): Source 
   };
 }
 
-/** Plays the whole recording at its pace, whatever number is asked for. */
+/** Replays the whole recording at its original pace, regardless of the requested number of transactions. */
 export function replayedNetwork(recording: string, into: string): Source {
   const [logs, blocks] = [join(into, 'logs'), join(into, 'blocks')];
   for (const folder of [logs, blocks]) {

@@ -5,9 +5,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import shim, { type ChaincodeResponse, type ChaincodeStub } from 'fabric-shim';
 
 export interface Defect {
-  /** Default: all. */
+  /** The organisation that the defect affects. By default, all. */
   readonly organization?: string;
-  /** Default: all. */
+  /** The function that the defect affects. By default, all. */
   readonly function?: string;
   /** The share of executions that the defect affects. By default, all. */
   readonly share?: number;

@@ -15,25 +15,25 @@ export const FUNCTIONS = ['CreateAsset', 'TransferAsset', 'ReadAsset'];
 const ASSETS = 60;
 const ORDINARY_ERROR_EVERY = 97;
 
-/** How the clients of one gateway deviate. */
+/** How the clients of one gateway deviate from normal behaviour. */
 export interface Behaviour {
   readonly movedTo?: string;
   readonly leaksConnections?: boolean;
   readonly endorsingOrganizations?: string[];
-  /** They claim their own MSP, with a certificate of this organisation. */
+  /** The clients claim their own MSP, but use a certificate of this organisation. */
   readonly certificateOf?: string;
-  /** They sign with the key of this user, which does not belong to their certificate. */
+  /** The clients sign with this user's key, which does not match their certificate. */
   readonly keyOf?: 'Admin';
-  /** Between endorsement and submission. */
+  /** The pause between endorsement and submission. */
   readonly pauseMs?: number;
 }
 
 const within = (ms: number) => () => ({ deadline: Date.now() + ms });
 
-/** Applications with Fabric's Gateway SDK, which note what they see. */
+/** Applications that use Fabric's Gateway SDK and record the result of each call. */
 export class Clients implements AsyncDisposable {
   readonly calls: Call[] = [];
-  /** Calls a second. */
+  /** Calls per second. */
   rate = CALLS_PER_SECOND;
   readonly #behaviours = new Map<Behaviour, readonly string[]>();
   readonly #connections: NetworkConnections;
@@ -77,7 +77,7 @@ export class Clients implements AsyncDisposable {
     this.#behaviours.delete(behaviour);
   }
 
-  /** Waits for the calls in progress, which would otherwise fail through the client's own doing. */
+  /** Waits for the calls in progress first, because closing their connections would make them fail. */
   async closeLeaked(): Promise<void> {
     await Promise.all(this.#pending);
     this.#leaked.splice(0).forEach((client) => client.close());

@@ -40,7 +40,7 @@ const HEALTH_CHECK_MS = 10_000;
 export interface NetworkOptions {
   /** Null for FTL's nodes. */
   readonly go: GoTools | null;
-  /** They reach the orderers through a link, by `addressOverrides`. */
+  /** The peers that reach the orderers through a proxy link, configured with `addressOverrides`. */
   readonly proxiedPeers: readonly string[];
   readonly couchDbPeer: string | null;
 }
@@ -50,10 +50,10 @@ export class FaultNetwork {
   readonly options: NetworkOptions;
   readonly context: StartContext;
   readonly processes: Processes;
-  /** By peer. */
+  /** The links to the orderers, by peer. */
   readonly ordererLinks = new Map<string, Link>();
   readonly couchDbLink = new Link();
-  /** By organisation. */
+  /** The chaincode packages, by organisation. */
   readonly packages = new Map<string, PackagedChaincode>();
   readonly #defects = new Set<Defect>();
   readonly #nextPort: () => number;
@@ -65,7 +65,7 @@ export class FaultNetwork {
     this.#nextPort = nextPort;
   }
 
-  /** It runs until the stack's end. */
+  /** Starts the network, which runs until the stack is disposed. */
   static async start(options: NetworkOptions, stack: AsyncDisposableStack): Promise<FaultNetwork> {
     const couchDb = options.couchDbPeer === null ? null : stack.use(await CouchDbServer.start());
     const { path } = stack.use(temporaryFolder());
@@ -169,7 +169,7 @@ export class FaultNetwork {
   async #deploy(): Promise<void> {
     const { folder, layout, signal } = this.context;
     const chaincode = layout.chaincodes[0] as ChaincodeLayout;
-    // Closed afterwards, so that only the clients have streams to the nodes.
+    // These connections are closed afterwards, so that only the clients have streams to the nodes.
     const connections = new NetworkConnections({ folder, layout }, { connect });
     await using stack = new AsyncDisposableStack();
     stack.defer(() => connections.close());

@@ -12,7 +12,7 @@ export class Processes implements AsyncDisposable {
   readonly #plans = new Map<string, PlannedProcess>();
   readonly #folder: string;
 
-  /** @param folder is removed if the recorder dies */
+  /** @param folder the folder to remove if the recorder dies */
   constructor(folder: string) {
     this.#folder = folder;
   }
@@ -25,7 +25,7 @@ export class Processes implements AsyncDisposable {
     return runningProcess(this.#plan(name).pid);
   }
 
-  /** Starts those that do not run, and waits until they listen. */
+  /** Starts the named processes that are not running, and waits until they listen. */
   async start(...names: readonly string[]): Promise<void> {
     await Promise.all(names.map((name) => this.#start(this.#plan(name))));
   }

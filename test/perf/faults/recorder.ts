@@ -17,7 +17,7 @@ const BASELINE_MS = 75_000;
 const MAX_REST_MS = 90_000;
 const SLOW_CALL_MS = 4500;
 
-/** Plays the episodes on a new network. The folder is saved after each, so an interrupted run is of use too. */
+/** Runs the episodes on a new network. The folder is saved after each episode, so an interrupted run is still usable. */
 export async function record(folder: string, seed: number, episodes: readonly Episode[]): Promise<void> {
   const draw = new Draw(seed).fork();
   const [go = null] = await GoTools.all();

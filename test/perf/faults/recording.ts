@@ -24,11 +24,11 @@ export interface Call {
 /** The location of a fault. */
 export interface Place {
   readonly node: string | readonly string[] | null;
-  /** Other nodes that a right diagnosis may also name. */
+  /** Other nodes that a correct diagnosis may also name. */
   readonly mayName?: readonly string[];
   readonly function?: string;
   readonly key?: string;
-  /** The MSP ID, where no node is at fault. */
+  /** The MSP ID of the party at fault, if no node is at fault. */
   readonly party?: string;
 }
 
@@ -52,16 +52,16 @@ export interface Notes {
 
 /** An entry of `incidents.json`. */
 export interface Fault extends Injection {
-  /** The end of the last harmed call, or `to`. */
+  /** The end of the last harmed call, or `to` if there is none. */
   readonly until: string;
-  /** Maintenance, which must not wake anybody. */
+  /** Whether this is maintenance, which must not trigger an alert. */
   readonly quiet: boolean;
   readonly harm: boolean;
-  /** A regular expression. A title and cause that match it name the cause. */
+  /** A regular expression. An incident names the cause correctly if its title and cause match it. */
   readonly words: string | null;
   /** For each MSP ID, whether its clients were harmed. */
   readonly seenBy: Readonly<Record<string, boolean>>;
-  /** IDs of the harmed calls by effect. No log and no block has those of `no_trace`. */
+  /** The IDs of the harmed calls, by effect. The IDs under `no_trace` appear in no log and no block. */
   readonly affected: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -87,5 +87,5 @@ export const readJson = (folder: string, file: string): unknown => JSON.parse(re
 
 export const readLog = (folder: string, file: string): string => String(gunzipSync(readFileSync(join(folder, file))));
 
-/** Go's endorser logs only so much of an ID. */
+/** Go's endorser logs only the first 8 characters of an ID. */
 export const shortId = (txId: string): string => txId.slice(0, 8);

@@ -21,12 +21,12 @@ import { CHANNEL, organizationOf, ORGANIZATIONS } from './topology.ts';
 
 const SLOW_FACTOR = 3;
 const SLOW_BY_MS = 2000;
-/** After a fault is undone, harm is its aftermath until it pauses for this long. */
+/** After a fault is undone, further harm counts as its aftermath until there is no harm for this long. */
 const AFTERMATH_GAP_MS = 8000;
 
 export interface Harm {
   readonly healthyMedianMs: Expected['healthyMedianMs'];
-  /** The harmed calls by their fault. Null: by none. */
+  /** The harmed calls, by fault. The key null holds the calls that no fault accounts for. */
   readonly calls: ReadonlyMap<Injection | null, readonly Call[]>;
 }
 
@@ -54,7 +54,7 @@ export function attributeHarm({ calls, injections }: Pick<Notes, 'calls' | 'inje
   return { healthyMedianMs, calls: Map.groupBy(harmed, (call) => owners.get(call) ?? null) };
 }
 
-/** A fault with an error of its own comes last, and so takes its calls from the one that it overlaps. */
+/** A fault with its own client error ranks last, so it takes its calls from the fault that it overlaps. */
 function rank({ kind }: Injection): number {
   return Number(scenarioOf(kind).clientError !== undefined);
 }

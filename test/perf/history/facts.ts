@@ -23,13 +23,13 @@ import type { Figure } from './table.ts';
 
 const TRANSACTIONS_PER_RESTART = 100;
 const PAUSE_MS = 60_000;
-/** The time between the earlier restarts. Each of the rare ones is an incident of its own. */
+/** The time between the earlier restarts. If restarts are rare, each is a separate incident. */
 const HISTORIES = { 'in a crash loop': PAUSE_MS, 'after years of crashes': 720 * PAUSE_MS };
 const ROUNDS = 15;
 const channel = 'mychannel';
 const O2 = 'orderer2.example.com';
 
-/** One peer works between its crashes, and another never does. */
+/** One peer commits between its crashes, and another peer never does. */
 function restart(ms: number): Given[] {
   const own = { node: P2, sender: peer(P2) };
   const seen = { node: P1, channel, point: 'member.change', sender: peer(P1), receiver: peer(P2) } as const;
@@ -84,7 +84,7 @@ async function measure(restarts: number, history: keyof typeof HISTORIES): Promi
   Date.now = () => START + ms + PAUSE_MS / 2;
   const store = await openSqliteStore(':memory:');
   let number = 0;
-  /** With a block, whose summary needs the network. */
+  /** Each round includes a block, because summarising a block needs the network facts. */
   const collect = async (facts: readonly Given[]) => {
     const block = blockRecords({ number: ++number, ms: ms + 10_000, txs: { [txIdOf(`${number}e`)]: 'VALID' } });
     await store.append(
@@ -120,7 +120,7 @@ async function measure(restarts: number, history: keyof typeof HISTORIES): Promi
   return figures;
 }
 
-/** In a new process, so that no length profits from compiled code. */
+/** Measures in a new process, so that no ledger length benefits from code that is already compiled. */
 export async function measureFacts({ transactions }: { readonly transactions: number }): Promise<Figure[]> {
   const args = [import.meta.filename, `${Math.ceil(transactions / TRANSACTIONS_PER_RESTART)}`];
   return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as Figure[];

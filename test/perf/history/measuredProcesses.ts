@@ -12,7 +12,7 @@ export interface Server {
   readonly pid: number;
 }
 
-/** Waits for the end of a process, which must be the only one that ends meanwhile. */
+/** Waits for a process to exit, and returns its cost. No other child process may exit meanwhile. */
 export async function costOf(child: ChildProcess): Promise<{ readonly cpuMs: number; readonly peakMb: number }> {
   const before = endedChildrenMs();
   let peakMb = 0;
@@ -39,7 +39,7 @@ export async function withServer<T>(
 }
 
 export async function get({ url }: Server, path: string): Promise<{ readonly status: number; readonly text: string }> {
-  // After a long step, the server closes a connection that it takes for idle.
+  // After a long blocking step, the server closes a kept-alive connection that it mistakes for idle.
   const response = await fetch(url + path, { headers: { connection: 'close' } });
   return { status: response.status, text: await response.text() };
 }

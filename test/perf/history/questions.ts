@@ -3,7 +3,7 @@ import { LONG_LEDGER_END } from '#test/kit/longLedger/writeLongLedger.ts';
 
 const ago = (hours: number): string => new Date(LONG_LEDGER_END - hours * 3_600_000).toISOString();
 
-/** For the names in braces. `txId` and its parts come from the store. */
+/** The values of the placeholders in braces. `txId` and its parts come from the store. */
 export const VALUES = {
   hour: ago(1),
   week: ago(7 * 24),
@@ -18,7 +18,7 @@ export const VALUES = {
   key: 'asset-11-0',
 };
 
-/** As the list of transactions asks them: frequent, rare and absent values, in each order. */
+/** Searches as the transaction list sends them: frequent, rare and absent values, in each order. */
 const SEARCHES = [
   'from={year}',
   'from={hour}',
@@ -63,7 +63,7 @@ const SEARCHES = [
 
 const OF_KEY = ['chaincode=basic&key={key}'];
 const RANGES = ['from={year}', 'from={hour}'];
-/** The inbox's badge asks on every page, for the time range that was chosen last. */
+/** The inbox's badge sends these queries on every page, for the last chosen time range. */
 const OF_BADGE = ['from={hour}', 'from={week}', 'from={year}'];
 const FIRST_AND_LAST = ['asc&from={ever}', 'desc&from={ever}', 'asc&from={hour}'].map((one) => `limit=1&order=${one}`);
 
@@ -102,9 +102,9 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
   '/rules/preview': ['search=state:invalid'],
   '/networks': ['range=all'],
   '/networks/search': ['text={idStart}'],
-  // It never ends.
+  // This stream never ends, so it is not measured.
   '/live': [],
-  // The ledger has no incident, and its signatures are no evidence.
+  // These routes are not measured, because the ledger has no incident and its signatures are not valid as evidence.
   '/incidents/{id}': [],
   '/evidence.zip': [],
 };

@@ -18,7 +18,7 @@ interface Stores {
   bytes(ledger: Ledger): Promise<number>;
   /** Returns the store that may be changed. */
   copy(ledger: Ledger): StoreName;
-  /** A server would answer from what an earlier run has asked. */
+  /** Clears the server's caches, which would otherwise hold the responses of an earlier run. */
   clearCaches(ledger: Ledger): Promise<void>;
   serverCpuMs(): Promise<number>;
 }
@@ -42,7 +42,7 @@ interface Processes {
   readonly nodes: Readonly<Record<string, { readonly process: { readonly id: number } }>>;
 }
 
-/** @param address of a cluster on this machine without authentication, with the beginning of the prefixes as its path */
+/** @param address the URL of a local cluster without authentication. Its path is the start of the index prefixes. */
 export function elasticsearchStores(address: string): Stores {
   const { origin, pathname } = new URL(address);
   let processes: Processes | undefined;

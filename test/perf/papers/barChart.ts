@@ -25,7 +25,7 @@ const MAX_BAR = 48;
 /** An estimate, because the reader's system chooses the font. */
 const CHARACTER = 7;
 
-/** Three significant digits, which is more than any measurement here repeats to. */
+/** Formats three significant digits, which is more than the repeatability of any measurement here. */
 export function figure(value: number): string {
   return value.toLocaleString('en-US', { maximumSignificantDigits: 3 });
 }

@@ -45,7 +45,7 @@ export interface SiteRow {
   readonly perSecond: number;
 }
 
-/** Without gossip, each peer is an organisation. With it, an organisation has ten peers at one site, and elects a leader. */
+/** Without gossip, each peer is its own organisation. With gossip, an organisation has ten peers at one site, and elects a leader. */
 async function simulate(sites: readonly Site[], gossip: boolean, uplinkGbit: number): Promise<SiteRow[]> {
   const siteOfPeer = sites.flatMap((site) => Array.from({ length: site.peers }, () => site));
   const size = gossip ? ORGANIZATION : 1;

@@ -3,12 +3,15 @@ import { ordererSection, PEER_STEPS, peerSection, rolesSection } from './fastFab
 import type { Section } from './section.ts';
 
 export interface Experiment {
-  /** Below test/perf/, with the arguments of both forms. It prints its rows as JSON, and its progress on stderr. */
+  /**
+   * The script below test/perf/, with the arguments that the full and the quick run share. It prints its rows as JSON, and its progress on
+   * stderr.
+   */
   readonly command: string;
-  /** Further arguments, which the page names below the figures. */
+  /** The further arguments of the full run, which the page shows below the figures. */
   readonly full: string;
   readonly quick: string;
-  /** Takes the rows. */
+  /** Builds the page's section from the rows. */
   readonly section: (rows: never) => Section;
 }
 

@@ -22,7 +22,7 @@ export const PEER_STEPS = [
 const middle = <Row>(rows: readonly Row[], value: (row: Row) => number): number =>
   median(rows.map(value), 'higher') ?? NaN;
 
-/** The median, with the lowest and the highest. */
+/** Formats the median, with the lowest and the highest value. */
 function spread<Row>(rows: readonly Row[], value: (row: Row) => number): string {
   const all = rows.map(value);
   return `${figure(middle(rows, value))} (${figure(Math.min(...all))}–${figure(Math.max(...all))})`;
@@ -54,7 +54,7 @@ export function ordererSection(consensus: 'Kafka' | 'Raft', rows: readonly Order
   };
 }
 
-// The second half of the chain, when the code is compiled.
+// Returns the rate over the second half of the chain, when the JIT has warmed up.
 const rate = ({ warm, transactions, seconds }: Figures): number =>
   warm === null ? transactions / seconds : transactions / 2 / warm.seconds;
 const cpuUs = ({ warm, transactions, cpuSeconds }: Figures): number =>

@@ -2,7 +2,7 @@ import type { BarChart } from './barChart.ts';
 
 /** The page's section for one experiment. */
 export interface Section {
-  /** By the name of their file. */
+  /** The charts, by file name. */
   readonly charts: Readonly<Record<string, BarChart>>;
   readonly tables: readonly Table[];
 }

@@ -33,8 +33,8 @@ export async function falseStatements(truth: RecordedTruth, cut: Cut, tracing: T
 const OUTCOMES: ReadonlySet<string> = new Set(['transaction', 'state', 'code', 'block', 'policy', 'policy satisfied']);
 
 /**
- * Looks for a cut that makes FTL say something false, and makes it as small as it can.
- * @returns what was found, for people; null if nothing was
+ * Searches for a cut that makes FTL state something false, and shrinks it.
+ * @returns a readable description, or null if there is no such cut
  */
 export async function searchCuts(
   recording: CutRecording,

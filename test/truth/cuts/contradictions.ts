@@ -7,17 +7,17 @@ export interface Contradiction {
   readonly kind: string;
   readonly said: string;
   readonly truth: string;
-  /** IDs of the records behind it, as far as the trace names them. */
+  /** The IDs of the records that support the statement, as far as the trace names them. */
   readonly records: readonly string[];
 }
 
-/** Findings that speak of what was collected ("no answer was recorded") and not of what happened. */
+/** Findings about the collected evidence ("no answer was recorded") rather than about what happened. */
 const ABOUT_EVIDENCE = new Set<string>(['outcome_unknown', 'ambiguous_tx_id', 'records_missing', 'no_response']);
 
-/** A node's words, and neither a block's number nor a code. */
+/** Matches text quoted from a node, but not a block number or a code. */
 const QUOTED = /^(?!block \d+$).*[a-z]/;
 
-/** A peer this much behind the first one has committed late. */
+/** A peer that commits this long after the first peer has committed late. */
 const LATE_US = 5_000_000;
 
 /** Finds the true trace for a cut's trace, which may have only a prefix of the ID. */
@@ -66,7 +66,7 @@ class Comparison {
     this.#same('chaincode', chaincode, whole.chaincode);
     this.#same('function', fn, whole.function);
     this.#same('creator', this.#who(creator), whole.creator);
-    // The path of a channel's policy says less than its words.
+    // A reference to a channel policy by its path says less than the policy's expression, so it is not compared.
     if (policy.expression?.startsWith('/') !== true) {
       this.#same('policy', policy.expression, whole.policy.expression);
     }
@@ -114,7 +114,7 @@ class Comparison {
     return block === null ? [] : [block.number, ...duplicates.map((copy) => copy.block)];
   }
 
-  /** Code of the copy that counts in this block. */
+  /** Returns the validation code of the transaction's effective copy in this block. */
   #codeIn(block: number | undefined): string | null {
     const { block: first, duplicates, code } = this.#whole;
     if (block === undefined || block === first?.number) {

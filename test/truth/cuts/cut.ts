@@ -3,10 +3,10 @@ import { contentId } from '#collector/pipeline/recordId.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import type { CutLevel, CutRecording, RecordedLog, Recording } from './recording.ts';
 
-/** The end of a recording; places in it count from 0. */
+/** The last position in a recording. Positions count from 0. */
 export const END = 10_000;
 
-/** Places in a recording, the end excluded. What happened between two neighbouring ones is about the same much everywhere. */
+/** A range of positions in a recording, with an exclusive end. Each step covers about the same amount of activity. */
 export type Range = readonly [from: number, to: number];
 
 /** The part of one node's log that a cut keeps. */
@@ -14,7 +14,7 @@ export interface LogCut {
   readonly log: string;
   readonly level: CutLevel;
   readonly range: Range;
-  /** A part in the middle that is gone. */
+  /** A range in the middle of the log that is missing. */
   readonly hole: Range | null;
 }
 
@@ -22,7 +22,7 @@ export interface LogCut {
 export interface Cut {
   readonly recording: CutRecording;
   readonly logs: readonly LogCut[];
-  /** Blocks fetched from a peer, and from an orderer; null: none. */
+  /** The ranges of blocks that were fetched from a peer and from an orderer, or null for none. */
   readonly blocks: Readonly<Record<'peer' | 'orderer', Range | null>>;
 }
 

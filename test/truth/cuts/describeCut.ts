@@ -4,7 +4,7 @@ import type { Contradiction } from './contradictions.ts';
 import { blocksIn, type Cut, type Range, timesOf } from './cut.ts';
 import { CUT_LEVELS, readRecording, type Recording } from './recording.ts';
 
-/** Records printed at most. */
+/** The maximum number of records to print. */
 const MAX_RECORDS = 15;
 
 export interface FalseStatement extends Contradiction {

@@ -38,7 +38,7 @@ export interface RecordedLog {
 export interface RecordedBlock {
   readonly number: number;
   readonly channel: string;
-  /** The records of the block as each kind of node hands it out. */
+  /** The block's records, for a peer's copy and for an orderer's copy. */
   readonly records: Readonly<Record<'peer' | 'orderer', readonly StoredRecord[]>>;
 }
 

@@ -105,7 +105,7 @@ function aliasesOf(
     const handles = [
       id.slice(id.indexOf('/') + 1),
       ...names,
-      // A bare `peer.id` carries its MSP or its address, but not everywhere.
+      // A bare `peer.id` is qualified with its MSP or its address in some places, but not in all.
       ...names.flatMap((name) => bareNames(name, addresses)),
       ...addresses.map((address) => normaliseAddress(address) ?? address),
       ...(pkiId === null ? [] : [`pki-id ${pkiId.slice(0, 16)}`]),

@@ -3,7 +3,7 @@ import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
 import { render } from '#trace/texts/render.ts';
 import type { RecordedIncidents } from './incidentsOf.ts';
 
-/** Other nodes notice a fault, and its end, this much later than the node itself. */
+/** Other nodes may notice a fault, and its end, this much later than the faulty node itself. */
 const TOLERANCE_MS = 30_000;
 
 const OF_NODES: readonly IncidentKind[] = [
@@ -14,7 +14,7 @@ const OF_NODES: readonly IncidentKind[] = [
   'state_database_unavailable',
 ];
 
-/** For each kind that a part of a recording may show, the kinds that the whole recording may give the same fault. */
+/** For each incident kind in a partial recording, the other kinds that the whole recording may assign to the same fault. */
 const ALSO: Partial<Record<IncidentKind, readonly IncidentKind[]>> = {
   node_down: ['quorum_lost', 'state_database_unavailable'],
   node_unreachable: [...OF_NODES, 'orderer_removed'],
@@ -49,7 +49,7 @@ export function incidentContradictions(whole: RecordedIncidents, part: RecordedI
     if (kind.startsWith('transactions_') && !isTrueHarm(whole, part, incident)) {
       return `They were not harmed: ${said}`;
     }
-    // A peer that waits for the blocks of a failed orderer is where the delay is.
+    // A delay is correctly placed at a peer that waits for the blocks of a failed orderer.
     const isOfVictim = OF_VICTIMS.has(kind) || (kind === 'transactions_slow' && incident.place.stage === 'deliver');
     if (!isOfVictim && !nodes.every((node) => guilty.has(wholeId(whole, node)))) {
       return `The node was not at fault: ${said}`;
@@ -62,7 +62,10 @@ export function incidentContradictions(whole: RecordedIncidents, part: RecordedI
   });
 }
 
-/** It states no cause, and the whole ties most of its transactions to incidents. A part may know only the beginning of an ID. */
+/**
+ * Whether the incident states no cause, and the whole recording ties most of its transactions to incidents. A partial recording may know
+ * only a prefix of an ID.
+ */
 function isTrueHarm(whole: RecordedIncidents, part: RecordedIncidents, incident: Incident): boolean {
   const harmed = whole.incidents.flatMap((one) => transactionsOf(whole, one));
   const own = transactionsOf(part, incident);
@@ -75,7 +78,7 @@ const transactionsOf = ({ affected, related }: RecordedIncidents, { id }: Incide
 
 const endOf = ({ to }: Incident): number => (to === null ? Infinity : Date.parse(to));
 
-/** A part may know a node only by its file's name, its address or its consenter ID. */
+/** Returns a node's ID in the whole recording. A partial recording may know it only by its file name, address or consenter ID. */
 function wholeId({ network, incidents }: RecordedIncidents, id: string): string {
   const seat = /^consensus node (\d+)$/.exec(id)?.[1];
   const name = id.slice(id.indexOf('/') + 1);

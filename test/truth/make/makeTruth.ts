@@ -1,6 +1,6 @@
 /**
  * Works out the truth of each recording from its raw logs and blocks and writes `test/truth/<recording>.json`.
- * Run: `node test/truth/make/makeTruth.ts [FOLDER_OF_RECORDINGS]` (default: those of this checkout). Stops where two witnesses disagree.
+ * Run: `node test/truth/make/makeTruth.ts [FOLDER_OF_RECORDINGS]` (default: those of this checkout). Stops where two sources disagree.
  */
 import { strict as assert } from 'node:assert';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -79,7 +79,7 @@ function check(truth: Truth, scenario: Scenario, validation: Validation): void {
   }
 }
 
-/** Proposals that a log shows although the scenario does not list them (the query behind a last look at the ledger). */
+/** Returns the proposals that a log shows but the scenario does not list, such as the query of a final look at the ledger. */
 function unlisted({ transactions, lines }: Evidence, listed: ReadonlyMap<string, string>): string[] {
   const known = new Set([...listed.keys()].map((txId) => txId.slice(0, 8)));
   const prefixes = new Set<string>();
@@ -98,7 +98,7 @@ function unlisted({ transactions, lines }: Evidence, listed: ReadonlyMap<string,
   return [...prefixes].filter((prefix) => !known.has(prefix)).map((prefix) => full.get(prefix) ?? prefix);
 }
 
-/** The truth of the recording in `folder`; throws where two witnesses disagree. */
+/** Derives the truth of the recording in `folder`. Throws if two sources disagree. */
 export function makeTruth(folder: string, recording: Recording): Truth {
   const evidence = readEvidence(folder, recording);
   const json = (name: string) => JSON.parse(readFileSync(path.join(folder, name), 'utf8'));

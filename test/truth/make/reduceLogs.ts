@@ -10,7 +10,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 const START_UP_LINES = 150;
 /** This many lines are kept before each start and at the end, because a node's last lines show when it died. */
 const LAST_LINES = 20;
-/** How many lines that show one and the same certificate stay in each log. */
+/** The number of lines showing the same certificate that are kept in each log. */
 const CERTIFICATE_LINES = 3;
 
 const DROPPED_LOGGERS = new Set(['grpc', 'orderer.common.cluster.step']);
@@ -57,7 +57,7 @@ function isStart({ name, msg }: Entry): boolean {
   );
 }
 
-/** The lines that stay. */
+/** Returns the lines to keep. */
 export function reduce(lines: readonly string[]): string[] {
   let sinceStart = 0;
   const certificates = new Map<string, number>();

@@ -115,11 +115,14 @@ export interface TransactionScan {
   readonly creatorMsp: ReadonlyMap<string, string>;
   /** Full ID → endpoints that this gateway called for endorsement or evaluation, with the answer's status. */
   readonly called: ReadonlyMap<string, ReadonlyMap<string, number | null>>;
-  /** Prefix → common name of the peer that had this one endorse, by the call that ended right after the chaincode. */
+  /**
+   * Maps an ID prefix to the common name of the peer that requested the endorsement, taken from the call that ended right after the
+   * chaincode.
+   */
   readonly askedBy: ReadonlyMap<string, string>;
   /** Full ID → orderers that this gateway tried, in order of time. */
   readonly submitted: ReadonlyMap<string, readonly { endpoint: string; at: string; failed: boolean }[]>;
-  /** Full ID → when this orderer took it in and acknowledged. */
+  /** Maps a full ID to the times at which this orderer received and acknowledged the transaction. */
   readonly broadcast: ReadonlyMap<string, readonly { at: string; respondedAt: string | null }[]>;
 }
 

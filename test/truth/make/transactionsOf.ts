@@ -69,7 +69,7 @@ export function transactionOf(evidence: Evidence, txId: string, step: string): T
   const prefix = txId.startsWith('block:') ? txId : txId.slice(0, 8);
   const scans = [...evidence.transactions];
   const told = scans.filter(([, scan]) => scan.called.has(txId) || scan.submitted.has(txId)).map(([id]) => id);
-  // At info level a gateway says nothing of what is never submitted, but the endorsers that it asked show its certificate.
+  // At info level, a gateway logs nothing about a proposal that is never submitted, but the endorsers that it called log its certificate.
   const names = new Set(scans.flatMap(([, { askedBy }]) => askedBy.get(prefix) ?? []));
   const gateways =
     told.length > 0 ? told : evidence.recording.nodes.map(({ id }) => id).filter((id) => names.has(id.split('/')[1]!));

@@ -47,7 +47,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(await json('getObject', 'b')).toEqual({ key: 'b', value: 'two' });
   });
 
-  test('reads ranges of any length, more than one message holds', async () => {
+  test('reads ranges of any length, even beyond the size of one message', async () => {
     await bed.submit('putMany', ['r', '250']);
     const found = (await json('range', 'r', 's')) as [string, string][];
     expect(found).toHaveLength(250);
@@ -168,7 +168,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect((await bed.invoke('getPrivatePolicy', ['secrets', 'k'])).payload).toBe(policy);
   });
 
-  test('invokes other chaincode, in its channel and, for reading, in another', async () => {
+  test('invokes other chaincode in its own channel, and read-only in another channel', async () => {
     const { payload, response } = await bed.invoke('call', ['second', '', 'put theirs 1']);
     expect(JSON.parse(payload)).toEqual({ status: 200, message: '', payload: '' });
     expect(readWrites(response, 'second')?.getWritesList()[0]?.getKey()).toBe('theirs');

@@ -113,7 +113,7 @@ describe('a chaincode that the peer started', () => {
     expect((await proposed).getResponse()?.getMessage()).toContain('the caller cancelled the transaction');
   });
 
-  test('starts once for all waiting proposals, sees little of the environment, and ends with the peer', async () => {
+  test('starts once for all waiting proposals, inherits few environment variables, and exits with the peer', async () => {
     const found = await Promise.all(Array.from({ length: 10 }, pid));
     expect(new Set(found).size).toBe(1);
     const { payload } = await bed.invoke('environment', []);

@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => shim.close());
 
-/** Waits until the peer has forgotten the stream of the test before. */
+/** Registers the chaincode, retrying until the peer has dropped the previous test's stream. */
 async function registered(): Promise<peer.ChaincodeAdditionalParams> {
   for (;;) {
     try {

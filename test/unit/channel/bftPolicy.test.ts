@@ -7,7 +7,7 @@ import type { ConfigGroup } from '#fabric/channel/configGroup.ts';
 import { decodeToJson } from '#fabric/channel/json/protolator.ts';
 import { OwnChannel, thrownBy, type Tree } from '#test/kit/channel/ownChannel.ts';
 
-/** A BFT channel of four consenters, all with the orderer administrator's certificate (what they are plays no part here). */
+/** A BFT channel of four consenters. All use the orderer administrator's certificate, because their identities do not matter here. */
 function bftChannel(edit: (orderer: Tree) => void = () => {}): OwnChannel {
   return new OwnChannel((config) => {
     const orderer = config.channel_group.groups.Orderer;
@@ -50,7 +50,7 @@ describe('the block validation policy of a BFT channel', () => {
         ?.getRulesList()
         .map((rule) => rule.getSignedBy()),
     ).toEqual([0, 1, 2, 3]);
-    // The member of a union is written even where it is 0.
+    // A member of a oneof is encoded even if its value is 0.
     expect(policy.getRule()?.getNOutOf()?.getRulesList()[0]?.hasSignedBy()).toBe(true);
     expect(policy.getIdentitiesList().map((one) => one.getPrincipal_asU8())).toEqual(
       consenters.map(({ identity }) => serialized({ pem: identity }, 'M')),

@@ -23,7 +23,7 @@ function factsOf(parts: readonly Inline[], page: string): readonly string[] {
   return facts.toSorted();
 }
 
-/** The form of each part, and what it says besides words. */
+/** Returns the structure of each block of a runbook, and its facts apart from the prose. */
 function outlineOf(page: string) {
   return readRunbook(readPage(page)).map((block: Block) => {
     switch (block.kind) {
@@ -56,7 +56,7 @@ it.each(ENGLISH)('%s has the same steps, commands, links and numbers in Chinese'
   expect(outlineOf(chinese)).toEqual(outlineOf(page));
 });
 
-it('the Chinese runbooks translate the English ones as they are now', async () => {
+it('the Chinese runbooks translate the current version of the English runbooks', async () => {
   const hashes = ENGLISH.map((page) => {
     const hash = createHash('sha256').update(readPage(page)).digest('hex').slice(0, 16);
     return `${hash} ${basename(page, '.md')}\n`;

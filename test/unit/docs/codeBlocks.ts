@@ -3,7 +3,7 @@ import { readPage } from './pages.ts';
 export interface CodeBlock {
   readonly page: string;
   readonly line: number;
-  /** After the opening fence; empty where none is named. */
+  /** The language after the opening fence, or empty if none is named. */
   readonly language: string;
   readonly text: string;
 }

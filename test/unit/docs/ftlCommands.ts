@@ -61,8 +61,8 @@ function flagsOf({ options, commands }: Command): string[] {
 }
 
 /**
- * Why `ftl` would refuse these arguments; null where it takes them. Nothing is run.
- * @param lenient whether arguments may be missing, as where a sentence names a command
+ * Returns the reason why `ftl` would refuse these arguments, or null if it accepts them. Nothing is run.
+ * @param lenient whether arguments may be missing, as when a sentence names a command
  */
 export function refusalOf(args: readonly string[], lenient: boolean): string | null {
   const program = new Command('ftl');
@@ -71,7 +71,7 @@ export function refusalOf(args: readonly string[], lenient: boolean): string | n
   }
   const all = (command: Command): void => {
     command.exitOverride().configureOutput({ writeErr: () => {}, writeOut: () => {} });
-    // What runs is not the matter, nor what is checked before it.
+    // Only argument parsing is tested here, not the command's action or the checks before it.
     command.action(() => {});
     if (lenient) {
       command.allowExcessArguments();

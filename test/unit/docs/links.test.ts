@@ -3,7 +3,7 @@ import { dirname, join, normalize } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { anchorsOf, FILES, PAGES, readPage, ROOT, withoutCode } from './pages.ts';
 
-/** Whether there is such a file, and in it such a heading. */
+/** Whether the file exists and, if an anchor is given, has that heading. */
 function isThere(path: string, anchor: string | undefined): boolean {
   return existsSync(join(ROOT, path)) && (anchor === undefined || anchorsOf(readPage(path)).has(anchor));
 }

@@ -6,7 +6,7 @@ export const ROOT = join(import.meta.dirname, '../../..');
 
 export const FOLDERS: readonly string[] = [...TOP_FOLDERS, 'build', 'deploy', 'docs', 'grafana', 'test'];
 
-/** Sources, configuration and pages that a person writes. */
+/** The source files, configuration files and pages that are not generated. */
 export const FILES: readonly string[] = globSync(
   ['*.{md,json,ts}', `{${FOLDERS.join(',')}}/**/*.{md,json,ts,tsx,js,yml,yaml,service,conf,example}`],
   { cwd: ROOT, exclude: ['test/vectors/**', '**/node_modules/**'] },
@@ -19,7 +19,7 @@ export const PAGES: readonly string[] = FILES.filter((path) =>
   /^(?:docs\/.*|README(?:\.zh-CN)?|CONTRIBUTING|CHANGELOG)\.md$/.test(path),
 );
 
-/** Headings as GitHub names them in addresses. */
+/** Returns the anchors that GitHub generates for the headings. */
 export function anchorsOf(text: string): ReadonlySet<string> {
   const seen = new Map<string, number>();
   const found = new Set<string>();

@@ -132,7 +132,7 @@ describe('docker-compose.yml', () => {
     }
   });
 
-  it('mounts the CA key only in the certificates service, and one certificate folder in each other', () => {
+  it('mounts the CA key only in the certificates service, and one certificate folder in every other service', () => {
     for (const [name, service] of services) {
       for (const { source, volume } of mountsOf(service).filter((mount) => mount.source === 'certificates')) {
         expect(source).toBe('certificates');

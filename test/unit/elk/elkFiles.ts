@@ -13,7 +13,7 @@ export function read(path: string): string {
   return readFileSync(ELK + path, 'utf8');
 }
 
-/** Paths under `elk/` that fit, sorted. */
+/** Returns the paths under `elk/` that match the pattern, sorted. */
 export function list(pattern: string): string[] {
   return globSync(pattern, { cwd: ELK }).toSorted();
 }

@@ -8,7 +8,7 @@ import { ELK, list, listOf, mapOf, read, readYaml, textOf, type Yaml, type YamlM
 
 const ROOT = 'kubernetes/kustomization.yaml';
 
-/** A kustomization with those that it takes in. */
+/** Returns a kustomization and the kustomizations that it includes. */
 function kustomizations(path: string): { readonly path: string; readonly content: YamlMap }[] {
   const content = mapOf(readYaml(path)[0]);
   const inner = resourcesOf(path, content).filter((resource) => resource.endsWith('kustomization.yaml'));
@@ -160,7 +160,7 @@ describe('the manifests for Kubernetes', () => {
     const user = { ...mapOf(pod['securityContext']), ...own };
     expect(own['allowPrivilegeEscalation']).toBe(false);
     expect(mapOf(own['capabilities'])['drop']).toEqual(['ALL']);
-    // Filebeat alone reads what belongs to root.
+    // Only Filebeat runs as root, because it reads files that root owns.
     expect(user['runAsUser']).toBe(container['name'] === 'filebeat' ? 0 : 1000);
     const { requests, limits } = mapOf(container['resources']);
     expect(Object.keys(mapOf(requests)).toSorted()).toEqual(['cpu', 'memory']);

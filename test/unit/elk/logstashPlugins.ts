@@ -1,8 +1,8 @@
 import type { Plugin, Section } from './pipelineGrammar.ts';
 
 /**
- * The plugins of Logstash that the pipelines use, with the options that its reference gives for them in release 9 (without those that
- * it calls obsolete), the ones that must be there, and what every plugin of the kind takes.
+ * The Logstash plugins that the pipelines use. Each has its required and optional options from the reference of release 9, without the
+ * obsolete options. The options that all plugins of a kind share are listed too.
  */
 interface KnownPlugin {
   readonly required: readonly string[];

@@ -38,7 +38,7 @@ describe('certificates', () => {
         expect(/^[\d.]+$/.test(name) ? certificate.checkIP(name) : certificate.checkHost(name), name).toBe(name);
       }
       expect(statSync(join(folder, holder, 'tls.key')).mode & 0o077).toBe(0);
-      // The one form that all of the chain reads.
+      // PKCS#8 is the only key format that all components can read.
       expect(file(holder, 'tls.key')).toMatch(/^-----BEGIN PRIVATE KEY-----/);
       return file(holder, 'tls.key');
     });

@@ -135,7 +135,7 @@ describe('an endorsement', () => {
     expect(Buffer.from(responses[0]?.getPayload_asU8() ?? [])).not.toEqual(
       Buffer.from(responses[1]?.getPayload_asU8() ?? []),
     );
-    // A client that does not look finds out when it is too late.
+    // A client that does not compare the responses finds out only at validation.
     expect(codesOf(await different.block([endorsedTransaction(sent, responses)]))).toEqual([
       'ENDORSEMENT_POLICY_FAILURE',
     ]);

@@ -112,7 +112,7 @@ export class EndorserNetwork implements AsyncDisposable {
   }
 }
 
-/** A proposal by a client of the first organisation, apart from what is said. */
+/** Builds a proposal by a client of the first organisation. `parts` overrides the defaults. */
 export function proposal(parts: Partial<ProposalParts> = {}): TestProposal {
   return signedProposal({ channelId: CHANNEL, creator: org1.client, chaincode: 'basic', ...parts });
 }

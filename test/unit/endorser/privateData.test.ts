@@ -83,7 +83,7 @@ describe('private data', () => {
     expect((await network.peer.propose(proposal({ args: ['put', 'x'] }).bytes)).hasEndorsement()).toBe(true);
     expect(given[0]).toMatchObject({ channelId: CHANNEL, endorsedAt: 2 });
     expect(given[0]?.collections.map(({ config }) => config.name)).toEqual(['secrets', '_implicit_org_Org1MSP']);
-    // To the organisation's own collection its configuration says how many.
+    // For the organisation's implicit collection, the peer's configuration sets the number of peers.
     expect(given[0]?.collections[1]?.config.maximumPeerCount).toBe(1);
 
     const refused = proposal({ args: ['put', 'y'] });

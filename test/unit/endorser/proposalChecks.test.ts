@@ -64,7 +64,7 @@ describe('a refused proposal, for which no chaincode runs', () => {
     const unknown = `error validating proposal: access denied: channel [${CHANNEL}] creator org unknown, creator is malformed`;
     expect(await refusedFor({ creator: stranger.client })).toBe(unknown);
     expect(await refusedFor({ identity: Buffer.from('nobody') })).toBe(unknown);
-    // A certificate of another organisation's authority under a name that is known.
+    // Use a certificate from a foreign CA with a known MSP ID.
     const holder = issue(authority('ca of nobody'), { units: ['client'] });
     const keyPem = holder.privateKey.export({ format: 'pem', type: 'pkcs8' });
     const pretender = new Signer({ mspId: 'Org1MSP', keyPem, certificatePem: holder.pem });
@@ -181,7 +181,7 @@ describe('hostile bytes', () => {
   it('reports bytes that are not a proposal as malformed', async () => {
     expect(await refused(Buffer.from('garbage'), 'INTERNAL')).toContain('grpc: error unmarshalling request: ');
     expect(await refused(signProposal(Buffer.from('garbage'), org1.client))).toContain('failed parsing proposal: ');
-    // Nothing at all decodes, and says nothing.
+    // Empty input decodes as a valid message whose fields all have default values.
     expect(await refused(new Uint8Array(0))).toContain('incorrect timestamp 1970-01-01T00:00:00Z');
   });
 

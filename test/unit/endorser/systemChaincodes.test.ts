@@ -13,7 +13,7 @@ import { orderers, org1, org2 } from './endorserNetwork.ts';
 
 type Arg = string | Uint8Array;
 
-/** Outside any channel, as `peer channel` asks. */
+/** Sends a proposal without a channel, as `peer channel` does. */
 async function ask(
   test: TestPeer,
   chaincode: string,

@@ -88,7 +88,7 @@ describe('the records of a proposal', () => {
     await using network = await EndorserNetwork.start(undefined, { tracer: written.tracer });
     const outcome = network.peer.propose(proposal({ txId: 'x'.repeat(1_000_000) }).bytes);
     await expect(outcome).rejects.toThrow('incorrectly computed txid');
-    // Nor does the status, which travels in a header of the response.
+    // The status must not repeat the long ID either, because it travels in a response header.
     const message = await outcome.catch((error: unknown) => (error as Error).message);
     expect((message as string).length).toBeLessThan(5000);
     expect(written.take()).toEqual([]);

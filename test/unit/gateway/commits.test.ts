@@ -58,7 +58,7 @@ describe('the commit status', () => {
     );
     letThrough();
     const codes = await Promise.all(commits.map(async (one) => (await one.getStatus()).code));
-    // MVCC_READ_CONFLICT
+    // The code 11 is MVCC_READ_CONFLICT.
     expect(new Set(codes)).toEqual(new Set([0, 11]));
   });
 

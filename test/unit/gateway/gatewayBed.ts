@@ -137,14 +137,14 @@ export class GatewayBed implements AsyncDisposable {
     });
   }
 
-  /** Lets no further block through until the returned function is called. */
+  /** Holds back further blocks until the returned function is called. */
   holdBlocks(): () => void {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#committing = this.#committing.then(() => promise);
     return resolve;
   }
 
-  /** A call without the SDK, which would not send everything. */
+  /** Sends a call without the SDK, which refuses to send some malformed requests. */
   async raw(method: string, request: Uint8Array): Promise<Uint8Array> {
     const client = connect({ address: this.address, tlsRoots: null });
     try {

@@ -21,7 +21,7 @@ async function source(network: Network, name: string, block: number): Promise<st
   return ((found ?? {})['sender'] as { readonly address: string }).address;
 }
 
-/** The peers that got a block from the orderer first. */
+/** Returns the peers whose first copy of a block came from the orderer. */
 async function takers(network: Network, names: readonly string[], block: number): Promise<readonly string[]> {
   const addresses = new Set(network.peers.map(({ address }) => address));
   const sources = await Promise.all(names.map((name) => source(network, name, block)));

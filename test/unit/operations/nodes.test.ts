@@ -152,7 +152,7 @@ describe('a peer', () => {
     const { data } = folder.node((org1.peers[0] as PeerLayout).host);
     await rename(data, `${data}.away`);
     try {
-      // The last answer counts for a moment.
+      // The previous health result is cached for a moment.
       let answer = await ask(peer, org1, '/healthz');
       while (answer.status === 200) {
         answer = await ask(peer, org1, '/healthz');

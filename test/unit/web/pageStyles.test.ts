@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 const PAGES = join(import.meta.dirname, '../../../web/src');
 
-/** The folder of a page, or of what all pages share. */
+/** Returns the folder of a page, or the folder of the shared code. */
 const folderOf = (path: string) => relative(PAGES, path).split('/')[0] ?? '';
 
 function files(
@@ -31,7 +31,7 @@ function usersOfClasses(): ReadonlyMap<string, ReadonlySet<string>> {
 }
 
 test('the styles of a page change no other page', () => {
-  // They stay when another page is opened, so it would look different from when it is loaded first.
+  // A page's styles stay loaded after navigation, so another page would look different than when it is opened directly.
   const users = usersOfClasses();
   const astray = files('css')
     .filter(({ folder }) => folder !== 'shared')

@@ -24,7 +24,7 @@ function administrator({ context: { connections } }: FaultNetwork, name: string)
   };
 }
 
-/** @param withoutPackage this organisation approves a package that it has not installed */
+/** @param withoutPackage the organisation that approves a package that it has not installed */
 async function upgrade(
   { network, note }: ScenarioContext,
   change: Partial<ChaincodeLayout> = {},

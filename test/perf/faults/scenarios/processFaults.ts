@@ -9,7 +9,7 @@ const FROZEN = /froze|freez|paus|\bhang|\bhung|stall|d\w+ not (respond|answer)/;
 const STARVED = new RegExp(`${SLOW.source}|stall|paus|starv|overload|intermittent`);
 
 interface Target extends Place {
-  /** Default: the nodes. */
+  /** The processes to disturb. By default, the nodes. */
   readonly processes?: readonly string[];
 }
 type Choice = (context: ScenarioContext) => Target | Promise<Target>;

@@ -12,18 +12,18 @@ export interface ScenarioContext {
   readonly note: (what: string) => void;
   /** Waits until the drawn duration is over. */
   readonly hold: () => Promise<void>;
-  /** Repeats an action until then. */
+  /** Repeats an action until the drawn duration is over. */
   readonly repeat: (action: () => Promise<unknown>) => Promise<void>;
   /** Leaves a range of bytes out of a node's log. */
   readonly dropLog: (host: string, start: number, end: number) => void;
 }
 
 export interface Scenario {
-  /** The kinds of incident that are true of it. */
+  /** The kinds of incident that correctly describe this fault. */
   readonly kinds: readonly IncidentKind[];
-  /** Recognises another cause of the same kind. */
+  /** Matches titles that name a different cause of the same kind. */
   readonly falseTitle?: RegExp;
-  /** A title and cause that match it name the cause. Null for maintenance. */
+  /** An incident names the cause correctly if its title and cause match this. Null for maintenance. */
   readonly words: RegExp | null;
   /** The error that each harmed client sees. Only a fault with such an error may overlap another, because its calls are recognisable. */
   readonly clientError?: RegExp;
@@ -37,7 +37,7 @@ export type Scenarios = Readonly<Record<string, Scenario>>;
 
 export const SLOW = /slow|\btook\b|\btakes?\b|longer|latenc|delay|\blate(r)?\b/;
 
-/** Words that say in one sentence that the subject is slow. */
+/** Returns a pattern that matches a sentence which says that the subject is slow. */
 export function slow(subject: string): RegExp {
   const gap = String.raw`((?!\. ).){0,80}`;
   return new RegExp(`(${subject})${gap}(${SLOW.source})|(${SLOW.source})${gap}(${subject})`);

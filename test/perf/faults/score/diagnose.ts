@@ -47,7 +47,7 @@ export async function diagnose(paths: readonly string[]): Promise<{ diagnoses: D
   }
 }
 
-/** Feeds the records to a new store as a running collector would, and yields what it says after each step. */
+/** Feeds the records to a new store as a running collector would, and yields FTL's diagnoses after each step. */
 export async function* replay(records: readonly StoredRecord[], from: number, stepMs: number): AsyncGenerator<Step> {
   const arrivalOf = arrivalTimes(records);
   const batches = Map.groupBy(records, (one) => Math.max(0, Math.ceil((arrivalOf(one) - from) / stepMs)));

@@ -4,7 +4,7 @@ import { scenarioOf } from '../plan.ts';
 import { type Call, type Expected, type Fault, shortId } from '../recording.ts';
 import { CHAINCODE, organizationOf, PEERS } from '../topology.ts';
 
-/** An incident may begin this long before or after what it is about. */
+/** An incident may begin this long before or after the fault that it describes. */
 const TOLERANCE_MS = 10_000;
 /** These kinds describe an effect, and claim no cause. */
 const EFFECT_KINDS = new Set<IncidentKind>(['node_unreachable', 'peer_behind', 'no_leader', 'blind_spot']);
@@ -27,9 +27,9 @@ export interface Diagnosis {
 
 export interface FaultScore {
   readonly fault: Fault;
-  /** Whether it harmed the clients of the view. */
+  /** Whether the fault harmed the clients of the view. */
   readonly counts: boolean;
-  /** The first one is judged for place and cause. */
+  /** Only the first diagnosis is judged for place and cause. */
   readonly diagnoses: readonly Diagnosis[];
   readonly isPlaced: boolean;
   readonly cause: 'right' | 'suspected' | 'not named';
@@ -99,7 +99,7 @@ export class Judge {
     };
   }
 
-  /** An incident is about at most one fault, so one that spans two notices only one. */
+  /** An incident is matched to at most one fault, so an incident that spans two faults counts for only one of them. */
   #subjectOf(diagnosis: Diagnosis): Fault | 'neutral' | 'nothing' {
     const isDuring = ({ from, until }: Fault): boolean => beginsIn(diagnosis, from, until);
     if (diagnosis.kind === 'blind_spot' && diagnosis.severity === 'warning') {
@@ -183,7 +183,7 @@ export class Judge {
   }
 
   #blamesOthers({ nodes, parties }: Diagnosis, fault: Fault): boolean {
-    // A defect of the chaincode shows on every node. To name only some misplaces it, but does not falsify its cause.
+    // A chaincode defect shows on every node. Naming only some nodes misplaces the fault, but does not make the cause wrong.
     if (partiesOf(fault).length === 0) {
       return false;
     }

@@ -17,11 +17,11 @@ export interface Statement extends Diagnosis {
 export interface Replayed {
   /** For each fault, the time from the end of the first harmed call until FTL noticed it. */
   readonly noticedAfterMs: Map<Fault, number>;
-  /** The first statement with each ID. */
+  /** For each fault, the first statement of each incident ID. */
   readonly incidents: Map<Fault, Statement[]>;
-  /** Under null: those without harm or risk. */
+  /** The notifications of each fault. The key null holds the notifications without harm or risk. */
   readonly notifications: Map<Fault | null, Statement[]>;
-  /** By incident ID. */
+  /** The wrong statements, by incident ID. */
   readonly wrong: Map<string, Statement>;
   readonly falseAlarms: Map<string, Statement>;
   /** The incidents of the last step that the import lacks, and the reverse. */
@@ -58,7 +58,7 @@ export async function judgeReplay(
       wrong.filter(({ id }) => !all.wrong.has(id)).forEach((one) => all.wrong.set(one.id, stated(one)));
     }
     addNotifications(null, falseAlarms);
-    // An error stays one, even if it becomes a warning later.
+    // A false alarm with the severity error stays an error, even if it is downgraded to a warning later.
     for (const one of falseAlarms.filter(({ id }) => (all.falseAlarms.get(id)?.severity ?? 'warning') === 'warning')) {
       all.falseAlarms.set(one.id, stated(one));
     }
