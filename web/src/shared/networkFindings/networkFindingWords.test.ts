@@ -9,7 +9,7 @@ afterEach(() => {
   setLanguage('en');
 });
 
-const numbersOf = (text: string) => (text.match(/\d[\d./]*/g) ?? []).toSorted();
+const numbersOf = (text: string) => (text.match(/\d+(?:[./]\d+)*/g) ?? []).toSorted();
 
 test.each(NETWORK_FINDING_CODES)('%s has a Chinese title, and an explanation with the same numbers', (code) => {
   const kind = NETWORK_FINDINGS[code];
