@@ -121,7 +121,7 @@ const unknownAddress: RequestHandler = () => {
   throw new ApiProblem('not_found', { detail: TEXTS.seeDocs() });
 };
 
-/** The operations of a named network. Other addresses below its own are pages. */
+/** Routes the API operations of a named network. All other paths under the network's prefix are web pages. */
 function networkOperations(
   networks: ServedNetworks,
   access: ServerContext['access'],

@@ -33,7 +33,7 @@ export function printBackfill(
     }
     printed = percent;
   };
-  // The collector reports a store that fails.
+  // Errors are ignored here, because the collector reports store failures.
   const look = () => store.checkpoints(CONTENTS_MARK_PREFIX).then(report, () => {});
   const timer = setInterval(() => void look(), EVERY_MS).unref();
   void look();

@@ -1,4 +1,4 @@
-/** An error of a command for which the exit status 1 has another meaning. */
+/** An error of a command that needs its own exit status, because that command uses status 1 for a result. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure';
   readonly exitStatus: number;

@@ -17,7 +17,7 @@ export const STORE_OPTIONS: readonly OptionKey[] = [
   'elasticsearchCa',
 ];
 
-/** Whose contents to collect, and how. */
+/** The options that select the chaincodes whose contents are collected, and how they are collected. */
 export const CONTENTS_OPTIONS: readonly OptionKey[] = ['contents', 'contentsMask', 'contentsLimit'];
 
 /** Where to send spans, and how. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { contentValue } from '#test/kit/server/ledgerWithContents.ts';
 import { drawContents } from './contentsDrawing.ts';
 
-it('draws what an invalid transaction would have done, says what is missing, and escapes control characters', () => {
+it('draws the effects that an invalid transaction would have had, names missing data, and escapes control characters', () => {
   const namespace = 'basic';
   const drawn = drawContents(
     {

@@ -7,7 +7,7 @@ import type { Check } from './check.ts';
 /** The installation checks should not wait for logs of several gigabytes. */
 const READ_MS = 30_000;
 
-/** The verdict that is printed before the checks, and its subject. Without a verdict, `source` says why. */
+/** The verdict that is printed before the checks, and the data that it is based on. Without a verdict, `source` gives the reason. */
 export interface DoctorStatus {
   readonly status: StatusJson | null;
   readonly source: string;

@@ -29,7 +29,7 @@ const COMMON: ReadonlySet<OptionKey> = new Set([
 
 const keysOf = (table: object, pattern = /^/) => Object.keys(table).filter((key) => pattern.test(key));
 
-/** In the order of the help. An option belongs to the last group that has it, so a new one appears with its table. */
+/** The groups in help order. An option belongs to the last group that lists it, so a new option appears with its options table. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Reading logs and blocks:': keysOf(COLLECTOR_OPTIONS),
   'Contents and raw logs:': keysOf(COLLECTOR_OPTIONS, /^(?:contents|rawLogs)/),

@@ -4,7 +4,7 @@ import type { CompletenessListener } from './watchCompleteness.ts';
 
 const STEP_PERCENT = 10;
 
-/** Prints the time since which the history is complete, at each tenth of a backfill and at its end. */
+/** Prints how far back the history is complete, after every 10% of a backfill and at its end. */
 export function historyPrinter(print: (line: string) => void): CompletenessListener {
   let printed: string | null = null;
   return (completeness) => {

@@ -21,7 +21,7 @@ const WITHOUT_VALUES: Partial<Record<Page['contents'], string>> = {
 const counted = (count: number, what: string) =>
   `${count >= MAX_KEY_COUNT ? 'at least ' : ''}${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`;
 
-/** @param block after which the key is shown; undefined for now */
+/** @param block the key's state is shown as of this block; undefined for the current state */
 export function drawKeyHistory(given: Page, block: number | undefined): string {
   const page = terminalTexts(given);
   const { channel, namespace, collection, key, counts, items, next } = page;

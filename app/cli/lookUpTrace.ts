@@ -8,7 +8,7 @@ import { unattributedFailures } from './unattributedFailures.ts';
 const MINIMUM_PREFIX = 8;
 const MAX_CANDIDATES = 10;
 
-/** Ends the program if the first characters of a transaction ID are too few to find it. */
+/** Exits the program if a transaction ID prefix is too short for a lookup. */
 export function requireLongPrefix(command: Command, txId: string): void {
   if (txId.length < MINIMUM_PREFIX) {
     command.error(`error: ${txId} is too short. Enter at least ${MINIMUM_PREFIX} characters of the transaction ID`);

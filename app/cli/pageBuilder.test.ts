@@ -38,7 +38,7 @@ async function build(checkout: string): Promise<string> {
   return printed.join('\n');
 }
 
-it('builds the page once for servers that start together, and not again', async () => {
+it('builds the page only once when several servers start together', async () => {
   using folder = temporaryFolder();
   checkOut(folder.path, 'document.title = "FTL";');
   const printed = await Promise.all([build(folder.path), build(folder.path)]);

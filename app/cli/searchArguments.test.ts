@@ -45,7 +45,7 @@ test.each<[string[], string[]]>([
   expect(read(search)).toEqual(read(options));
 });
 
-test('reads the value of an option as a value, even if it looks like a filter', () => {
+test('parses the value of an option literally, even if it looks like a filter', () => {
   expect(read(['--text', '-code:VALID'])).toEqual({ text: '-code:VALID' });
 });
 
@@ -69,7 +69,7 @@ test.each([
   [['--from', '1h', 'since:2h'], '--from and since: set the same filter'],
   [['state:valid', '--code', 'x'], 'error: --code: “x” is unknown.'],
   [['-state:valid', '--jsn'], "unknown option '--jsn'"],
-])('says what to type instead of %j', (args, message) => {
+])('suggests a correction for the invalid input %j', (args, message) => {
   expect(() => read(args)).toThrow(message);
 });
 
@@ -78,6 +78,6 @@ test.each([
   ['state=failed', "Did you mean 'state:failed'?"],
   ['constructor:x', expect.stringContaining('Filters: org: endorsedby:') as string],
   ['state:failed asset7', null],
-])('explains an empty result of %s by a misspelt filter, if it has one', (search, note) => {
+])('blames an empty result of %s on a misspelt filter, if the search contains one', (search, note) => {
   expect(parsed([search]).misspelling()).toEqual(note);
 });

@@ -15,8 +15,8 @@ const warn = (text: string): void => void process.stderr.write(`${terminalText(t
 const traces = (count: number): string => `${count} ${count === 1 ? 'trace' : 'traces'}`;
 
 /**
- * Sends traces to `otlpExport`, without those that are in progress, and prints how many it sent. Sets the exit status 1 if the
- * destination rejects some.
+ * Sends traces to `otlpExport`, except traces that are in progress, and prints how many it sent. Sets the exit status 1 if the destination
+ * rejects some.
  * @throws ConfigError, StoreError, SpanExportError
  */
 export async function sendTraces(

@@ -10,7 +10,7 @@ const DEEPEST_INDENT = 8;
 const LONGEST_NAME = 64;
 const LONGEST_ERROR = 160;
 
-/** Returns what the applications report of a transaction as a tree, or nothing if they report nothing. */
+/** Draws the application spans of a transaction as a tree. Returns nothing if there are no such spans. */
 export function drawSpans(asTold: SpanList, { color }: { readonly color: boolean }): string {
   const { items, truncated } = terminalTexts(asTold);
   if (items.length === 0) {

@@ -22,7 +22,7 @@ export function watchCompleteness(
       listeners.forEach((listener) => listener(completeness));
     }
   };
-  // The collector reports a store that fails.
+  // Errors are ignored here, because the collector reports store failures.
   const timer = setInterval(() => void look().catch(() => {}), EVERY_MS).unref();
   return () => clearInterval(timer);
 }

@@ -27,7 +27,7 @@ const contentsOf = (flags: Partial<Record<OptionKey, unknown>>, environment = {}
   commonCollectorOptions(loadOptions({ flags, environment }).options).contents;
 
 describe('options of contents', () => {
-  it('are off unless a chaincode is named', () => {
+  it('collect no contents unless a chaincode is named', () => {
     expect(contentsOf({ contentsMask: ['Owner'] })).toBeUndefined();
     expect(contentsOf({}, { FTL_CONTENTS: 'a,b' })).toMatchObject({ chaincodes: ['a', 'b'], maxValueBytes: 8192 });
   });
@@ -72,7 +72,7 @@ it('reads the OTLP token from the environment or a file', () => {
   expect(listen({ otlp })?.token).toBeNull();
 });
 
-it('keeps the token for OTLP logs apart from that of applications', () => {
+it('uses separate tokens for OTLP logs and for application spans', () => {
   const logsToken = '0123456789abcdef';
   expect(listen({ otlp: ['127.0.0.1:4318'] }, { FTL_OTLP_LOGS_TOKEN: logsToken })).toMatchObject({
     token: null,

@@ -22,7 +22,7 @@ import { storeFolder } from '../store/configuredStore.ts';
 import { keepsLines, linesPath } from '../store/rawLogs.ts';
 import type { CollectorPlan } from './collectorRun.ts';
 
-/** The options that `collect` and `import` share. */
+/** The options that `collect` and `import` have in common. */
 export function commonCollectorOptions(options: CollectorSettings & StorePlace): CommonOptions {
   return {
     nodes: options.nodes === '' ? [] : readNodes(options.nodes),

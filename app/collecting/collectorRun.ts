@@ -24,12 +24,12 @@ export interface RunModules {
   readonly onWritten?: (records: number) => void;
 }
 
-/** The period during which a collector runs in one thread. */
+/** One run of a collector in one thread. */
 export interface CollectorRun {
   metrics(): Promise<MetricValues[]>;
   /**
    * Stops the collector and returns the last values of its metrics.
-   * @param patienceMs how long to wait for a failing store; what is not written then is read again. Null for no limit.
+   * @param patienceMs how long to wait for a failing store; records that are still unwritten then are read again later. Null for no limit.
    */
   finish(patienceMs: number | null): Promise<MetricValues[]>;
 }

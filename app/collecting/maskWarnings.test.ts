@@ -50,7 +50,7 @@ it.each(['Colour', 'basci:Color', 'Owner Color'])(
   },
 );
 
-it('reports no mask before there are contents', async () => {
+it('reports no unmatched mask before any contents are collected', async () => {
   expect((await imported('Colour', { paths: blocks.slice(0, 1) })).unmatchedMasks).toEqual([]);
 });
 
@@ -69,7 +69,7 @@ it('does not report a mask that matched in an earlier run', async () => {
   expect((await imported('Rare', { store })).unmatchedMasks).toEqual([]);
 });
 
-it('logs an unmatched mask of a collector once, and warns without its name until it matches', async () => {
+it("logs an unmatched mask once, and keeps a warning that omits the mask's name until the mask matches", async () => {
   const [store, options] = [new MemoryRecords(), optionsWith('Owner, Colour')];
   const running = await startCollector(
     { ...commonCollectorOptions(options), logs: [], blocks, batchMs: 1 },

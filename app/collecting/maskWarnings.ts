@@ -36,7 +36,7 @@ export function watchMasks(
       clearInterval(timer);
     }
   };
-  // The health check reports a store that fails.
+  // Errors are ignored here, because the health check reports store failures.
   const look = () => void store.checkpoints(MASK_MARK_PREFIX).then(report, () => {});
   const timer = contents.length > 0 && contentsMask.length > 0 ? setInterval(look, EVERY_MS).unref() : undefined;
   return {

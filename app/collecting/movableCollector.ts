@@ -48,7 +48,7 @@ export class MovableCollector {
   ) {
     const { options } = plan;
     const { beats, otlp } = run.collector.status();
-    // Shippers must find the port that the system has selected.
+    // Keep the port that the operating system selected, so that log shippers still reach the collector after a move.
     const port = options.beats !== undefined && beats !== null && { beats: { ...options.beats, port: beats.port } };
     this.#plan = { ...plan, options: { ...options, ...port } };
     this.#modules = modules;
@@ -102,7 +102,7 @@ export class MovableCollector {
     if (this.#run?.collector !== undefined || this.#returning !== null) {
       return;
     }
-    // The failure of a thread has been logged.
+    // The error is ignored, because the thread's failure has already been logged.
     await this.#finish(PATIENCE_MS).catch(() => {});
     this.#returning = this.#resume().finally(() => (this.#returning = null));
   }

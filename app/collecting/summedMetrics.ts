@@ -33,7 +33,7 @@ export class SummedMetrics {
     let reading: Promise<void> = Promise.resolve();
     for (const [index, { name, help, type }] of this.#latest.entries()) {
       const get = async (): Promise<MetricValues> => {
-        // A scrape asks for the metrics in order, and one call to the collector's thread serves them all.
+        // A scrape reads the metrics in order, so one call to the collector's thread, made for the first metric, serves them all.
         await (index === 0 ? (reading = this.#update()) : reading);
         return { name, help, type, values: this.#sum(name) };
       };
@@ -53,7 +53,7 @@ export class SummedMetrics {
   async #update(): Promise<void> {
     const before = this.#latest;
     const values = await this.#read().catch(() => []);
-    // The collector may have retired meanwhile, and must not be counted twice.
+    // The collector may have stopped in the meantime, and its values must not be counted twice.
     if (values.length > 0 && this.#latest === before) {
       this.#latest = values;
     }

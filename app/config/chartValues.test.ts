@@ -11,19 +11,19 @@ const FROM_CHART = { FTL_FROM_CHART: 'true' };
 beforeEach(() => nameOptions(chartValues(FROM_CHART)));
 afterEach(() => nameOptions(undefined));
 
-it('names the values of the chart in both languages', () => {
+it('names Helm chart values instead of flags, in both languages', () => {
   expect(render(TEXTS.noIdentityForPod())).toEqual({
     en: 'FTL cannot access its ledger files. Add config.profile and config.wallet, or config.useSecrets=true and config.useNodeKeys=true.',
     zh: '无法访问其账本文件。请加上 config.profile 和 config.wallet，或加上 config.useSecrets=true 和 config.useNodeKeys=true。',
   });
 });
 
-it('names flags without the chart', () => {
+it('names flags when FTL is not run by the Helm chart', () => {
   nameOptions(chartValues({}));
   expect(english(TEXTS.noIdentityForPod())).toContain('--use-secrets and --use-node-keys');
 });
 
-it('changes neither the values of a text nor the flags of a quoted command', () => {
+it('leaves the parameters of a message and the flags of a quoted command unchanged', () => {
   expect(english(KUBERNETES_TEXTS.failed({ resource: 'pods', reason: 'no --wallet', namespace: 'a' }))).toBe(
     'Kubernetes cannot serve pods (no --wallet). Check `kubectl describe pods --namespace a`.',
   );

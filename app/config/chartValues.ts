@@ -4,7 +4,7 @@ import { flagName, OPTIONS, type OptionKey } from './options.ts';
 /** The chart in `deploy/helm` sets this variable. */
 const CHART_VARIABLE = 'FTL_FROM_CHART';
 
-/** Options that the chart refuses below `config`, and the values from which it derives them. */
+/** The options that the Helm chart rejects under `config`, mapped to the chart values from which it derives them. */
 const OWN_VALUES: Partial<Record<OptionKey, string>> = {
   store: 'elasticsearch.url',
   host: 'service',
@@ -31,7 +31,7 @@ const OWN_VALUES: Partial<Record<OptionKey, string>> = {
 
 export const chartValueOf = (key: OptionKey): string => OWN_VALUES[key] ?? `config.${key}`;
 
-/** A switch is named with the value that turns it on. */
+/** For a boolean option, the entry includes the value that turns it on. */
 const entryOf = (key: OptionKey) => [
   `--${flagName(key)}`,
   chartValueOf(key) + (OPTIONS[key].fallback === false ? '=true' : ''),

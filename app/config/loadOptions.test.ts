@@ -75,7 +75,7 @@ test('converts durations with units to milliseconds', () => {
   expect([durationMs('250ms'), durationMs('2m'), durationMs('30d')]).toEqual([250, 120_000, 2_592_000_000]);
 });
 
-test('the configuration page is current', () => {
+test('the generated configuration reference is up to date', () => {
   expect(readFileSync(new URL('../../docs/reference/configuration.md', import.meta.url), 'utf8')).toBe(
     configurationPage(),
   );
@@ -126,7 +126,7 @@ test.each<[OptionKey, string, string[]]>([
   expect(fromEverySource(key, text)).toEqual([entries, entries, entries, entries]);
 });
 
-test('keeps the separators in the name of a folder that exists', () => {
+test('does not split the name of an existing folder at list separators', () => {
   const logs = join(folder, '日志、备份, 2026');
   mkdirSync(logs);
   expect(fromEverySource('logs', `${logs}/*.log,${logs}`)[0]).toEqual([`${logs}/*.log`, logs]);

@@ -10,7 +10,7 @@ it.each([
   expect(misspeltVariables({ [name]: 'x' })).toEqual([`the variable ${name} has no effect. Did you mean ${meant}?`]);
 });
 
-it('does not warn of the variables of options, of local networks and of Kubernetes', () => {
+it('does not warn about valid option variables, or variables of local networks and Kubernetes', () => {
   const names = [
     'CONTENTS_MASK',
     'CONFIG',

@@ -3,7 +3,7 @@ import { environmentName, OPTIONS, type OptionKey } from './options.ts';
 
 const PREFIX = 'FTL_';
 
-/** Warns of each variable whose name is close to an option's. Others may be intended: Kubernetes sets `FTL_SERVICE_HOST`, for example. */
+/** Warns about variables whose names resemble an option's. Others may be intentional: Kubernetes sets `FTL_SERVICE_HOST`. */
 export function misspeltVariables(environment: Readonly<Record<string, string | undefined>>): string[] {
   const known = (Object.keys(OPTIONS) as OptionKey[]).map(environmentName).concat('FTL_CONFIG');
   const endings = known.map((name) => name.slice(PREFIX.length));

@@ -93,7 +93,7 @@ test('reads a store for each network from flags', () => {
   ]);
 });
 
-test('the retention of a file in the working directory does not apply to stores that a flag names', () => {
+test("the retention in the working directory's configuration file does not apply to stores named by a flag", () => {
   const configFile = join(folder, 'retention.yaml');
   writeFileSync(configFile, 'retention: 30d');
   const retentionWith = (flags: object) =>

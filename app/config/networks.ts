@@ -182,7 +182,7 @@ function rejectKey(key: string, where: string): void {
 
 const nameOf = (name: string): string => (name === '' ? 'the unnamed network' : `\`${name}\``);
 
-/** Two networks with one store would be mixed, and two cannot listen on one address. */
+/** Rejects networks that share a store, which would mix their records, or that share a listen address. */
 function rejectShared(networks: readonly Pick<NamedNetwork, 'name' | 'options'>[], where: string): void {
   for (const [at, { name, options }] of networks.entries()) {
     for (const other of networks.slice(at + 1)) {

@@ -54,7 +54,7 @@ function readHeartbeat(url: URL, { ca }: OutgoingTls): ReceiverSettings {
       `${flag} must not contain a user or password. Use an address with a token in its path or query.`,
     );
   }
-  // The CAs of a private Alertmanager must not lock out a public service.
+  // Keep the default CAs too, so that the CAs of a private Alertmanager do not prevent connections to a public service.
   const tls = ca === undefined ? {} : { ca: [...getCACertificates('default'), ca].flat() };
   return { format: 'webhook', url: url.href, flag, tls, proxy: environmentProxy(url, process.env) };
 }

@@ -11,7 +11,7 @@ export interface ListOption {
   readonly value: string | readonly unknown[];
 }
 
-/** For messages: where the list is. */
+/** Describes where the list is defined, for error messages. */
 export function placeOf({ key, value }: ListOption): string {
   return typeof value === 'string' ? `--${flagName(key)} ${value}` : `${key} in the configuration file`;
 }

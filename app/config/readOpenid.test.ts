@@ -51,7 +51,7 @@ it('reads the settings for non-standard providers', () => {
   ]);
 });
 
-it('splits limits at Chinese separators, and keeps the commas of a value', () => {
+it('splits limits at Chinese separators, but does not split a claim value at commas', () => {
   const rights = [{ claim: 'groups', value: 'cn=a,ou=b', role: 'reader', channels: ['a，b'], networks: ['-、food'] }];
   expect(readOpenid([{ ...BASE, rights }], {})[0]?.rights).toMatchObject([
     { value: 'cn=a,ou=b', channels: ['a', 'b'], networks: [null, 'food'] },

@@ -72,7 +72,7 @@ test('refuses a heartbeat that no network would send', () => {
   expect(() => networksOf(loaded)).toThrow('do not inherit `alertHeartbeat`');
 });
 
-test('uses the proxy of the environment, except for e-mail and entries with their own', () => {
+test('uses the proxy from the environment, except for e-mail and for receivers with their own proxy', () => {
   const { options } = load(`receivers: [{ ${SLACK} }, { ${MAIL} }, { ${SLACK}, name: b, proxy: none }]`);
   const receivers = readReceivers(options.receivers, { https_proxy: 'proxy.example:3128', HTTP_PROXY: PROXY });
   expect(receivers.map(({ proxy }) => proxy)).toEqual([PROXY, undefined, undefined]);

@@ -13,7 +13,7 @@ export function sqliteFile(store: string): string | null {
 /** Whether a text begins like the URL of a store. */
 export const isStoreUrl = (store: string): boolean => /^(sqlite|elasticsearch):/i.test(store);
 
-/** Next to an SQLite store, otherwise `ftl-data`. */
+/** Returns the folder of an SQLite store, or `ftl-data` for other stores. */
 export function folderOfStore(store: string): string {
   const file = sqliteFile(store);
   return file === null ? 'ftl-data' : dirname(file);
@@ -35,7 +35,7 @@ export function derivedStore(store: string, name: string, folder: string): strin
   return formatAddress({ ...address, prefix: `${address.prefix}.${name}` });
 }
 
-/** Whether two URLs mean the same records. */
+/** Whether two URLs refer to the same store. */
 export function isSameStore(one: string, other: string): boolean {
   const places = new Set(placesOf(one));
   return placesOf(other).some((place) => places.has(place));

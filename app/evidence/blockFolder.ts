@@ -17,7 +17,7 @@ export class BlockFolder implements BlockProvider {
   readonly #list: () => Promise<readonly string[]>;
   /** Files that were not read yet. */
   #unread: Set<string> | null = null;
-  /** The places of the blocks in the files that were read. Blocks in ledger files have an offset. */
+  /** The locations of the blocks in the files read so far. Blocks in ledger files also have an offset. */
   readonly #places = new Map<string, { readonly path: string; readonly offset: number | undefined }>();
   readonly #recent = new LRUCache<string, BlockView>({ max: CACHED });
   /** Searches run one at a time. Otherwise, a search could miss a block that another search is still reading. */
@@ -39,7 +39,7 @@ export class BlockFolder implements BlockProvider {
     const key = keyOf(channel, number);
     this.#unread ??= new Set(await this.#list());
     if (!this.#places.has(key)) {
-      // Most tools write the number into the name. Otherwise, all files must be read.
+      // Most tools put the block number in the file name. If no name matches, all files must be read.
       const name = new RegExp(`(?<!\\d)0*${number}(?!\\d)`);
       const likely = [...this.#unread].filter((path) => name.test(basename(path)));
       for (const path of [...likely, ...this.#unread]) {

@@ -14,9 +14,9 @@ export interface BlockPlaces {
   /** Files and folders with one block per file, and ledger folders of peers and orderers. */
   readonly paths: readonly string[];
   readonly deliver: readonly DeliverTarget[];
-  /** The files that were imported into it are searched last. */
+  /** The files that were imported into this store are searched last. */
   readonly store?: ImportingStore | undefined;
-  /** A node that cannot deliver blocks, or a ledger whose blocks are in object storage. */
+  /** Called when a node cannot deliver blocks, or when a ledger's blocks are in object storage. */
   readonly onFailure: (error: unknown) => void;
 }
 

@@ -12,7 +12,7 @@ import { blockTargets } from '../collecting/collectorOptions.ts';
 import { FTL_VERSION } from '../version.ts';
 import type { ImportingStore } from './importedBlocks.ts';
 
-/** Finding the records that prove a transaction's records needs a full scan. In a larger store, that is too slow for a request. */
+/** Proving a transaction's records needs a full store scan. In a larger store, that is too slow for a request. */
 const MAX_RECORDS = 3_000_000;
 const MAX_HEADERS = 10_000;
 

@@ -9,7 +9,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { importedPathMarks } from '#trace/checkpoints/importedPaths.ts';
 import { ImportedBlocks, type ImportingStore } from './importedBlocks.ts';
 
-test('takes from an imported archive only the blocks whose hash the store knows, and reports a path that is gone', async () => {
+test('reads only blocks with a known hash from an imported archive, and reports a path that no longer exists', async () => {
   using folder = temporaryFolder();
   const recorded = vendoredRecording('v3.1.5')
     .blocks.slice(1, 3)

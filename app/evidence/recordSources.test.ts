@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { recordsOf } from './recordSources.ts';
 
-test('lets other work run between the pages of a store that answers without waiting', async () => {
+test('yields to the event loop between pages when the store responds synchronously', async () => {
   const order: string[] = [];
   setImmediate(() => order.push('other'));
   const exportRecords = async (after: string | null) => {

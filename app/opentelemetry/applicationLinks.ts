@@ -18,7 +18,7 @@ export function applicationLinks(records: readonly StoredRecord[], spans: readon
   for (const { record } of records) {
     const { point, traceparent } = record.ftl;
     const [, traceId, spanId] = (typeof traceparent === 'string' && TRACEPARENT.exec(traceparent)) || [];
-    // Any client can ask for the status of any transaction.
+    // Status calls are not linked, because any client can ask for the status of any transaction.
     if (traceId !== undefined && spanId !== undefined && point !== 'gateway.commit_status') {
       add(traceId, spanId);
     }

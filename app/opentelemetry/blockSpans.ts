@@ -6,7 +6,7 @@ import { type SpanTime, spanTime, type StepSpan } from './span.ts';
 const receiveKey = (peer: string) => `receive ${peer}`;
 const blockNumber = ({ block }: Edge) => (block === null ? {} : { 'fabric.block.number': block });
 
-/** The arrival of the transaction's block at each peer. Copies that came later do not matter to the transaction. */
+/** The spans for the first arrival of the transaction's block at each peer. Later copies do not affect the transaction. */
 export function receiveSpans({ edges, participants }: Trace, resources: Resources): StepSpan[] {
   const received = new Set<string>();
   return edges.flatMap((edge): StepSpan[] => {
@@ -66,7 +66,7 @@ export function commitSpans({ edges, participants, commits }: Trace, resources: 
   });
 }
 
-/** From sending to receiving. Without a record of the sender, only the arrival is known. */
+/** The time from sending to receiving a block. Without a record from the sender, only the arrival time is known. */
 const deliveryTime = ({ at, respondedAt, durationUs }: Edge): SpanTime | null =>
   spanTime({ startedAt: durationUs === null ? null : at, endedAt: respondedAt ?? at, durationUs });
 

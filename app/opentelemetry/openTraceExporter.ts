@@ -11,7 +11,7 @@ export type ExportSettings = OtlpExportSettings & Pick<Options, 'publicUrl' | 'b
 
 export interface OpenTraceExporter {
   readonly figures: ExportFigures;
-  /** Waits a moment for the current message to the destination. */
+  /** Waits briefly for the export request that is in flight. */
   readonly close: () => Promise<void>;
 }
 
@@ -38,7 +38,7 @@ export async function openTraceExporter(
     figures: exporter.figures,
     close: async () => {
       await exporter.close();
-      // A message that the destination has not answered may take longer.
+      // An export request that the destination has not answered may take longer, so do not wait for it.
       void opened.close();
     },
   };

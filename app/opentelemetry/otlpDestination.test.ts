@@ -105,7 +105,7 @@ test.each([
   await expect(destination.send(await someSpans(1))).rejects.toMatchObject({ code });
 });
 
-test('a partial success counts as rejected if it is about all spans, and is a warning otherwise', async () => {
+test('a partial success counts as a rejection if all spans were rejected, and as a warning otherwise', async () => {
   await openDestinationOn(server, 'http/protobuf');
   response = encodeResponse({ of: 'spans', rejected: 2, message: 'too old' }, 'protobuf');
   await expect(destination.send(await someSpans(2))).rejects.toMatchObject({ code: 'rejected' });

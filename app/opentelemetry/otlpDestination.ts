@@ -42,7 +42,7 @@ const REJECTED: Readonly<Record<OtlpOptions['protocol'], ReadonlySet<unknown>>> 
 };
 const CONTENT_TOO_LARGE = 413;
 const TOO_LARGE_GRPC: ReadonlySet<unknown> = new Set([status.RESOURCE_EXHAUSTED, status.OUT_OF_RANGE]);
-/** RESOURCE_EXHAUSTED is the status of rate limits too, which more messages would only make worse. */
+/** RESOURCE_EXHAUSTED is also the status for rate limits, where splitting into more messages would make things worse. */
 const TOO_LARGE_TEXT = /larger than|too large|exceeds (the )?max/i;
 const MAX_RESPONSE_TEXT = 200;
 
@@ -55,7 +55,7 @@ type ExporterError = Error & { readonly code?: unknown; readonly data?: unknown;
  */
 let responseWarning: readonly unknown[] = [];
 
-/** Takes the value and resets it for the next response. */
+/** Returns the warning and resets it for the next response. */
 function takeResponseWarning(): readonly unknown[] {
   const warning = responseWarning;
   responseWarning = [];

@@ -50,7 +50,7 @@ const warningsOf = ({ failure }: ExportFigures): readonly Warning[] =>
   failure === null ? [] : [warningOf('otlp-export', REASONS[failure])];
 
 /**
- * Sends what is collected from now on to `otlpExport`, if it is set.
+ * Sends the transactions collected from now on to `otlpExport`, if it is set.
  * @param network null for the unnamed network
  * @returns null if `otlpExport` is not set
  * @throws ConfigError, StoreError

@@ -23,9 +23,9 @@ interface PendingTrace extends TraceKey {
 
 /** Where to resume after a restart. */
 export interface ReadPosition {
-  /** Later changes must be read again. */
+  /** After a restart, the changes after this revision must be read again. */
   readonly revision: number;
-  /** Traces that changed before and have not been sent. */
+  /** Traces that changed before this revision and have not been sent. */
   readonly pending: readonly (readonly [channel: string, txId: string, traceId: string])[];
 }
 /** Maximum number of pending traces in a `ReadPosition`. The changes of further traces are read again. */
@@ -62,7 +62,7 @@ export class PendingTraces {
     return due.toSorted((a, b) => a.dueAt - b.dueAt).slice(0, limit);
   }
 
-  /** Lets the other traces go first. */
+  /** Postpones a trace, so that the other traces are sent first. */
   postpone(traceId: string, dueAt: number): void {
     const trace = this.#traces.get(traceId);
     if (trace !== undefined) {
@@ -70,7 +70,7 @@ export class PendingTraces {
     }
   }
 
-  /** Whether a trace that is due can be sent as it is in the store now. Otherwise, add it again. */
+  /** Whether a due trace can be sent in its current state. If not, the caller must add it again. */
   isReady(trace: ChangedTrace, now: number): boolean {
     const firstSeen = this.#traces.get(trace.traceId)?.firstSeen ?? now;
     return trace.settlesAt === null && !this.#isAwaitingBlock(trace, firstSeen, now);

@@ -1,6 +1,6 @@
 import type { Rejection } from './sendInParts.ts';
 
-/** A destination that fails at random, such as a load balancer with a broken backend, rarely hits one trace this often. */
+/** A destination that fails at random, such as a load balancer with a broken backend, rarely rejects one trace this many times. */
 export const MAX_REJECTIONS = 10;
 
 /**

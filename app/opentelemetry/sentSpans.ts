@@ -3,7 +3,7 @@ import { BoundedMap } from '#base/boundedMap.ts';
 
 /** Traces to remember, with some 300 bytes each. */
 const REMEMBERED = 50_000;
-/** The latest traces, which a restart must not send again. */
+/** The number of recent traces that are saved, so that they are not sent again after a restart. */
 const STORED = 2000;
 const TRACE_BYTES = 8;
 const SPAN_BYTES = 4;

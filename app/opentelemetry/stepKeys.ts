@@ -1,4 +1,4 @@
-/** Keys for the steps of a transaction at a node, which the same node may take several times. */
+/** Generates unique span keys for a transaction's steps, because a node may perform the same step several times. */
 export class StepKeys {
   readonly #counts = new Map<string, number>();
 

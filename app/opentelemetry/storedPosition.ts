@@ -9,7 +9,7 @@ export interface StoredPosition extends ReadPosition {
   readonly sent: string;
 }
 
-/** Returns null if something else has changed the store's checkpoint. */
+/** Returns null if the checkpoint does not contain a valid position. */
 export function parsePosition(text: string): StoredPosition | null {
   try {
     const position = JSON.parse(text) as Partial<StoredPosition> | null;

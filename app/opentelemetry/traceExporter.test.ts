@@ -147,7 +147,7 @@ test('an outage of the destination delays spans, and each destination has its ow
   expect(rootsOf(received)).toHaveLength(1);
 });
 
-test('a destination that rejects everything is failing, and gets every transaction once it accepts spans', async () => {
+test('reports a destination that rejects everything as failing, and sends it every transaction once it accepts spans', async () => {
   const exporter = await startExporter();
   failure = () => rejection();
   const txIds = await commit(1, 3);
@@ -186,7 +186,7 @@ test('drops a rejected transaction only after many accepted exports, without del
   expect(exporter.figures).toMatchObject({ failure: null, traces: MAX_REJECTIONS + 1, rejected: 1, lagSeconds: 0 });
 });
 
-test('more rejected transactions than fit in a message do not hold up a later one', async () => {
+test('rejected transactions do not block a later transaction, even if they fill more than one message', async () => {
   const exporter = await startExporter();
   failure = rejecting(await commit(1, 51));
   await keepSending(exporter, 1);

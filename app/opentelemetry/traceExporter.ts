@@ -79,7 +79,7 @@ export class TraceExporter {
     this.#ended = this.#run();
   }
 
-  /** Waits a moment for the current message, and stores the position. */
+  /** Waits briefly for the export request that is in flight, and saves the position. */
   async close(): Promise<void> {
     this.#stop.abort();
     await orTimeout(this.#ended, CLOSE_MS, () => {}, BACKGROUND_CLOCK);
@@ -112,7 +112,7 @@ export class TraceExporter {
   async step(): Promise<boolean> {
     try {
       const isMore = await this.#sendDue();
-      // A step without a message says nothing about the destination.
+      // A step that sent no request gives no information about the destination's health.
       if (this.figures.failure === 'store' || this.#pending.size === 0) {
         this.#recover();
       }
@@ -250,7 +250,7 @@ export class TraceExporter {
       );
     }
     if (position !== null) {
-      // A revision that the store has not reached comes from another store, and says nothing about what was sent.
+      // A revision that the store has not reached must come from another store, so it does not show which traces were sent.
       this.#revision = position.revision > newest ? 0 : position.revision;
       this.#pending.restore(position, this.#now());
       this.#sent.restore(position.sent);

@@ -99,7 +99,7 @@ async function applyTo(archive: string, rules: DataRules, logger: Logger, signal
   }
   if (keepMs !== null) {
     withLinesFile(linesFileOf(archive), 'write', (db) => {
-      // Nothing would release the lines of an incident that was open when its network ended.
+      // Unpin all incidents. Otherwise the log lines of an incident that was still open when its network ended would be kept for ever.
       pinIncidents(db, []);
       dropLinesBefore(db, Date.now() - keepMs);
     });

@@ -139,7 +139,7 @@ test('keeps the history if the earlier chain grows after the new genesis block',
   expect(await find(continued, await recordsOf(SECOND))).toBeNull();
 });
 
-test('does not take conflicting blocks without a new genesis block for a new network', async () => {
+test('does not mistake conflicting blocks for a new network if there is no new genesis block', async () => {
   const fork = (await recordsOf(SECOND)).filter(({ record }) => record.ftl.block?.number !== 0);
   expect(await find(await recordsOf(FIRST), fork)).toBeNull();
 });
@@ -151,7 +151,7 @@ test('suspects a new network from the joins of its peers, before its genesis blo
   expect(await recreationSigns(store)).toBe(1);
 });
 
-test('holds alerts again at a later sign of a new network, but only after a pause', async () => {
+test('holds back alerts again at a later sign of a recreated network, but only after a pause', async () => {
   const first = await recordsOf(FIRST);
   const joins = first.filter(({ record: { ftl } }) => ftl.point === 'gossip.commit' && ftl.block?.number === 0);
   const store = await open(':memory:', first);
@@ -203,7 +203,7 @@ test('recognises a new network from blocks alone, unless a followed ledger keeps
   expect(await findRecreation(store)).toBeNull();
 });
 
-test('gives three networks their own records, the journal and sign-in, also after an interrupted run', async () => {
+test('separates the records of three networks and preserves the journal and sign-in, even after an interrupted run', async () => {
   const file = join(newFolder(), 'ftl.db');
   const networks = [await recordsOf(FIRST), await recordsOf(SECOND), await recordsOf(THIRD)];
   const mixed = await open(file, networks.flat());

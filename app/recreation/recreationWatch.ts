@@ -18,7 +18,7 @@ const WARN_LOOK_MS = 15_000;
 const MAX_PAUSE_PER_LOOK = 100;
 /** Time from the first sign of a new network until all its sources are read. */
 const DECISION_MS = 60_000;
-/** A hold begins at most this often, so that a peer that keeps joining again cannot silence the alerts. */
+/** Alerts are held back at most this often, so that a peer that keeps rejoining a channel cannot silence them. */
 const REARM_MS = 2 * DECISION_MS;
 /** A new incident is checked at once, so these periodic checks only record when the signs appeared. */
 const SIGNS_LOOK_MS = 15_000;
@@ -90,7 +90,7 @@ export class RecreationWatch implements Succession {
     const { signal } = this.#ending;
     while (!signal.aborted) {
       const began = performance.now();
-      // The health check reports a store that fails.
+      // The health check reports store failures, so they need no report here.
       const hasCompared = await this.#look().catch((err: unknown) => {
         this.#logger.debug({ err }, 'failed to compare genesis blocks');
         return false;
@@ -115,7 +115,7 @@ export class RecreationWatch implements Succession {
       this.#isMixed = false;
       return false;
     }
-    // Unread lines may show that the earlier chain continues, or belong in its store.
+    // Wait for unread log lines, because they may show that the earlier chain continues, or may belong in the earlier network's store.
     if (this.#canSeparate && readUnreadMarks(await store.checkpoints(HEARTBEAT_PREFIX), Date.now()).length > 0) {
       return false;
     }

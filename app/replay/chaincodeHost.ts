@@ -23,7 +23,7 @@ import { ReplayError } from './replayError.ts';
 import { REPLAY_MODULES } from './requests.ts';
 import { NotInBlocks } from './skipReasons.ts';
 
-/** Without batches, each call arrives when the chaincode makes it. */
+/** Batching is disabled, so that each call arrives at the moment when the chaincode makes it. */
 const STREAM = { ...CHAINCODE_DEFAULTS, useWriteBatch: false, useGetMultipleKeys: false };
 /** How long a chaincode service that has exited may take to come back. */
 const SERVICE_RETURN_MS = 10_000;
@@ -40,7 +40,7 @@ const SHIM_INFO = /^\S+ info \[c-api:(?:lib|contracts-spi)\//;
 
 export interface HostOptions {
   readonly isDebugged: boolean;
-  /** Whether anybody reads the output. */
+  /** Whether steps are recorded, so that the chaincode's output is needed. */
   readonly hasSteps: boolean;
   readonly signal: AbortSignal;
   readonly tell: (text: string) => void;
@@ -83,7 +83,7 @@ export class ChaincodeHost implements AsyncDisposable {
   }
 
   /**
-   * The running chaincode. Chaincode can ask for its peer's organisation, so a program gets that of an endorser.
+   * The running chaincode. Chaincode can ask for its peer's organisation, so the process is given an endorser's MSP ID.
    * @param isSecond another process than for the first run, and if possible another endorser
    * @throws NotInBlocks, ReplayError
    */
@@ -183,7 +183,7 @@ export class ChaincodeHost implements AsyncDisposable {
     }
   }
 
-  /** A service registers under an ID of its own, which does not matter here. */
+  /** A chaincode service registers under its own ID, which is ignored here. */
   #accept(transport: ShimTransport): ShimStream {
     return new ShimStream(transport, STREAM, {
       ...REPLAY_MODULES,
@@ -199,7 +199,7 @@ function startFailure(error: unknown, isService: boolean): string {
   return isService ? `${reason}. Start the chaincode as a service at this address` : reason;
 }
 
-/** Downloads and compiled packages stay for the next replay. Root's home is closed to the user that builds. */
+/** Keeps downloads and compiled packages for the next replay. The build user cannot access root's home folder. */
 function buildCaches(): Readonly<Record<string, string>> {
   const home =
     process.env['XDG_CACHE_HOME'] || (CHAINCODE_DEFAULTS.user === null ? join(homedir(), '.cache') : '/var/cache');

@@ -17,7 +17,7 @@ export interface Difference {
   readonly after?: string;
 }
 
-/** Returns a value as it may be shown. */
+/** Converts a value to the form in which it may be shown. */
 export type Show = (bytes: Uint8Array) => ContentValue;
 
 export const MAX_VALUE_BYTES = 256 * 1024;
@@ -53,7 +53,7 @@ export function differencesOf({ before, after, ...place }: Mismatch, show: Show)
   return [{ ...about, change, ...(old && { before: valueLine(old) }), ...(now && { after: valueLine(now) }) }];
 }
 
-/** Null unless both are JSON. The plain values decide what has changed, and the masked ones are shown. */
+/** Null unless both values are JSON. The unmasked values are compared, and the masked values are shown. */
 function changedFields(before: Uint8Array, after: Uint8Array, show: Show): FieldChange[] | null {
   const plain = fieldChanges(contentValue(before, MAX_VALUE_BYTES), contentValue(after, MAX_VALUE_BYTES));
   const changed = plain?.filter(isChange).map(({ place }) => `${place.replaceAll('[', '.[')}.`) ?? [];

@@ -68,7 +68,7 @@ export class KeyVersions implements Disposable {
     this.#sql = Object.fromEntries(prepared) as Record<keyof typeof STATEMENTS, StatementSync>;
   }
 
-  /** No block is missing from this position on. It is above 0 after a snapshot or a gap. */
+  /** The position from which no block is missing. It is above 0 after a snapshot or a gap. */
   get completeFrom(): number {
     return this.#completeFrom;
   }

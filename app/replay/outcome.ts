@@ -5,7 +5,7 @@ import { deletes } from '#node/ledger/mvcc/keyOperations.ts';
 
 export type Accesses = Pick<NamespaceView, 'reads' | 'writes' | 'rangeQueries' | 'metadataUpdates'>;
 
-/** What an endorser signs, or why it signs nothing. */
+/** The result that an endorser would sign, or the reason why endorsement fails. */
 export type Outcome = ((ChaincodeResult & { readonly failure: null }) | { readonly failure: string }) & {
   readonly accesses: ReadonlyMap<string, Accesses>;
 };
@@ -47,7 +47,7 @@ export function mismatches(before: Outcome, after: Outcome): Mismatch[] {
   return found;
 }
 
-/** Arguments and values that masks must see together. */
+/** Returns all arguments and values of an outcome, because they must be masked together. */
 export function bytesOf(outcome: Outcome): Uint8Array[] {
   return [...itemsOf(outcome).values()].flatMap(({ bytes }) => bytes ?? []);
 }

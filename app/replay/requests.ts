@@ -96,7 +96,7 @@ const answerHistory: Request = async (payload, context, { totalQueryLimit }) => 
   });
 };
 
-/** Batches of reads and writes are missing, because the replay does not offer them to the chaincode. */
+/** Batched reads and writes are not listed, because the replay does not offer them to the chaincode. */
 const CALLS: readonly (readonly [type: number, Call])[] = [
   [Type.GET_STATE, { name: 'GetState', read: readGetState, returns: 'value' }],
   [Type.PUT_STATE, { name: 'PutState', read: readPutState }],

@@ -79,7 +79,7 @@ export function resultOf(
   const described = (list: readonly Mismatch[]) =>
     list
       .slice(0, MAX_DIFFERENCES)
-      // The text of a crash is FTL's own.
+      // A crash message comes from FTL, not from the chaincode, so it is not masked.
       .flatMap((one) => differencesOf(one, crash === null ? show : plain))
       .slice(0, MAX_DIFFERENCES);
   return {

@@ -36,7 +36,7 @@ export class RunQueue {
   }
 
   run(past: PastTransaction, variant: Variant = {}): Promise<Run> {
-    // A service may not come back after a crash. Most crashes show at a function's first call, which therefore runs alone.
+    // A service may not come back after a crash. Most crashes occur at a function's first call, so that call runs alone.
     const name = past.envelope.transaction.action.functionName;
     const isAlone = !this.#functions.has(name) || variant.hasSteps === true;
     dropOldest(this.#functions.add(name), MAX_FUNCTIONS);

@@ -22,7 +22,7 @@ const VALUE = Buffer.from('{"replay":"transient data here"}');
  */
 export class TransientProbe {
   readonly #names = new Set<string>();
-  /** In lower case, because Go's contracts accept both. */
+  /** The function names are in lower case, because Go contracts accept either case. */
   readonly #readers = new Set<string>();
 
   /** Returns null if all source code is available and none of it reads transient data. */
@@ -74,7 +74,7 @@ export class TransientProbe {
   }
 }
 
-/** Up to the closing brace. Braces in strings and comments nearly always come in pairs. */
+/** Returns the function body up to its closing brace. Braces in strings and comments nearly always come in pairs. */
 function bodyAt(text: string, start: number): string {
   let end = start;
   for (let depth = 1; depth > 0 && end < text.length; end++) {

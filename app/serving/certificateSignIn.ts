@@ -61,7 +61,7 @@ export function certificateSignIn({
 /** Read for each sign-in, so that a new revocation list takes effect at once. */
 function readMsp({ msp: folder, mspId }: CertificateEntry): X509Msp {
   const definition = readMspFolder(folder, mspId);
-  // Later versions require administrators, which are not needed here, unless units identify them.
+  // MSP versions after 1.3 require admin certificates unless node OUs identify administrators. None are needed here.
   return new X509Msp(definition, definition.nodeUnits === null ? '1.3' : '3.0');
 }
 

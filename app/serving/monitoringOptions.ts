@@ -34,7 +34,7 @@ export function monitoringOptions(
   };
 }
 
-/** Empty without `publicUrl`, because only that tells how people reach FTL. */
+/** Returns an empty string without `publicUrl`, because no other setting says how users reach FTL. */
 function pageUrlOf({ publicUrl }: Pick<ServerSettings, 'publicUrl'>, network: string | null): string {
   return publicUrl === '' ? '' : publicUrl.replace(/\/*$/, network === null ? '' : `/networks/${network}`);
 }

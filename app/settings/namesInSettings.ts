@@ -21,7 +21,7 @@ const TEXTS = defineTexts('namesInSettings', {
 
 export type Networks = readonly { readonly name: string | null; readonly options: Options }[];
 
-/** Returns nothing for a pipe, which only the module that uses it may read, or for an unreadable file, which that module reports. */
+/** Returns nothing for a pipe, which only its consumer may read, or for an unreadable file, which its consumer reports. */
 function listIn<T>(value: string | readonly unknown[], read: () => readonly T[]): readonly T[] {
   try {
     return typeof value !== 'string' || statSync(value).isFile() ? read() : [];

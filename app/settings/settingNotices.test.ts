@@ -51,7 +51,7 @@ function noticesOf(flags: object, stores: Record<string, TraceStore | null>, acc
 const textsOf = async (...values: Parameters<typeof noticesOf>) =>
   (await noticesOf(...values)).map(({ text }) => english(text));
 
-test('reports the unknown channel of a receiver, but neither in an empty store nor once it is known', async () => {
+test("reports a receiver's unknown channel, except in an empty store or once the channel is known", async () => {
   const store = await storeWith(null);
   const texts = () => textsOf(slack({ channels: [CHANNEL, MISSPELT] }), { '-': store });
   expect(await texts()).toEqual([]);
@@ -70,7 +70,7 @@ test('compares a shared setting with all of its networks', async () => {
   expect(await textsOf(flags, { ...stores, b: null })).toEqual([]);
 });
 
-test('reports the names of contents, rules, accounts and sign-in rules', async () => {
+test('reports unknown names in the contents settings, rules, accounts and sign-in rules', async () => {
   const store = await storeWith(CHANNEL);
   const chaincode = (await store.activity()).functions[0]!.chaincode;
   const rules = join(folder.path, 'rules.yaml');
@@ -101,7 +101,7 @@ test.each<readonly [string, string | null]>([
   expect(/means (\S+)\./.exec(texts.join())?.[1] ?? null).toBe(zone);
 });
 
-test('says that m means minutes, also before there is anything to delete', async () => {
+test('warns that the unit m means minutes, even before there is anything to delete', async () => {
   expect(await textsOf({ retention: '24m', since: '5min', pollInterval: '1m' }, { '-': null })).toEqual([
     expect.stringMatching(/^retention is 24m.*24mo for months/),
   ]);
@@ -123,7 +123,7 @@ test.each<[Omit<Principal, 'name'>, number]>([
   expect([response.status, failed.length]).toEqual([200, count]);
 });
 
-test('names an unknown channel in the test alert, but none of the other channels', async () => {
+test('names an unknown channel in the test alert without listing the other channels', async () => {
   let sent = '';
   await using hook = await standIn((request, response) => {
     request.on('data', (part: Buffer) => (sent += part.toString())).on('end', () => response.end());

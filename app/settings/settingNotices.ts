@@ -49,7 +49,7 @@ export function checkSettings(options: Options, networks: Networks) {
   return async (stores: Stores, accounts: readonly Account[] = []): Promise<SettingNotice[]> => {
     const notices = doubts.map((text): SettingNotice => ({ component: 'configuration', text }));
     for (const [name, store] of stores) {
-      // The health check reports a store that fails.
+      // Errors are ignored here, because the health check reports store failures.
       for (const text of store === null ? [] : await announcedDeletions(store).catch(() => [])) {
         notices.unshift({ component: 'retention', text: name === null ? text : TEXTS.inNetwork({ name, text }) });
       }

@@ -24,7 +24,7 @@ export interface NameUse extends Pick<SettingNotice, 'isFor'> {
   readonly networks?: readonly (string | null)[] | undefined;
 }
 
-/** The names that none of a setting's networks has. */
+/** Returns notices for the names in a setting that exist in none of the networks that use the setting. */
 export async function unknownSettingNames(uses: readonly NameUse[], stores: Stores): Promise<SettingNotice[]> {
   const ready = new Map<string | null, TraceStore>();
   for (const [name, store] of uses.length === 0 ? [] : stores) {

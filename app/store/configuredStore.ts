@@ -15,7 +15,7 @@ export interface StoreAccess extends Pick<OpenStoreOptions, 'rollover' | 'elasti
 
 /** @throws ConfigError if the credentials cannot be read */
 export function storeAccess(options: StoreSettings): StoreAccess {
-  // Elasticsearch knows fewer units.
+  // Convert to milliseconds, because Elasticsearch supports fewer time units.
   const maxAge = `${durationMs(options.elasticsearchRolloverAge)}ms`;
   const rollover = { maxAge, maxSize: options.elasticsearchRolloverSize };
   return { url: options.store, rollover, elasticsearch: readElasticsearch(options) };

@@ -10,7 +10,7 @@ import { startNetwork } from '../runningNetwork.ts';
 import { KEEP_EVERY_MS } from './incidentKeeper.ts';
 
 const RECORDS = logRecords('test/vectors/fabric-incidents/logs/orderer2.log.gz', 'all');
-/** While the ordering service has no quorum. */
+/** A time at which the ordering service has no quorum. */
 const CUT = '2026-12-25T22:13:40.000Z';
 
 /** Runs on a store whose incidents nobody has read, an hour after the cut. */
@@ -49,7 +49,7 @@ test('ftl start stores incidents that nobody reads, and logs a check that throws
   expect(await rows()).not.toEqual([]);
 });
 
-test('ftl collect stores an incident before retention deletes the records of its start', async () => {
+test("ftl collect stores an incident before retention deletes the incident's earliest records", async () => {
   const { log, rows } = await start(false, { FTL_RETENTION: '1h' });
   await expect.poll(() => log.map(({ msg }) => msg)).toContain('deleted records older than the retention time');
   expect((await rows()).filter(({ json }) => JSON.parse(json).incident.from < CUT)).not.toEqual([]);

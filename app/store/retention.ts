@@ -6,9 +6,9 @@ import type { TraceStore } from '#store/traceStore.ts';
 export interface RetentionOptions {
   /** Retention time in milliseconds; null for no limit. */
   readonly keepMs: number | null;
-  /** The same for contents, which are never kept longer than their traces. */
+  /** The retention time for contents, which are never kept longer than their traces. */
   readonly keepContentsMs?: number | null;
-  /** The same for the counts of deleted transactions; null keeps none. */
+  /** The retention time for the counts of deleted transactions; null keeps no counts. */
   readonly keepSumsMs?: number | null;
   /** Interval between two deletions in milliseconds (default: ten minutes). */
   readonly everyMs?: number;

@@ -77,7 +77,7 @@ it.each(['6min', '360s', '01s'])('deletes at once with %s', async (retention) =>
   expect([await traces(), warnings]).toEqual([0, []]);
 });
 
-it('keeps the end of the hour across a restart, and does not wait again for the same value', async () => {
+it('keeps the deadline of the one-hour delay across a restart, and does not delay again for the same value', async () => {
   const all = await fill();
   await start({ retention: '6m' })();
   const after = start({ retention: '6m' });
@@ -90,7 +90,7 @@ it('keeps the end of the hour across a restart, and does not wait again for the 
   expect(await traces()).toBe(0);
 });
 
-it('waits again if FTL was stopped when the hour ended', async () => {
+it('restarts the one-hour delay if FTL was not running when it ended', async () => {
   const all = await fill();
   await start({ retention: '6m' })();
   await start({ retention: '6m' })(120);

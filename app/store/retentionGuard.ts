@@ -33,7 +33,7 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
     await corrected;
     let wait = (await readRetentionWaits(store)).find((one) => one.setting === setting && one.minutes === minutes);
     if (wait !== undefined && wait.until <= Date.now() && [0, announced.get(setting)].includes(wait.until)) {
-      // A full disk must not keep retention from freeing it.
+      // Errors are ignored, because a full disk must not prevent retention from freeing space.
       await save(setting, { ...wait, until: 0 }).catch(() => {});
       return true;
     }
@@ -59,7 +59,7 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
   return async (): Promise<boolean> => (await Promise.all(SETTINGS.map(allows))).every(Boolean);
 }
 
-/** Only statistics include the deleted transactions that sums still count. */
+/** Only the statistics include deleted transactions that are still counted in the stored sums. */
 const count = async (store: TraceStore, setting: string, range: { readonly to?: string }): Promise<number> =>
   setting === 'sumsRetention'
     ? Object.values((await store.statistics(range)).states).reduce((sum, one) => sum + one, 0)

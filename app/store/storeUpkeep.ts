@@ -87,7 +87,7 @@ export class StoreUpkeep {
   async moveBack(): Promise<void> {
     const moved = this.#moved;
     this.#moved = null;
-    // The failure of a thread has been logged.
+    // The error is ignored, because the thread's failure has already been logged.
     await moved?.close().catch(() => {});
   }
 

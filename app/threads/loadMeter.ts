@@ -16,7 +16,7 @@ export interface Usage {
  * network with some hundred transactions a second must not start them.
  */
 const HIGH = { samples: 10, busy: 0.7, written: 50_000 } as const;
-/** In cores. Far below `HIGH`, so that work does not move back and forth. */
+/** CPU usage in cores. It is far below `HIGH`, so that work does not move back and forth between threads. */
 const LOW = { samples: 120, cpu: 0.2 } as const;
 
 const millisOf = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;

@@ -111,7 +111,7 @@ it('refuses every non-public operation without sign-in, in any spelling of its p
     const path = operation.path.replaceAll(/[{}]/g, '');
     for (const address of [path, `${path}/`, `/networks/trade${path}`, path.replace('/a', '/%61'), `/${path}`]) {
       const { status } = await fetch(server.url + address, { method: methodOf(operation).toUpperCase() });
-      // Other spellings are addresses of pages, which this server does not have.
+      // Other spellings are treated as paths of web pages, which this server does not serve.
       if (address.startsWith(path) ? status !== 401 : status < 400) {
         answered.push(`${status} ${address}`);
       }

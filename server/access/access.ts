@@ -94,7 +94,7 @@ export class Access {
   readonly tokens: Tokens;
   readonly trail: AuditTrail;
   readonly others: readonly OtherSignIn[];
-  /** The announced deletion of the audit trail. */
+  /** Notices that announce a pending deletion of audit trail entries. */
   notices: readonly SettingNotice[] = [];
   readonly #file: AccountsFile;
   readonly #options: AccessOptions;
@@ -191,7 +191,7 @@ export class Access {
     const { req: request } = response;
     const client = request.ip ?? '';
     const key = keyOfName(name);
-    // Failed attempts by others must not lock out the owner, who has signed in from this address before.
+    // Addresses from which the owner has signed in are counted separately, so that failed attempts by others cannot lock the owner out.
     const from = this.accounts.isKnownClient(name, client) ? client : 'others';
     const ofAccount: AttemptLimit = { key: `account ${key} ${from}`, free: PER_ACCOUNT };
     const ofClient: AttemptLimit = { key: `client ${client}`, free: PER_CLIENT };

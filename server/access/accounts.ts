@@ -81,7 +81,7 @@ export class Accounts {
   }
 
   /**
-   * Checks all but the password, for which a command can then ask.
+   * Validates everything except the password, so that a command can prompt for it afterwards.
    * @throws ApiProblem `invalid_request`, `account_exists`
    */
   checkNew(name: string, rights: Rights): void {

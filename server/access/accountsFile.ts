@@ -29,7 +29,7 @@ export class AccountsFile {
   #open: { readonly db: Database; readonly file: Stats; readonly id: string } | null = null;
   readonly #busyTimeoutMs: number;
   #isClosed = false;
-  /** Whether a file was ever opened. From then on, a missing or empty one means that its content is lost. */
+  /** Whether the file was ever opened. From then on, a missing or empty file means that its content was lost. */
   #wasOpened = false;
   /** The last error, until a write succeeds. */
   #failure: AccountsFileError | null = null;

@@ -175,7 +175,7 @@ export class AuditTrail {
 
   /** Deletes entries from before a time. The chain stays verifiable, because the hash of the last deleted entry is kept. */
   shorten(before: number, at: number, actor: Actor): number {
-    // The clock may have been set back, so the cut is made at the first entry that must be kept.
+    // The clock may have been set back, so deletion stops at the first entry that must be kept.
     const last = (db: Database): Row | undefined => {
       const kept = db.get('SELECT min(seq) FROM trail WHERE at >= ?', before)?.[0] ?? Number.MAX_SAFE_INTEGER;
       return db.get('SELECT seq, chain FROM trail WHERE seq < ? ORDER BY seq DESC LIMIT 1', kept);

@@ -32,7 +32,7 @@ function open(name: string, bytes?: Buffer): AccountsFile {
 
 it.each([
   ['writable', BYTES],
-  // Permissions do not bind root. SQLite also treats a file as read-only whose write version it does not know.
+  // File permissions do not restrict root, so set an unknown write version, which makes SQLite treat the file as read-only.
   ['read-only', Buffer.from(BYTES).fill(3, 18, 19)],
 ])('reads all of a %s accounts file of format 1, and gives nobody the right to see contents', async (name, bytes) => {
   const file = open(name, bytes);
@@ -67,7 +67,7 @@ it('backs up a read-only accounts file of format 1', () => {
   expect(new Accounts(open('backup'), now).list()).toHaveLength(2);
 });
 
-it.each(['', 'raw_logs'])('converts an accounts file of format 2 that has the further right "%s"', (right) => {
+it.each(['', 'raw_logs'])('converts an accounts file of format 2 that already has the extra right "%s"', (right) => {
   const file = open(`format 2 ${right}`, BYTES);
   {
     using earlier = new DatabaseSync(file.path);

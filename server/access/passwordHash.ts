@@ -4,7 +4,7 @@ import pLimit from 'p-limit';
 
 const deriveKey = promisify(argon2);
 
-/** The second recommendation of OWASP's Password Storage Cheat Sheet: 19 MiB, 2 passes. Memory is in KiB. */
+/** The second recommended setting in OWASP's Password Storage Cheat Sheet: 19 MiB, 2 passes. Memory is in KiB. */
 const COST = { memory: 19_456, passes: 2, parallelism: 1 };
 const TAG_LENGTH = 32;
 

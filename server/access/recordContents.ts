@@ -3,13 +3,13 @@ import { LRUCache } from 'lru-cache';
 import { type ContentsUse, contentsUses, withoutSought } from '../http/soughtContents.ts';
 import type { Access } from './access.ts';
 
-/** An open page repeats its request at every change. The same request of the same client is recorded once in this time. */
+/** An open page repeats its request at every change, so identical requests of a client are recorded once in this interval. */
 const REPEATED_MS = 60_000;
 const LONGEST_DETAIL = 1000;
 const recent = new WeakMap<Access, LRUCache<string, number>>();
 
 /**
- * Records, once for each request, that it is about to use contents. Reading them for a download is an export.
+ * Records in the audit trail, once per request, that the request is about to use contents. Reading them for a download is an export.
  * @throws ApiProblem `audit_trail_unavailable`
  */
 export function recordContents(access: Access | null, request: Request, use: ContentsUse): void {

@@ -94,7 +94,7 @@ function replaceFile(bytes: Buffer): void {
   renameSync(`${file}.new`, file);
 }
 
-/** Permissions do not bind root. SQLite also treats a file as read-only whose write version it does not know. */
+/** File permissions do not restrict root, so set an unknown write version, which makes SQLite treat the file as read-only. */
 function makeReadOnly(): () => void {
   const bytes = readFileSync(file);
   replaceFile(Buffer.from(bytes).fill(3, 18, 19));

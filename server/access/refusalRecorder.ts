@@ -46,7 +46,7 @@ export class RefusalRecorder {
     this.#finish(Number.POSITIVE_INFINITY);
   }
 
-  /** Ends the windows that began until this time. */
+  /** Ends the windows that began at or before this time. */
   #finish(until: number): void {
     const ended = [...this.#windows].filter(([, { since }]) => since <= until);
     for (const [key] of ended) {

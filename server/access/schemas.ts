@@ -10,7 +10,7 @@ export const AccountName = z.string().min(1).max(64);
 /** The schema is lenient, because the rules for new passwords explain why a password cannot be used. */
 export const Password = z.string().min(1).max(1024).meta({ format: 'password' });
 
-/** The part of the networks that somebody may see. */
+/** The limits that define which part of the networks a user may see. */
 export const Limits = {
   organizations: names.describe('MSP IDs of the organisations whose transactions are visible; null for all'),
   channels: names.describe('Visible channels; null for all'),

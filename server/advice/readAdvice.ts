@@ -27,7 +27,7 @@ import type { ContentsAccess } from '../contents/contentsAccess.ts';
 import { mapTraces } from './scope.ts';
 
 export const MAX_TRANSACTIONS = 10_000;
-/** Summaries do not have the time of each endorser, so this many traces are assembled. */
+/** Trace summaries lack the duration of each endorser, so up to this many full traces are assembled. */
 export const MAX_ENDORSED = 100;
 const MAX_VALUES = 20;
 

@@ -15,7 +15,7 @@ interface Write extends Omit<WinningWrite, 'by'> {
   readonly txId: string | null;
 }
 
-/** The newest conflicts with the writes that caused them, as the page of each trace names them. */
+/** Returns the newest conflicts with the writes that caused them, as shown on each trace's page. */
 export async function readConflicts(store: UserStore, scope: TraceConditions): Promise<Conflict[]> {
   const { items } = await store.traces({
     ...scope,
@@ -72,7 +72,7 @@ async function writesOf(store: UserStore, trace: Trace): Promise<Write[]> {
       },
     ];
   }
-  // Without the winner's block, a peer's log may still name the key.
+  // If the block with the conflicting write was not collected, a peer's log may still name the key.
   const records = await store.records(trace);
   const logged = records.map(({ record }) => record.ftl.conflict).find((conflict) => conflict?.key !== undefined);
   if (logged?.key === undefined) {

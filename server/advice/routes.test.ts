@@ -43,7 +43,7 @@ describe('conflicts and advice of a recorded Go network', () => {
   });
   afterAll(() => server.stop());
 
-  it('names the hot key with as many conflicts as the clients saw, and the function that won', async () => {
+  it('names the hot key, with as many conflicts as the clients saw, and the function whose write caused them', async () => {
     const { total, withoutKey, keys, pairs } = await conflictsOf(server);
     expect([total, withoutKey]).toEqual([FAILED.length, 0]);
     expect(keys[0]).toMatchObject({ channel: 'trade', namespace: 'basic', key: 'hot', conflicts: HOT.length });
@@ -129,7 +129,7 @@ describe('conflicts and advice of other records', () => {
     expect((await adviceOf(server, 'reader')).items).toMatchObject([{ saved: 11, value: 'unknown' }]);
   });
 
-  it('names the key but not the function of a winner that a limited user does not see', async () => {
+  it('names the key but not the function of a conflicting write that is hidden from a limited user', async () => {
     const loser = update(1, 1, { id: 'Org2MSP/Bob', kind: 'client', msp: 'Org2MSP' });
     await using server = await serve([update(1, 0), loser].map(record));
     expect(await conflictsOf(server, 'org2')).toMatchObject({

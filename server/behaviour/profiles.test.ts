@@ -44,7 +44,7 @@ const kindsOf = ({ identities }: Profiled) =>
   identities?.flatMap(({ observations }) => observations.map(({ kind }) => kind)).toSorted();
 const anew = () => new Profiles().read(source);
 
-it('reads only the newest slice again when transactions arrive, and answers like a new reading', async () => {
+it('rereads only the newest slice when transactions arrive, and gives the same result as a full read', async () => {
   const profiles = new Profiles(SMALL);
   await add(recordsOfAll(HABITS));
   expect(kindsOf(await profiles.read(source))).toEqual([]);
@@ -79,7 +79,7 @@ it('says where the history ends if the store holds more than its limit', async (
   expect(kindsOf(profiled)).toEqual([]);
 });
 
-it('reads beyond its limit of transactions until it has enough days to judge', async () => {
+it('reads more transactions than its limit until the history covers enough days to judge', async () => {
   await add(ALL);
   expect(await new Profiles({ ...SMALL, transactions: 20 }).read(source)).toEqual(await anew());
 });

@@ -9,7 +9,7 @@ import { surroundingsOf } from '#trace/behaviour/surroundings.ts';
 import { joinSlices, readSlice, type Slice, type Source, storedSlice, withOtherContents } from './slice.ts';
 
 export const PROFILE_LIMITS = {
-  /** Transactions that are read again together if one of them changes. */
+  /** The number of transactions in a slice. A slice is read again as a whole if one of them changes. */
   slice: 4500,
   /** Transactions that one request reads. */
   request: 45_000,

@@ -24,7 +24,7 @@ export interface Slice extends BehaviourSums {
   /** The stamp of the slice's period, if the sums come from the store. */
   readonly stamp?: number;
   readonly entries: number;
-  /** Contents are added and deleted without a new revision. These sample transactions and their earlier numbers reveal such changes. */
+  /** Adding or deleting contents does not change the revision. These sample transactions and their last counts reveal such changes. */
   readonly probes: readonly Probe[];
 }
 

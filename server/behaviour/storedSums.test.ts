@@ -77,7 +77,7 @@ async function read(store: TraceReader, { profiles = new Profiles(), withValues 
 /** The first days are in a period with too few transactions for sums. */
 const UNSUMMED = 24;
 
-it('reads no transactions of a period with sums, and shows each account only its own part of them', async () => {
+it('reads the stored sums of a period instead of its transactions, and shows each account only its visible part', async () => {
   const store = await filled();
   expect(await read(store)).toEqual({ kinds: KINDS, loaded: UNSUMMED });
   expect((await read(store, { withValues: false })).kinds).toEqual(KINDS.slice(0, -1));
@@ -88,7 +88,7 @@ it('reads no transactions of a period with sums, and shows each account only its
   expect(await seenBy(null, ['other'])).toEqual({ kinds: [], loaded: 0 });
 });
 
-it('follows a late transaction, a mask and retention, before and after the sums are written again', async () => {
+it('reflects a late transaction, a mask and retention, before and after the sums are rewritten', async () => {
   const store = await filled();
   const profiles = new Profiles();
   const expectKinds = async (kinds: readonly string[]) => {
@@ -114,7 +114,7 @@ it('follows a late transaction, a mask and retention, before and after the sums 
   await expectKinds([]);
 });
 
-it('answers from a store of version 7, and gives it sums once it can write', async () => {
+it('reads a version 7 store, and adds sums to it once the store is writable', async () => {
   const path = join(folder.path, 'earlier.db');
   await (await filled(path)).close();
   downgradeStore(path, 7, `${WITHOUT_SUMS} DROP TABLE behaviour_sum; ALTER TABLE summary DROP COLUMN deletions`);

@@ -11,7 +11,7 @@ import { UnusualList, UnusualQuery } from './schemas.ts';
 
 /**
  * Each visibility has its own store, and so its own profiles. Profiles with values are kept separately, so that the response to a user
- * without the right never depends on contents.
+ * without the right to see contents never depends on them.
  */
 const PROFILES = new WeakMap<object, { readonly plain: Profiles; readonly withValues: Profiles }>();
 

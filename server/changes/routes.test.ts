@@ -50,6 +50,6 @@ it.each([
   ['?channel=other', 404],
   ['?from=yesterday', 400],
   ['?cursor=abc', 400],
-])('answers a request for changes with %s with %i', async (query, status) => {
+])('responds to a request for changes with %s with status %i', async (query, status) => {
   expect((await server.get(`/api/v1/changes${query}`)).status).toBe(status);
 });

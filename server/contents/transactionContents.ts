@@ -22,7 +22,7 @@ export async function transactionContents(
   if (block === null) {
     return { channel, txId, contents: null, missing: 'not_in_block' };
   }
-  // An ID can be in the ledger twice. The trace is about one of the copies.
+  // A transaction ID can be in the ledger twice. The trace describes only one of the two transactions.
   const own = (await read([{ channel, txId }])).find(
     (one) => one.block === block.number && one.txIndex === (block.index ?? one.txIndex),
   );
@@ -82,10 +82,10 @@ function positionAfter(version: string): Position | null {
   return block === undefined ? null : { block: Number(block), index: Number(index) + 1 };
 }
 
-/** @param read the version that the transaction read, as `block:position`. Gaps in the history cannot change what that was */
+/** @param read the version that the transaction read, as `block:position`. It is certain even if the history has gaps */
 function previousIn({ version, gaps }: KeyState, read: string | undefined, isEndorsed: boolean): Previous {
   const isProven = version !== null && read === `${version.block}:${version.index}`;
-  // A new endorsement policy of the key is a version too, which keeps the value.
+  // A change of the key's endorsement policy also creates a version, which keeps the previous value.
   const isLast = gaps.length === 0 && (read === undefined || (isEndorsed && version !== null));
   if (isProven || isLast) {
     return version;

@@ -167,7 +167,7 @@ function componentSchemas(operations: readonly Operation[]): Record<string, Json
       registry.add(body.schema, { id: body.name });
     }
   }
-  // As input schemas, which allow additional properties, because responses may gain fields.
+  // Generate input schemas, which allow additional properties, because responses may gain fields.
   const made = z.toJSONSchema(registry, { io: 'input', uri: (id) => REF + id, override: plainIntegers });
   const schemas = Object.entries(made.schemas as Record<string, Json>);
   return Object.fromEntries(
@@ -234,7 +234,7 @@ function parameters(
   };
   return Object.entries(made.properties ?? {}).map(([name, property]) => {
     const parameter: Writable<OpenApiParameter> = { name, in: where, schema: property };
-    // The pattern repeats what the format says.
+    // Remove the pattern, because the `date-time` format already implies it.
     if (property['format'] === 'date-time') {
       delete property['pattern'];
     }

@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-/** A documented path with its examples filled in, or words where it has none. */
+/** Returns a documented path with its parameters replaced by their examples, or by placeholder words if they have none. */
 function filled(path: string): string {
   const { parameters = [] } = document.paths[path]?.get ?? {};
   return path.replaceAll(/\{(\w+)\}/g, (_match, name: string) =>

@@ -55,7 +55,7 @@ describe('acknowledgements', () => {
     expect(await open()).toBe(1);
   });
 
-  it('gives no search if it would have to exclude more transactions than a search takes', async () => {
+  it('returns no search query if it would have to exclude more transactions than a query allows', async () => {
     const numbers = Array.from({ length: MAX_OPERANDS }, (_, index) => 4 + index);
     await server.add(numbers.flatMap(conflict));
     for (const number of numbers) {

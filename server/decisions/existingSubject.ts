@@ -43,7 +43,7 @@ export async function requireShown(
 }
 
 /**
- * Checks that the store knows what a decision is about, so that no typing error is kept for ever.
+ * Checks that the store contains the subject of a decision, so that no typing error is kept for ever.
  * @throws ApiProblem `trace_not_found`, `node_not_found`, `finding_not_found`, `incident_not_found`
  */
 export async function requireSubject(

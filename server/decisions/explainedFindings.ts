@@ -4,7 +4,7 @@ import type { FindingCode } from '#trace/findings/codes.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { filterIncidents } from '../incidents/findIncidents.ts';
 
-/** An incident explains these findings only for the transactions that it counts as its cost. */
+/** An incident explains these findings only for the transactions that count towards its cost. */
 const FAILURES: ReadonlySet<FindingCode> = new Set<FindingCode>([
   'endorsement_failed',
   'endorsements_differ',

@@ -7,7 +7,7 @@ import { starterOf } from '#trace/organizationOf.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
-/** The transactions with their values in all dimensions, as far as the reader shows them. */
+/** Returns the transactions with their values in all dimensions, as far as the user may see them. */
 export async function withValues(store: IncidentSource, traces: readonly TraceSummary[]): Promise<Compared[]> {
   const [nodes, { affected }] = await Promise.all([store.nodes(), shownIncidents(store)]);
   // Without facts about an orderer, the list has only its name.

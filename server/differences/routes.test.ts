@@ -111,12 +111,12 @@ test('a sample of transactions covers the whole time range, and knows the total'
   expect(slices.filter((slice) => slice.traces.length === 0)).toEqual([]);
 });
 
-test('a share of the slowest above a half is refused with the name of the parameter', async () => {
+test('rejects a share of the slowest transactions above 50%, and names the parameter', async () => {
   const response = await server.get('/api/v1/differences?slowest=95');
   expect([response.status, await response.json()]).toMatchObject([400, { issues: [{ path: 'slowest' }] }]);
 });
 
-test('estimates a total only in a long time range, and only if sums cannot count it', async () => {
+test('estimates the total only for a long time range, and only if the stored sums cannot give it', async () => {
   const { store } = server;
   const fast = { maxDurationUs: 500_000 };
   const { total, traces, slices, isEstimated } = await sampleTraces(store, fast, 100, estimatorOf(store, COUNT - 1));

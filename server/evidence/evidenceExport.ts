@@ -18,6 +18,6 @@ export interface EvidenceRequest {
 export interface EvidenceExport {
   /** Writes an evidence file. `output` is called once it is clear that there is something to export. */
   write(request: EvidenceRequest, output: () => Writable): Promise<void>;
-  /** The blocks, configurations and headers that this file would lack. */
+  /** Returns the blocks, configurations and headers that the evidence file would lack. */
   missingBlocks(request: EvidenceRequest): Promise<readonly Missing[]>;
 }

@@ -217,7 +217,7 @@ async function problemOf(
     return error;
   }
   if (error.code === 'not_found') {
-    // There is no empty evidence file, so this is an error in any case.
+    // An empty evidence file is never written, so an unknown channel is always an error.
     await channelNotices(store, { channel, strict: true }, true);
     return new ApiProblem('trace_not_found', { detail: TEXTS.noMatch() });
   }

@@ -24,22 +24,22 @@ export interface NetworkFigures {
   readonly at: string;
   /** Start of the time range; null for everything that was collected. */
   readonly from: string | null;
-  /** As in `/status`, whatever the time range. */
+  /** The verdict as in `/status`. It does not depend on the time range. */
   readonly verdict: Pick<StatusJson, 'state' | 'headline'> & {
     readonly translations: { readonly 'zh-CN': string };
     readonly openIncidents: number;
   };
-  /** As in `/status`. Present while the network's answers lack a part of the past. */
+  /** As in `/status`. Present while part of the network's history is missing. */
   readonly completeness?: NonNullable<StatusJson['completeness']>;
-  /** Transactions that started in the time range. */
+  /** The number of transactions that started in the time range. */
   readonly transactions: number;
   /** Valid or failed. */
   readonly submitted: number;
-  /** Invalid and rejected ones among them. */
+  /** The number of submitted transactions that are invalid or were rejected. */
   readonly failed: number;
   /** The number of these transactions whose outcome is unknown. */
   readonly unknown: number;
-  /** Time of the newest record, in whatever time range; null if there are none. */
+  /** The time of the newest record, regardless of the time range; null if there are no records. */
   readonly newestAt: string | null;
   /** The most severe state of the channels' ledgers, with the channels that have it; null if no blocks were collected. */
   readonly ledgers: { readonly state: LedgerComparison['state']; readonly channels: readonly string[] } | null;
@@ -126,7 +126,7 @@ async function alertsOf(context: Pick<ApiContext, 'monitoring' | 'store'>): Prom
     const count = (severity: string) => active.filter((alert) => alert.severity === severity).length;
     return { critical: count('critical'), warning: count('warning'), info: count('info') };
   } catch {
-    // The network's own page shows the reason.
+    // The error is ignored here, because the network's own page shows it.
     return null;
   }
 }

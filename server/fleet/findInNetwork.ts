@@ -11,7 +11,7 @@ export interface NetworkMatches {
 }
 
 const MAX_MATCHES = 5;
-/** Shorter texts are found in too many IDs. */
+/** A shorter text would match too many transaction IDs. */
 const TX_ID = /^[0-9a-f]{6,64}$/;
 
 export async function findInNetwork(store: UserStore, text: string): Promise<NetworkMatches> {

@@ -15,7 +15,7 @@ const stores: TraceStore[] = [];
 let networks: NetworksServer;
 let server: RunningServer;
 
-/** The sample in other organisations. */
+/** Returns the sample records with another organisation's MSP ID. */
 const records = (msp: string) =>
   JSON.parse(JSON.stringify(sampleRecords()).replaceAll('Org1MSP', msp)) as ReturnType<typeof sampleRecords>;
 

@@ -5,7 +5,7 @@ import { blockRecords, P1, P2, peer, record, txIdOf } from '#store/conformance/e
 import { NodeList } from '../topology/schemas.ts';
 import { TraceList } from '../traces/schemas.ts';
 
-/** What a member of Org1 reads about a transaction that only Org2 knows. */
+/** Tests the responses that a member of Org1 gets about a transaction that only Org2 can see. */
 
 const [OWN, PRIVATE, NONE] = ['0a', '0c', '0d'].map((start) => txIdOf(`${start}-`)) as [string, string, string];
 const bob = { kind: 'client', id: 'Org2MSP/Bob', msp: 'Org2MSP', name: 'Bob' } as const;

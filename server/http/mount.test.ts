@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { hasLowPriority } from '#base/priority.ts';
 import { replacing, testServer } from '#test/kit/server/runningServer.ts';
 
-test('searches with a low priority for lists and previews of rules, but not for the verdict', async () => {
+test('runs the searches of lists and rule previews at low priority, but not the searches of the verdict', async () => {
   const priorities: boolean[] = [];
   const server = await testServer({}, [], (store) =>
     replacing({

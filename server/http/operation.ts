@@ -53,10 +53,7 @@ interface Described {
   readonly summary: string;
   readonly description?: string;
   readonly problems: readonly ProblemCode[];
-  /**
-   * `server`: about the whole server, so the operation exists only once, and its handler gets no store. Otherwise each network
-   * has it.
-   */
+  /** `server`: the operation covers the whole server, so it exists once and gets no store. Otherwise it exists for each network. */
   readonly scope?: 'server';
   /** The handler gets all networks unfiltered, and must itself limit what it returns to users with limited visibility. */
   readonly coversEverything?: true;

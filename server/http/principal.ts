@@ -55,7 +55,7 @@ export function everybody(loopback: boolean): Authorize {
   return () => principal;
 }
 
-/** The principal of a client that has not signed in yet. */
+/** The principal of a client that is not signed in. */
 export const VISITOR: Principal = {
   name: 'visitor',
   role: 'reader',

@@ -15,7 +15,7 @@ export const PROBLEM_TYPE = 'application/problem+json';
 export interface ProblemDetails {
   /** A sentence about this occurrence. Clients receive it, so it must not contain paths or stack traces. */
   readonly detail?: string | Text;
-  /** The detail says what the user may not see. */
+  /** Set if the detail explains that the data is hidden from the user. */
   readonly isAboutVisibility?: true;
   readonly candidates?: ProblemDocument['candidates'];
   readonly issues?: readonly InputIssue[];

@@ -46,7 +46,7 @@ export function omitFromTrail({ res: response }: Request, ...names: readonly str
   locals['body'] = Object.fromEntries(entries.map(([name, value]) => [name, names.includes(name) ? OMITTED : value]));
 }
 
-/** Records this in the audit trail in place of the request's body. */
+/** Records `change` in the audit trail instead of the request's body. */
 export function replaceInTrail({ res: response }: Request, change: object): void {
   (response as Response).locals['body'] = change;
 }

@@ -15,7 +15,7 @@ export const warningOf = (component: string, reason: Text): Warning => ({
   translations: translationsOf(reason),
 });
 
-/** Problems of the server that leave it healthy, such as a new certificate that it cannot use. `/healthz` contains them. */
+/** Server problems that do not fail the health check, such as an unusable new certificate. `/healthz` lists them. */
 export class Warnings {
   readonly #checks: (() => Warning | null)[] = [];
 
@@ -33,7 +33,7 @@ export class Warnings {
 export interface SettingNotice {
   readonly component: 'retention' | 'configuration';
   readonly text: Text;
-  /** A further condition on the operators who see it. */
+  /** An additional condition that selects the operators who see the notice. */
   readonly isFor?: ((principal: Principal) => boolean) | undefined;
 }
 

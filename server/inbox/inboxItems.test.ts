@@ -55,7 +55,7 @@ test.each<[string, object, string]>([
 
 const onNode = (name: string, node: string) => ({ name, severity: 'warning', labels: { alertname: name, node } });
 
-test('moves an alert into the item of the alert that causes it, if both are about the same node', () => {
+test('nests an alert under the alert that causes it, if both concern the same node', () => {
   const alerts = [onNode('FtlDiskFull', 'a'), onNode('FtlDiskFilling', 'a'), onNode('FtlDiskFilling', 'b')];
   expect(itemsOf({ alerts })).toMatchObject([
     { alert: alerts[0], repeats: [{ alert: alerts[1] }] },
@@ -63,7 +63,7 @@ test('moves an alert into the item of the alert that causes it, if both are abou
   ]);
 });
 
-test('lists the repeats of a repeat in the item of their incident', () => {
+test('lists indirect duplicates under the item of their incident', () => {
   const conflicts = { ...alert, name: 'FtlConflicts' };
   const sources = { incidents: [{ ...incident, kind: 'conflict_storm' }], alerts: [conflicts], kinds: [kind] };
   expect(itemsOf(sources)).toMatchObject([{ id: 'i', repeats: [{ alert: conflicts }, { kind }] }]);

@@ -122,7 +122,7 @@ const isFollowed = ({ followUp }: Report): boolean => followUp !== undefined && 
 export const isExplained = (report: Report): boolean =>
   report.kind !== undefined && report.kind.explained >= report.kind.count && !isFollowed(report);
 
-/** Returns one item for each fault, in the order of the groups. A repeat moves into the item of its cause, unless it is followed up. */
+/** Returns one item per fault, in group order. A duplicate report is nested under its cause, unless it has a follow-up. */
 export function oneForEachFault(reports: readonly Report[]): InboxItem[] {
   const causes = reports.filter(({ incident, alert }) => incident?.to === null || alert !== undefined);
   const byCause = Map.groupBy(reports, (report) =>

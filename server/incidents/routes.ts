@@ -65,7 +65,7 @@ export const listIncidents = jsonOperation({
   },
 });
 
-/** A page starts after the previous page's last incident, so that new incidents shift nothing. If it is gone, its position is used. */
+/** A page starts after the previous page's last incident, so new incidents shift nothing. If that one is gone, its index is used. */
 function positionAfter(cursor: string, incidents: readonly { readonly id: string }[]): number {
   const [id, position] = readCursor(cursor);
   if (typeof id !== 'string' || typeof position !== 'number' || !Number.isSafeInteger(position) || position < 0) {

@@ -25,7 +25,7 @@ export interface Acknowledged {
   readonly history: AcknowledgementEntry[];
 }
 
-/** By the subject's text in the journal. */
+/** The acknowledgements, keyed by the text form of their subject in the journal. */
 export const ACKNOWLEDGEMENTS: Projection<Map<string, Acknowledged>> = {
   followsMerges: true,
   begin: () => new Map(),

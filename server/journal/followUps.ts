@@ -18,7 +18,7 @@ export interface FollowedUp {
   readonly history: FollowUpEntry[];
 }
 
-/** By the subject's text in the journal. */
+/** The follow-ups, keyed by the text form of their subject in the journal. */
 export const FOLLOW_UPS: Projection<Map<string, FollowedUp>> = {
   followsMerges: true,
   begin: () => new Map(),

@@ -26,7 +26,7 @@ export interface OpenAccounts {
 export async function withAccounts(command: Command, run: (open: OpenAccounts) => Promise<void> | void): Promise<void> {
   const loaded = optionsOf(command, ['accounts', 'store']);
   const { accounts, store } = loaded.options;
-  // The accounts would go to the default folder, and the server of this store would stay open to everybody.
+  // Without this check, the accounts would go to the default folder, and the server of this store would stay open to everybody.
   if (accounts === '' && !isStoreUrl(store)) {
     throw new ConfigError(`"${store}" is not a store: write sqlite:PATH or elasticsearch:http://HOST:9200.`);
   }

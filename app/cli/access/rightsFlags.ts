@@ -24,7 +24,7 @@ export function addRightsFlags(command: Command): Command {
     .option('--no-raw-logs', 'do not allow the account to see the contents of transactions');
 }
 
-/** The given flags replace what the account has. */
+/** Returns the account's rights, with each given flag replacing the earlier value. */
 export function rightsWith(
   before: Rights,
   { role, organizations, channels, networks, contents, rawLogs }: RightsFlags,

@@ -3,7 +3,7 @@ import { text } from 'node:stream/consumers';
 import { Writable } from 'node:stream';
 import { ConfigError } from '#app/config/loadOptions.ts';
 
-/** Reads a new password twice from the terminal, without echo, or once from standard input, of which it is the first line. */
+/** Reads a new password twice from the terminal, without echo, or once from the first line of standard input. */
 export async function readNewPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) {
     return firstLine('password');
@@ -15,7 +15,7 @@ export async function readNewPassword(name: string): Promise<string> {
   return password;
 }
 
-/** Reads a secret once from the terminal, without echo, or from standard input, of which it is the first line. */
+/** Reads a secret once from the terminal, without echo, or from the first line of standard input. */
 export function readSecret(name: string): Promise<string> {
   return process.stdin.isTTY ? ask(`Secret of ${name}: `) : firstLine('secret');
 }

@@ -7,8 +7,8 @@ import { english } from '#trace/texts/render.ts';
 import { storeFiles, withStores } from './storeFiles.ts';
 
 /**
- * Names the limits of an account that its networks do not have, which are often misspelt. Returns nothing unless the stores of all these
- * networks are files that can be read. Never creates or changes a store.
+ * Lists the names in an account's limits that its networks do not contain, because they are often misspelt. Returns nothing unless the
+ * stores of all these networks are files that can be read. Never creates or changes a store.
  */
 export async function unknownLimits(loaded: LoadedOptions, account: Account): Promise<readonly string[]> {
   const files = storeFiles(loaded).filter(({ network }) => account.networks?.includes(network) !== false);

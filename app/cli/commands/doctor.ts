@@ -109,7 +109,7 @@ async function settingChecks(loaded: LoadedOptions): Promise<Check[]> {
   return notices.map(({ text }) => ({ verdict: 'note', text: terminalText(english(text)) }));
 }
 
-/** Breaks listed per node. Earlier ones are only counted. */
+/** The maximum number of record stream breaks listed per node. Earlier breaks are only counted. */
 const SHOWN_BREAKS = 3;
 
 /** Gaps and changes in a node's record stream. */

@@ -88,7 +88,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         if (!hasRead || result.errors.length > 0) {
           process.exitCode = 1;
         }
-        // The records are stored, so the import has succeeded whatever happens here.
+        // The records are stored, so the import has succeeded even if the status cannot be computed.
         const status =
           !hasRead || abort.signal.aborted
             ? null

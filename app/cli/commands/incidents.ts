@@ -16,7 +16,7 @@ import { moment } from '../moment.ts';
 import { withStore } from '../refreshedStore.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 
-/** Parameters of the API with the same names and validation. */
+/** These flags have the same names and validation as the API's parameters. */
 const FILTERS = ['open', 'channel', 'node', 'kind', 'from', 'to'] as const;
 
 export function incidentsCommand(): Command {

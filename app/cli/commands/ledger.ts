@@ -98,7 +98,7 @@ message gives the reason; this block and all later ones are not committed.`,
             bar.update(height, total, {});
           },
           onBlock: (block) => {
-            // A ledger file has many blocks.
+            // One ledger file holds many blocks, so the block number can exceed the total.
             bar.update(block.number + 1, Math.max(total, block.number + 1), {});
             if (options.json === true) {
               printLine(blockLine(block));

@@ -61,7 +61,7 @@ const flagList = (keys: readonly OptionKey[], last: 'and' | 'or'): string =>
     .join(', ')
     .replace(/,(?= \S+$)/, ` ${last}`);
 
-/** This part of the two-minute recording is available immediately. */
+/** The first 27 seconds of the two-minute recording are available immediately. */
 const HEAD_START_MS = 27_000;
 
 export function startCommand(): Command {

@@ -75,7 +75,7 @@ Examples:
   );
 }
 
-/** Without a store beside the accounts file, the server probably uses another one. */
+/** Warns if there is no store beside the accounts file, because the server then probably uses a different accounts file. */
 async function warnWithoutStore(loaded: LoadedOptions): Promise<void> {
   const { storeFiles } = await import('../access/storeFiles.ts');
   const files = loaded.options.accounts === '' ? storeFiles(loaded) : [];

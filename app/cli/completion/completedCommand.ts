@@ -56,7 +56,7 @@ export function completedCommand(command: Command, parents: readonly Command[] =
   };
 }
 
-/** The command and all below it. */
+/** Returns the command and all its subcommands, recursively. */
 export function withSubcommands(command: CompletedCommand): readonly CompletedCommand[] {
   return [command, ...command.commands.flatMap(withSubcommands)];
 }

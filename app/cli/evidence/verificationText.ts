@@ -20,7 +20,7 @@ const RESULTS: Readonly<Record<Verification['result'], string>> = {
   wrong: 'The file is WRONG. Do not rely on it.',
 };
 
-/** Text with names from the file. In a terminal that wraps, runs of blanks and a check mark would imitate a line of the report. */
+/** Cleans text from the evidence file. In a terminal that wraps, runs of spaces and a check mark could imitate a report line. */
 const inert = (text: string): string => text.replaceAll(/[\p{Zs}\u2800\u3164]+/gu, ' ').replaceAll(/[✔✓☑✅]/gu, '?');
 
 /** @param isTrustGiven the user has named certificates or blocks to trust */

@@ -119,7 +119,7 @@ function targetOf(
   if (name !== undefined) {
     return { id: name };
   }
-  // The CA that issued the caller's certificate is the only one that accepts it.
+  // Only the CA that issued the caller's certificate accepts that certificate.
   const issued = file === undefined ? caller.certificate : Certificate.fromPem(readPem('--certificate', file));
   const aki = Buffer.from(issued.extensions.authorityKeyIdentifier ?? []).toString('hex');
   return { serial: serial ?? serialText(issued.serialNumber), aki };

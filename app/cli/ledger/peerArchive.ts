@@ -7,7 +7,8 @@ import type { Archive } from '#node/ledger/archive/objectKeys.ts';
 import type { ArchiveReader } from '#fabric/blockFiles/archivedFile.ts';
 
 /**
- * The object storage of the `core.yaml` that a peer would read here. A ledger folder never decides where requests go.
+ * Opens the object storage that is configured in the `core.yaml` that a peer would read here. A ledger folder never decides where requests
+ * go.
  * @param need why it is opened, for the error
  * @throws FabricConfigError
  */

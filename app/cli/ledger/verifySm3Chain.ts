@@ -4,7 +4,7 @@ import { transactionsNotWellFormed } from '#fabric/validation/envelopeForm.ts';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
 import { dialectOf, headerHashIn } from '#fabric/protos/blockDialect.ts';
 
-/** An intact hash chain. Anybody can compute one, so it does not show that the ledger is valid. */
+/** The result for an intact hash chain. Anybody can compute such a chain, so it does not prove that the ledger is valid. */
 export interface Sm3Verification {
   readonly channelId: string;
   readonly blocks: number;

@@ -50,7 +50,7 @@ export function spendRun(payment: Payment, flags: FabcoinFlags & { from: string;
   return withSession(flags, async (session) => {
     const payer = session.wallets.open(flags.from);
     const coins = await session.client.coins(payer.owner);
-    // This comes first, so that a refused payment creates no wallet.
+    // The coins are selected first, so that a refused payment creates no wallet.
     const inputs = coinsToSpend(coins, payment);
     await submit(paymentRequest(payer, inputs, { ...payment, owner: receiver(flags.to, session) }), session, flags);
   });
@@ -65,7 +65,7 @@ export function balanceRun(name: string | null, flags: FabcoinFlags): Promise<vo
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
       .map(([, own]) => {
         const { owner, label } = own[0] as Coin;
-        // As text, because a sum can exceed 2^53.
+        // The amount is a string, because a sum can exceed 2^53.
         return { wallet: names.get(owner) ?? null, label, amount: String(sumOf(own)), coins: own.length };
       });
     const rows = balances.map((one) => [one.wallet ?? '(others)', one.label, one.amount, String(one.coins)]);

@@ -66,7 +66,7 @@ export class LogTail {
   }
 
   printNew(): void {
-    // A smaller file is a new file.
+    // If the file has shrunk, it was replaced by a new file.
     if (this.#size() < this.#position) {
       this.#position = 0;
       this.#rest = Buffer.alloc(0);

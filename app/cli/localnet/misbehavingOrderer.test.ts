@@ -21,14 +21,14 @@ function misbehaviourReached(start: string, edges: RegExp): string[] {
   return [...reached].filter((file) => file === ENTRY_POINT || file.startsWith('localnet/chaos/byzantine/'));
 }
 
-it('keeps misbehaviour out of everything that ftl orderer imports or starts', () => {
+it('imports no misbehaviour module into ftl orderer or the workers and processes that it starts', () => {
   expect(misbehaviourReached('app/cli/commands/orderer.ts', MENTIONS)).toEqual([]);
 });
 
-it('keeps misbehaviour out of the imports of every other command', () => {
+it('imports no misbehaviour module into any other command', () => {
   expect(misbehaviourReached('app/cli/main.ts', IMPORTS)).toEqual([]);
 });
 
-it('finds misbehaviour in the program that ftl network chaos starts', () => {
+it('reaches the misbehaviour modules from the program that ftl network chaos starts', () => {
   expect(misbehaviourReached('app/cli/commands/chaos.ts', MENTIONS)).toContain('localnet/chaos/byzantine/lyingLink.ts');
 });

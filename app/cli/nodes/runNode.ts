@@ -9,7 +9,7 @@ import { fabricFormat } from '#app/log/fabricFormat/fabricFormat.ts';
 import { createLogger, lostLogLines, setLogFormat } from '#app/log/logger.ts';
 import { dumpOnUserSignal } from './nodeSignals.ts';
 
-/** By the name of the configuration file. */
+/** The settings of each node program, keyed by the name of its configuration file. */
 const PROGRAMS = {
   core: { keys: CORE_KEYS, logger: 'nodeCmd', example: 'CORE_PEER_LISTENADDRESS' },
   orderer: { keys: ORDERER_KEYS, logger: 'orderer.common.server', example: 'ORDERER_GENERAL_LISTENPORT' },

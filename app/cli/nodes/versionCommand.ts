@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { NODE_COMMIT, NODE_RELEASE } from '#node/start/nodeRelease.ts';
 
-/** Go's names, which scripts compare with the platform of an image. */
+/** Go's names for the platforms. Scripts compare them with the platform of an image. */
 const GO_NAMES: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386', win32: 'windows' };
 
 /** The counterpart of `peer version` and `orderer version`. Scripts read the line that starts with ` Version: `. */

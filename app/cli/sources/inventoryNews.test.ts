@@ -23,7 +23,7 @@ it('reports the discovered nodes, and then each change once', () => {
   expect(news.of([inventoryOf([foundPeer(1, { lacks })])])).toEqual(['peer0.org1.example.com is running again.']);
 });
 
-it('does not say that it lacks the blocks of a peer without a channel', () => {
+it('does not report missing blocks for a peer that has joined no channel', () => {
   const lacks = { blocks: DELIVER_TEXTS.noChannelYet({ address: 'peer0.org1.example.com' }) };
   expect(new InventoryNews().of([withRenderedTexts(inventoryOf([foundPeer(1, { lacks })]))]).at(-1)).toBe(
     'peer0.org1.example.com has no channel yet. FTL will read each channel that it joins.',
@@ -47,7 +47,7 @@ it('does not report missing data of a node if another source provides it', () =>
   expect(lines.at(-1)).toBe('Reading the blocks of a.');
 });
 
-it('does not report a peer as gone when discovery loses it while its container exists', () => {
+it('does not report a peer as gone when it drops out of discovery but its container still exists', () => {
   const news = new InventoryNews();
   const docker = inventoryOf([foundPeer(1, { container: STOPPED })]);
   news.of([docker, inventoryOf([foundPeer(1)], { source: 'profile' })]);

@@ -52,7 +52,7 @@ export class InventoryNews {
     ];
   }
 
-  /** One line for all nodes with the same remedy, unless it repeats a problem of their source. */
+  /** Returns one line for all nodes that lack data and have the same remedy, unless it repeats a problem reported for their source. */
   #lacks(nodes: readonly FoundNode[], inventories: readonly Inventory[]): string[] {
     const problems = inventories.flatMap((one) => one.problems.map(english));
     return ASPECTS.flatMap((aspect) => {

@@ -25,7 +25,7 @@ export function printInventories(
       print(terminalText(line));
     }
   };
-  // The collector reports a store that fails.
+  // Errors are ignored here, because the collector reports store failures.
   const timer = setInterval(
     () =>
       void store()

@@ -53,7 +53,7 @@ export async function surveyNetwork(options: Options, store: TraceStore): Promis
   }
 }
 
-/** These options open no port for senders and write no file, because FTL may be running with the same configuration. */
+/** These options open no listening port and write no file, because another FTL may be running with the same configuration. */
 function readingOptions(options: Options, store: TraceStore): CollectorOptions {
   const logs = options.logs.filter((pattern) => pattern !== '-');
   const plan = collectorPlan(

@@ -25,7 +25,7 @@ export interface CopyResult {
   readonly resumedAt: number;
   readonly added: number;
   readonly known: number;
-  /** Records of the source, which are identical in the target. */
+  /** The number of source records, all of which are identical in the target. */
   readonly records: number;
   readonly hash: string;
   readonly checkpoints: number;
@@ -47,7 +47,7 @@ export class CopyError extends CodedError<'interrupted' | 'differs' | 'same_stor
 
 /** Prefix of the target's checkpoints that store the progress of a copy, one per source. */
 const NOTE_PREFIX = 'store-copy ';
-/** A checkpoint for the test whether source and target are the same store. */
+/** A temporary checkpoint, used to test whether source and target are the same store. */
 const PROBE_KEY = `${NOTE_PREFIX}probe`;
 const PAGE_SIZE = 2000;
 

@@ -327,7 +327,7 @@ const sourceKeys = (fits: (spec: SourceSpec) => boolean): readonly SourceKey[] =
 
 export const SOURCES = sourceKeys(() => true);
 export const BLOCK_SOURCES = sourceKeys(({ carries }) => carries === 'blocks');
-/** Spans come from applications, and all other records come from a network. */
+/** The sources that read from a Fabric network, which is all sources except those of application spans. */
 export const NETWORK_SOURCES = sourceKeys(({ carries }) => carries !== 'spans');
 export const LISTENING_SOURCES = sourceKeys(({ listens }) => listens === true);
 

@@ -9,7 +9,7 @@ export interface OptionSpec<T> {
   readonly placeholder?: string;
   /** Accepts several values. Splits each text into them, whether it comes from a flag, a variable or the file. */
   readonly list?: (text: string) => string[];
-  /** A text without entries is an empty list. Otherwise it is refused, so that an unset variable in a script cannot remove a guard. */
+  /** Blank text means an empty list. Without this flag it is rejected, so that an unset script variable cannot remove a guard. */
   readonly mayBeBlank?: true;
   /** Not available as a flag, because other users of the machine can read the arguments of a process. Messages do not show the value. */
   readonly secret?: true;
@@ -17,7 +17,7 @@ export interface OptionSpec<T> {
   readonly mayHoldToken?: true;
   /** The value names key files. Pasted key content is refused, because error messages show the paths. */
   readonly namesKeyFiles?: true;
-  /** The value is a file with a list, or in YAML the list itself. Its reader validates each entry with this schema, which editors get too. */
+  /** The value is a list, or a file that contains it. This schema validates each entry, and is also published for editors. */
   readonly entry?: z.ZodType;
 }
 

@@ -29,7 +29,7 @@ const WORDING = {
   ).optional(),
 };
 
-/** Does not quote an unknown key, because YAML reads `{ secret:abc }` as one. */
+/** Errors do not quote an unknown key, because YAML reads `{ secret:abc }` as a key, which would reveal the secret. */
 function entry<Shape extends z.ZodRawShape>(own: Shape) {
   const shape = { ...own, ...COMMON };
   return z.strictObject(shape, { error: `this format accepts only the keys ${Object.keys(shape).join(', ')}` });

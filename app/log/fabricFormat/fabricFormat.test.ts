@@ -157,7 +157,7 @@ describe("the collector, with a node's log between its records", () => {
       ofOurs(logger, message).replace(' program=ftl', '').replace('ftl.', '').replace('ftl', 'commit');
     const count = (line: string): number => decode([ofGo('kvledger', committed), line]).records.length;
 
-    it("reads a Go entry as such even if text from a request ends it with FTL's mark", () => {
+    it("parses a Go entry as a Go entry even if request text makes it end with FTL's marker", () => {
       expect(count(ofGo('kvledger', next))).toBeGreaterThan(count(''));
       expect(count(`${ofGo('kvledger', next)} program=ftl`)).toBe(count(ofGo('kvledger', next)));
     });

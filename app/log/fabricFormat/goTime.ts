@@ -6,7 +6,7 @@ const DAY_MS = 86_400_000;
 
 /** A moment in a time zone. */
 export interface ZonedTime {
-  /** Its UTC fields are the local date and time. */
+  /** A date whose UTC fields hold the local date and time. */
   readonly wall: Date;
   readonly offsetMinutes: number;
   /** The zone's abbreviation, if it has one. */

@@ -4,7 +4,7 @@ import { terminalJson } from '#base/terminalText.ts';
 export type Level = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 export type Field = readonly [key: string, value: unknown];
 
-/** A log entry with the parts that Fabric's formats know. */
+/** A log entry, with the fields that Fabric's log formats support. */
 export interface LogEntry {
   readonly time: Date;
   readonly level: Level;

@@ -50,7 +50,7 @@ export async function fileCopies(patterns: readonly string[], request: LedgerReq
 }
 
 /**
- * Warns of what `FileLedger` passes over.
+ * Warns about damaged data that `FileLedger` skips.
  * @param growing the file that a running peer is writing
  */
 export function reportingDamage(

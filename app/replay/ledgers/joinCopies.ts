@@ -69,7 +69,7 @@ function overlapOf({ ledger: one }: LedgerCopy, { ledger: other }: LedgerCopy): 
   return first > last ? [] : [first, last];
 }
 
-/** A configuration block needs no code, so the first other block decides. Null if there is none. */
+/** Configuration blocks need no validation code, so the first other block decides. Returns null if there is no such block. */
 async function isValidatedCopy({ ledger }: LedgerCopy, signal: AbortSignal): Promise<boolean | null> {
   for await (const block of ledger.blocks(ledger.first, ledger.newest, signal)) {
     if (!block.envelopes.every(isConfiguration)) {

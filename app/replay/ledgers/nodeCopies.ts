@@ -14,7 +14,7 @@ import { reportingDamage } from './fileCopies.ts';
 import { type LedgerCopy, LedgerError, type LedgerRequest } from './ledgerCopy.ts';
 
 const DELIVERED_BYTES = 2 * 2 ** 20;
-/** These pieces are larger, because a container engine sends a 64 MiB file from its start for each piece. */
+/** Containers are read in larger pieces, because the engine resends a 64 MiB file from its start for each piece. */
 const COPIED_BYTES = 16 * 2 ** 20;
 /** A frozen node accepts the connection, and must not hold up the others. */
 const OPEN_MS = 20_000;

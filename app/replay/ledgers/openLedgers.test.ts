@@ -72,7 +72,7 @@ it('sorts the channels, selects one, and lists them if it is not there', async (
   await expect(read(paths, 'trade')).rejects.toThrow('No blocks of channel trade. Found: mychannel, snap.');
 });
 
-it("refuses an orderer's blocks alone, and leaves them out beside a peer's", async () => {
+it("rejects an orderer's blocks as the only source, and ignores them if a peer's blocks are available", async () => {
   const ordered = BLOCKS.map(ordererCopy);
   write('orderer/blockfile_000000', ledgerFile(ordered));
   ordered.slice(0, 8).forEach((bytes, number) => write(`fetched/${number}.block`, bytes));
@@ -126,7 +126,7 @@ it('says what is wrong if there is no source, no block, or no block of Fabric', 
   await expect(read([vectorPath('dialects/fabric-x')])).rejects.toThrow('Fabric-X');
 });
 
-it('ends at the newest block of the time of opening, and fails if blocks vanish', async () => {
+it('stops at the block that was newest when the ledger was opened, and fails if blocks disappear', async () => {
   const path = write(FILE, ledgerFile(BLOCKS.slice(0, 8)));
   await using opened = await open([folder.path]);
   write(FILE, ledgerFile(BLOCKS));

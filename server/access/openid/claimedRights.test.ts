@@ -15,7 +15,7 @@ it.each([
   [auditors, everybody],
   [auditors, { ...everybody, claim: 'groups' }],
   [everybody, everybody],
-])('refuses a user who lacks the claim that limits %j, although %j follows', (first, later) => {
+])('refuses a user who lacks the claim for the limit in rule %j, even though rule %j follows', (first, later) => {
   expect(() => auditorWithoutMsp({ ...first, ...limit }, later)).toThrow('a value in the claim “msp”');
 });
 
@@ -24,6 +24,6 @@ it('applies a later rule with a limit of its own when the claim of a limit is mi
   expect(auditorWithoutMsp({ ...auditors, ...limit }, later)).toMatchObject(later);
 });
 
-it('applies the rule of a group after a rule for everybody who has an organisation', () => {
+it("applies a group's rule that follows a rule for all users with an organisation claim", () => {
   expect(auditorWithoutMsp({ ...everybody, ...limit }, auditors).organizations).toBeNull();
 });

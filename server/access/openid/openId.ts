@@ -35,7 +35,7 @@ export function openIdSignIns(providers: readonly OpenIdProvider[]): OtherSignIn
 interface Modules {
   readonly access: Access;
   readonly logger: Logger;
-  /** Address of the page in browsers; null: as the request says. */
+  /** The public URL of the web page; null to derive it from the request. */
   readonly publicUrl: string | null;
 }
 

@@ -38,7 +38,7 @@ const TEXTS = defineTexts('openIdClient', {
 });
 
 const TIMEOUT_S = 10;
-/** Old ID tokens are useless whatever their times say, because each sign-in has its own nonce. */
+/** A generous tolerance is safe: each sign-in has its own nonce, so an old ID token cannot be replayed. */
 const CLOCK_TOLERANCE_S = 300;
 const RETURN_CHECK_MS = 3000;
 const RETRY = { firstMs: 5000, maxMs: 300_000 };

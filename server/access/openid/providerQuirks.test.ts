@@ -90,7 +90,7 @@ const refusedWith = (text: string) => ({ role: null, page: expect.stringContaini
 const warnings = (): unknown[] => server.log.filter(({ level }) => level === 40).map(({ msg }) => msg);
 
 describe('rules on the email claim', () => {
-  it('matches an address that the provider has verified', async () => {
+  it('matches an email address that the provider has verified', async () => {
     expect(await signIn('boss')).toMatchObject({ name: `${BOSS} (company)`, role: 'administrator' });
   });
 

@@ -79,7 +79,7 @@ export const addToken = jsonOperation({
     if (account !== undefined) {
       requireAdministrator(principal);
     } else {
-      // A token without the right must not create a token that has it.
+      // A token without the right to see contents must not create a token with that right.
       if (wanted.contents) {
         requireContents(principal);
       }

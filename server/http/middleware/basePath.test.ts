@@ -15,7 +15,7 @@ it.each([
   ['/ftl?a=1', '/?a=1'],
   ['/ftl/ftl/blocks', '/ftl/blocks'],
   ['/ftl-other/blocks', '/ftl-other/blocks'],
-])('removes the base path once, and only as a whole: %s', (address, rest) => {
+])('strips the base path once, and only if it matches whole segments: %s', (address, rest) => {
   expect(withoutBasePath(address, '/ftl')).toBe(rest);
 });
 

@@ -103,7 +103,7 @@ export class Listener {
     clearTimeout(deadline);
   }
 
-  /** The failed TLS socket cannot send an answer that the client understands, but the connection below it can. */
+  /** The failed TLS socket cannot send a response that the client understands, but the underlying TCP connection can. */
   #refusePlainHttp({ remoteAddress, remotePort }: Socket): void {
     const plain = [...this.#sockets].find(
       (socket) => socket.remotePort === remotePort && socket.remoteAddress === remoteAddress,
