@@ -67,7 +67,7 @@ export function storeTroubleText(error: unknown): Text | null {
 export const isWriteRefused = (error: unknown): error is StoreError =>
   error instanceof StoreError && ['cannot_open', 'read_only', 'disk_full'].includes(error.code);
 
-/** For a write that a reader can do without: the store must work with credentials for reading, or with blocked indices. */
+/** Ignores a refused optional write, because reading must work with read-only credentials and with blocked indices. */
 export function ignoreRefusal(error: unknown): void {
   if (!isWriteRefused(error)) {
     throw error;

@@ -10,7 +10,7 @@ export interface Decided {
   readonly verified: boolean;
 }
 
-/** What a person decided about something that FTL shows. Entries are never changed or deleted. */
+/** A user's decision about something that FTL shows. Entries are never changed or deleted. */
 export interface JournalEntry extends Decided {
   /** Position in the journal, from 1 without gaps. */
   readonly seq: number;

@@ -60,7 +60,7 @@ it('summarises a transaction about once under load, and the last ones after a lu
   expect(store.summarised / 20_000).toBeLessThan(1.05);
 });
 
-it('holds back transactions without a block across gaps of a second under load, and summarises them when the load ends', async () => {
+it('under load, postpones transactions without a block despite one-second gaps, and summarises them when the load ends', async () => {
   let waiting = 0;
   const passes: number[] = [];
   const { loop } = start({
@@ -94,7 +94,7 @@ it('summarises records that other processes append to a shared store', async () 
   await store.close();
 });
 
-it('refreshes every second while the read position can change after a start or a record, and then stops polling', async () => {
+it('refreshes every second after a start or a record for as long as the read position can change, and then stops polling', async () => {
   let asked = 0;
   const refresh = async () => {
     asked++;
@@ -108,7 +108,7 @@ it('refreshes every second while the read position can change after a start or a
   expect(asked).toBe(124);
 });
 
-it('stops when nothing waits in a store that is only served', async () => {
+it('stops once no summary is pending if another process does the collecting', async () => {
   let asked = 0;
   start({ refresh: async () => ({ refreshed: 1, remaining: 3 - ++asked, dueInMs: 1 }) }, { once: true });
   await vi.advanceTimersByTimeAsync(120_000);
@@ -146,7 +146,7 @@ it('continues without backoff after traces that cannot be assembled', async () =
   expect([asked, loop.idle, levels]).toEqual([4, true, ['warn', 'warn', 'warn']]);
 });
 
-it('ends a pass although a collector adds traces as fast as they are summarised', async () => {
+it('ends a pass even if a collector adds traces as fast as they are summarised', async () => {
   const pass = refreshPass({ refresh: async () => ({ refreshed: 10, remaining: 30 }) });
   await vi.advanceTimersByTimeAsync(100);
   expect(await pass).toEqual({ refreshed: 40, remaining: 30 });

@@ -36,7 +36,7 @@ const STEP = 500;
  * longer.
  */
 const SPACING_MS = { perTrace: 4, min: 30, max: 1000, maxShared: 2000 } as const;
-/** A pass with more traces than this means load. Under load, the store postpones traces that are still getting records. */
+/** A pass with more traces than this indicates load. Under load, the store postpones traces that are still getting records. */
 const LOAD_TRACES = 50;
 /** Without records for this long, a transaction in a block is probably complete. */
 const LULL_MS = 500;

@@ -36,7 +36,7 @@ export type { Backlog } from '#trace/reader.ts';
 
 export interface ExportPage {
   readonly records: readonly StoredRecord[];
-  /** Pass it as `after`; null on the last page. */
+  /** The cursor to pass as `after`; null on the last page. */
   readonly next: string | null;
 }
 

@@ -52,7 +52,7 @@ const effectsOf = (before: Network, after: Network) =>
     .map((one) => JSON.stringify(one))
     .toSorted();
 
-test('an extended network has the answers and effects of one built from all facts, and leaves the earlier one unchanged', () => {
+test('extending a network gives the same answers and effects as building it from all facts, and leaves the original unchanged', () => {
   const arrival = fc.record({
     pause: fc.constantFrom(0, 500, 30_000, 200_000, 400_000),
     late: fc.constantFrom(0, 0, 0, 0, 0, 0, 1000, 290_000, 350_000, 2_000_000),
@@ -79,7 +79,7 @@ const round = (n: number) =>
     .slice(5, -1)
     .map(record);
 
-test('a restart, an election and a renewed certificate read no old facts again', () => {
+test('a restart, an election and a renewed certificate do not cause old facts to be read again', () => {
   let reads = 0;
   const old = round(0).map(({ id, record: fact }) => ({
     id,

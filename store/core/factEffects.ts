@@ -6,7 +6,7 @@ import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { normalId } from './normalId.ts';
 
-/** Summaries whose records lie between two times or span them. Each further field narrows the selection (`Dependence`). */
+/** Selects the summaries whose records overlap a time range. Each optional field narrows the selection (`Dependence`). */
 export interface PeriodEffect {
   readonly what: 'times';
   readonly first: number;
@@ -17,13 +17,13 @@ export interface PeriodEffect {
   readonly handles?: readonly number[];
 }
 
-/** Summaries that a change of the network may change. */
+/** The summaries that a change of the network may affect. */
 export type FactEffect =
   | PeriodEffect
   /** Transactions in blocks `first` to `until` of the channel. */
   | { readonly what: 'blocks'; readonly channel: string; readonly first: number; readonly until: number };
 
-/** What summaries are computed from, besides their records. */
+/** The inputs, other than records, from which summaries are computed. */
 export interface NetworkState {
   readonly network: Network;
   readonly heights: Heights;
@@ -72,7 +72,7 @@ function effectOf({ channel, of }: Premise, [from, to]: Range): FactEffect {
     : { what: 'times', first, until, kinds: of, ...(channel !== undefined && { channel: normalId(channel) }) };
 }
 
-/** An identity has no period: what is learnt about a node holds for all records that name it. */
+/** Identity facts are not limited in time: new knowledge about a node applies to all records that name the node. */
 function effectsOfIdentities(before: Network, after: Network): FactEffect[] {
   const isOther = (certificate: PartialIdentity) => {
     const [was, is] = [before.resolve(certificate), after.resolve(certificate)];
@@ -100,7 +100,7 @@ function meaningsOf(network: Network): ReadonlyMap<string, string> {
 const isSame = (a: Step | undefined, b: Step | undefined): boolean =>
   a !== undefined && a.from === b?.from && a.to === b.to && a.value === b.value;
 
-/** Returns the ranges in which a value holds in only one of the two lists. */
+/** Returns the time ranges in which a value applies in only one of the two lists. */
 function differences(a: readonly Step[], b: readonly Step[]): Range[] {
   let shared = 0;
   while (isSame(a[shared], b[shared])) {
@@ -109,7 +109,7 @@ function differences(a: readonly Step[], b: readonly Step[]): Range[] {
   const rest = [...a.slice(shared), ...b.slice(shared)].filter(({ from, to }) => from < to);
   const ranges: Range[] = [];
   for (const steps of Map.groupBy(rest, ({ value }) => value).values()) {
-    // After an odd number of edges, exactly one list has the value.
+    // After an odd number of range boundaries, exactly one list has the value.
     const edges = Float64Array.from(steps.flatMap(({ from, to }) => [from, to])).toSorted();
     for (let n = 0; n < edges.length; n += 2) {
       if (edges[n]! < edges[n + 1]!) {
@@ -120,7 +120,7 @@ function differences(a: readonly Step[], b: readonly Step[]): Range[] {
   return ranges;
 }
 
-/** Joins overlapping ranges, and the closest ones if there are too many. */
+/** Merges overlapping ranges. If too many ranges remain, also merges the closest ones. */
 function joined(ranges: readonly Range[], gap = 0): Range[] {
   const result: Range[] = [];
   for (const [from, to] of ranges.toSorted(([a], [b]) => (a < b ? -1 : 1))) {

@@ -54,13 +54,13 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
   return uses;
 }
 
-/** Whether unvalidated read-write sets read or write a key. Never throws. */
+/** Whether the read-write sets, which may be malformed, read or write a key. Never throws. */
 export function usesKey(sets: unknown, name: KeyInChannel): boolean {
   const record = { ftl: { rw_sets: listOf(sets) } } as unknown as TraceRecord;
   return keyUsesOf(record).some((use) => isSameKey(use, name));
 }
 
-/** Where a trace or a record places a transaction, and with which validation code. */
+/** A transaction's block position and validation code, according to a trace or a record. */
 export interface Placement {
   readonly code: string | null;
   readonly block: { readonly number: number; readonly index: number | null } | null;

@@ -3,7 +3,7 @@ import type { IdIndex } from './resolution.ts';
 
 /**
  * IDs in memory. To resolve an ID, load its own rows, the shortened IDs that it begins with, and the full IDs that begin with those. Add
- * all of them before asking, because the first question after a new full ID sorts them.
+ * all IDs before the first lookup, because the first lookup after a new full ID sorts them all.
  */
 export class LoadedIds implements IdIndex {
   readonly #full = new Map<string, string[]>();

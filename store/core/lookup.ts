@@ -37,7 +37,7 @@ export const LOOKUP_RULES: Rules<TraceLookup> = {
     for (let most = limit * 4; ; most *= 4) {
       const ids = isWhole ? [asked] : yield* load(rows.idsBeginningWith(asked, most));
       const resolution = yield* load(rows.resolution([...ids, asked]));
-      // No record contains a dated ID.
+      // Dated IDs (see `datedId`) appear in no record, so they are looked up separately.
       const provisional = isWhole ? [] : [...ids, asked].flatMap((txId) => resolution.allProvisional(txId));
       const all = new Set([...ids, ...provisional.map(({ txId }) => txId).filter((txId) => txId.startsWith(asked))]);
       const found: TraceKey[] = [...all].flatMap((txId) => resolution.rows(txId)).filter(isInChannel);

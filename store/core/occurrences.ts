@@ -8,11 +8,11 @@ import { kindOf } from './recordKind.ts';
 
 export const WINDOW_US = SHORTENED_ID_WINDOW_MS * 1000;
 
-/** The records of a shortened ID in a channel that follow each other within the window. Times are in microseconds. */
+/** A run of records with the same shortened ID and channel, each within the time window of the previous one. Times are microseconds. */
 export interface Occurrence extends TraceKey {
   readonly first: number;
   readonly last: number;
-  /** Whether these are all records of the shortened ID. */
+  /** Whether this occurrence contains all records of the shortened ID. */
   readonly isOnly: boolean;
 }
 
@@ -40,13 +40,13 @@ export const timeOfRecord = ({ record }: StoredRecord): number => approximateTim
 export const recordsIn = (occurrence: Occurrence, records: readonly StoredRecord[]): readonly StoredRecord[] =>
   occurrence.isOnly ? records : records.filter((record) => isNear(occurrence, timeOfRecord(record)));
 
-/** Such as `abcdef01-20251203`. No two occurrences of a shortened ID begin on the same day. */
+/** Returns an ID such as `abcdef01-20251203`. It is unique, because no two occurrences of a shortened ID begin on the same day. */
 export const datedId = ({ txId, first }: Pick<Occurrence, 'txId' | 'first'>): string =>
   `${txId}-${formatTime(first).slice(0, 10).replaceAll('-', '')}`;
 
 /**
- * When a block was created, by its clients' clocks and by the nodes'. Only the earliest record of each counts, because a peer that joins in
- * December commits the blocks of January then.
+ * Returns a block's creation time by the clients' clocks and by the nodes' clocks. Only the earliest record of each kind counts, because a
+ * peer that joins late commits old blocks months after they were created.
  */
 export const creationTimes = memoised((records: readonly StoredRecord[]): number[] => {
   const own = records.filter(({ record }) => kindOf(record) === 'block' && changesSummaries(record.ftl.point));

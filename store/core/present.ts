@@ -1,2 +1,2 @@
-/** Data counts as past if it is this much older than the newest summary. A log in an unknown time zone is off by less. */
+/** Data counts as old if it is this much older than the newest summary. The error of a log in an unknown time zone is smaller. */
 export const PRESENT_US = 86_400_000_000;

@@ -8,7 +8,7 @@ import { isFollowed, type ReadMark } from '#trace/checkpoints/readMarks.ts';
  * A basis is a text that ends with the position at which the trace changes. The outdated ones are therefore a few ranges of an index.
  */
 
-/** What the read position proves: that no block has the transaction, or that a peer lacks its block. */
+/** The things that the read position can prove: that no block contains the transaction, or that a peer lacks its block. */
 const SUBJECTS = ['absence', 'commits'] as const;
 type Subject = (typeof SUBJECTS)[number];
 
@@ -37,7 +37,7 @@ function progressOf(position: number, read: ReadMark | null, now: number): strin
 /** Both ends are exclusive. */
 export type BasisRange = readonly [after: string, before: string];
 
-/** All bases that `readBasisOf` does not return now. */
+/** Returns the ranges of all read bases that `readBasisOf` can no longer return. */
 export function outdatedBases(read: ReadMark | null, now: number): BasisRange[] {
   const until = read?.until ?? 0;
   const ends = SUBJECTS.flatMap((subject) =>

@@ -36,7 +36,7 @@ export function kindOf({ ftl }: Pick<TraceRecord, 'ftl'>): RecordKind {
   return 'loose';
 }
 
-/** Points of records about one transaction, and about blocks. Queries use the points, because documents do not contain the kind. */
+/** The trace points of transaction records and of block records. Queries use points, because documents do not store the kind. */
 export const TX_POINTS = pointsOf('tx');
 export const BLOCK_POINTS = pointsOf('block');
 

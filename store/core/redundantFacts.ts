@@ -3,7 +3,7 @@ import { inTimeOrder } from '#trace/record/recordLists.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
 
-/** Number of new facts after which redundant ones are set aside, because each process holds all facts in memory. */
+/** The number of new facts after which redundant facts are removed from memory, because each process holds all facts there. */
 export const FACTS_BETWEEN_CLEANUPS = 500;
 
 /** Returns the IDs of the facts that do not affect the network. @param facts in any order; at least all node events */

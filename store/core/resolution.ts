@@ -6,15 +6,15 @@ import { creationTimes, datedId, isNear, type Occurrence, splitByTime } from './
 /** An ID in a channel, as records contain it. The channel is '' if the record has none. */
 export interface Row extends TraceKey {
   /**
-   * `placed`: a full ID without a channel that a shortened one places in this channel. `shortened` and `dated`: the first and a further
-   * provisional trace of a shortened ID.
+   * `placed`: a full ID without a channel that is assigned to this channel because a matching shortened ID appears there. `shortened` and
+   * `dated`: the first and a further provisional trace of a shortened ID.
    */
   readonly kind: 'full' | 'placed' | 'shortened' | 'dated';
   /** The records of a provisional trace. */
   readonly occurrence?: Occurrence;
 }
 
-/** The IDs that records contain, in any order. A back end answers from its tables, or fills `LoadedIds`. */
+/** The IDs found in records, in any order. A back end implements this with its tables, or fills `LoadedIds`. */
 export interface IdIndex {
   /** The channels in which this full ID appears, with '' for records without a channel. */
   channelsOf(txId: string): readonly string[];
@@ -135,7 +135,7 @@ export class Resolution {
     return [...new Set(prefixes.concat(this.#ids.fullBeginningWith(shortest)))].filter((other) => other !== txId);
   }
 
-  /** The channels in which shortened IDs place a full ID. */
+  /** Returns the channels that a full ID without a channel is assigned to through matching shortened IDs. */
   #placements(txId: string): string[] {
     if (!this.hasNoChannel(txId)) {
       return [];
@@ -170,7 +170,7 @@ export class Resolution {
     return found;
   }
 
-  /** The full IDs that fit a shortened ID, but are too far from one of its occurrences. */
+  /** Returns the full IDs that match a shortened ID, but are too far in time from one of its occurrences. */
   distant(shortened: TraceKey): string[] {
     const occurrences = this.occurrences(shortened);
     return this.#alike(shortened).filter((txId) => occurrences.some((one) => !this.#isNear(one, txId)));

@@ -106,7 +106,7 @@ export interface ChannelRow {
 
 export interface NetworkRows {
   network(): Loaded<Network>;
-  /** Loads the known channels, and how far each stream and each node's height were seen. The lists are in any order. */
+  /** Loads the known channels, the time range of each record stream, and each node's block height. The lists are unordered. */
   watermarks(): Loaded<{
     readonly channels: readonly string[];
     readonly streams: readonly StreamSeen[];

@@ -75,7 +75,7 @@ export class BatchWatermarks<Channel> {
   }
 }
 
-/** Comparing text is faster, and right if both have the same number of digits. */
+/** Comparing the texts is faster than parsing them, and is correct if both have the same number of digits. */
 function isEarlier(a: string, b: string): boolean {
   return a.length === b.length ? a < b : approximateTime(a) < approximateTime(b);
 }

@@ -35,8 +35,8 @@ interface Item {
 export class Appender {
   readonly #parts: Parts;
   /**
-   * IDs of records written by an `append` that failed later. They count as new in the next attempt. `#before` contains the IDs from earlier
-   * batches, `#now` those from the current one.
+   * IDs of records written by an `append` that failed later. These records count as new in the next attempt. `#before` contains the IDs
+   * from earlier batches, `#now` those from the current one.
    */
   readonly #before = new Set<string>();
   readonly #now = new Set<string>();
@@ -130,7 +130,7 @@ export class Appender {
           added++;
           this.#now.add(item.id);
         } else if (status === 409) {
-          // If an earlier request got no response, the existing document is most likely this very record.
+          // If an earlier attempt got no response, the existing document was most likely created by that attempt.
           if (!this.#before.delete(item.id) && !repeated) {
             continue;
           }

@@ -2,7 +2,7 @@ import type { Hit } from './cluster.ts';
 import { indexOf } from './feed.ts';
 import type { Range, Unread } from './unread.ts';
 
-/** In characters of JSON. A backfill pauses before this many records wait for their summaries. */
+/** Measured in characters of JSON. A backfill pauses before this much record data waits for summaries. */
 const MAX_LENGTH = 12 << 20;
 
 export interface AppendedDocument extends Pick<Hit, 'index' | 'id'> {
@@ -12,7 +12,7 @@ export interface AppendedDocument extends Pick<Hit, 'index' | 'id'> {
   readonly time: string;
 }
 
-/** The documents of this process's last appends, so that refresh need not read them back. Their watermarks are written. */
+/** The documents that this process appended last, so that refresh need not read them back. Their watermarks are already stored. */
 export class Appended {
   #appends: { readonly documents: readonly AppendedDocument[]; readonly length: number }[] = [];
 

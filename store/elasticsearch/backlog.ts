@@ -92,7 +92,7 @@ export class BacklogReader {
     const [oldest] = this.#samples;
     const until = Math.max(...ages.values().map((age) => age.until ?? -Infinity));
     const present = Math.ceil((transactions * ages.values().reduce((sum, age) => sum + age.present, 0)) / unread.count);
-    // Summaries that wait for a rebuild count as old data, so they are not reported as lag.
+    // Summaries that are waiting for a rebuild count as old data, so they are not reported as lag.
     const rebuild = await restOfRebuild(this.#parts.cluster);
     const past = (until >= 0 ? Math.max(1, transactions - present) : 0) + rebuild.count;
     return {

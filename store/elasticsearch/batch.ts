@@ -19,12 +19,12 @@ import { type Summarised, summariseIds } from './summaries.ts';
 import { blockLines, type Workload } from './workload.ts';
 
 const STEP = SHARE * SHARES_AT_ONCE;
-/** Limit of the growing pauses in which the leader waits for other processes. */
+/** The maximum length of the growing pauses in which the leader waits for other processes. */
 const MAX_WAIT_MS = 500;
-/** Publishing makes a segment, which the cluster must merge later. */
+/** Each publication creates an index segment, which the cluster must merge later. */
 const PUBLISH_EVERY_MS = 3000;
 
-/** A share that was offered and is not done. */
+/** A share of the batch that was offered to other processes and is not finished. */
 interface OpenShare {
   readonly task: ShareTask;
   isFree: boolean;
@@ -45,9 +45,9 @@ export class Batch {
   readonly #lease: Lease<FollowerDocument>;
   readonly #worker: ShareWorker;
   readonly #work: Workload;
-  /** By document ID, in the order of their revisions. */
+  /** The open shares by document ID, in the order of their revisions. */
   readonly #open = new Map<string, OpenShare>();
-  /** IDs that came back from shares. The leader summarises them itself. */
+  /** IDs that finished or expired shares left to do. The leader summarises them itself. */
   readonly #returned: string[] = [];
   readonly #revisions = { given: 0, last: Infinity };
   /** The highest revision that a document may have. */
@@ -69,7 +69,7 @@ export class Batch {
     this.#follower = lease.document;
   }
 
-  /** Whether the positions have moved. */
+  /** Whether the batch is finished, so that the read positions have advanced. */
   get isDone(): boolean {
     return this.#isDone;
   }
@@ -144,7 +144,7 @@ export class Batch {
     return done;
   }
 
-  /** `ids` were summarised under the leader's lease, not that of a share. */
+  /** The returned `ids` are those summarised under the leader's lease rather than under a share's lease. */
   async #summarise(limit: number): Promise<{ readonly done: Summarised[]; readonly ids: readonly string[] }> {
     const work = this.#work;
     if (!this.#isBegun) {
@@ -187,7 +187,7 @@ export class Batch {
     const { offer, unclean, given } = this.#follower;
     // The previous leader may have left the shares of an unfinished batch.
     await deleteShares(cluster, offer ? shareIds(offer) : []);
-    // After this, searches find everything before the heads.
+    // After this index refresh, searches find every document up to the shards' heads.
     await cluster.refresh(names.records, names.network, names.state, names.traces, ...(unclean ? [names.blocks] : []));
     this.#used = this.#revisions.given = unclean ? Math.max(given, await highestRevision(cluster)) : given;
     this.#isBegun = true;
@@ -235,7 +235,7 @@ export class Batch {
       tasks.push({ ...turn, ids, revisions: [this.#revisions.given, (this.#revisions.given += ids.length)] });
     }
     const offer = { by: this.#lease.me, turn: turn.turn, count: tasks.length };
-    // This comes first, so that the next leader knows the shares and their revisions.
+    // The offer is saved first, so that the next leader knows the shares and their revisions.
     if (!(await this.#lease.change({ offer, given: this.#revisions.given, pending: this.#pending }))) {
       return false;
     }
@@ -247,7 +247,7 @@ export class Batch {
     return true;
   }
 
-  /** Takes the outcomes of finished shares, and takes back those whose leases have expired. */
+  /** Collects the outcomes of finished shares, and reclaims the shares whose leases have expired. */
   async #collect(): Promise<void> {
     const { cluster } = this.#parts;
     const asked = performance.now();

@@ -35,7 +35,7 @@ export class BatchRecords {
     return this.#length >= MAX_LENGTH;
   }
 
-  /** The clauses that select all other records. */
+  /** The query clauses that select all records that are not held in memory. */
   get others(): Clause[] {
     const own = this.#ranges.map(({ shard, range }) =>
       all({ term: { _index: indexOf(shard) } }, { ...inRange(range) }),

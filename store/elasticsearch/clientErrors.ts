@@ -18,7 +18,7 @@ const HOPELESS =
 /** Messages of searches that failed because partial results are not allowed. */
 const MISSING_SHARDS = /missing shards|all shards failed|no_shard_available|NoShardAvailable/i;
 
-/** Explains why there is no result although most of the data is available. */
+/** Returns the message for a query that fails because some shards are unavailable, although most data is available. */
 export function partIsAway(reason: string): string {
   return `a part of the store cannot be read at the moment, and FTL does not return partial results (${reason}). See GET /_cluster/health and /_cat/shards.`;
 }
@@ -110,7 +110,7 @@ function describe(error: unknown): readonly [StoreErrorCode, string] {
 
 const SUPPORTED_STORES = 'Use Elasticsearch 9 or SQLite.';
 
-/** OpenSearch 3 names itself in a header, unlike release 2. The client removes the headers from errors such as 401. */
+/** OpenSearch 3 identifies itself in a header, unlike OpenSearch 2. The client strips the headers from errors such as 401. */
 function isFromOpenSearch(error: unknown): boolean {
   return error instanceof errors.ProductNotSupportedError && 'x-opensearch-version' in (error.meta?.headers ?? {});
 }

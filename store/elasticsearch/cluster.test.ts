@@ -16,7 +16,7 @@ const DISK_FULL = { status: 429, error: { type: 'cluster_block_exception', reaso
 
 const deletions = (ids: string) => Array.from(ids, (id) => `{"delete":{"_id":"${id}"}}\n`).join('');
 
-/** Each request takes 10 s of a virtual clock, of the 15 s for which one is retried. `requests` has the IDs of each. */
+/** Each request takes 10 s of virtual time, and requests are retried for 15 s. `requests` lists the IDs of each request. */
 async function slowCluster(answer: (position: number, request: number) => BulkItem) {
   vi.useFakeTimers({ toFake: ['performance'] });
   const requests: string[] = [];
@@ -60,7 +60,7 @@ test('returns the answers to retried actions in the order of the actions', async
   expect(await cluster.bulk(deletions('abc'), 'ftl-state')).toEqual([DONE, missing, DONE]);
 });
 
-test('fails with busy when the cluster has accepted no action for the time of retries', async () => {
+test('fails with busy when the cluster has accepted no action during the whole retry period', async () => {
   const { cluster, requests } = await slowCluster(() => REJECTED);
   await expect(cluster.write(deletions('ab'), ['ftl-state'])).rejects.toMatchObject({ code: 'busy' });
   expect(requests).toEqual(['ab', 'ab']);
@@ -76,7 +76,7 @@ test.each([
   { status: 200, pools: { nodes: { a: { thread_pool: { search: { size: 8 } } } } }, allowed: 6 },
   { status: 403, pools: { error: { type: 'security_exception' } }, allowed: 3 },
 ])(
-  'sends $allowed searches of low priority at a time, and others at once, if the thread pools answer $status',
+  'sends $allowed low-priority searches at a time, and other searches immediately, if the thread pool API returns $status',
   async ({ status, pools, allowed }) => {
     const released = Promise.withResolvers<void>();
     const held: string[] = [];

@@ -330,7 +330,7 @@ export class Cluster {
         { meta: true, ignore: [413] },
       );
     });
-    // Only afterwards, because a refresh during the request may miss its writes.
+    // Mark the indices only after the request, because a refresh during the request may miss its writes.
     const { statusCode, body } = await sent.finally(() =>
       (options.touched ?? [index]).forEach((one) => this.#unseen.add(one)),
     );
@@ -375,7 +375,7 @@ export class Cluster {
   /** Makes this process' writes to these indices visible to searches. */
   async show(...indices: readonly string[]): Promise<void> {
     const running = async () => Promise.all(indices.flatMap((index) => this.#showing.get(index) ?? []));
-    // If one of them fails, its indices are unseen again.
+    // If a running refresh fails, its indices are marked as unseen again.
     await running();
     const unseen = indices.filter((index) => this.#unseen.has(index));
     await Promise.all([running(), ...(unseen.length > 0 ? [this.refresh(...unseen)] : [])]);

@@ -8,7 +8,7 @@ import { readMarkOf, readMarkSearch } from './evidence.ts';
 import { idTerms } from './searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 
-/** Finds the IDs that are affected by something other than their own records. */
+/** Finds the transaction IDs whose summaries are affected by something other than their own records. */
 
 const BUCKETS = 20_000;
 /** Maximum number of clauses per query. */
@@ -49,7 +49,7 @@ function queryOf(mark: OfSummaries): object {
 
 const dependsOnAny = (terms: readonly (string | number)[]): Clause => ({ terms: { dependence: terms.map(String) } });
 
-/** Returns the mark for the undecided transactions that new blocks affect; null if the channel has none. */
+/** Returns the recomputation mark for the undecided transactions that new blocks affect; null if the channel has none. */
 export async function undecidedMark(
   cluster: Cluster,
   channel: string,
@@ -77,14 +77,14 @@ export async function undecidedMark(
   };
 }
 
-/** Returns the mark for the summaries that the collectors' read position has outdated. */
+/** Returns the recomputation mark for the summaries that are outdated because the collectors' read position has advanced. */
 export async function outdatedMark(cluster: Cluster, now: number): Promise<OfSummaries> {
   const { index, body } = readMarkSearch(cluster);
   const { hits } = await cluster.search(index, body);
   return { what: 'outdated', bases: outdatedBases(readMarkOf(hits), now) };
 }
 
-/** Returns the marks that cover any summary. */
+/** Returns only the marks that cover at least one summary. */
 export async function withSummaries(cluster: Cluster, marks: readonly OfSummaries[]): Promise<OfSummaries[]> {
   const searches = marks.map((mark) => ({
     index: cluster.names.traces,

@@ -131,7 +131,7 @@ function unnamedCreators(kind: TextTest['kind'], value: string): Clause[] {
   return (isEnd ? CLIENT === rest : CLIENT.startsWith(rest)) ? ofMsp(`[^/]*${(isEnd ? escaped : anyCase)(msp)}`) : [];
 }
 
-/** A test as a regular expression of Lucene. */
+/** Converts a text test to a Lucene regular expression. */
 export function patternOf({ kind, values }: TextTest): string {
   const patterns = values.map((value) => {
     const text = escaped(value);

@@ -90,7 +90,7 @@ export class Connection {
   }
 
   /**
-   * Pauses after a failed attempt, the longer the more have failed. Returns false at once if the time for retries is up.
+   * Pauses after a failed attempt, for longer after each failure. Returns false at once if the retry period is over.
    * @param since when the first of these attempts began (`performance.now`)
    */
   async waitToRetry(attempt: number, since: number): Promise<boolean> {

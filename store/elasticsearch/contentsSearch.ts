@@ -9,7 +9,7 @@ import { type Cluster, type Hit, PAGE } from './cluster.ts';
 const PIECE = 4000;
 const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
 const GRAM = 3;
-/** Characters of a transaction that get trigrams, which take four times the space. A search scans the other texts. */
+/** The number of characters per transaction that get trigrams, which take four times the space. A search scans the rest. */
 const MAX_WITH_GRAMS = 4000;
 export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 
@@ -41,7 +41,7 @@ function gramsOf(text: string): string[] {
   return characters.map((_, n) => characters.slice(n, n + GRAM).join(''));
 }
 
-/** A text contains the search term exactly if it has the term's trigrams in a row. Texts without trigrams are scanned. */
+/** A text contains the search term if and only if it has the term's trigrams in sequence. Texts without trigrams are scanned. */
 function textClause(text: string): Clause {
   const grams = gramsOf(text);
   return anyOf([
@@ -62,7 +62,7 @@ function piecesOf(text: string): string[] {
 
 const FLOAT = new DataView(new ArrayBuffer(8));
 
-/** 16 hex digits that sort like the numbers. A term then holds both name and number, which spares a nested document for each field. */
+/** Encodes a number as 16 sortable hex digits. One term can then hold name and number, which avoids a nested document per field. */
 function sortable(number: number): string {
   // Adding 0 turns -0 into 0.
   FLOAT.setFloat64(0, number + 0);

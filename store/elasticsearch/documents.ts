@@ -108,7 +108,7 @@ export interface SummaryDocument {
   readonly removed: readonly string[];
   /** Not indexed. */
   readonly deletions?: DeletionHint;
-  /** How it used each key, for the histories of keys (keyTerms.ts). */
+  /** How the transaction used each key. Key histories are built from this field (keyTerms.ts). */
   readonly keyUses: readonly string[];
   /** The collected block that begins with this transaction. `reopens` lists further blocks that begin with a duplicate of it. */
   readonly opens?: number | undefined;
@@ -121,7 +121,7 @@ export interface SummaryDocument {
   readonly firstRecord: number;
   readonly lastRecord: number;
   readonly examinedUntil?: number | undefined;
-  /** The kind of its `Dependence`, and the keys of its handles. */
+  /** The kind of the summary's `Dependence`, and the keys of its handles. */
   readonly dependence: readonly (string | number)[];
   /** Microseconds. The document is valid until or from this time. */
   readonly until?: number;
@@ -204,7 +204,7 @@ export interface CheckpointDocument {
 /** Its ID is `incident-ID`. */
 export interface IncidentDocument {
   readonly kind: 'incident';
-  /** Its end in ISO 8601, which sorts as text. The mapping indexes `name`, so retention can search by the end. */
+  /** The incident's end in ISO 8601, which sorts as text. The mapping indexes `name`, so retention can search by the end time. */
   readonly name: string | null;
   readonly json: string;
 }
@@ -326,7 +326,7 @@ export interface ShareDocument extends LeaseDocument {
   readonly outcome?: Outcome;
 }
 
-/** The facts and peers whose effects a batch has marked. Its summaries ignore later facts, so that the next batch can find their effects. */
+/** The facts and peers that a batch has applied. Its summaries ignore later facts, so that the next batch can find their effects. */
 export interface NetworkVersion {
   readonly facts: Progress['positions'];
   /** As `peerKey` gives them. */
@@ -338,7 +338,7 @@ export const peerKey = ({ channel, node }: { readonly channel: string; readonly 
 
 export interface ShareTask {
   readonly network: NetworkVersion;
-  /** Full or shortened IDs. Those of one block are next to each other. */
+  /** Full or shortened IDs. The IDs of the same block are adjacent. */
   readonly ids: readonly string[];
   /** The revisions that the share may assign, one for each ID. */
   readonly revisions: Range;
@@ -369,6 +369,6 @@ export interface Outcome {
  */
 export interface JournalDocument extends Omit<JournalEntry, 'at'> {
   readonly '@timestamp': string;
-  /** Identifies the attempt to write it, in case the response to an earlier attempt was lost. */
+  /** Identifies the write attempt, in case the response to an earlier attempt was lost. */
   readonly token: string;
 }

@@ -125,7 +125,7 @@ class ElasticsearchBackend implements Backend {
 
   async refresh(options: RefreshOptions = {}): Promise<RefreshResult> {
     const { cluster } = this.#writable();
-    // Readers call this too, and must not get an error while all summaries are up to date.
+    // Readers call this method too, and must not get an error while all summaries are up to date.
     if (!this.#isPrepared && (await this.#backlog.read({ isOnlyCount: true })).transactions === 0) {
       return { refreshed: 0, remaining: 0 };
     }
@@ -281,7 +281,7 @@ class ElasticsearchBackend implements Backend {
     return parts;
   }
 
-  /** Tries a refused conversion again, because the indices of an older format lack fields that new documents need. */
+  /** Retries a format conversion that the cluster refused, because older indices lack fields that new documents need. */
   async #beforeWrite(): Promise<void> {
     const { cluster } = this.#writable();
     const refusal = this.#isPrepared ? null : await prepare(cluster, { mustExist: true, readOnly: false });

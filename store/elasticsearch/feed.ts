@@ -52,7 +52,7 @@ export async function searchShard(cluster: Cluster, shard: string, body: object)
   return cluster.search(indexOf(shard), all, { preference });
 }
 
-/** Selects the records that show a failed call or an invalid transaction by themselves. */
+/** Selects the records that, taken alone, show a failed call or an invalid transaction. */
 export const HAS_FAILED = {
   bool: {
     filter: [{ exists: { field: 'ftl.tx_id' } }],

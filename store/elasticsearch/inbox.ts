@@ -41,7 +41,7 @@ export class ElasticsearchInbox implements Inbox {
       }
     }
     const { hits, total } = await this.#oldest(limit);
-    // The lease is renewed after the search, which proves that no other process has removed events before these.
+    // The lease is renewed after the search, which proves that no other process has removed earlier events in the meantime.
     if (hits.length === 0 || !(await lease.change({}))) {
       return { taken: 0, waiting: total };
     }

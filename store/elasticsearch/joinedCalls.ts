@@ -2,7 +2,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { hasLowPriority } from '#base/priority.ts';
 
 /**
- * Joins the calls of one turn of the event loop, because each search has a fixed cost in every segment of an index.
+ * Merges the calls made in one turn of the event loop into one request, because each search has a fixed cost in every index segment.
  * @param load returns a result for each call
  */
 export function joinedCalls<Call, Result>(

@@ -7,7 +7,7 @@ import type { JournalDocument } from './documents.ts';
 const FIRST_PAGE = 50;
 const PAGE = 1000;
 
-/** Takes the first free number. Other processes may do the same at this moment. */
+/** Adds the entry under the first free sequence number. Other processes may be doing the same concurrently. */
 export async function addToJournal(cluster: Cluster, entry: NewJournalEntry): Promise<JournalEntry> {
   const { journal } = cluster.names;
   const token = randomUUID();

@@ -26,7 +26,7 @@ type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
 
 const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
 
-/** The sample contains one in this many transactions. */
+/** The key sample contains one in every 64 transactions. */
 const KEY_SAMPLE = 64;
 
 const KEY_FIELDS = ['channel', 'tx_id', 'block.number', 'tx_index', 'code', 'rw_sets', 'conflict', 'tx_bytes'];

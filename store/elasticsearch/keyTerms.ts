@@ -5,7 +5,7 @@ import { nameIn, scopeOf, SEPARATOR, unlistedUses } from '../core/keys/indexedUs
 import { isUnlisted, type KeyRole } from '../core/keys/keyIndexRows.ts';
 import { keyUsesOf } from '../core/keyUses.ts';
 
-// A term of the field `keyUses` is a letter for the role, the key and its scope. The terms of writes sort last, and by key.
+// A term in the field `keyUses` consists of a role letter, the key and its scope. Terms of writes sort last, ordered by key.
 
 export const WRITE = 'w';
 const LETTERS = {
@@ -35,7 +35,7 @@ export function nameOfTerm(term: string): KeyName {
 /** This term marks a summary whose keys are indexed, even if it has no keys. */
 export const INDEXED = 'i';
 
-/** Only the records about the transaction's own position count, not those about a duplicate. */
+/** Only records about the transaction's own block position count, not records about a duplicate with the same ID. */
 export function keyTermsOf(records: readonly StoredRecord[], { channel, code, block }: TraceSummary): string[] {
   const terms = new Set([INDEXED]);
   const isFailed = code !== null && code !== 'VALID';

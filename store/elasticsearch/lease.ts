@@ -153,7 +153,7 @@ export class Lease<D extends LeaseDocument> {
   }
 
   async #change(change: Change<D>): Promise<boolean> {
-    // The lease was lost, so the known document belongs to another process.
+    // The lease was lost, so the cached lease document belongs to another process.
     if (!this.isMine && !('holder' in change && change.holder === this.me)) {
       return false;
     }

@@ -2,7 +2,7 @@ import { bulkLines, type Cluster } from './cluster.ts';
 import type { Mark, MarkDocument } from './documents.ts';
 import { markId } from './indices.ts';
 
-/** Makes refresh compute the summaries of the marks again. */
+/** Stores marks, so that refresh recomputes the summaries that they cover. */
 export async function writeMarks(cluster: Cluster, marks: readonly Mark[], { isGradual = false } = {}): Promise<void> {
   const lines = marks.flatMap((mark) => [
     { index: { _id: markId(mark) } },

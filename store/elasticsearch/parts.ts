@@ -11,7 +11,7 @@ import { SumIndex } from './sums/sumIndex.ts';
 export class Parts {
   readonly cluster: Cluster;
   readonly appended = new Appended();
-  /** The prefixes that were read before (checkpoints.ts). */
+  /** The checkpoint prefixes that this process has already read (checkpoints.ts). */
   readonly polledCheckpoints = new Set<string>();
   readonly facts: Facts;
   readonly sumIndex: SumIndex;

@@ -23,7 +23,7 @@ export async function readPresent(parts: Parts): Promise<number | null> {
   return hits[0] === undefined ? null : Number(hits[0].sort?.[0]) - PRESENT_US;
 }
 
-/** The unread records of a shard that searches see. */
+/** The unread records of a shard that are visible to searches, split into old and recent records. */
 export interface UnreadByAge {
   /** The time of the newest old record, in milliseconds. */
   readonly until: number | null;

@@ -73,7 +73,7 @@ export async function prepare(cluster: Cluster, { mustExist, readOnly }: Prepare
 
 async function createParts(cluster: Cluster, { aliases, indices, optional }: MissingParts): Promise<void> {
   await putTemplates(cluster);
-  // In parallel, so that the cluster starts their shards in few updates of its state.
+  // The indices are created in parallel, so that the cluster starts their shards with few cluster state updates.
   await Promise.all([
     ...aliases.map(async ({ alias, next }) =>
       createIndex(cluster, next, { aliases: { [alias]: { is_write_index: true } } }),

@@ -19,7 +19,7 @@ test('marks the records that the Logstash pipeline of an earlier release wrote a
   expect(marksOf(documentsIn('elk/written-by-logstash.ndjson'))).toEqual(new Set(['rewritten']));
 });
 
-test("does not mark records in the node's order, or in the schema's", () => {
+test("does not mark records as unchecked if their fields are in the node's order or the schema's order", () => {
   const written = [...documentsIn('elk/records.ndjson'), ...documentsIn('field-cases/late-peer/*.ndjson')];
   expect(marksOf(written)).toEqual(new Set([undefined]));
   expect(marksOf(written.map((record) => TraceRecord.parse(record)))).toEqual(new Set([undefined]));

@@ -22,7 +22,7 @@ const ATTEMPTS = 100;
 const BETWEEN_MS = 200;
 /** How long `close` waits for a running refresh. */
 const PATIENCE_MS = 3000;
-/** After a batch with more IDs, the store is under load. */
+/** If a batch has more IDs than this, the store is considered under load. */
 const FEW_IDS = 50;
 /** How long a process leaves the next batch to the last leader, in multiples of `quietMs`. It exceeds a leader's pause (summaryLoop.ts). */
 const DEFERENCE = 5;
@@ -34,7 +34,7 @@ class Call {
   readonly #limit: number;
   readonly quietMs: number;
   readonly mayDelay: boolean;
-  /** Records after these heads are left to the next call. */
+  /** Records after these shard positions are left to the next call. */
   readonly enough: Positions | undefined;
 
   constructor({ limit = Infinity, quietMs = 0, isBulk = false }: RefreshOptions, enough?: Positions) {
@@ -53,7 +53,7 @@ class Call {
     return this.room <= 0 || (inShares && this.refreshed > 0 && this.room < SHARE);
   }
 
-  /** Returns whether anything was done. */
+  /** Adds the results to this call's totals. Returns whether anything was summarised. */
   add(done: readonly Summarised[]): boolean {
     this.refreshed = done.reduce((sum, { count }) => sum + count, this.refreshed);
     this.failed.push(...done.filter(({ failures }) => failures.length > 0));
@@ -134,7 +134,7 @@ export class Refresher {
       await this.#lease.look();
       if (remaining === 0 && (await this.#lease.take())) {
         try {
-          // Otherwise this process has taken over from a leader whose shares may still be written.
+          // The exception is a takeover from a leader whose shares other processes may still be writing.
           if (!(this.#lease.document.unclean && this.#lease.document.offer)) {
             return await this.#lease.during(work);
           }
@@ -167,7 +167,7 @@ export class Refresher {
 
   async #run(call: Call): Promise<Rest> {
     await this.#look();
-    // A batch that began before the call may lack marks.
+    // A batch that began before this call may not include the latest recomputation marks.
     const earlier = this.#batch;
     for (;;) {
       const batch = this.#batch;
@@ -201,7 +201,7 @@ export class Refresher {
     }
   }
 
-  /** Begins a batch, or works on shares of another leader. Returns what remains if the call ends instead. */
+  /** Starts a batch as leader, or works on another leader's shares. If the call ends instead, returns the remaining work. */
   async #leadOrHelp(call: Call): Promise<Rest | null> {
     const lease = this.#lease;
     this.#isUnclean &&= lease.isMine && !(await lease.change({ unclean: true }));
@@ -221,7 +221,7 @@ export class Refresher {
     if (call.quietMs > 0 && lease.isTaken) {
       await help();
     } else if (await lease.take(help)) {
-      // After a wait, the heads are stale. Another leader may even have read an index that is not among them.
+      // After a wait, the shard heads are stale. Another leader may even have read an index that they do not include.
       const newest = lease.document.turn === turn + 1 ? heads : await headsOf(this.#parts.cluster);
       const work = new Workload(this.#parts, lease.document, newest, this.#pace);
       this.#batch = new Batch(this.#parts, lease, this.#worker, work);

@@ -61,7 +61,7 @@ export async function dropBefore(
     await writeMarks(cluster, [mark]);
     const dropper = new Dropper(cluster, plan.before, (await readFollower(cluster))?.prefixLengths ?? []);
     dropper.records += await dropWholeIndices(cluster, plan, dropper.lengths);
-    // The copies include the expired occurrences of shortened IDs.
+    // The copied records include expired occurrences of shortened IDs, so make them visible for deletion.
     await cluster.show(names.records);
     await dropper.dropTraces();
     await dropper.dropRest();

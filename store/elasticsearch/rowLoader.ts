@@ -28,7 +28,7 @@ export interface LoadedRows extends Pick<IdTimes, 'timesOf'> {
   readonly known: BatchRecords;
   readonly ids: LoadedIds;
   readonly resolution: Resolution;
-  /** The own records of each row, by `rowName`. */
+  /** The records that belong directly to each row, keyed by `rowName`. */
   readonly records: ReadonlyMap<string, readonly StoredRecord[]>;
   /** Numbers of the blocks that contain a full ID, by `rowName`. */
   readonly blocks: ReadonlyMap<string, ReadonlySet<number>>;
@@ -65,7 +65,7 @@ export async function loadRows(
   return rows;
 }
 
-/** Loads the records, and then the blocks, of the full IDs that seem far from a shortened one. Usually there are none. */
+/** Loads the records, then the blocks, of the full IDs that seem far in time from a matching shortened ID. Usually there are none. */
 async function addTimes(cluster: Cluster, rows: RowCollector, loaded: ReadonlySet<string>): Promise<void> {
   const distant = rows.distant();
   const ids = [...new Set(distant.map(({ txId }) => txId)).difference(loaded)];

@@ -21,7 +21,7 @@ import { keyRows } from './writtenKeys.ts';
 const MAX_JOINED = 32;
 const IS_SPAN = { term: { 'ftl.point': 'span' } };
 
-/** The rows for a question. They include everything that this process has written. */
+/** Returns the rows for one query. They include everything that this process has written. */
 export function rowsOf(parts: Parts): Rows {
   const { cluster, facts } = parts;
   const { names } = cluster;
@@ -86,7 +86,7 @@ const joinedLoads = memoised((parts: Parts) => ({
 
 type Calls<Name extends 'evidence' | 'blockRecords'> = readonly Parameters<Rows[Name]>[];
 
-/** Reads the transactions' own records and the world in one request, and then the records of their blocks. */
+/** Reads the transactions' own records and the shared data (`World`) in one request, and then the records of their blocks. */
 async function evidenceOfAll(parts: Parts, calls: Calls<'evidence'>) {
   const { cluster } = parts;
   const { names } = cluster;

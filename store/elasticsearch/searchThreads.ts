@@ -3,7 +3,7 @@ import { hasLowPriority } from '#base/priority.ts';
 import type { Connection } from './connection.ts';
 
 const LOW_PRIORITY_SHARE = 0.75;
-/** The search threads of a node with two cores. It applies if the cluster does not report the number. */
+/** The number of search threads of a node with two cores. It is assumed if the cluster does not report the number. */
 const ASSUMED_THREADS = 4;
 
 interface Pools {
@@ -36,7 +36,7 @@ export class SearchThreads {
     const { nodes = {} } = await this.#connection.run(async ({ transport }) =>
       transport.request<Pools>(
         { method: 'GET', path: '/_nodes/_local/thread_pool', querystring },
-        // Credentials, proxies and hosted clusters may not allow it.
+        // Credentials, proxies and hosted clusters may not allow this request.
         { ignore: [400, 401, 403, 404, 405, 410] },
       ),
     );

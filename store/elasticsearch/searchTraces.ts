@@ -28,7 +28,7 @@ const MAX_NAMES = 10_000;
 const FEW = 1000;
 /** Testing a summary in this process costs as much as examining this many in the cluster. */
 const PAGING_COST = 100;
-/** From one transaction in 65,536 to one in 8, like the samples that SQLite stores. */
+/** The sampling rates, from one transaction in 65,536 to one in 8, like the samples that SQLite stores. */
 const SAMPLES = Array.from({ length: 14 }, (_, n) => 2 ** (16 - n));
 
 type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
@@ -132,7 +132,7 @@ interface Search extends Walk {
 
 interface Selection {
   readonly clause: Clause;
-  /** The place at which a partial search ends, after these traces. */
+  /** The sort position at which a partial search ends, after these traces. */
   readonly stop?: Place;
 }
 

@@ -46,7 +46,7 @@ export async function deleteShares(cluster: Cluster, ids: readonly string[]): Pr
   await cluster.write(bulkLines(ids.map((id) => ({ delete: { _id: id } }))), [cluster.names.state]);
 }
 
-/** Works on shares, for the leader of their batch and for every other process alike. */
+/** Summarises shares of a batch. Both the batch's leader and all other processes use this class. */
 export class ShareWorker {
   readonly #parts: Parts;
   #world: { readonly turn: number; readonly world: Promise<World> } | null = null;

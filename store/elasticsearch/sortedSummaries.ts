@@ -62,7 +62,7 @@ export async function sortedSummaries<T>(
   return hits;
 }
 
-/** The trace IDs with which a walk continues among the summaries without a duration. */
+/** Selects the range of trace IDs that is scanned next among the summaries without a duration. */
 function nextIds({ order, after }: Walk, share: number): Clause {
   const edge = order === 'asc' ? 0 : IDS - 1;
   const start = after !== null && after[0] < 0 ? Number.parseInt(after[1].slice(0, DIGITS), 16) : edge;

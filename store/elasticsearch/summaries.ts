@@ -18,7 +18,7 @@ import { type LoadedRows, loadRows } from './rowLoader.ts';
 import { summaryOf } from './summaryDocument.ts';
 
 export interface Turn extends Omit<ShareTask, 'ids' | 'revisions'> {
-  /** The last revision that was assigned, and the last that may be. */
+  /** The last revision that was assigned, and the highest revision that may be assigned. */
   readonly revisions: { given: number; readonly last: number };
   readonly world: World;
   readonly known: BatchRecords;
@@ -126,7 +126,7 @@ class SummaryWriter {
     const { traceId } = now;
     const shown = textOf(now);
     const kept = later === now ? shown : textOf(later);
-    // Only then is it possible to tell whether a transaction that is in no block was ever ordered, so the trace is checked again.
+    // Whether a transaction without a block was ever ordered is known only once its trace settles, so the trace is checked again then.
     const isOpen = later.block < 0 && later.state !== 'query';
     const isOne = until === null || (shown.digest === kept.digest && !isOpen);
     const before = this.#there.get(traceId);

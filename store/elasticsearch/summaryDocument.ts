@@ -35,7 +35,7 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
   const opened = distinct(evidence.own.flatMap(({ record }) => blockOpenedBy(record) ?? [])).toSorted((a, b) => a - b);
   const { calls, callUs, edges } = encodeEdges(outline.ownEdges);
   const lower = txId.toLowerCase();
-  // No spreads, which would make the literal several times slower. JSON leaves out what is undefined.
+  // Avoid spreads, which would make this literal several times slower. JSON omits undefined values anyway.
   return {
     traceId: summary.traceId,
     channel,

@@ -4,7 +4,7 @@ import { type Progress, Unread } from './unread.ts';
 
 const SHARD = 'ftl-records-000001/0';
 
-test('takes each sequence number once, however writes and batches alternate', () => {
+test('takes each sequence number exactly once, in any interleaving of writes and batches', () => {
   const batches = fc.array(fc.tuple(fc.nat(9), fc.integer({ min: 1, max: 6 })), { maxLength: 400, size: 'max' });
   fc.assert(
     fc.property(batches, (steps) => {

@@ -6,7 +6,7 @@ export type Range = readonly [after: number, last: number];
 
 /** The sequence numbers that are summarised, by `index/shard`. */
 export interface Progress {
-  /** Everything up to these numbers. */
+  /** All sequence numbers up to these are summarised. */
   readonly positions: Positions;
   /** Ranges beyond the positions, ascending. They exist while refresh is behind, because it reads the newest records first. */
   readonly ahead?: Readonly<Record<string, readonly Range[]>>;
@@ -32,7 +32,7 @@ export class Unread {
     for (const [shard, head] of Object.entries(heads)) {
       const gaps: Range[] = [];
       let end = positions[shard] ?? -1;
-      // Without a position, the shard is read again as a whole.
+      // If there is no saved position, the whole shard is read again.
       for (const [after, last] of [...((shard in positions && ahead[shard]) || []), [head, head] as const]) {
         if (Math.min(after, head) > end) {
           gaps.push([end, Math.min(after, head)]);
@@ -53,7 +53,7 @@ export class Unread {
     return new Map(this.#shards.entries().flatMap(([shard, { gaps }]) => (gaps.length > 0 ? [[shard, gaps]] : [])));
   }
 
-  /** Counts everything that was taken as summarised. */
+  /** The progress, with all sequence numbers that were taken counted as summarised. */
   get progress(): Required<Progress> {
     const positions: Record<string, number> = {};
     const ahead: Record<string, Range[]> = {};

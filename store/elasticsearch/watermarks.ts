@@ -43,7 +43,7 @@ export class Watermarks {
     }
   }
 
-  /** For a block whose document is written anyway. */
+  /** Omits a block from the watermarks, because its document is written elsewhere. */
   omitBlock(channel: string, number: number): void {
     this.#blocks.get(channel)?.delete(number);
   }

@@ -8,7 +8,7 @@ import { TX_POINTS } from '../core/recordKind.ts';
 /** Up to this many old records are deleted one by one from indices that also contain newer ones. */
 const PICKED_APART = 1_000_000;
 const PAGE = 1000;
-/** By default, an index is written for this long. */
+/** The default time for which an index receives writes before it is rolled over. */
 const OVERDUE_US = 7 * 86_400_000_000;
 const SECOND_US = 1_000_000;
 

@@ -39,12 +39,12 @@ import { Watermarks } from './watermarks.ts';
 /** Approximate maximum number of IDs in a batch, and of new records read to find them, for each process that works on it. */
 const MAX_IDS = 5000;
 const MAX_RECORDS = 30_000;
-/** Maximum number of records of failed transactions that a batch takes out of turn from a shard. */
+/** The maximum number of records of failed transactions that a batch reads from a shard ahead of their turn. */
 const MAX_FAILED = 250;
 /** A batch needs this many records to estimate the number of IDs per record. */
 const TYPICAL_RECORDS = 500;
 
-/** Number of summaries that a batch takes from a gradual mark, so that new records do not wait for all of them. */
+/** The number of summaries that a batch takes from a gradual mark, so that new records need not wait for the whole mark. */
 const GRADUAL_STEP = 2000;
 
 interface OpenMark {
@@ -120,7 +120,7 @@ export class Workload {
     return this.#taken.size;
   }
 
-  /** Number of IDs, with those that marks will add. */
+  /** The number of IDs, including those that the marks will add. */
   get pending(): number {
     return this.#marks.reduce((sum, { left }) => sum + left, this.#ids.size);
   }
@@ -227,7 +227,7 @@ export class Workload {
     return Object.fromEntries(shards.map((shard) => [shard, positions[shard] ?? -1]));
   }
 
-  /** The marks are stored, because they may outlast the batch. */
+  /** The marks are stored, because the batch may end before all their summaries are recomputed. */
   async #markNetworkChange(): Promise<void> {
     const { cluster, facts } = this.#parts;
     const known = [...this.#heights.values()];
@@ -306,8 +306,8 @@ export class Workload {
   }
 
   /**
-   * Reads the records with recent times, and then the most recently stored records. Each shard of an index has its part of every period, so
-   * all are read at the same pace.
+   * Reads the records with recent times, and then the most recently stored records. Each shard of an index holds a part of every time
+   * period, so all shards are read at the same pace.
    */
   async #readNews(): Promise<News> {
     const { cluster } = this.#parts;
@@ -445,7 +445,7 @@ export class Workload {
     await cluster.show(names.network);
   }
 
-  /** A peer that catches up affects the traces in the blocks that it lacked. One that appears in a channel changes the network. */
+  /** A peer that catches up affects the traces in the blocks that it lacked. A peer that is new in a channel changes the network. */
   async #applyHeights(raised: ReadonlyMap<string, AppliedDocument>): Promise<void> {
     const marks = new Map<string, Mark>();
     for (const [key, { channel, node, block }] of raised) {

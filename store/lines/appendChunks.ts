@@ -2,7 +2,7 @@ import type { Database } from '../sqlite/database.ts';
 import { type Chunk, type Lines, type LineWriter, MAX_SPAN_MS, packLines, unpackLines } from './chunk.ts';
 import { keepWithin } from './expiry.ts';
 
-/** Stores the lines that the file lacks. Lines come twice after a crash, and if a file is imported again. */
+/** Stores the lines that the file lacks. Lines arrive twice after a crash, or if a log is imported again. */
 export function appendChunks(db: Database, chunks: readonly Chunk[], maxBytes: number): void {
   db.write(() => {
     for (const chunk of chunks) {

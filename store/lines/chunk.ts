@@ -9,7 +9,7 @@ export interface LineWriter {
   readonly kind: (typeof WRITER_KINDS)[number];
   /** The name of the chaincode, or the label of its package. */
   readonly chaincode?: string;
-  /** The name of the peer that it serves, if known. */
+  /** The name of the peer that the chaincode serves, if known. */
   readonly peer?: string;
 }
 
@@ -32,12 +32,12 @@ export interface Chunk extends Lines {
   last: number;
 }
 
-/** The limit of `last - first`, so that an index of `first` finds all chunks of a time. */
+/** The maximum of `last - first`, so that an index on `first` can find all chunks that cover a given time. */
 export const MAX_SPAN_MS = 60_000;
 
 const FASTEST = { params: { [constants.ZSTD_c_compressionLevel]: 1 } };
 
-/** A line of JSON with the times after `first` and the ordinals, then the texts, in Zstandard. */
+/** Packs lines with Zstandard: one JSON line with the times relative to `first` and the ordinals, followed by the texts. */
 export function packLines({ times, ordinals, texts }: Lines, first: number): Buffer {
   const head = JSON.stringify([times.map((time) => (time - first) | 0), ordinals]);
   return zstdCompressSync([head].concat(texts).join('\n'), FASTEST);

@@ -3,9 +3,9 @@ import type { Database } from '../sqlite/database.ts';
 
 /** An incident can be open for weeks, so it keeps only the lines this close to its start, its end and its evidence. */
 const PINNED_MS = 120_000;
-/** The part of the budget that incidents may take. The rest is for new lines. */
+/** The share of the size limit that the lines of incidents may take. The rest is for new lines. */
 const PINNED_SHARE = 0.5;
-/** A full file is reduced to this part of the budget, so that not every write has to delete. */
+/** A full file is reduced to this share of the size limit, so that not every write has to delete lines. */
 const REDUCED_SHARE = 0.9;
 const DELETED_AT_ONCE = 8;
 

@@ -69,7 +69,7 @@ it.each(['earlier', 'later'] as const)('interrupts a long search of %s lines, an
   expect(pages.flat().join('')).toBe('a0b0a1c0b1d0c1e0d1f0e1g0f1h0g1h1');
 });
 
-it('keeps the lines of an incident from retention until the incident is gone', () => {
+it('exempts the lines of an incident from retention until the incident is deleted', () => {
   const db = fileWith([chunk('old', [HOUR]), chunk('incident', [2 * HOUR - 60_000]), chunk('new', [4 * HOUR])]);
   pinIncidents(db, [incidentAt(2 * HOUR)]);
   dropLinesBefore(db, 3 * HOUR);
@@ -104,12 +104,15 @@ it('moves the lines of an earlier network to another file', () => {
   expect([withLinesFile(`${db.path}2`, 'read', namesIn), namesIn(db)]).toEqual([['old0', 'old1'], ['new0']]);
 });
 
-it.each(['read', 'write'] as const)('finds all lines in a file of 8ee7e662 that is opened to %s', (mode) => {
-  using folder = temporaryFolder();
-  const path = join(folder.path, 'lines');
-  unpackStore('lines-1', path);
-  expect(withLinesFile(path, mode, (db) => pagesOf(db, { limit: 5000 }).flat().length)).toBe(1942);
-});
+it.each(['read', 'write'] as const)(
+  'finds all lines in a file written by commit 8ee7e662 that is opened to %s',
+  (mode) => {
+    using folder = temporaryFolder();
+    const path = join(folder.path, 'lines');
+    unpackStore('lines-1', path);
+    expect(withLinesFile(path, mode, (db) => pagesOf(db, { limit: 5000 }).flat().length)).toBe(1942);
+  },
+);
 
 it('refuses a file of a later format', () => {
   const db = fileWith([]);

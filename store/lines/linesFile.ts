@@ -8,7 +8,7 @@ import { format1 } from './migrations/format1.ts';
 /** The application ID spells "FTLl". */
 const LINES_FORMAT: FileFormat = { applicationId: 0x46544c6c, migrations: [format1] };
 
-/** The wait is short, because tracing waits too. */
+/** The timeout is short, because waiting for the lock also blocks tracing. */
 const CONNECTION = { busyTimeoutMs: 500, cacheKiB: 1024 };
 
 /** The log lines of an SQLite store are in a file beside it. */

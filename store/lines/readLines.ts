@@ -1,7 +1,7 @@
 import { type Database, IN_LIST, type Row } from '../sqlite/database.ts';
 import { type LineWriter, MAX_SPAN_MS, unpackLines } from './chunk.ts';
 
-/** Orders all lines. As a cursor, it is the place just before that line. */
+/** The sort key of a line. As a cursor, it points just before that line. */
 export type Position = readonly [time: number, chunk: number, index: number];
 
 export interface KeptLine {

@@ -18,7 +18,7 @@ afterEach(() => db.close());
 
 const channel = 'mychannel';
 const TABLES = ['record', 'block_record', 'range_record', 'fact', 'loose', 'tx', 'block', 'member', 'height'] as const;
-/** The tables that have rows, with how many if it is more than one. */
+/** The tables that have rows, each with its row count if that is more than one. */
 const filled = () =>
   TABLES.map((table) => [table, db.number(`SELECT count(*) FROM ${table}`)] as const)
     .filter(([, count]) => count > 0)

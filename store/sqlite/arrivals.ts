@@ -1,7 +1,7 @@
 import { readCounter, writeCounter } from './counters.ts';
 import type { Database } from './database.ts';
 
-/** Queries must spell it like this to use the index `fact_point`. */
+/** Queries must use exactly this expression, or SQLite does not use the index `fact_point`. */
 export const POINT = `json ->> '$.ftl.point'`;
 
 /** Gives the network a new version. Requires a write transaction. */

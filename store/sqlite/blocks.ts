@@ -16,7 +16,7 @@ export class Blocks {
   readonly #db: Database;
   readonly #channels: Channels;
   readonly #cache = new BoundedMap<string, BlockRow>(1000);
-  /** The transactions of a block follow each other. */
+  /** The last block is cached, because the transactions of a block arrive consecutively. */
   #last: BlockRow | null = null;
 
   constructor(db: Database, channels: Channels) {

@@ -112,7 +112,7 @@ export class ByteReader {
     return this.#at >= this.#bytes.length;
   }
 
-  /** Repeats `readVarint`, with which a number takes 13 ns of CPU time instead of 9. Every stored record is read this way. */
+  /** Duplicates `readVarint`, which takes 13 ns of CPU time per number instead of 9. Every stored record is read this way. */
   uint(): number {
     let value = 0;
     let scale = 1;

@@ -11,7 +11,7 @@ import { type Database, IN_LIST } from './database.ts';
 import { joinSql, type Sql } from './shapeSql.ts';
 import { fromStoredId, type StoredTxId, toStoredId } from './txId.ts';
 
-/** Another record for the same transaction and position replaces the stored one. */
+/** A new record for the same transaction and position replaces the stored record. */
 export function addContents(
   db: Database,
   id: Uint8Array,

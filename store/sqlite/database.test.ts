@@ -25,7 +25,7 @@ test.each([
   [13, 'disk_full'],
   [14, 'cannot_open'],
   [26, 'not_a_store'],
-  // SQLITE_BUSY_RECOVERY and SQLITE_IOERR_READ, which are busy and io with a detail.
+  // SQLITE_BUSY_RECOVERY and SQLITE_IOERR_READ are extended result codes of SQLITE_BUSY and SQLITE_IOERR.
   [261, 'busy'],
   [266, 'io'],
   [1, 'corrupt'],

@@ -22,7 +22,7 @@ export interface DatabaseOptions {
 /** Values of one row, in the order of the selected columns. */
 export type Row = (number | string | Uint8Array | null)[];
 
-/** Follows a column in a condition. Its parameter is a JSON array, so that one statement serves any number of values. */
+/** An SQL fragment to put after a column. Its parameter is a JSON array, so one statement serves any number of values. */
 export const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 
 /**
@@ -246,7 +246,7 @@ export class Database {
   }
 
   /**
-   * The log restarts only while no snapshot uses it, and the steps of a long query in another thread leave no such moment. So a writer
+   * The log restarts only while no snapshot uses it, which never happens between the steps of a long query in another thread. So a writer
    * waits for two steps to end. A longer snapshot, such as a backup's, delays the writer once for each `LOG_BYTES`.
    */
   #limitLog(): void {

@@ -8,7 +8,7 @@ import { STALE_STEP } from './stale.ts';
 
 // The tables `summary_period` and `handle_period` find the summaries of a `PeriodEffect` without reading other summaries.
 
-/** The longest period in each lane of a kind: a minute, an hour, two days, two months, any. */
+/** The longest period in each length class (lane): a minute, an hour, two days, two months, and unlimited. */
 const LENGTHS_US = [6e7, 3.6e9, 1.728e11, 5.184e12, Number.MAX_SAFE_INTEGER];
 const laneOf = (kind: SummaryKind, level: number): number => SUMMARY_KINDS.indexOf(kind) * LENGTHS_US.length + level;
 export const ALL_CHANNELS = -1;
@@ -81,7 +81,7 @@ export function markPeriod(db: Database, now: number, channel: number, effect: P
   }
 }
 
-/** Performs a step of the effect that is closest to the present. */
+/** Performs one step of the pending `PeriodEffect` that is closest to the present. */
 export function continuePeriods(db: Database, now: number): void {
   const next = db.get('SELECT lane, channel, first, until, last, tx FROM stale_period ORDER BY last DESC LIMIT 1') as
     | StalePeriod

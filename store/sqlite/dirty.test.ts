@@ -64,7 +64,7 @@ function refreshDuring(work: () => unknown): { readonly remaining: number } {
   return refreshChunk(one, 500);
 }
 
-test('keeps the mark of a transaction that another connection changes while it is assembled', async () => {
+test('keeps a transaction marked as dirty if another connection changes it while its trace is assembled', async () => {
   await store.append([seen(1), seen(2)]);
   const { remaining } = refreshDuring(() => new Appender(other).append([seen(1, { chaincode: 'late' })]));
   expect([remaining, await listed()]).toEqual([1, [1, 2]]);
@@ -177,7 +177,7 @@ test('postpones nothing while few transactions wait', async () => {
   expect(await store.refresh(QUIET)).toMatchObject({ refreshed: 50, remaining: 0 });
 });
 
-test('postpones a transaction under load until it is in a block and quiet, for at most ten quiet periods', async () => {
+test('postpones a transaction under load until it is in a block and gets no more records, for at most ten quiet periods', async () => {
   await store.append(numbers(1, 60).map((n) => seen(n)));
   ms = 1000;
   await store.append(committed(1, [1, 2]));

@@ -18,7 +18,7 @@ export const NORMAL = 0;
 /** Priority of a transaction with a record of a failure. */
 export const FAILED = 1;
 
-/** Up to this many marks, nothing is postponed, because summarising a trace again at each record costs little in total. */
+/** With up to this many dirty marks nothing is postponed, because summarising a trace again at each record then costs little. */
 const FEW = 50;
 /** A transaction is postponed for at most this many quiet periods, and a shortened ID for at most this long. */
 const MAX_QUIET_PERIODS = 10;
@@ -32,7 +32,7 @@ const MANY = 20_000;
 /** `waiting` reuses a count of many marks for this long per mark, so counting takes less than a hundredth of the time. */
 const COUNT_VALID_US = 10;
 
-/** Nothing waits for the commit of a peer that is this many blocks behind, because it is probably down. */
+/** Refresh does not wait for the commit of a peer that is this many blocks behind, because the peer is probably down. */
 const MAX_LAG = 100;
 
 /** For each channel's key, the highest block that all peers have committed, as JSON. */
@@ -69,7 +69,7 @@ export class Dirty {
   latency = 0;
   /** Whether the last `next` returned all recent transactions that were due. */
   #wasExhausted = true;
-  /** For how long the last `next` postponed shortened IDs, if that was longer than for other marks. */
+  /** How long the last `next` postponed shortened IDs, if that was longer than for other marks. */
   #hold: number | null = null;
 
   constructor(db: Database) {
@@ -85,7 +85,7 @@ export class Dirty {
     return this.#counted.marks - this.#counted.removed;
   }
 
-  /** The marks of any connection, and the time of the newest transaction of the past. Large numbers are estimates. */
+  /** Counts the dirty marks of all connections, and returns the time of the newest old transaction. Large counts are estimates. */
   waiting(now: number): { readonly present: number; readonly past: number; readonly pastUntil: number | null } {
     const [pastUntil] = this.#db.get(`SELECT max(since) FROM dirty WHERE priority = ${PAST}`) as [number | null];
     // SQLite counts a whole table by its pages, which is much faster.
@@ -105,9 +105,10 @@ export class Dirty {
   }
 
   /**
-   * Returns the next marks: a share of the oldest, then those of failed transactions, then the newest, and the past if there is room.
-   * @param quiet under load, leaves out what will probably get more records: transactions that had one within this time or that not
-   * all peers have committed, and shortened IDs that are not much older than the transactions that are being committed
+   * Returns the next marks: a share of the oldest, then those of failed transactions, then the newest, and old transactions if there is
+   * room.
+   * @param quiet under load, leaves out what will probably get more records: transactions that had one within this time or that not all
+   * peers have committed, and shortened IDs that are not much older than the transactions that are being committed
    */
   next(limit: number, now: number, quiet: number): Mark[] {
     const patience = MAX_QUIET_PERIODS * quiet;

@@ -11,7 +11,7 @@ const HAS_NO_CODE = `shape.channel = ?1 AND shape.code IS NULL AND shape.json ->
 
 const IN_BLOCKS = `FROM block CROSS JOIN member ON member.block = block.key WHERE block.number BETWEEN ?2 AND ?3 AND block.channel = ?1`;
 
-/** Whether a mark may stand for more transactions than one write transaction should take. */
+/** Whether a stale mark may cover more transactions than one write transaction should process. */
 const IS_LARGE = `(what = ${STALE_ALL} OR what = ${STALE_BLOCKS} AND until - first >= 100)`;
 
 const SETTLED_WITHOUT_CODE = `FROM shape CROSS JOIN summary INDEXED BY summary_shape ON summary.shape = shape.key
@@ -57,7 +57,7 @@ export function expandStale(parts: Parts, hasRoom = true): void {
   continuePeriods(db, now);
   const next =
     '(what, channel, first, until) = (SELECT what, channel, first, until FROM stale ORDER BY what DESC, until DESC LIMIT 1)';
-  // Most marks that seem large are about blocks that do not exist yet.
+  // Most marks that seem large cover blocks that do not exist yet.
   for (let marks = take(next); marks[0] !== undefined && step(db, now, marks[0]); ) {
     marks = take(next);
   }

@@ -22,7 +22,7 @@ export class Expiry {
   readonly #before: number;
   readonly reader: EvidenceReader;
   readonly #ids: StoredIds;
-  /** By key, whether a block makes its traces active. */
+  /** Whether a block makes its traces active, keyed by the block's key. */
   readonly #activating = new Map<number, boolean>();
 
   /** @param before microseconds */

@@ -13,9 +13,9 @@ import type { Database } from './database.ts';
 import { ALL_CHANNELS, markPeriod } from './dependences.ts';
 import { markStale, STALE_BLOCKS } from './stale.ts';
 
-/** Certificates are facts too, but a network has thousands of them, and it is built without them. */
+/** Certificates are facts too, but a network has thousands of them, and `buildNetwork` does not need them. */
 const CERTIFICATE = 'certificate.seen';
-/** A connection that has missed more arrivals reads all facts again. */
+/** A connection that has missed more than this many new facts reads all facts again. */
 const KEPT_ARRIVALS = 10_000;
 
 interface Versioned {
@@ -24,7 +24,7 @@ interface Versioned {
 }
 export type VersionedState = Versioned & NetworkState;
 
-/** The effects of the arrivals between two versions. */
+/** The effects of the facts that arrived between two versions of the network. */
 interface Change {
   readonly from: number;
   readonly to: number;
@@ -45,7 +45,7 @@ export class Facts {
   readonly #channels: Channels;
   readonly #now: () => number;
   #current: Versioned | null = null;
-  /** As of the last refresh of this connection. */
+  /** The network as of this connection's last refresh. */
   #used: Versioned | null = null;
 
   constructor(db: Database, channels: Channels, now: () => number) {
@@ -136,7 +136,7 @@ export class Facts {
     return { from, to, effects: effectsOfChange(before, this.state(), this.#now()) };
   }
 
-  /** Marks the summaries of a change, unless another connection was quicker. Requires a write transaction. */
+  /** Marks the summaries that a change affects, unless another connection already did. Requires a write transaction. */
   apply({ from, to, effects }: Change = this.pendingChange()): void {
     if (readCounter(this.#db, 'appliedFacts') === from) {
       this.#mark(effects);
@@ -153,7 +153,7 @@ export class Facts {
     }
   }
 
-  /** Null if the arrivals do not lead from the cached network to the version. */
+  /** Returns the cached network, extended to this version. Null if the logged arrivals do not connect the two versions. */
   #extended(version: number): Network | null {
     const known = this.#current;
     const sql = 'SELECT lower(hex(id)), json FROM arrival LEFT JOIN fact ON id = arrival.fact WHERE version > ?';
@@ -197,7 +197,7 @@ export class Facts {
     });
   }
 
-  /** A deletion is applied at once, because the earlier network cannot be built again. It is a version without an arrival. */
+  /** A deletion is applied at once, because the earlier network cannot be rebuilt. It creates a version with no arrival entry. */
   #deleting(work: (network: Network) => void, keepsSummaries = false): void {
     this.apply();
     const before = this.state();

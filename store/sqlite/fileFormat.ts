@@ -87,7 +87,7 @@ function freeTemporaryBytes(): number {
       const { bavail, bsize } = statfsSync(folder ?? '');
       return bavail * bsize;
     } catch {
-      // SQLite then tries the next folder too.
+      // SQLite also skips an unusable folder and tries the next one.
     }
   }
   return 0;

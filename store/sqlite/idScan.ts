@@ -2,7 +2,7 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Database } from './database.ts';
 import type { Sql } from './shapeSql.ts';
 
-/** Fewer digits occur in so many IDs that a search fills its page early. A full ID is found through its index. */
+/** Fewer digits match so many IDs that a normal search fills its page quickly. A full ID is found through its index. */
 const RARE_DIGITS = /(?<!\S)[0-9a-f]{5,63}(?!\S)/;
 /** IDs per step, which takes some 10 ms. */
 const STEP = 30_000;
@@ -30,7 +30,7 @@ export class IdScan {
     this.#db = db;
     this.#step = step;
     const digits = RARE_DIGITS.exec(text?.toLowerCase() ?? '')?.[0];
-    // These conditions leave fewer traces to visit.
+    // With any of these conditions the search visits few traces, so no scan is needed.
     if (digits !== undefined && [from, block, txId, idStarts].every((one) => one === undefined)) {
       this.#found = { digits, keys: [], last: 0 };
     }

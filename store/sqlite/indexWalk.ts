@@ -9,11 +9,11 @@ export type Place = readonly [value: number, tie: number];
 /** Some summaries, and the index that finds them. */
 export interface Stretch extends Sql {
   readonly index: string;
-  /** Where the stretch ends in the order of its walk; null for the last stretch. */
+  /** The position at which the stretch ends, in scan order; null for the last stretch. */
   readonly end: Place | null;
 }
 
-/** A way to reach all summaries that can match a search. */
+/** An index scan that reaches all summaries that can match a search. */
 export interface Walk {
   /** The column in whose order the stretches follow each other. */
   readonly column?: NumberAttribute;
@@ -22,7 +22,7 @@ export interface Walk {
   stretches(size: number): Iterable<Stretch>;
 }
 
-/** For a condition that lists its transactions. */
+/** The scan for a condition that lists its transactions explicitly. */
 export const listWalk = (length: number): Walk => ({
   hasAtMost: (summaries) => length <= summaries,
   stretches: () => [{ index: 'NOT INDEXED', sql: 'TRUE', values: [], end: null }],
@@ -33,7 +33,7 @@ interface IndexPart {
   readonly order: 'asc' | 'desc';
   readonly range: Bounds | undefined;
   readonly cursor: Place | null;
-  /** Only with the column `started`. */
+  /** Set only if the sort column is `started`. */
   readonly shapes: Sql | null;
 }
 
@@ -67,7 +67,7 @@ export function indexWalk(db: Database, { column, order, range, cursor, shapes }
   };
 }
 
-/** Walks only some ascending ranges of a part. `hasAtMost` also counts what lies between them. */
+/** Scans only some ascending ranges of an index part. `hasAtMost` also counts the rows between the ranges. */
 export function skippingWalk(db: Database, part: IndexPart, ranges: readonly Bounds[]): Walk {
   const { order, cursor, range: { min, max } = { min: -Infinity, max: Infinity } } = part;
   const isAscending = order === 'asc';

@@ -33,7 +33,7 @@ test.each<[what: string, given: Partial<Given>, places: readonly number[]]>([
   ['a write after a read', { ...placed, code: 'VALID', rw_sets: [...read, ...write] }, [PLACE]],
   ['a read after a write', { ...placed, code: 'VALID', rw_sets: [...write, ...read] }, [PLACE]],
   ['no key', { ...placed, rw_sets: [] }, []],
-])('indexes a key with a positive place only if it may have changed: %s', (_what, given, places) => {
+])('indexes a key with a positive position only if the transaction may have changed it: %s', (_what, given, places) => {
   new Appender(parts).append([record({ channel: 'c', point: 'block.tx', tx_id: 'a', ...given })]);
   expect(db.all('SELECT hash, place FROM key_use')).toEqual(places.map((place) => [textHash('k'), place]));
 });

@@ -33,7 +33,7 @@ export class KeyIndex {
   readonly #scopes = new BoundedMap<string, number>(1024);
   #waiting: [hash: number, place: number, tx: number, scope: number][] = [];
   #names: Entry[] = [];
-  /** The last of `#names` with each hash. */
+  /** The last entry in `#names` for each hash. */
   readonly #named = new Map<number, Entry>();
 
   constructor(db: Database, decoder: RecordDecoder) {
@@ -133,7 +133,7 @@ const byName = (a: KeyUse, b: KeyUse): number =>
 
 let lastScope: { readonly channel: string; readonly use: KeyUse; readonly text: string } | undefined;
 
-/** `scopeOf`, with one string for consecutive uses of a scope. */
+/** Like `scopeOf`, but reuses one string for consecutive uses of the same scope. */
 function sharedScope(channel: string, use: KeyUse): string {
   if (
     lastScope?.channel !== channel ||
@@ -150,7 +150,7 @@ function entriesOf({ channel }: Transaction, record: TraceRecord): readonly Entr
   if (uses.length === 0) {
     return NO_ENTRIES;
   }
-  // Sorted, because a map would intern each new text, which costs more than hashing it.
+  // Duplicates are found by sorting, because a map would intern each new text, which costs more than hashing it.
   const entries: Entry[] = [];
   for (const use of sortInPlace([...uses], byName)) {
     const { key, isWrite } = use;

@@ -1,7 +1,7 @@
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { Parts } from './parts.ts';
 
-/** An export asks with the same list for each of its pages. */
+/** The result is cached, because an export passes the same list for each of its pages. */
 const FOUND = new WeakMap<readonly TraceKey[], { readonly parts: Parts; readonly keys: string }>();
 
 /** The keys of these transactions in the table `tx`, as a JSON array. */

@@ -31,7 +31,7 @@ function withLongLog(isStepping: boolean) {
   return { write, attempts, logBytes: () => statSync(log).size };
 }
 
-test('restarts a long write-ahead log although the snapshots of a reader follow each other without a gap', () => {
+test('restarts a long write-ahead log even if a reader opens snapshots back to back', () => {
   const { write, logBytes } = withLongLog(true);
   write();
   expect(logBytes()).toBe(LOG_BYTES);

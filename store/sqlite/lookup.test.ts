@@ -44,7 +44,7 @@ function listed(): string[] {
     .toSorted();
 }
 
-test('finds IDs beyond shortened IDs that belong to another trace', () => {
+test('finds IDs that sort after shortened IDs which belong to another trace', () => {
   const whole = txIdOf('abcdefabcdefabcd');
   append(
     seen(whole, { channel }),
@@ -143,7 +143,7 @@ test('lists a channel without blocks with height 0', () => {
   expect(listChannels()).toEqual([{ channel, height: 0, peers: [], traces: 1 }]);
 });
 
-test('a list of blocks leaves out those that are dropped while it is read', () => {
+test('a block list omits blocks that are deleted while it is read', () => {
   new Appender(parts).append([1, 2, 3].flatMap((number) => blockRecords({ number, txs: { [ALIKE[0]]: 'VALID' } })));
   const listing = BLOCK_RULES.blocks(rowsOf(parts), { limit: 2 });
   expect(listing.next().value).toBe(PAUSE);

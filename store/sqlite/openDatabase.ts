@@ -76,7 +76,7 @@ function openForWriting(path: string, options: StoreFileOptions): Database {
 /** Sets up a connection for writing. Returns false if another connection keeps it from converting the store. */
 function prepare(db: Database): boolean {
   const isNew = formatOf(db, STORE_FORMAT) === 0;
-  // Both take effect only before the first table is created.
+  // Both pragmas take effect only before the first table is created.
   if (isNew) {
     db.exec('PRAGMA page_size = 4096; PRAGMA auto_vacuum = INCREMENTAL');
   }

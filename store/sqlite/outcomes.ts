@@ -6,7 +6,7 @@ import type { Parts } from './parts.ts';
 import type { Sql } from './shapeSql.ts';
 
 /**
- * Reads only the index of shapes. Rare summaries lie on a page each, so reading them takes some thirty times as long.
+ * Reads only the index of shapes. Rare summaries are each on a different page, so reading them would take about thirty times as long.
  * @param condition must depend only on shapes
  */
 export function* readOutcomes(

@@ -65,7 +65,7 @@ export class RecordDecoder {
     return this.#template(template).items;
   }
 
-  /** Whether a record's bytes may contain one of these fields of `ftl`. If false, they certainly do not. */
+  /** Whether an encoded record may contain one of these `ftl` fields. If false, it certainly contains none. */
   mayHold(data: Uint8Array, fields: readonly string[]): boolean {
     const template = new ByteReader(data).uint();
     return template === 0 || this.items(template).some(({ key }) => fields.includes(key));

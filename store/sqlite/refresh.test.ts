@@ -24,7 +24,7 @@ afterEach(() => {
 const listed = () => db.number('SELECT count(*) FROM summary');
 const append = (...records: Parameters<Appender['append']>[0]) => new Appender(parts).append(records);
 
-test('writes several chunks at once in bulk, and resolves a shortened ID of another chunk only once', () => {
+test('writes several chunks at once in bulk mode, and resolves a shortened ID from another chunk only once', () => {
   const ids = Array.from({ length: 700 }, (_, n) => txIdOf(String(n)));
   append(record({ point: 'endorse.request', channel: 'mychannel', tx_id_prefix: ids[699]!.slice(0, 8) }));
   append(...blockRecords({ number: 1, txs: Object.fromEntries(ids.map((id) => [id, 'VALID'])) }));
@@ -66,7 +66,7 @@ test('deletes a summary when its transaction is deleted', () => {
   expect([refreshChunk(parts, 500), listed()]).toEqual([{ refreshed: 1, remaining: 0 }, 0]);
 });
 
-test('leaves nothing due after refreshing a transaction whose record arrived as it settled', () => {
+test('leaves no work pending after refreshing a transaction whose record arrived just as its trace settled', () => {
   now = START + 1000;
   const asked = { channel: 'c', node: P1, tx_id: IDS.plain, sender: client, receiver: peer(P1) } as const;
   append(record({ ...asked, ms: 500, point: 'endorse.request' }));

@@ -49,7 +49,7 @@ export function refreshChunk(
       for (const chunk of chunks) {
         chunk.write();
       }
-      // Between two steps of a large mark, the queue must not look finished.
+      // Between two steps of expanding a large stale mark, the queue must not look empty.
       if (isAnyStale(db) && dirty.hasRoom) {
         expandStale(parts);
       }

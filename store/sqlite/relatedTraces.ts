@@ -47,7 +47,7 @@ export class RelatedTraces {
       if (row.key === undefined) {
         byKey.set(create(parts, row), outlines);
       } else if (outlines === null || parts.transactions.byKey(row.key)?.txId === row.txId) {
-        // Otherwise retention has deleted it meanwhile.
+        // If the row is missing, retention has deleted it in the meantime.
         byKey.set(row.key, outlines);
       }
     }

@@ -10,7 +10,7 @@ export const createLike = (model: string, path: string): void => closeSync(openS
 
 const successorOf = (path: string): string => `${path}.unfinished`;
 
-/** Whether `replaceStoreFile` is running. A crash leaves the new file behind, but releases the lock. */
+/** Whether `replaceStoreFile` is running. After a crash, the new file remains but the lock is released. */
 export function isBeingReplaced(path: string): boolean {
   if (!existsSync(path) || !existsSync(successorOf(realpathSync(path)))) {
     return false;

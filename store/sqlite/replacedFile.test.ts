@@ -20,7 +20,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Following a file does not depend on its contents. */
+/** The file's contents do not matter for detecting its replacement. */
 function follow(how: { readonly readOnly?: boolean; readonly immutable?: boolean; readonly fails?: boolean } = {}) {
   const { readOnly = false, immutable = false, fails = false } = how;
   const calls: string[] = [];
@@ -98,7 +98,7 @@ test.each<[what: string, happens: () => void, isKept: boolean]>([
     },
     true,
   ],
-])('does not give the old WAL to a replacement: %s', (_what, happens, isKept) => {
+])('does not apply the old WAL to a replacement file: %s', (_what, happens, isKept) => {
   writeFileSync(`${path}-wal`, 'log');
   const { at } = follow();
   happens();

@@ -138,7 +138,7 @@ test('deletes all old rows when they exceed the batch size', () => {
   const ids = Array.from({ length: count }, (_, n) => txIdOf(`${n + 10}`));
   const whole = filled([
     ...ids.map((id, number) => record({ channel: 'c', ms: 1, point: 'block.tx', tx_id: id, block: { number } })),
-    // Each is placed in another channel by a shortened ID.
+    // A shortened ID assigns each of these transactions to another channel.
     ...ids.map((id) => record({ ms: 1, point: 'tx.seen', tx_id: `ff${id}`.slice(0, 64) })),
     ...ids.map((id) => record({ channel: 'd', ms: 1, point: 'chaincode.invoke', tx_id_prefix: `ff${id}`.slice(0, 8) })),
   ]);

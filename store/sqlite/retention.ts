@@ -52,7 +52,7 @@ export class Retention {
     this.#chunk = chunk;
   }
 
-  /** A retention that deletes nothing but contents. */
+  /** Creates a retention run that deletes only contents. */
   static ofContents(parts: Parts, before: string): Retention {
     const retention = new Retention(parts, before);
     retention.#afterContents = 'space';
@@ -65,7 +65,7 @@ export class Retention {
     return this;
   }
 
-  /** Performs a step. Returns whether more steps are needed. After an error, a new retention continues. */
+  /** Performs a step. Returns whether more steps are needed. After an error, the next retention run resumes the work. */
   step(): boolean {
     const { db } = this.#parts;
     if (this.#phase === 'done') {
@@ -133,7 +133,7 @@ export class Retention {
       if (expiry.keepsBlock(block) || this.#awaitsSummary(WAITING_IN_BLOCK, block)) {
         return;
       }
-      // A duplicate may be kept for its other block.
+      // A transaction with a duplicate ID may be kept because of its other block.
       const duplicates = `SELECT own.tx FROM member AS own CROSS JOIN member AS other ON other.tx = own.tx
         WHERE own.block = ?1 AND other.block <> ?1`;
       markSelected(db, this.#parts.now(), NORMAL, duplicates, block);
@@ -189,7 +189,7 @@ export class Retention {
       this.#parts.keys.drop(tx, reader.loaded(tx.key).records.bytesOf(tx.key));
     }
     this.#drop(JSON.stringify(dropped.map(({ key }) => key)));
-    // IDs that shared a shortened ID with a deleted one may now be its only candidates.
+    // IDs that shared a shortened ID with a deleted transaction may now be the only candidates for that shortened ID.
     const batch = new TransactionBatch(this.#parts);
     changed.forEach((txId) => batch.reconsider(txId));
     batch.write();

@@ -115,7 +115,7 @@ function blockKeys(
   return rows.map(([name, number]) => ({ channel: name, number }));
 }
 
-/** Reads one end of the index per shape. */
+/** Reads only the last index entry of each shape. */
 function lastUsed({ db, shapes }: Parts): ReadonlyMap<string, string> {
   const last = new Map<string, number>();
   const rows = db.all(

@@ -7,7 +7,7 @@ import { sqlitePlace } from '../conformance/sqlitePlace.ts';
 import { openSqliteStore } from './sqliteStore.ts';
 
 test(
-  'answers as after oldest first when ranges of blocks are read in any order, with kills',
+  'gives the same answers as an oldest-first read when block ranges are read in any order and the process is killed',
   TEST_OPTIONS,
   async () => {
     expect.hasAssertions();

@@ -73,7 +73,7 @@ test.each<TraceQuery>([
   { to: at(15_000), from: at(10_000), sort: 'block' },
   { minDurationUs: 3_600_000_000 },
   { text: txIdOf('12a') },
-])('needs no further steps after the history has grown by other transactions: %j', (query) => {
+])('needs no additional steps after unrelated transactions were added to the history: %j', (query) => {
   const before = run(query, 4);
   for (let number = 60; number < 160; number++) {
     new Appender(parts).append(blockRecords({ number, txs: { [txIdOf(`${number}c`)]: 'VALID' } }));
@@ -209,7 +209,7 @@ test('a trace that settles while the search runs is found once', () => {
   expect(new Set(made.result().items.map(({ traceId }) => traceId)).size).toBe(length);
 });
 
-test('finds exactly the IDs that contain the given digits at any position', () => {
+test('finds exactly the IDs that contain the given digits, at any position', () => {
   const ids = run({ limit: 1000 }).result.items.map(({ txId }) => txId);
   const whole = ids.find((id) => /^[0-9a-f]{64}$/.test(id)) ?? '';
   const wanted = [0, 1, 17, 30].flatMap((start) =>

@@ -30,7 +30,7 @@ export interface SearchRunOptions {
   readonly count?: number;
   /** The result of an `IdScan` for the query. */
   readonly ids?: FoundIds | null;
-  /** Stops once it has passed about this many summaries in its order. */
+  /** The search stops once it has examined about this many summaries in sort order. */
   readonly maxExamined?: number;
 }
 
@@ -53,7 +53,7 @@ export class SearchRun {
   #unsettled: Row[] = [];
   #found: Row[] = [];
   readonly #contents: ContentsScan;
-  /** Begins the search, and begins it again when the index of contents has narrowed its condition. */
+  /** Starts the search. It is called again when the contents index has narrowed the condition. */
   readonly #begin: () => void;
   /** Tests further shapes, or scans the next part of the index. Null once the scan is complete. */
   #next: (() => void) | null = null;

@@ -30,7 +30,7 @@ export interface Where extends Sql {
   readonly listed?: number;
 }
 
-/** How many transactions a junction selects by their keys: 0 for a few, and Infinity if it does not. */
+/** The number of transactions that an AND or OR selects by key: 0 for a few, and Infinity if it does not select by key. */
 export function listedBy(kind: Junction['kind'], wheres: readonly Where[]): number {
   const counts = wheres.map(({ isNarrow, listed = Infinity }) => (isNarrow === true ? 0 : listed));
   return kind === 'all' ? Math.min(...counts) : counts.reduce((sum, count) => sum + count, 0);

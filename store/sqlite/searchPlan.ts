@@ -26,7 +26,7 @@ export interface PlannedSearch {
   readonly window: number;
 }
 
-/** If a step belongs to a different walk than the previous step, the search restarts. */
+/** If a step belongs to a different index scan (`Walk`) than the previous step, the search restarts. */
 export type SearchStep = readonly [walk: Walk, stretch: Stretch];
 
 const stepsOf = (walk: Walk, size: number) =>
@@ -86,7 +86,7 @@ export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Gene
   }
 }
 
-/** Estimates from the first stretch of a walk. */
+/** Estimates from the first stretch of an index scan whether the shapes are rare. */
 function areRare(db: Database, shapes: Sql, walk: Walk, window: number): boolean {
   const [first] = walk.stretches(window);
   const { index, sql, values, end } = first!;

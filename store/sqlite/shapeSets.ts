@@ -31,7 +31,7 @@ export class ShapeSet {
     return count === STEP;
   }
 
-  /** A query for the keys, which also finds shapes that are added later. */
+  /** Returns an SQL query for the keys. It also finds shapes that are added later. */
   select(): Sql & { readonly isEmpty: boolean } {
     while (this.step()) {}
     return {

@@ -12,7 +12,7 @@ export const joinSql = (kind: Junction['kind'], parts: readonly Sql[]): Sql => (
   values: parts.flatMap(({ values }) => values),
 });
 
-/** Unlike `NOT`, this holds for an unknown value. */
+/** Unlike `NOT`, this is true for NULL. */
 export const notSql = ({ sql, values }: Sql): Sql => ({ sql: `(${sql}) IS NOT TRUE`, values });
 
 export const isOfShapes = (condition: Condition): boolean =>
@@ -26,7 +26,7 @@ const each = (field: string, value = 'item.value') => ({ from: `json_each(shape.
 const mspOf = (id: string) => `substr(${id}, 1, instr(${id}, '/') - 1)`;
 const unnamed = (id: string) => `nullif(${mspOf(id)}, '') || '/client'`;
 
-/** An attribute that is missing here is the field of the shape with its name. */
+/** An attribute that is not listed here is read from the shape's field of the same name. */
 const SOURCES: Partial<Record<ShapeAttribute, Source>> = {
   channel: "coalesce((SELECT name FROM channel WHERE channel.key = shape.channel), '')",
   chaincode: 'shape.chaincode',

@@ -56,7 +56,7 @@ import { SumWriter } from './sums/sumWriter.ts';
 
 /** A step of each kind of background work takes about as long as refreshing this many traces. */
 const TRACES_PER_STEP = { backfills: 100, contents: 500, sums: 100 };
-/** A search stops at the limit of a count. For higher limits, sums are faster. */
+/** A search stops counting at its limit. For higher limits than this, the stored sums are faster. */
 const MAX_SEARCHED_COUNT = 50_000;
 /** This many search steps cost about as much as reading the sums of several years. */
 const STEPS_BEFORE_SUMS = 4;
@@ -76,7 +76,7 @@ export async function openSqliteStore(path: string, options?: SqliteStoreOptions
   const backend = new SqliteBackend(path, options);
   const store = storeOver(backend);
   const channels = store.channels.bind(store);
-  // One request reads these several times, especially a request of a limited account.
+  // These results are cached, because one request reads them several times, especially for a limited account.
   return Object.assign(store, {
     nodes: backend.untilWritten(store.nodes.bind(store)),
     channels: backend.untilWritten(() => backend.prepareTotals().then(channels)),
@@ -137,7 +137,7 @@ class SqliteBackend implements Backend {
   /** Lets other work run while `TotalsScan` counts the traces. Waits only for the first count, because the verdict also calls this. */
   async prepareTotals(): Promise<void> {
     const { counts } = this.#do(() => this.#parts);
-    // The query itself reports a failing store.
+    // Errors are ignored here, because the query itself reports store failures.
     this.#counting ??= this.#repeat(Infinity, () => !counts.isComplete() && counts.scan.step())
       .catch(() => {})
       .finally(() => (this.#counting = null));

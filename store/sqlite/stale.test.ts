@@ -18,7 +18,7 @@ beforeAll(() => {
 });
 afterAll(() => db.close());
 
-/** The numbers are those stored in files, because another release may have left marks in a store. */
+/** The numbers are the values stored in files. They must not change, because another release may have left marks in a store. */
 it.each<
   readonly [what: string, mark: readonly [what: number, channel: number, first: number, until: number], ids: string]
 >([

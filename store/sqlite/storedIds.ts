@@ -67,7 +67,7 @@ export class StoredIds implements IdIndex {
       );
       return read.concat(beyondHeads.flatMap((prefix) => this.related(prefix))).filter(({ key }) => !rows.has(key));
     }
-    // No row contributes to the trace of another row.
+    // No row contributes to another row's trace here, so no related rows need to be read.
     for (const row of rows.values()) {
       this.add(row);
     }
@@ -108,11 +108,11 @@ export class StoredIds implements IdIndex {
     if (kind === SHORTENED && !this.lengths.includes(txId.length)) {
       this.#lengths?.push(txId.length);
     }
-    // A growing array reserves room for 17 elements, and nearly all of these arrays hold only one.
+    // A growing array reserves room for 17 elements, and nearly all of these arrays hold only one, so `push` is avoided.
     this.#rows.set(txId, at >= 0 ? rows.with(at, tx) : rows.length === 0 ? [tx] : [...rows, tx]);
   }
 
-  /** The shortest shortened ID that `id` begins with. It is the same for all IDs that begin with it. */
+  /** Returns the shortest shortened ID that `id` begins with. All IDs that begin with that prefix give the same result. */
   sharedPrefix(id: string): string | undefined {
     let shortest: string | undefined;
     for (const { txId } of this.shortenedOf(id)) {

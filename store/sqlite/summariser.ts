@@ -29,7 +29,7 @@ export class Summariser {
   readonly #parts: Parts;
   /** In the order of the keys. */
   marks: readonly Mark[] = [];
-  /** By key. Null for a row that is not a trace, and absent if `assemble` failed. */
+  /** The outlines by row key. Null for a row that is not a trace, and absent if `assemble` failed. */
   readonly #outlines = new Map<number, Outlines | null>();
   readonly #deletions = new Map<Outlines, DeletionHint>();
   readonly #related = new RelatedTraces();
@@ -87,8 +87,8 @@ export class Summariser {
   }
 
   /**
-   * Requires a write transaction. A transaction that was marked again meanwhile gets its summary and keeps its mark. One whose mark was
-   * removed meanwhile is left out, because another connection has summarised or deleted it.
+   * Requires a write transaction. A transaction that was marked again meanwhile gets its summary and keeps its mark. A transaction whose
+   * mark was removed meanwhile is left out, because another connection has summarised or deleted it.
    */
   write(): void {
     const { dirty } = this.#parts;

@@ -34,7 +34,7 @@ export function tieOf(traceId: string): number {
   return Number.parseInt(traceId.slice(0, 12), 16);
 }
 
-/** Edges as a row has them, sorted by content. */
+/** Edges as they are stored in a row, sorted by content. */
 interface EncodedEdges {
   /** Key in the table `edges`. */
   readonly key: number;

@@ -93,7 +93,7 @@ export class TransactionBatch {
     return true;
   }
 
-  /** Whether this batch created the block. It then marks all its transactions. */
+  /** Whether this batch created the block. If so, the batch marks all the block's transactions as dirty. */
   isNewBlock({ key }: BlockRow): boolean {
     return key > this.#lastStoredBlock;
   }

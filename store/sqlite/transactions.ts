@@ -4,7 +4,7 @@ import { type Database, IN_LIST } from './database.ts';
 import type { RowContext } from './recordDecoder.ts';
 import { afterText, headOf, hexRange, ID_HEAD, ID_TEXT, toStoredId, type StoredTxId } from './txId.ts';
 
-/** Kind of a row in `tx`. This one is a full ID. */
+/** The kinds of rows in `tx`. `FULL` is a row with a full transaction ID. */
 export const FULL = 0;
 /** A shortened ID, as log lines contain it. */
 export const SHORTENED = 1;

@@ -5,7 +5,7 @@ export type StoredTxId = Uint8Array | string;
 
 export const ID_DIGITS = 64;
 
-/** Neither in Fabric's format nor the beginning of such an ID. It is the condition of the index `tx_odd`. */
+/** Matches IDs that are neither in Fabric's format nor a prefix of such an ID. It is the condition of the index `tx_odd`. */
 export const IS_ODD_ID = `typeof(id) = 'text' AND (length(id) > ${ID_DIGITS} OR id GLOB '*[^0-9a-f]*')`;
 
 export function toStoredId(id: string): StoredTxId {
@@ -25,7 +25,7 @@ export const ID_HEAD = "CASE WHEN typeof(id) = 'blob' THEN substr(id, 1, 8) ELSE
 /** Selects an ID as text, which is much cheaper to return than bytes. */
 export const ID_TEXT = "CASE WHEN typeof(id) = 'blob' THEN lower(hex(id)) ELSE id END";
 
-/** Returns the value that the index contains for an ID. */
+/** Returns the value that the index `tx_id` contains for an ID. */
 export function headOf(stored: StoredTxId): StoredTxId {
   return typeof stored === 'string' ? stored : stored.subarray(0, 8);
 }

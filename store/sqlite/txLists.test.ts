@@ -30,7 +30,7 @@ test("stores a block's transaction list compactly, and shares it between peers",
     Array.from({ length: 200 }, (_, n) => ({ id: idOf(n), type: 'ENDORSER_TRANSACTION', code: 'VALID' })),
   );
   const sizes = db.all('SELECT length(data) FROM tx_list').flat();
-  // The first peer's first entry is stored as it is, because it was not yet known to repeat.
+  // The first peer's first entry is not interned, because it was not yet known to repeat.
   expect(sizes).toEqual([expect.any(Number), 402]);
 });
 

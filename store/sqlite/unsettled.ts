@@ -37,8 +37,7 @@ export function settle(db: Database, now: number): number {
     now,
     CHUNK,
   ) as [string, string, string];
-  // Only now is it possible to tell whether a transaction that is in no block was ever ordered. This depends on how far the network has
-  // been read since.
+  // Only now can FTL tell whether a transaction without a block was ever ordered. It depends on how far the network has been read.
   const open = `SELECT tx FROM summary CROSS JOIN shape ON shape.key = summary.shape
     WHERE tx IN (SELECT value FROM json_each(?1)) AND json ->> 'state' <> 'query'`;
   markSelected(db, now, NORMAL, open, outside);

@@ -68,7 +68,7 @@ test("takes a stream's type from any record that has one, and ignores records wi
   expect(db.all('SELECT node FROM height')).toEqual([]);
 });
 
-/** The numbers of the marks are those stored in files (see stale.test.ts). */
+/** The numbers of the marks are the values stored in files (see stale.test.ts). */
 test.each<[before: readonly number[], blocks: readonly number[], height: number, marks: readonly number[][]]>([
   [[], [4], 4, []],
   [[], [4, 6, 5], 6, []],

@@ -5,13 +5,13 @@ import { changeValues } from './hideTrace.ts';
 
 const PHANTOM = 'PHANTOM_READ_CONFLICT';
 
-/** IDs of the transactions that won a conflict, split into those hidden from the viewer and those that its organisations started. */
+/** IDs of the transactions whose writes caused a conflict: those hidden from the viewer, and those of its own organisations. */
 type Writers = Readonly<Record<'invisible' | 'own', readonly string[]>>;
 
 /**
- * Removes from the viewer's own transaction what its read conflict reveals about other organisations. The loser of an MVCC conflict has
- * read the key itself. The loser of a phantom read has only queried a range, so the key is the winner's, and a peer's report may name any
- * key.
+ * Removes from the viewer's own transaction the information that its read conflict reveals about other organisations. After an MVCC
+ * conflict, the transaction has read the key itself. After a phantom read it has only queried a range, so the key belongs to the
+ * conflicting writer, and a peer's report may name any key.
  */
 export function conflictSeenBy(trace: Trace, { invisible, own }: Writers): Trace {
   const { code, conflictingWrites: writes, hidden = [] } = trace;
@@ -32,7 +32,7 @@ export function conflictSeenBy(trace: Trace, { invisible, own }: Writers): Trace
 
 const withoutReason = ({ reason: _reason, ...tx }: TxRef): TxRef => tx;
 
-/** A record without a peer's reason for a phantom read. */
+/** Removes from a record the peer's explanation of a phantom read. */
 export function withoutPhantomKey(stored: StoredRecord): StoredRecord {
   const { message: _message, ftl: all, ...head } = stored.record;
   const { error: _error, conflict: _conflict, txs, ...ftl } = all;

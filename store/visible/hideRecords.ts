@@ -45,7 +45,7 @@ export function withoutContents({ id, record }: StoredRecord, txId: string): Sto
   };
 }
 
-/** A record of a transaction that the viewer's organisation started. Records of its block also concern other transactions. */
+/** Filters a record of the viewer's own transaction, because records of its block also concern other transactions. */
 export function withoutOthers(stored: StoredRecord, txId: string): StoredRecord {
   const { id, record } = stored;
   const { tx_id: own, tx_id_prefix: prefix, txs, tx_count: _count, ...ftl } = record.ftl;

@@ -9,7 +9,7 @@ import { isOwn, shownClient } from '#trace/search/view.ts';
 export const HIDDEN_TEXT = 'hidden';
 
 /**
- * The text without what belongs to other organisations: the names of their clients and quotations from their nodes' logs. Keys and
+ * Removes the data of other organisations from a text: the names of their clients and quotations from their nodes' logs. Keys and
  * quotations of an unknown author may be anybody's, so they are hidden too. The caller decides whether the channel is visible.
  */
 export function textSeenBy(view: Pick<Visibility, 'organizations'>, text: Text): Text {

@@ -26,7 +26,7 @@ describe("a transaction of the viewer's organisation", () => {
     expect(traceSeenBy(view, trace)).toEqual(trace);
   });
 
-  it('hides the ID of an invisible transaction that won a conflict', async () => {
+  it('hides the ID of an invisible transaction whose write caused a conflict', async () => {
     const [winner, loser] = [txIdOf('1a-'), txIdOf('1b-')];
     const tx = (txId: string, creator: string, index: number, code: string) =>
       record({

@@ -44,7 +44,7 @@ export class VisibleBlocks {
     return this.#pageOf(channels, query);
   }
 
-  /** Merges a page of each channel, because any number of other channels' blocks may lie between theirs. */
+  /** Merges one page from each visible channel, because any number of hidden channels' blocks may lie between their blocks. */
   async #pageOf(channels: readonly string[], query: BlockQuery): Promise<Page<BlockOverview>> {
     const pages = await Promise.all(
       Array.from(new Set(channels), (channel) => this.#store.blocks({ ...query, channel })),
@@ -52,7 +52,7 @@ export class VisibleBlocks {
     const all = pages
       .flatMap(({ items }) => items)
       .toSorted((a, b) => b.number - a.number || compareTerms(a.channel, b.channel));
-    // After the end of a channel's page, its next blocks are missing.
+    // The merged list must end where the first channel's page ends, because that channel's next blocks were not read.
     const ends = pages
       .flatMap(({ items, next }) => (next === null ? [] : items.slice(-1)))
       .map((end) => all.indexOf(end) + 1);

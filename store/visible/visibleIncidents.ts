@@ -62,7 +62,7 @@ export class VisibleIncidents {
     for (const incident of report.incidents) {
       incidents.push(...(await limit(incident, report.affected.get(incident.id) ?? [])));
     }
-    // A retired incident is judged by its own last state, so that a merge reveals no notes about a hidden incident.
+    // A merged or withdrawn incident is judged by its own last state, so that a merge reveals no notes about a hidden incident.
     const retired = new Map<string, RetiredIncident>();
     for (const [id, one] of report.retired ?? []) {
       for (const incident of await limit(one.incident, one.affected)) {
@@ -72,7 +72,7 @@ export class VisibleIncidents {
     const affected = new Map(incidents.map(({ id }) => [id, report.affected.get(id) ?? []]));
     for (const [id, one] of retired) {
       if (one.successor !== null && !affected.has(one.successor) && !retired.has(one.successor)) {
-        // Its successor is hidden, so for this user it is withdrawn.
+        // The incident's successor is hidden, so this user sees the incident as withdrawn.
         const { from, to, evidence } = one.incident;
         retired.set(id, {
           ...one,
@@ -153,7 +153,7 @@ class Sight {
     );
   }
 
-  /** All members depend on the ordering service. The problems of a peer are those of its organisation. */
+  /** All members depend on the ordering service. The problems of a peer concern only its organisation. */
   concerns({ area, severity, channel, nodes, evidence, place }: Incident): boolean {
     if (channel === null && this.#isStranger(place.chaincode)) {
       return false;
@@ -164,7 +164,7 @@ class Sight {
       return false;
     }
     const isShared = area === 'ordering' || severity === 'critical';
-    // Without its configuration, it is unknown which orderers a channel has.
+    // Without a channel's configuration, its orderers are unknown.
     const knowsOrderers = this.#nodes.values().some(({ kind }) => kind === 'orderer');
     const isOnVisibleChannel =
       channel !== null || this.#visibility.channels === null || (area === 'ordering' && !knowsOrderers);
@@ -213,7 +213,7 @@ class Sight {
   /** An incident of several channels describes the calls of one of them, which may be hidden. */
   #withoutCalls({ kind, evidence }: Incident, text: Text): Text {
     const hidesClients = !evidence.every((one) => this.#isOnVisibleChannel(one));
-    // An unavailable chaincode is the same on all channels of its incident.
+    // The chaincode that is unavailable is the same on all channels of the incident.
     const withoutChaincode = (one: Text): Text =>
       'chaincode' in one.values && kind !== 'chaincode_unavailable'
         ? { ...one, values: { ...one.values, chaincode: HIDDEN_VALUE } }

@@ -138,7 +138,7 @@ export class VisibleNetwork {
       const sum = (value: (edge: (typeof own)[number]) => number) => own.reduce((all, edge) => all + value(edge), 0);
       return [
         {
-          // The median of several clients does not follow from their medians.
+          // The median for several clients cannot be computed from their individual medians.
           ...(own.length === 1 ? first : { point: first.point, to: first.to, medianUs: null }),
           from: callerOf(first.from),
           count: sum(({ count }) => count),

@@ -14,7 +14,7 @@ interface Known extends Readonly<Record<'nodes' | 'hiddenChannels' | 'othersClie
   readonly members: Members;
 }
 
-/** What a user sees of the reports of a visible node, which also serves hidden channels and the clients of other organisations. */
+/** Filters the reports of a visible node, because the node also serves hidden channels and clients of other organisations. */
 export class VisibleReports {
   readonly #visibility: Visibility;
   readonly #nodes: ReadonlySet<string>;
@@ -64,7 +64,7 @@ export class VisibleReports {
       any === '' ? null : new RegExp(String.raw`(?<=^|[^a-z\d]|%\w\w|\\\w{1,5})(?:${any})(?![a-z\d])`);
   }
 
-  /** Whether it is a hidden channel, or an organisation, a node, a client or a chaincode that is only on such channels. */
+  /** Whether the name is a hidden channel, or an organisation, node, client or chaincode that exists only on hidden channels. */
   isHiddenName(name: string): boolean {
     return this.#hiddenValues.has(name) || this.#hiddenValues.has(mspIdOf(name) ?? '');
   }
@@ -79,7 +79,7 @@ export class VisibleReports {
     return channel === null || this.#visibility.channels?.includes(channel) !== false;
   }
 
-  /** A message that names something hidden is about that thing, so the whole message is hidden. */
+  /** A message that contains a hidden name is about the hidden thing, so the whole message is hidden. */
   showsWords(words: string): boolean {
     return this.#hiddenNames?.test(words) !== true;
   }

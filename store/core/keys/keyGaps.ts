@@ -7,24 +7,24 @@ import type { Between, KeyIndexRows, ShownKey } from './keyIndexRows.ts';
 import { type KeyUser, keyUsers, placeOfVersion, positionOf, versionOf } from './keyUsers.ts';
 import { MAX_EXAMINED, mayHaveUnlistedWrite } from './unlistedKeys.ts';
 
-/** The part of a history from a known version, or the beginning, to the next version or to the end of what was asked. */
+/** The part of a key's history from a known version, or the beginning, to the next version or the end of the requested range. */
 export interface Stretch {
   readonly earlier: KeyUser | null;
   /** Null for the stretch at the end of the requested range. */
   readonly later: KeyUser | null;
-  /** The place of `later`, or of the end. */
+  /** The ledger position (`placeOf`) of `later`, or of the end of the range. */
   readonly end: number;
 }
 
 type Found = Omit<KeyGap, 'after' | 'before'>;
 type Probe = (range: Between) => Task<Found[]>;
 
-/** Stretches that are examined at the same time. */
+/** The number of history stretches that are examined concurrently. */
 const AT_ONCE = 20;
 
 /**
  * Returns the gaps of each stretch. Validation guarantees that nothing wrote a key between the version that a valid transaction read and
- * that transaction, so a stretch that such a read spans is complete whatever else is missing.
+ * that transaction, so a stretch between such a version and its reader is complete, even if blocks are missing.
  * @param readers transactions whose reads may tell something about the stretches
  */
 export function* gapsOf(
@@ -33,7 +33,7 @@ export function* gapsOf(
   stretches: readonly Stretch[],
   readers: readonly KeyUser[],
 ): Task<KeyGap[][]> {
-  // Other invalid transactions may lack endorsements, and so claim any version.
+  // Other invalid transactions may lack endorsements, so they could claim to have read any version.
   const trusted = readers.filter(
     ({ read, transaction: { code } }) => read !== undefined && (code === 'VALID' || code === 'MVCC_READ_CONFLICT'),
   );
@@ -96,7 +96,7 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
   return [
     (range) => missingBlocks(rows, key.name.channel, range),
     function* (range) {
-      // The write may be hidden, and a limited user sees a gap anyway.
+      // The write may be hidden from a limited user, who sees a gap anyway.
       return !key.isLimited && (yield* load(rows.hasWaitingWrite(key.name, range))) ? [{ kind: 'indexing' }] : [];
     },
     function* ({ after, before }) {

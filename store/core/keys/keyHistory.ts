@@ -35,7 +35,7 @@ export function* keyHistory(rows: Rows, query: KeyHistoryQuery, view?: View): Ta
   const range = { after: 0, before, limit: limit + 1 };
   const versions = new Versions(rows, key, limit + 1);
   const isFirst = cursor === undefined;
-  // All at once, because each step is a round trip to Elasticsearch.
+  // The queries run concurrently, because each one is a round trip to Elasticsearch.
   const [applied, failed, unvalidated, lastReader, nextVersion, attemptGaps] = (yield* together<readonly unknown[]>([
     only === 'failed' ? none() : versions.batchBefore(before),
     only === 'versions' ? none() : keyUsers(rows, key, 'failed', range),

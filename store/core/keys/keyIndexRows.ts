@@ -5,8 +5,9 @@ import type { TraceSummary } from '#trace/trace.ts';
 import type { Loaded } from '../task.ts';
 
 /**
- * How a transaction in a block used a key, with the condition on its summary. `read`: without writing it. The last three stand for any key
- * of the namespace that its record does not list. `truncated`: it may have written it. `unlistedRead`: read it. `unlistedFailed`: either.
+ * How a transaction in a block used a key, with the condition on its summary. `read`: it read the key without writing it. The last three
+ * roles apply to keys of the namespace that its record does not list. It may have written such a key (`truncated`), read it
+ * (`unlistedRead`), or done either (`unlistedFailed`).
  */
 export const KEY_ROLES = {
   applied: has('code', 'is', ['VALID']),
@@ -31,7 +32,7 @@ export interface ShownKey {
 export const usersCondition = ({ name, shown }: ShownKey, role: KeyRole): Condition =>
   all(has('channel', 'is', [name.channel]), KEY_ROLES[role], shown);
 
-/** Places (`placeOf`), both excluded. */
+/** A range of ledger positions (`placeOf`). Both bounds are exclusive. */
 export interface Between {
   readonly after: number;
   readonly before: number;
@@ -59,14 +60,14 @@ export interface KeyIndexRows {
   areKeysIndexed(): Loaded<boolean>;
   /** Whether a write of the key is not summarised yet, although its block counts as collected. */
   hasWaitingWrite(name: KeyName, range: Between): Loaded<boolean>;
-  /** By place. May include transactions that used a key of the same text in another namespace. */
+  /** Sorted by ledger position. May include transactions that used a key with the same name in another namespace. */
   keyUsers(
     key: ShownKey,
     role: KeyRole,
     range: Between & { readonly order: 'asc' | 'desc'; readonly limit: number },
   ): Loaded<readonly TraceSummary[]>;
   countKeyUsers(key: ShownKey, role: KeyRole, limit: number): Loaded<number>;
-  /** One step through the keys with a write that is not known to be invalid. `last` is where the next step begins; null at the end. */
+  /** Returns the next batch of keys with a write that is not known to be invalid. `last` is the cursor; null at the end. */
   keyNames(query: KeyNameQuery): Loaded<{ readonly items: readonly ListedKey[]; readonly last: KeyName | null }>;
   /** The records of these transactions that have a read-write set or a conflict, in any order. Only fields of `ftl` need to be there. */
   keyRecords(keys: readonly TraceKey[]): Loaded<readonly TraceRecord[]>;

@@ -41,7 +41,7 @@ export const KEY_RULES: Rules<KeyReader> = {
     const query = { channel, namespace, prefix: prefix.toWellFormed(), isWhole, shown: withKeysShown(view) };
     const found: ListedKey[] = [];
     let after = cursor === undefined ? null : readName(cursor);
-    // A cursor must not name a hidden key, so the page is filled however many keys that skips.
+    // A cursor must not name a hidden key, so keep reading until the page is full, however many hidden keys are skipped.
     do {
       const step: { readonly items: readonly ListedKey[]; readonly last: KeyName | null } = yield* load(
         rows.keyNames({ ...query, after, limit: Math.max(limit + 1, 20) }),

@@ -7,7 +7,7 @@ import { DEFINITIONS, listOf } from '../keyUses.ts';
 import { load, type Task } from '../task.ts';
 import type { KeyIndexRows } from './keyIndexRows.ts';
 
-/** A transaction, with its position if its summary has decided that. */
+/** A transaction, with its block position if its summary has one. */
 type Asked = TraceKey & { readonly at?: Position };
 
 /** Null for a transaction of which no keys are known. */
@@ -70,7 +70,7 @@ function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields, conflict: ReadCon
       }
     }
   }
-  // A peer's log may name a read that the lists lack.
+  // A peer's log may name a key that was read but is missing from the truncated lists.
   if (truncated && conflict?.namespace !== undefined && conflict.key !== undefined) {
     const { namespace, collection, key, read: version = null } = conflict;
     const read = { namespace, ...(collection && { collection }), key, version };

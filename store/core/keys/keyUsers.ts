@@ -7,7 +7,7 @@ import { load, type Task } from '../task.ts';
 import { type Between, isUnlisted, type KeyIndexRows, type KeyRole, type ShownKey } from './keyIndexRows.ts';
 import { loadKeySets } from './keySets.ts';
 
-/** Higher than the place of any transaction in the index of keys, which has 2^34 blocks. */
+/** Higher than the position of any transaction in the key index, which supports 2^34 blocks. */
 export const END = 2 ** 50;
 
 /** Converts a position to a place that bounds a range, even if no transaction can have that position. */
@@ -48,7 +48,7 @@ export function transactionOf(summary: TraceSummary): KeyTransaction | null {
       };
 }
 
-/** The first `limit` transactions that used the key in this role, as their records confirm it. */
+/** Returns the first `limit` transactions that used the key in this role, as confirmed by their records. */
 export function* keyUsers(
   rows: KeyIndexRows,
   key: ShownKey,
@@ -85,7 +85,7 @@ export function* keyUsers(
   return inOrder([...users.values()], order).slice(0, limit);
 }
 
-/** After a fork, two transactions can have one place. */
+/** After a fork, two transactions can have the same ledger position. */
 export const inOrder = (users: readonly KeyUser[], order: 'asc' | 'desc'): KeyUser[] =>
   users.toSorted(
     (a, b) => (order === 'asc' ? 1 : -1) * (a.place - b.place) || compareTerms(a.transaction.txId, b.transaction.txId),
@@ -118,7 +118,7 @@ export class Versions {
     return isKnown ? found : ((yield* this.batchBefore(place))[0] ?? null);
   }
 
-  /** A new endorsement policy leaves the value as it is. */
+  /** Changing a key's endorsement policy does not change its value. */
   *valueBefore(place: number): Task<KeyUser | null> {
     let version = yield* this.before(place);
     while (version?.action === 'policy') {

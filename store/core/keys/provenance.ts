@@ -14,7 +14,7 @@ import { MAX_EXAMINED, mayHaveUnlistedRead } from './unlistedKeys.ts';
 const MAX_LINKS = 100;
 /** Maximum number of readers per key. */
 const MAX_READERS = 20;
-/** Keys that are looked up at the same time. */
+/** The number of keys that are looked up concurrently. */
 const AT_ONCE = 10;
 
 type OtherEnd = Pick<ProvenanceLink, 'transactions' | 'hasMore' | 'possibleReader'>;
@@ -100,7 +100,7 @@ function* readersOf(
     keyUsers(rows, key, 'unvalidated', untilNext),
     keyUsers(rows, key, 'failed', range),
   ]);
-  // The next writer comes first, so that it is never cut off.
+  // The next writer comes first, so that the limit on readers never drops it.
   const readers = [...next, ...lists.flat()].filter(({ read }) => read === version);
   const isCut = lists.some((list) => list.length > MAX_READERS && list.at(-1)?.read === version);
   const [valid = [], failed = []] = unlisted;

@@ -14,7 +14,7 @@ export const MAX_EXAMINED = 100;
 const inScopeOf = <T extends KeyInChannel>(list: readonly T[], { namespace, collection }: KeyInChannel): T[] =>
   list.filter((one) => one.namespace === namespace && one.collection === collection);
 
-/** Peers sort reads and writes by key, so a full list lacks only keys after its last one. */
+/** Peers sort reads and writes by key, so a truncated list can only lack keys that sort after its last key. */
 function isBeyond(list: readonly KeyInChannel[], { key }: KeyInChannel): boolean {
   const keys = list.length < MAX_LISTED ? [] : list.map((one) => bytesOf(one.key));
   const isSorted = keys.every((one, n) => n === 0 || Buffer.compare(keys[n - 1]!, one) < 0);
@@ -33,7 +33,7 @@ const isPartlyIndexed = ({ reads, writes }: KeySet): boolean => reads.length + 2
 export const mayHaveUnlistedRead = (set: KeySet, name: KeyInChannel): boolean =>
   set.reads.some((one) => isSameKey(one, name)) ? isPartlyIndexed(set) : isBeyond(inScopeOf(set.reads, name), name);
 
-/** The gap for failed transactions that may be missing among the attempts on a key. */
+/** Returns the gap that stands for failed transactions which may be missing from a key's history. */
 export function* unlistedAttempts(rows: KeyIndexRows, key: ShownKey, before: number): Task<KeyGap[]> {
   const { name } = key;
   const users = yield* keyUsers(rows, key, 'unlistedFailed', { after: 0, before, limit: MAX_EXAMINED });

@@ -6,7 +6,7 @@ import type { BlockSignatures, StoredRecord } from '#trace/record/record.ts';
 import { summariseBlock } from './summariseBlock.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 
-/** Everything that the records say about a block. Their order does not matter. */
+/** Describes a block from all its records. The order of the records does not matter. */
 export function describeBlock(number: number, records: readonly StoredRecord[], context: BlockContext): BlockDetails {
   const summary = summariseBlock(context.channel, number, records, context.network);
   const { path, timings, proposer, signers } = assembleBlock(records, number, context);

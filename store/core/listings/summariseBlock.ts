@@ -65,7 +65,7 @@ function isAbout(record: TraceRecord): boolean {
 
 const LIST_RANKS: Readonly<Record<string, number>> = { 'block.header': 0, 'gossip.commit': 1, 'order.block': 2 };
 
-/** The transactions from the best record, completed with codes and types from other records. */
+/** Returns the transactions listed in the best record, with missing codes and types filled in from other records. */
 function transactionsOf(records: readonly StoredRecord[]): TxRef[] | null {
   const lists = records
     .filter(({ record }) => record.ftl.txs !== undefined)
@@ -80,7 +80,7 @@ function transactionsOf(records: readonly StoredRecord[]): TxRef[] | null {
     return [...best];
   }
   return best.map((tx, n) => {
-    // By position as well as ID, because a block may contain an ID twice.
+    // Match by position as well as ID, because a block may contain an ID twice.
     const same = others.map((list) => list[n]).filter((other) => other?.id === tx.id);
     const type = tx.type ?? same.find((other) => other?.type !== undefined)?.type;
     const code = tx.code ?? same.find((other) => other?.code !== undefined)?.code;
@@ -119,7 +119,7 @@ function commitsOf(records: readonly StoredRecord[], network: Network): BlockSum
   );
 }
 
-/** Leaves out the creation of other blocks with the same number. */
+/** Leaves out the records about the creation of other blocks with the same number. */
 function ofThisBlock(channel: string, records: readonly StoredRecord[], network: Network): readonly StoredRecord[] {
   if (!records.some(({ record }) => record.ftl.stage === 'created')) {
     return records;

@@ -18,7 +18,7 @@ const TIMED_COLUMNS = new Map(
   TX_STATES.map((state) => [state, COLUMNS.flatMap((name, n) => (TIMED_STATES[name].includes(state) ? n : []))]),
 );
 
-/** One in `every` traces is sampled. The calls of the block are sampled for one in `everyWithBlock` traces. Both are powers of two. */
+/** One in `every` traces is sampled. Block calls are sampled for one in `everyWithBlock` traces. Both are powers of two. */
 export interface SampleSize {
   readonly every: number;
   readonly everyWithBlock: number;

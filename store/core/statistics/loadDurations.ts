@@ -5,13 +5,13 @@ import { type Buckets, bucketsBetween, type Ends } from './slices.ts';
 import { TraceCounts } from './traceCounts.ts';
 import type { SelectedTraces } from './traceSource.ts';
 
-/** The most periods with durations that are sampled separately. Each period costs additional requests. */
+/** The maximum number of periods with durations that are sampled separately. Each period costs additional requests. */
 const MAX_PERIODS = 4;
 /** The shortest gap between two such periods, in buckets. */
 const MIN_GAP = 0.1;
 /** If the periods have a larger share of all traces, sampling only these periods would hardly give a denser sample. */
 const MAX_SHARE = 0.5;
-/** The limit for an estimate of that share. It is so far above `MAX_SHARE` that the error of the estimate changes no answer. */
+/** The limit for an estimated share. It is so far above `MAX_SHARE` that the error of the estimate changes no answer. */
 const MAX_ESTIMATED_SHARE = 0.75;
 
 /** The traces from which a sample is chosen. */

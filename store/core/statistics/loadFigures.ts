@@ -19,7 +19,7 @@ import {
 import type { TraceCounts } from './traceCounts.ts';
 import type { SelectedTraces, Unsummed } from './traceSource.ts';
 
-/** While a network runs, the traces of this many of the last buckets still change. */
+/** The number of most recent buckets whose traces still change while a network runs. */
 const RECENT_BUCKETS = 2;
 
 export function* loadCounts(traces: SelectedTraces, buckets: Buckets): Task<TraceCounts> {
@@ -36,7 +36,7 @@ export function* loadCounts(traces: SelectedTraces, buckets: Buckets): Task<Trac
   return counts;
 }
 
-/** Returns counts of which only the states are complete. */
+/** Returns counts in which only the counts by state are complete. */
 export function* loadStates(traces: SelectedTraces, range: TimeRange): Task<TraceCounts> {
   const { sums, unsummed } = yield* loadSums(traces, 'kinds', withoutBuckets(range));
   return sums.kindCounts().addAll(yield* complete(traces.scanStates(unsummed)));
@@ -106,7 +106,7 @@ export function* scan<Figures extends SliceFigures>(
 
 const nameOf = ({ from, to }: TimeRange) => `${from} ${to}`;
 
-/** Reads slices whose intervals are periods. */
+/** Returns a reader for slices that consist of periods with stored sums. */
 function sumReader(
   traces: SelectedTraces,
   measure: Measure,

@@ -33,7 +33,7 @@ interface Entry {
   readonly figures: SliceFigures;
 }
 
-/** Caches the figures of slices, so that a repeated question reads only the ends of its time range and the slices that changed. */
+/** Caches the figures of slices, so that a repeated query reads only the ends of its time range and the slices that changed. */
 export class RangeCache {
   readonly #entries: LRUCache<string, Entry>;
   readonly #changes: ChangeLog;

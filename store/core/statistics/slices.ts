@@ -22,7 +22,7 @@ export interface Ends {
   readonly last: number;
 }
 
-/** The time range of a question, the start times of its first and last trace, and the width of its buckets. */
+/** The time range of a query, the start times of its first and last trace, and the width of its buckets. */
 export interface Buckets {
   readonly range: TimeRange;
   readonly ends: Ends | null;
@@ -51,7 +51,7 @@ export function rangeOf(query: Pick<StatisticsQuery, 'from' | 'to'>): TimeRange 
 
 export const bucketAt = (time: number, bucketUs: number): Bucket => (time < 0 ? null : Math.floor(time / bucketUs));
 
-/** For a question that needs only totals. */
+/** Used for a query that needs only totals. */
 export const withoutBuckets = (range: TimeRange): Buckets => ({ range, ends: null, bucketUs: Infinity });
 
 export const bucketsBetween = (ends: Ends, bucketUs: number): Buckets => ({
@@ -63,7 +63,7 @@ export const bucketsBetween = (ends: Ends, bucketUs: number): Buckets => ({
 export const tracesIn = (intervals: readonly Interval[]): number =>
   intervals.reduce((sum, { traces }) => sum + traces, 0);
 
-/** Returns the parts of a question's range that can have traces: the negative times, and the buckets from its first to its last trace. */
+/** Returns the parts of a query's range that can have traces: the negative times, and the buckets from its first to its last trace. */
 export function rangesWithTraces({ range, ends, bucketUs }: Buckets): TimeRange[] {
   if (bucketUs === Infinity) {
     return [range].filter(({ from, to }) => from < to);

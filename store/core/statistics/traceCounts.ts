@@ -71,7 +71,7 @@ export class CountTable<Row, Column> {
   }
 }
 
-/** The exact counts of the traces of a slice or of a whole question. */
+/** The exact counts of the traces of a slice or of a whole query. */
 export class TraceCounts {
   readonly outcomes = new CountTable<Bucket, string>();
   readonly states = new CountTable<Bucket, TxState>();
@@ -120,7 +120,7 @@ export class TraceCounts {
     return sumOf(this.states.totals());
   }
 
-  /** The number of separate counts. The memory of a row is counted as three. */
+  /** The number of separate counts. Each row counts as three more, to allow for its memory. */
   get size(): number {
     const rows = this.#tables().flatMap((table) => table.rows.values().toArray());
     return rows.reduce((sum, { size }) => sum + 3 + size, 0);

@@ -8,10 +8,10 @@ import type { RangeCache, SliceReader } from './rangeCache.ts';
 import type { Buckets, Ends, Interval, TimeRange } from './slices.ts';
 import type { TraceCounts, TraceKind } from './traceCounts.ts';
 
-/** The conditions of a question other than its time range. */
+/** The conditions of a query other than its time range. */
 export type Selection = Pick<StatisticsQuery, 'channel' | 'view'>;
 
-/** The traces of a question that no sum counts: all traces in the gaps, and the unsettled traces of the whole range. */
+/** The traces of a query that no stored sum includes: all traces in the gaps, and the unsettled traces of the whole range. */
 export interface Unsummed extends Buckets {
   /** In ascending order. */
   readonly gaps: readonly TimeRange[];
@@ -28,9 +28,9 @@ export interface TraceSource {
 /** Loads the sums and scans the summaries of one selection. Traces that are written meanwhile may or may not be included. */
 export interface SelectedTraces<Period extends Interval = Interval> {
   readonly selection: Selection;
-  /** The cache that all questions to this back end share. */
+  /** The cache that all queries to this back end share. */
   readonly cache: RangeCache;
-  /** Limits the runs of adjacent periods that a question uses, and thereby the gaps of a scan. */
+  /** Limits the number of runs of adjacent periods that a query uses, and thereby the number of gaps to scan. */
   readonly maxRuns: number;
 
   /** Returns the periods with stored sums. A period has no version if its sums cannot answer for this measure and selection. */

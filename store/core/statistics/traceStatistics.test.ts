@@ -191,12 +191,15 @@ test('shares one result between identical concurrent queries, and does not cache
   expect(second).toBe(first);
 });
 
-test.each([1, 2, 3, 99, 100, 101, 20_000])('takes the nearest rank for the percentiles of %i durations', (count) => {
-  const values = Array.from({ length: count }, (_, n) => Math.round(1e6 / (1 + ((n * 7919) % 997))));
-  const sorted = values.toSorted((a, b) => a - b);
-  const [p50, p95, p99] = [0.5, 0.95, 0.99].map((fraction) => sorted[Math.ceil(count * fraction) - 1]);
-  expect(percentilesOf([values.slice(0, 2), [], values.slice(2)])).toEqual({ count, p50, p95, p99 });
-});
+test.each([1, 2, 3, 99, 100, 101, 20_000])(
+  'uses the nearest-rank method for the percentiles of %i durations',
+  (count) => {
+    const values = Array.from({ length: count }, (_, n) => Math.round(1e6 / (1 + ((n * 7919) % 997))));
+    const sorted = values.toSorted((a, b) => a - b);
+    const [p50, p95, p99] = [0.5, 0.95, 0.99].map((fraction) => sorted[Math.ceil(count * fraction) - 1]);
+    expect(percentilesOf([values.slice(0, 2), [], values.slice(2)])).toEqual({ count, p50, p95, p99 });
+  },
+);
 
 const periodsAt = (...starts: number[]) =>
   periodsOf(

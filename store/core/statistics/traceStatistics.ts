@@ -19,7 +19,7 @@ import { bucketAt, bucketsBetween, bucketWidth, type Ends, rangeOf } from './sli
 import { recordOf } from './traceCounts.ts';
 import type { ExpiredCounts, Selection, TraceSource } from './traceSource.ts';
 
-/** The number of questions whose answers are cached. */
+/** The number of queries whose results are cached. */
 const MAX_ANSWERS = 32;
 const NONE_EXPIRED: ExpiredCounts = { periodUs: 0, counts: [] };
 
@@ -28,7 +28,7 @@ interface CachedAnswer {
   readonly answer: Promise<unknown>;
 }
 
-/** Answers questions about statistics for any back end, and caches whole answers until a summary changes. */
+/** Answers statistics queries for any back end, and caches whole results until a summary changes. */
 export class TraceStatistics {
   readonly #source: TraceSource;
   readonly #exactUpTo: number;
@@ -100,7 +100,7 @@ export class TraceStatistics {
     return (yield* loadActivity(traces, { range, ends, bucketUs: bucketWidth({}, ends) })).result();
   }
 
-  /** Equal questions share one answer until a summary changes, even while that answer is still being computed. */
+  /** Identical queries share one result until a summary changes, even while that result is still being computed. */
   async #answer<Answer>(question: object, compute: Task<Answer>): Promise<Answer> {
     const key = JSON.stringify(question);
     const version = await this.#source.version();

@@ -8,7 +8,7 @@ import type { Shape } from '#trace/search/attributes.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
 import { decodeBehaviour, encodeBehaviour, type Presence, type StoredBehaviour } from './behaviourCodec.ts';
 
-/** The sums of a period are read and written in one step, so a period with more entries gets no sums. Its parts are read instead. */
+/** The sums of a period are read and written in one step, so a period with more entries gets no sums. Its sub-periods are read instead. */
 const MAX_ENTRIES = 20_000;
 
 /** Returns the key under which transactions are grouped into a `Presence`. */

@@ -29,7 +29,7 @@ export class BucketSums {
     return other.#sums.entries().reduce((terms, [bucket, sum]) => terms + this.#sumOf(bucket).addSum(sum), 0);
   }
 
-  /** Requires that all times share one sum. */
+  /** Requires that the sums are not divided into time buckets. */
   tallies(): ReadonlyMap<string, Tally> {
     return this.at(0).tallies();
   }

@@ -17,7 +17,7 @@ export interface Cover<Period> {
   readonly gaps: readonly TimeRange[];
 }
 
-/** All times that a trace can have as its start. */
+/** The range of all possible start times of a trace. */
 export const SINCE_1970: TimeRange = { from: 0, to: Number.MAX_SAFE_INTEGER };
 
 /**

@@ -33,7 +33,7 @@ export const nodeTerm = (id: string): string => namesTerm({ participants: [id] }
 export function activityTerms(shape: Shape): { readonly own: string[]; readonly nodes: string[] } {
   const { chaincode, creator, participants } = shape;
   const starter = starterOf(shape);
-  // These IDs become one participant if a view hides the creator's name.
+  // The creator's ID and its displayed ID become one participant if a view hides the creator's name.
   const clients = creator === null ? [] : [creator, ...shownClient(creator)];
   return {
     own: [

@@ -10,14 +10,14 @@ export async function toFormat8(cluster: Cluster): Promise<Outdated> {
   return faults.includes(true) ? 'summaries' : 'nothing';
 }
 
-/** A new read position cannot find the summaries in an index that does not map `readBasis`. */
+/** If an index does not map `readBasis`, its summaries cannot be found when the read position advances. */
 async function lacksReadBasis(cluster: Cluster): Promise<boolean> {
   const path = `/${cluster.names.traces}/_mapping/field/readBasis`;
   const { body } = await cluster.send<Record<string, { readonly mappings: object }>>({ method: 'GET', path });
   return Object.values(body).some(({ mappings }) => !('readBasis' in mappings));
 }
 
-/** New facts cannot find a summary without `dependence`. A process of format 6 may have written one after the store was converted. */
+/** A summary without `dependence` is not found when facts change. A format 6 process may have written one after the conversion. */
 async function lacksDependence(cluster: Cluster): Promise<boolean> {
   const query = not({ terms: { dependence: SUMMARY_KINDS } });
   return (await cluster.search(cluster.names.traces, { size: 0, track_total_hits: 1, query })).total > 0;

@@ -29,7 +29,7 @@ export async function migrate(cluster: Cluster, from: number): Promise<void> {
   if (outdated.has('summaries') && !outdated.has('everything')) {
     await startRebuild(cluster);
   }
-  // After the steps, which may look at the old mappings.
+  // The mappings are extended after the steps, because the steps may inspect the old mappings.
   await extendMappings(cluster);
   const change = { schemaVersion: SCHEMA_VERSION, ...(outdated.has('everything') && { positions: {} }) };
   // If another process has converted the store in the meantime, its progress must not be reset.

@@ -3,7 +3,7 @@ import { all, anyOf, type Clause, not } from '../clause.ts';
 import { ENDORSER } from '../documents.ts';
 import { INDEXED } from '../keyTerms.ts';
 
-// Queries meet documents of older formats until refresh has replaced them, and for as long as the store cannot be written. This file
+// Queries encounter documents of older formats until refresh has replaced them, and for as long as the store cannot be written. This file
 // supplies what those documents lack.
 
 /** Sorts by a number that the mappings of format 1 lack. Elasticsearch rejects a plain sort by an unmapped field. */

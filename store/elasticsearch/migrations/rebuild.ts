@@ -3,7 +3,7 @@ import type { MarkDocument } from '../documents.ts';
 import { markId } from '../indices.ts';
 import { writeMarks } from '../marks.ts';
 
-/** The data that a step wants computed again. `everything` reads all records again, which also rewrites the documents of blocks. */
+/** The data that a migration step needs recomputed. `everything` rereads all records, which also rewrites the block documents. */
 export type Outdated = 'nothing' | 'summaries' | 'everything';
 
 const ALL = { what: 'all' } as const;

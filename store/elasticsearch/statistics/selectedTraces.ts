@@ -42,7 +42,7 @@ type WithEnds = Counted<number> & Readonly<Record<'first' | 'last', { readonly v
 
 type VersionedPeriod = Period & Interval;
 
-/** The objects that all questions to one store share. */
+/** The objects that all statistics queries to one store share. */
 export interface StatisticsContext {
   readonly cluster: Cluster;
   readonly sumIndex: SumIndex;
@@ -50,7 +50,7 @@ export interface StatisticsContext {
   readonly cache: RangeCache;
 }
 
-/** Loads sums and aggregates summaries for one question. Searches that start at the same time share a request. */
+/** Loads sums and aggregates summaries for one query. Searches that start at the same time share a request. */
 export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeriod> {
   readonly selection: Selection;
   readonly cache: RangeCache;

@@ -7,12 +7,12 @@ import { type Column, documentId, documentsOf, type Period, startedIn, summaries
 import { type SummedTrace, sumsOfParts, sumsOfTraces } from './periodSums.ts';
 import { summedTraces } from './summedTraces.ts';
 
-/** A joined period has at least this many times the traces of each part, which limits the depth of the tree. */
+/** A merged period has at least this many times as many traces as each of its parts, which limits the depth of the tree. */
 const GROWTH = 4;
 const MAX_PARTS = 32;
 /** The number of summaries that one step reads. */
 const STEP = 4000;
-/** Traces are summed only at this age, because younger traces still get records. */
+/** Traces are summed only once they are this old, because younger traces still get records. */
 const DELAY_US = 60_000_000;
 
 const nextMillisecond = (us: number) => (Math.floor(us / 1000) + 1) * 1000;

@@ -25,7 +25,7 @@ export interface SummedTrace extends Pick<SummaryDocument, 'summary' | 'started'
   readonly oldestContents: number;
 }
 
-/** The sum of a channel or an audience as JSON, after the shape of one trace that represents all its traces. */
+/** The sum of a channel or an audience as JSON, preceded by the shape of one trace that represents all its traces. */
 type Row = readonly [shape: Shape, sum: string];
 
 export const rowsIn = (data: string): Row[] =>

@@ -12,7 +12,7 @@ import { documentsOf, summariesIn } from './period.ts';
 import { type Directory, IS_ABSENT, type Precondition } from './sumIndex.ts';
 import { ValidPeriods } from './validPeriods.ts';
 
-/** The size of the shortest periods. A question therefore scans about this many summaries for each of its buckets. */
+/** The number of traces in the shortest periods. A query therefore scans about this many summaries for each of its buckets. */
 const TRACES_PER_PERIOD = 500;
 const EVERY_MS = 30_000;
 

@@ -6,12 +6,12 @@ import { ID_HEAD } from '../txId.ts';
 import { rowsWithTerms } from './segments.ts';
 import { requiredTerms, type TermRange } from './terms.ts';
 
-/** A step takes some 10 ms. Work is counted in rows that are tested. */
+/** A step takes about 10 ms. Work is measured in tested rows. */
 const WORK = { step: 8000, lookup: 15, match: 8 };
 const ROWS_AT_ONCE = 1000;
 /** Testing this many rows costs less than looking up another term. */
 const FEW_ROWS = 8;
-/** A search reads and sorts the listed transactions in one step. If more match, the list is given up. */
+/** A search reads and sorts the listed transactions in one step. If more match, the list is abandoned. */
 const MAX_MATCHES = 50_000;
 
 const nameOf = ({ match, organizations }: ContentsTest): string => JSON.stringify([match, organizations]);
@@ -37,7 +37,7 @@ export class ContentsScan {
     return open.some((list) => list.isComplete);
   }
 
-  /** The condition with the lists that are complete. */
+  /** Returns the condition, narrowed by the match lists that are complete. */
   narrow(condition: Condition): Condition {
     return replaceTests(condition, (test) => {
       const list = test.kind === 'contents' ? this.#lists.get(nameOf(test)) : undefined;

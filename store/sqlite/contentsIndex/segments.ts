@@ -16,7 +16,7 @@ const PAGE_BYTES = 700;
 /** The keys of the rows with each term, ascending, by list. */
 type Postings = Map<number, Map<number, number[]>>;
 
-/** Null if only the newest rows lack an index, and are too few for a segment. */
+/** Returns the next rows to index, or null if only the newest rows are unindexed and they are too few for a segment. */
 function nextToIndex(db: Database, size: number): { readonly after: number; readonly until: number } | null {
   const stale = db.number('SELECT min(last) FROM contents_segment WHERE stale');
   if (stale > 0) {

@@ -14,11 +14,11 @@ export interface TermRange {
 export type SearchedColumns = readonly [numbers: string, texts: string, fields: string];
 
 const HASHES = -1;
-/** Each part of a text up to this length is a term, so no language needs to be divided into words. */
+/** Each substring up to this length is a term, so that text needs no word splitting in any language. */
 const GRAM = 3;
 const NEWLINE = 10;
 
-/** FNV-1a, cut to the integers that V8 does not allocate. Stored indices depend on it. */
+/** FNV-1a, truncated to the small integers that V8 stores without allocation. Stored indices depend on this hash. */
 const SEED = 0x811c9dc5;
 const mix = (hash: number, code: number): number => Math.imul(hash ^ code, 0x01000193) & 0x3fffffff;
 

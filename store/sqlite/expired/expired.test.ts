@@ -92,7 +92,7 @@ test('counts a transaction once if it is read again with a different start, and 
   });
 });
 
-test('counts a deleted transaction once if a log brings back only its shortened ID', async () => {
+test('counts a deleted transaction once if rereading a log restores only its shortened ID', async () => {
   const store = await storeOf(block(20, DAY));
   await store.dropBefore(at(9 * DAY), at(0));
   const line = { point: 'tx.seen', ms: DAY, node: P1, receiver: peer(P1), channel: 'mychannel' } as const;

@@ -11,7 +11,7 @@ import { Parts } from '../parts.ts';
 import { nextNames } from './keyNames.ts';
 
 it.each([{ namespace: 'small' }, { channel: 'quiet' }, { shown: has('channel', 'is', ['quiet']) }])(
-  'lists few keys behind many others in one step, and in several without the index: %j',
+  'lists the keys of a small scope that follow many other keys in one step, or in several steps without the index: %j',
   (some) => {
     const db = openDatabase(':memory:');
     const [large, small] = [scopeOf('busy', { namespace: 'large' }), scopeOf('quiet', { namespace: 'small' })];

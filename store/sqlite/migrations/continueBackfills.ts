@@ -59,7 +59,7 @@ const KEYS = newestFirst('keys', { table: 'tx', rowsPerStep: 200 }, (parts, keys
   parts.keys.flush();
 });
 
-/** They run one after the other, the quickest first. */
+/** The backfills run one after the other, the quickest first. */
 const BACKFILLS = [SHARED_NAMES, countsBackfill(), ...HISTORY_INDEXES.map(indexBackfill), SHORTENED_IDS, KEYS];
 
 /** Performs a step of the first unfinished backfill. Returns false if there was none. */

@@ -43,7 +43,7 @@ const schemaVersion = () => {
   return version;
 };
 
-test('searches an older file without the indexes for long histories, and adds them when it may write', async () => {
+test('searches an older file that lacks the indexes for long histories, and adds them once it is writable', async () => {
   for (const readOnly of [true, false]) {
     const store = await openSqliteStore(path, { readOnly });
     const [lost] = (await store.traces({ txId: LOST })).items;
@@ -62,11 +62,11 @@ test('migrates a version 1 store to the same answers as a new store with its rec
   expect(schemaVersion()).toBe(1);
   const store = await openSqliteStore(path);
   expect(schemaVersion()).toBe(9);
-  // Whole at once, with the states that follow from the codes.
+  // The store is complete immediately, with states derived from the validation codes.
   expect(await store.info()).toMatchObject({ records: 555, traces: 71 });
   expect(Object.keys((await store.statistics({})).states).toSorted()).toEqual(['invalid', 'unknown', 'valid']);
   await refreshAll(store);
-  // What version 1 took for never ordered is unknown.
+  // Transactions that version 1 classified as never ordered now have the state unknown.
   const found = (await store.statistics({})).findings.map(({ code }) => code);
   expect(found).toContain('outcome_unknown');
   expect(found).not.toContain('never_ordered');
@@ -224,7 +224,7 @@ test('a store of version 7 gives the same counts before, while and after refresh
 const countsOf = async (store: TraceStore) =>
   Promise.all([store.statistics({}), store.activity(), store.channels(), store.info().then(({ traces }) => traces)]);
 
-test('corrects only the summary that got a log line of another month in format 7', async () => {
+test('corrects only the summary to which format 7 attached a log line from another month', async () => {
   unpackStore('sqlite-7-shortened', path);
   const store = await openSqliteStore(path);
   const listed = async () =>

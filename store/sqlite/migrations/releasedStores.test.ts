@@ -92,7 +92,7 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
     written = unpackStore(vector, path);
   });
 
-  test('gives the answers of a new store with its records: read-only, converted, and after interruptions', async () => {
+  test('gives the same answers as a new store with the same records when read-only, converted, or interrupted', async () => {
     const reader = await open({ readOnly: true });
     const records = await allRecords(reader);
     const lines = records.map((one) => JSON.stringify(one)).toSorted();
@@ -197,7 +197,7 @@ function startOlderFtl(): DatabaseSync {
 }
 
 describe('an older store that an older FTL has open', () => {
-  test('is not converted, and a writer says why', async () => {
+  test('is not converted, and opening it for writing reports the reason', async () => {
     using older = startOlderFtl();
     await expect(open()).rejects.toMatchObject({
       code: 'busy',
@@ -249,7 +249,7 @@ test('reads an older store in a folder that cannot be written, and leaves no fil
   }
 });
 
-test('says how much room the copy of an older store needs', needs('posix'), async () => {
+test('reports how much disk space the copy of an older store needs', needs('posix'), async () => {
   unpackStore('sqlite-8', path);
   // The file is sparse, and SQLite ignores what follows its last page.
   const { bavail, bsize } = statfsSync(folder.path);

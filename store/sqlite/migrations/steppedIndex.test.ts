@@ -36,7 +36,7 @@ function withoutIndexes() {
   HISTORY_INDEXES.forEach(({ name }) => other.exec(`DROP INDEX ${name}`));
   insert(other, 100, INDEX_STEP + 200);
   other.exec(AS_FORMAT_8);
-  // A release of format 8 has begun the indexes.
+  // A format 8 release has started to build the indexes.
   addMissingParts(other);
   migrate(other, STORE_FORMAT);
   return { other, schema };
@@ -80,7 +80,7 @@ test('repeats the last step of an index if its transaction fails', () => {
 test.each<[string, (store: TraceStore) => Promise<unknown>]>([
   ['refresh', (store) => store.refresh()],
   ['retention', (store) => store.dropBefore('1970-01-01T00:00:00Z')],
-])('%s finishes the indexes that opening has only begun', async (_, work) => {
+])('%s finishes the indexes that were only started when the store was opened', async (_, work) => {
   const { other, schema } = withoutIndexes();
   const store = await openSqliteStore(other.path);
   expect(other.number('SELECT count(*) FROM tx_base_unfinished')).toBe(0);

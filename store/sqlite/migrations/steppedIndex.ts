@@ -10,13 +10,13 @@ export const INDEX_STEP = 10_000;
 
 export interface SteppedIndex {
   readonly name: string;
-  /** No statement may write to it with `OR REPLACE`, which deletes rows without running triggers. */
+  /** No statement may write to this table with `OR REPLACE`, which deletes rows without running triggers. */
   readonly table: string;
-  /** Plain columns that are never null, with commas. */
+  /** A comma-separated list of plain columns that are never null. */
   readonly columns: string;
   /** The first column of the table's primary key (`key`), without `columns`. Any others must be in `columns`. */
   readonly key?: string;
-  /** Of a partial index. It may use only `columns`. */
+  /** The condition of a partial index. It may use only `columns`. */
   readonly where?: string;
 }
 

@@ -14,7 +14,7 @@ import { isAnyUnsettled, NOT_UNSETTLED } from '../unsettled.ts';
 import { SampleLoading } from './sampleLoading.ts';
 import { selectsAll } from './selector.ts';
 
-/** The work of decoding a summary. */
+/** The work units needed to decode one summary. */
 const TRACE_WORK = 10;
 /** If at least one in this many traces is sampled, the selection is small, and finding its traces by shape is faster than scanning by time. */
 const MAX_BY_SHAPE = 16;

@@ -41,7 +41,7 @@ import type { UnsettledTimes } from './unsettledTimes.ts';
 /** How many summaries `#probeTimedEnds` reads at each end of a range, in its first and second attempt. */
 const PROBES = [2, 32];
 
-/** The objects that all questions to one database share. */
+/** The objects that all statistics queries to one database share. */
 export interface StatisticsContext {
   readonly parts: Parts;
   readonly unsettled: UnsettledTimes;
@@ -50,7 +50,7 @@ export interface StatisticsContext {
   readonly step: number;
 }
 
-/** Loads sums and scans summaries for one question. A period with an unsettled trace is scanned, so its sums are never used. */
+/** Loads sums and scans summaries for one query. A period with an unsettled trace is scanned, so its sums are never used. */
 export class SqliteSelectedTraces implements SelectedTraces {
   readonly selection: Selection;
   readonly cache: RangeCache;

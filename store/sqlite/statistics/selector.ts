@@ -6,7 +6,7 @@ import type { Parts } from '../parts.ts';
 
 export const selectsAll = ({ channel, view }: Selection): boolean => channel === undefined && view === undefined;
 
-/** Tests channels and shapes against the selection of one question. */
+/** Tests channels and shapes against the selection of one query. */
 export class Selector {
   readonly #parts: Parts;
   readonly selection: Selection;

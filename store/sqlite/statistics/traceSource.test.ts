@@ -68,7 +68,7 @@ test('yields to the event loop after each full step of statistics', async () => 
   expect(traces).toBeGreaterThan(160);
   expect((await run({})).steps).toBe(1);
   expect((await run({}, 10)).steps).toBeGreaterThan(traces / 10);
-  // Traces that start in the same microsecond do not cause an endless loop.
+  // Traces that start in the same microsecond must not cause an endless loop.
   expect((await run({}, 1)).steps).toBeLessThanOrEqual(3 * traces + 2);
 });
 

@@ -29,7 +29,7 @@ export class SqliteTraceSource implements TraceSource {
     const { db, counts } = parts;
     const unsettled = new UnsettledTimes(db);
     const changes: ChangeLog = {
-      // The log lacks the changes of unsettled summaries, and of summaries that are not counted yet.
+      // The change log does not cover unsettled summaries, or summaries that are not counted yet.
       position: (range) => (counts.isComplete() && !unsettled.isAnyIn(range) ? changesVersion(db) : null),
       mayHaveChanged: (since, range) => mayHaveChanged(db, since, range),
     };

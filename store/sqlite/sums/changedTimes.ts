@@ -1,7 +1,7 @@
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Database } from '../database.ts';
 
-/** The table `changed_time` logs the start times that this many of the latest writes of summaries affected. */
+/** The table `changed_time` logs the affected start times for this many of the latest summary writes. */
 const KEPT = 1000;
 const NEWEST = 'SELECT max(version) FROM changed_time';
 

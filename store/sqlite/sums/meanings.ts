@@ -17,7 +17,7 @@ export interface Calls extends Terms {
   readonly shared: Calls | null;
 }
 
-/** A group of traces of which every view shows either all or none. */
+/** A group of traces that every view either shows completely or hides completely. */
 export interface Audience {
   readonly channel: string;
   readonly key: string;

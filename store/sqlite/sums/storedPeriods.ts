@@ -5,7 +5,7 @@ import type { Database } from '../database.ts';
 import { BY_START, piecesOf } from './pieces.ts';
 import type { Level } from './sumTables.ts';
 
-/** The work of reading or writing one term of a sum. */
+/** The work units needed to read or write one term of a sum. */
 export const TERM_WORK = 4;
 
 /**

@@ -7,7 +7,7 @@ import { PeriodSums, type SumRow } from './periodSums.ts';
 const DELAY_US = 30_000_000;
 /** During a backlog, the same periods will probably change again. Sums are then written only once per this many refreshed traces. */
 const BACKLOG_TRACES = 10_000;
-/** The work of a write transaction. */
+/** The work units needed for one write transaction. */
 const WRITE_WORK = 500;
 
 type Mark = readonly [until: number, width: number, stamp: number];

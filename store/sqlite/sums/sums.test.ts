@@ -337,7 +337,7 @@ test('keeps no sum and no sample of traces that retention deleted', () => {
   expect(store.db.all('SELECT 1 FROM period_sum UNION ALL SELECT 1 FROM sampled')).toEqual([]);
 });
 
-test('states the error of percentiles only if they come from a sample', async () => {
+test('reports the error of percentiles only if they come from a sample', async () => {
   using store = setUp(LATER);
   store.append(RECORDS);
   const totalOf = async (exactUpTo: number) =>
@@ -358,7 +358,7 @@ test('delays sums under load until many traces were refreshed, except for sums t
   db.close();
 });
 
-test('states the error of each median of calls only if it comes from a sample', async () => {
+test("reports the error of a call's median only if it comes from a sample", async () => {
   using store = setUp(LATER);
   store.append(RECORDS);
   const edgesOf = async (exactUpTo: number) =>
@@ -387,7 +387,7 @@ test('rereads the sample only at the ends of a moved range and where a summary h
   expect(await costFrom(500)).toBeLessThan(first / 3);
 });
 
-test('samples a few days with logs densely although months of blocks have no logs', async () => {
+test('samples a few days with logs densely even if months of blocks have no logs', async () => {
   using store = setUp(LATER);
   store.append(partlyLogged(20, 97, 98, 99));
   store.sumAll();

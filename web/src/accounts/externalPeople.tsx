@@ -7,7 +7,7 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useChange, useSessions } from './accountQueries.ts';
 import { accountTexts } from './texts.ts';
 
-/** People whom an OpenID provider or a certificate identifies. Nothing if there are none. */
+/** Lists the people who signed in through an OpenID provider or a certificate. Renders nothing if there are none. */
 export function ExternalPeople() {
   const text = accountTexts.useText();
   const { data, error, refetch } = useSessions();

@@ -18,7 +18,7 @@ export function RightCheckbox({ right, checked, disabled = false, onChange }: Pr
   );
 }
 
-/** Marks an account or a token that has such rights. */
+/** Shows tags for the extra rights of an account or a token. */
 export function RightTags({
   of,
 }: {

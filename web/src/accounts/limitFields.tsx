@@ -98,7 +98,7 @@ function NamesField({ label, names, known, onChange, hint }: NamesProps) {
         value={[...(names ?? [])]}
         placeholder={text(names === null ? 'all' : 'none')}
         notFoundContent={text('typeName')}
-        // The known names come first, so that Enter completes one.
+        // The known names come first, so that Enter completes a known name.
         options={[...known, ...(isOther ? [{ value: other, label: text('other', { name: other }) }] : [])]}
         onChange={choose}
         onSelect={close}

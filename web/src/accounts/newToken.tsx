@@ -9,7 +9,7 @@ export interface AddedToken extends Token {
   readonly token: string;
 }
 
-/** The secret of a new token, which FTL shows only once, and how programs use it. */
+/** Shows the secret of a new token, which FTL displays only once, and examples of how programs use it. */
 export function NewToken({ added, onDone }: { readonly added: AddedToken; readonly onDone: () => void }) {
   const text = accountTexts.useText();
   const { curl, prometheus } = tokenExamples(added.token, added.scope, window.location.origin + BASE_PATH);

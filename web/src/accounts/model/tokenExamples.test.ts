@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { tokenExamples } from './tokenExamples.ts';
 
-test('a token for metrics is for Prometheus', () => {
+test('the example for a metrics token is a Prometheus configuration', () => {
   const { curl, prometheus } = tokenExamples('ftl_x', 'metrics', 'https://ftl.example');
   expect(curl).toBe("curl -H 'Authorization: Bearer ftl_x' https://ftl.example/metrics");
   expect(prometheus).toContain('scheme: https\n    authorization:\n      credentials: ftl_x');
