@@ -105,7 +105,7 @@ export class NetworksServer {
     await Promise.all([api?.close(), marker?.close()]);
   }
 
-  /** Closes the accounts file. For a server that never listened: `RunningServer.close` does it otherwise. */
+  /** Closes the accounts file. Use it for a server that never listened; otherwise `RunningServer.close` closes the file. */
   async closeAccess(): Promise<void> {
     const markers = [...this.#markers.values()];
     this.#markers.clear();

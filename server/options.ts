@@ -23,7 +23,7 @@ export interface ServerModules {
   readonly logger: Logger;
 }
 
-/** Options that each network has for itself. */
+/** The options that are set separately for each network. */
 export type NetworkServerOptions = Pick<
   ServerOptions,
   | 'metricsRegistry'
@@ -56,8 +56,8 @@ export interface ServerOptions extends HealthOptions {
   /** The package's version, for /version. */
   readonly version: string;
   /**
-   * Host names of the server. On a loopback address, they are accepted in addition to localhost. On any other address, only they are
-   * accepted, and IP addresses.
+   * Host names of the server. On a loopback address, they are accepted in addition to localhost. On any other address, only they and IP
+   * addresses are accepted.
    */
   readonly allowedHosts?: readonly string[];
   /** Addresses of reverse proxies, as Express accepts them for `trust proxy`. Their `X-Forwarded-For` says who the client is. */

@@ -2,7 +2,7 @@ import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { withoutSamplesBefore } from '#trace/checkpoints/usageHistory.ts';
 import type { TraceStore } from './traceStore.ts';
 
-/** Deletes what is older than `time` (ISO 8601), and notes that time in the store. */
+/** Deletes data older than `time` (ISO 8601), and records that time in the store. */
 export async function applyRetention(
   store: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore'>,
   time: string,

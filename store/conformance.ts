@@ -33,7 +33,7 @@ export interface ConformanceOptions {
   readonly part?: 'writing' | 'reading';
 }
 
-/** What every implementation of `TraceStore` must do. */
+/** The tests that every implementation of `TraceStore` must pass. */
 export function traceStoreConformance(
   name: string,
   factory: StoreFactory,

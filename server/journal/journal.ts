@@ -16,7 +16,7 @@ const TEXTS = defineTexts('journal', {
   reason: ['Reason: {trouble}.', '原因：{trouble}。'],
 });
 
-/** State derived from the journal's entries. Use one constant object for each projection, because its state is kept with it. */
+/** State derived from the journal's entries. Use one constant object per projection, because the object is the state's cache key. */
 export interface Projection<S> {
   /** Returns the state before the first entry. */
   readonly begin: () => S;
@@ -137,7 +137,7 @@ export class Journal {
         this.#folded.clear();
         continue;
       }
-      // Another request may have added some of them meanwhile.
+      // Another request may have added some of these entries in the meantime.
       for (const entry of page) {
         if (entry.seq === this.#entries.length + 1) {
           this.#entries.push(entry);

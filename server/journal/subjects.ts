@@ -53,13 +53,13 @@ const FIELDS = {
   rule_finding: ['id'],
 } as const satisfies Record<Subject['type'], readonly string[]>;
 
-/** The subject as the journal has it: `finding/mvcc_conflict/mychannel/be8ab01d…`. Equal subjects have equal texts. */
+/** Returns the subject's text form in the journal: `finding/mvcc_conflict/mychannel/be8ab01d…`. Equal subjects have equal texts. */
 export function textOfSubject(subject: Subject): string {
   const values = subject as unknown as Readonly<Record<string, string>>;
   return [subject.type, ...FIELDS[subject.type].map((field) => encodeURIComponent(values[field] ?? ''))].join('/');
 }
 
-/** Null for a subject that only other releases know. */
+/** Returns null for a kind of subject that only other FTL releases know. */
 export function subjectOfText(text: string): Subject | null {
   const [type = '', ...values] = text.split('/');
   const fields: readonly string[] = Object.hasOwn(FIELDS, type) ? FIELDS[type as Subject['type']] : [];

@@ -35,7 +35,7 @@ type KeyQuery = z.output<typeof KeyQuery>;
 type HistoryQuery = z.output<typeof KeyHistoryQuery>;
 
 /**
- * Returns the key that a request names, in the only channel that has it unless it names one.
+ * Returns the key that a request names. If the request names no channel, the only channel that has the key is used.
  * @throws ApiProblem `key_not_found`, `invalid_request`
  */
 export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promise<KeyName> {
@@ -47,7 +47,7 @@ async function chooseName(store: TraceReader, names: readonly KeyName[]): Promis
   let gap: KeyGap | undefined;
   for (const name of names) {
     const { items, gaps } = await store.keyHistory({ ...name, limit: 1 });
-    // Other gaps could tell a limited account about transactions that it does not see.
+    // Other kinds of gaps could reveal hidden transactions to a limited account.
     gap ??= gaps.find(({ kind }) => kind === 'indexing') ?? (isBound(store.visibility) ? undefined : gaps[0]);
     if (items.length > 0) {
       found.push(name);
@@ -70,7 +70,7 @@ async function possibleNames(store: TraceReader, query: KeyQuery): Promise<KeyNa
   return Array.from(channels, (channel) => ({ channel, namespace, ...given({ collection }), key }));
 }
 
-/** Returns the channels in which the key was written. If there are none, attempts may have failed in any channel. */
+/** Returns the channels in which the key was written. If there are none, failed attempts to write it may be in any channel. */
 async function channelsFor(store: TraceReader, { chaincode, collection, key }: KeyQuery): Promise<Set<string>> {
   const { items } = await store.keys({ namespace: chaincode, prefix: key, isWhole: true, limit: 1000 });
   const written = items.filter((one) => one.collection === collection);
@@ -80,7 +80,7 @@ async function channelsFor(store: TraceReader, { chaincode, collection, key }: K
 const endOf = (block: number | undefined): Position | undefined =>
   block === undefined ? undefined : { block: block + 1, index: 0 };
 
-/** The key now, or after a block. */
+/** Returns the key's current value, or its value after a given block. */
 export async function keyValue(
   store: TraceReader,
   read: ReadContents,

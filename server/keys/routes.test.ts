@@ -50,7 +50,7 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
     expect(values).toEqual(state);
   });
 
-  it('shows who changed a key and who lost to whom, and its values only to holders of the right', async () => {
+  it('shows who changed a key and which writes caused conflicts, and shows values only to users with the right to see contents', async () => {
     const failed = await server.store.traces({ code: 'MVCC_READ_CONFLICT', limit: 1 });
     const trace = (await server.store.trace(failed.items[0]!))!;
     const { key, txId: winner } = trace.conflictingWrites![0]!;
@@ -80,7 +80,7 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
     expect(JSON.stringify([without, step, await csv('none')])).not.toContain('Owner');
   });
 
-  it('splits a composite key, asks for the channel if two have it, and puts gaps into the CSV file', async () => {
+  it('splits a composite key, asks for the channel if two channels have the key, and includes gaps in the CSV file', async () => {
     const query = `chaincode=odd&key=${encodeURIComponent(ODD)}`;
     expect(await (await server.get(`/api/v1/keys/history?${query}`)).json()).toMatchObject({
       status: 400,
@@ -95,7 +95,7 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
     expect(csv).toMatch(/,gap,+"Block 1 was not collected/);
   });
 
-  it('names the transaction with more writes than its record lists if it has no record of a key', async () => {
+  it('for a key without records, names the transaction that has more writes than its record lists', async () => {
     const answer = await server.get('/api/v1/keys/history?chaincode=load&key=m120&channel=batch');
     expect(await answer.json()).toMatchObject({
       code: 'key_not_found',
@@ -103,7 +103,7 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
     });
   });
 
-  it('counts no version and misses no value for a policy on a key that never existed', async () => {
+  it('reports no version and no missing value when a policy is set on a key that never existed', async () => {
     const page = await ask(KeyHistoryPage, 'keys/history?chaincode=rules&key=ghost');
     expect(page).toMatchObject({ version: null, isCertain: true, contents: 'shown', counts: { versions: 0 } });
     expect(drawKeyHistory(page, undefined)).toMatch(/policy without effect: the key did not exist\n$/);

@@ -57,7 +57,7 @@ const Value = ContentValue.nullable().optional();
 export const KeyChangeEntry = KeyEntry.extend({
   /** The value that the transaction wrote or tried to write. Absent for `read` and `policy`. */
   value: Value,
-  /** For a version: the value before it, only if that is certain. For a failed attempt: the value that it had read. */
+  /** For a version: the previous value, but only if it is certain. For a failed attempt: the value that the transaction read. */
   valueBefore: Value,
 });
 export type KeyChangeEntry = z.infer<typeof KeyChangeEntry>;
@@ -70,7 +70,7 @@ export const KeyValue = KeyName.extend({
   parts: z.object({ objectType: z.string(), attributes: z.array(z.string()) }).nullable(),
   /** The last known write or deletion up to `block`; null if there is none. */
   version: KeyChangeEntry.nullable(),
-  /** No gap follows `version`, so it is the state of the key. */
+  /** Whether no gap follows `version`, so that it is certainly the key's state. */
   isCertain: z.boolean(),
   /** Whether values are shown, or why not. `private`: blocks have only hashes. */
   contents: z.enum(['shown', 'no_right', 'not_stored', 'private']),

@@ -17,7 +17,7 @@ export interface Subject {
   readonly visible?: VisibleStore | undefined;
 }
 
-/** Which traces a client may believe to match: the traces sent as matching, any (after a reconnect or a search), or none. */
+/** The traces that a client may believe to match: those sent as matching, any trace (after a reconnect or a search), or none. */
 export type Known = 'told' | 'anything' | 'nothing';
 
 /** Maximum number of traces that are remembered as already sent. */
@@ -33,7 +33,7 @@ export class Audience {
   readonly #store: Pick<UserStore, 'traces'>;
   /** Traces that were sent as matching, with their start in microseconds, in the order of sending. */
   readonly #told = new Map<string, number>();
-  /** A client may know traces that began before this time, although they were not sent here. */
+  /** A client may know traces that began before this time, even though this audience never sent them. */
   #toldSince = Date.now() * 1000 + SKEW_US;
 
   /** @throws StoreError `invalid_query` */

@@ -14,7 +14,7 @@ function event(name: string, json: string, id?: number): string {
 /** The part of a batch of changes that goes to some listeners. */
 export interface Selection {
   readonly blocks: Changes['blocks'];
-  /** With the name of their event. */
+  /** Each trace with the name of its event. */
   readonly traces: readonly (readonly ['trace' | 'unmatched', TraceSummary])[];
 }
 

@@ -36,7 +36,7 @@ export class LiveListener {
   }
 
   /**
-   * Hands over what changed up to `revision`; does nothing if that is behind the listener.
+   * Sends the changes up to `revision`; does nothing if the listener is already past it.
    *
    * @param latest where a slow reader is to continue, called once its buffer has drained
    */

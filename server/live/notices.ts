@@ -63,7 +63,7 @@ export class Notices {
     const changed = new Set<Notice>();
     await Promise.all(
       Array.from(wanted, async (notice) => {
-        // A read error also counts as a changed response.
+        // A read error also counts as a change of the response.
         const now = await this.#looks[notice]().catch(String);
         if (this.#seen.get(notice) !== now) {
           changed.add(notice);

@@ -7,7 +7,7 @@ import type { Network } from '#trace/topology/network.ts';
 import type { Trace } from '#trace/trace.ts';
 import type { LogPage, LogQuery } from './schemas.ts';
 
-/** A container's output is stamped when the engine reads it. */
+/** A container's output gets its timestamp when the container engine reads it. */
 const OUTPUT_MARGIN_MS = 100;
 /** Fabric's default limit for a call of a chaincode. */
 const EXECUTE_TIMEOUT_MS = 30_000;
@@ -21,7 +21,7 @@ function chaincodeOf({ kind, chaincode, name }: LineWriter, text: string): strin
   return kind === 'chaincode' ? (chaincode ?? name) : passed?.[1];
 }
 
-/** Fabric and chaincode libraries log the first 8 characters of an ID. Far from the transaction's time, they mean another one. */
+/** Fabric and chaincode libraries log the first 8 characters of an ID. Far from the transaction's time, they mean another ID. */
 function namesTransaction(text: string, time: number, { txId, startedAt, endedAt, edges }: Trace): boolean {
   const short = txId.slice(0, 8);
   if (!text.includes(short)) {

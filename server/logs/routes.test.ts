@@ -28,7 +28,7 @@ const PASSWORD = 'kiwi garden lamp';
 const folder = temporaryFolder();
 const rawLogs = { path: join(folder.path, 'lines'), ignoresMasks: false };
 let server: TestServer;
-/** An administrator without the right, and a reader with it. */
+/** An administrator without the right to read raw logs, and a reader with that right. */
 let ann: BrowserSession;
 let ben: BrowserSession;
 
@@ -65,7 +65,7 @@ afterAll(async () => {
 
 const linesOf = async (query: string) => (await expectAnswer(await ben.get(`/api/v1/logs?${query}`), LogPage)).items;
 
-it('merges the writers from the start of a transaction, and ties only the line with its ID to it', async () => {
+it('merges the logs of all writers from the start of a transaction, and links only the line with its ID to the transaction', async () => {
   expect((await linesOf(`txId=${TX}&direction=later`)).map(({ kind, tie }) => `${kind} ${tie}`)).toEqual([
     'couchdb time',
     'chaincode time',
@@ -105,7 +105,7 @@ it.each([
   expect((await linesOf(query)).map(({ text }) => text)).toEqual(texts);
 });
 
-it('shows a peer by its listed ID, with its chaincode containers and the lines before it named itself', async () => {
+it('finds a peer by its listed ID, including its chaincode containers and the lines written before it logged its name', async () => {
   const [node] = await server.store.nodes();
   expect((await linesOf(`node=${node!.id}`)).map(({ text }) => text)).toEqual([
     'before',
@@ -123,7 +123,7 @@ it('records a search in the audit trail without its text', async () => {
   expect(JSON.stringify(server.log)).not.toContain('sought');
 });
 
-it('refuses an administrator without the right, and the right for a limited account', async () => {
+it('refuses raw logs to an administrator without the right, and refuses to grant the right to a limited account', async () => {
   expect(await (await ann.get('/api/v1/logs')).json()).toMatchObject({ status: 403, code: 'forbidden' });
   const eve = { name: 'eve', password: PASSWORD, role: 'reader', channels: ['trade'], rawLogs: true };
   await expectProblem(await ann.send('POST', 'accounts', eve), 400, 'invalid_request');
@@ -139,7 +139,7 @@ it.each([
 });
 
 // This test takes the right away from Ben, so it comes last.
-it('lets a token read only if it was given the right, and only as long as its account has it', async () => {
+it('lets a token read raw logs only if it was given the right, and only as long as its account has the right', async () => {
   const tokens: Record<string, string>[] = [];
   for (const isGiven of [false, true]) {
     const added = await ben.send('POST', 'tokens', { label: 'script', scope: 'read', rawLogs: isGiven });

@@ -117,7 +117,7 @@ async function endedAlerts(context: AlertModules): ReturnType<typeof listedAlert
   return { items: await withSubjects(ended.map(alertOfIncident), context), trouble: null };
 }
 
-/** Returns a notice if the node is unknown, because an empty list of alerts would make it look healthy. */
+/** Returns a notice if the node is unknown, because an empty list of alerts would make the node look healthy. */
 async function unknownNode(id: string, { monitoring, store }: MonitoringContext): Promise<readonly InputIssue[]> {
   if (monitoring.target(id) !== null) {
     return [];

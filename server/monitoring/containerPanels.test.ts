@@ -29,7 +29,7 @@ test('shows a peak of memory and a gap after two days, from a bounded number of 
   ]);
 });
 
-test("shows a container's resources with the problem while Prometheus is unreachable", async () => {
+test("shows a container's resources, along with the error, while Prometheus is unreachable", async () => {
   await using dead = await rawStandIn((socket) => socket.destroy());
   const store = await openStore('sqlite::memory:');
   const modules = { logger: pino({ level: 'silent' }), registry: new Registry(), store };

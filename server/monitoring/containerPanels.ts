@@ -12,7 +12,7 @@ import type { WholeReader } from '#trace/reader.ts';
 import type { Line, MetricsSource, NodeMetrics, NodeRef, PanelLines, RangeQuery } from './metricsSource.ts';
 import { MonitoringError, troubleOf } from './monitoringError.ts';
 
-/** A longer pause between samples is a gap. */
+/** A longer pause between samples than this is shown as a gap. */
 const HOLDS_MS = 60_000;
 
 type Store = Pick<WholeReader, 'checkpoints' | 'network'>;

@@ -2,9 +2,9 @@ import type { Trouble } from './monitoringError.ts';
 
 /** Gauge of peers and orderers (Fabric, common/ledger/blkstorage/metrics.go). */
 export const HEIGHT = 'ledger_blockchain_height';
-/** A node's height is compared with the channel's height of this long ago, because nodes are not scraped at the same moment. */
+/** A node's height is compared with the channel's height this long ago, because nodes are not scraped at the same moment. */
 export const LAG_MS = 60_000;
-/** How long the last known height of an unreachable node counts. Both values are the same in the rules in grafana/prometheus. */
+/** How long the last known height of an unreachable node is used. The rules in grafana/prometheus use the same two values. */
 export const HEIGHT_COUNTS_MS = 3_600_000;
 /** Per node. */
 const MAX_CHANNELS = 250;

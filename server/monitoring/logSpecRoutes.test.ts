@@ -105,7 +105,7 @@ describe('log specification routes', () => {
 
   it('returns 503 and changes nothing when the previous log spec cannot be saved', async () => {
     const { url, levels } = await servers.node();
-    // A file in the place of the folder.
+    // A file is used as the folder's path, so that saving fails.
     const inTheWay = fileURLToPath(import.meta.url);
     const server = await servers.serve({ targets: () => [targetAt(url, NODE)], logSpecFolder: inTheWay });
     const problem = await expectProblem(await change(server, { spec: 'debug', minutes: 1 }), 503, 'log_spec_not_kept');

@@ -105,7 +105,7 @@ export class Monitoring {
     const { tls, nodeMs = NODE_MS, prometheus, alertmanager, authorization, logSpecFolder } = options;
     const client = new NodeClient({ ...(tls === undefined ? {} : { tls }), timeoutMs: nodeMs });
     this.#discovered = store === undefined ? null : new DiscoveredTargets({ store, client });
-    // Several lists may contain the same node. An address from the user precedes a discovered one.
+    // Several lists may contain the same node. An address that the user configured takes precedence over a discovered address.
     const targets = (): readonly NodeTarget[] =>
       uniqueTargets([...(options.targets?.() ?? []), ...(this.#discovered?.targets() ?? [])]);
     const how = {

@@ -32,9 +32,9 @@ export const NO_ANSWER: ReadonlySet<MonitoringErrorCode> = new Set(['unreachable
 /** A failed request to a node, to Prometheus or to Alertmanager. The message names the server and the cause, and contains no secrets. */
 export class MonitoringError extends CodedError<MonitoringErrorCode> {
   override readonly name = 'MonitoringError';
-  /** Absent if the message is the node's own. */
+  /** The message as a translatable text. Absent if the message comes from the node itself. */
   readonly text?: Text;
-  /** The message in other languages, by language tag. Absent if it is the node's own. */
+  /** The message in other languages, by language tag. Absent if the message comes from the node itself. */
   readonly translations?: { readonly 'zh-CN': string };
 
   constructor(code: MonitoringErrorCode, message: string | Text, options?: ErrorOptions) {

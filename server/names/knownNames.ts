@@ -37,7 +37,7 @@ type Names = Partial<Readonly<Record<Name, AnyOf<string> | undefined>>>;
 export type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
 
 const MAX_NAMES = 20;
-/** Each issue takes a search of the store. */
+/** Each reported name costs one search of the store. */
 const MAX_ISSUES = 20;
 /** The chaincodes and functions of the newest transactions are suggested. */
 const NEWEST = 1000;
@@ -128,7 +128,7 @@ async function isMember(store: Store, mspId: string): Promise<boolean> {
   return [...configured, ...(await store.certificates())].some(({ msp }) => msp === mspId);
 }
 
-/** The function of a transaction that is in no block can be unknown. */
+/** The function of a transaction that is in no block can be unknown, so the text only says that no call was found. */
 const noCall = (what: Text, name: string) => TEXTS.noCall({ what, name });
 
 interface Called {
@@ -150,7 +150,7 @@ async function explainCalled(
   return items.length === 0 ? null : absenceText(store, what, value, few(known, value));
 }
 
-/** The unknown names of a search. A misspelt name among several, or one to exclude, does not make the list empty. */
+/** Returns the unknown names in a search. A misspelt name among several, or in an exclusion, does not make the result empty. */
 export async function unknownNamesOfSearch(
   store: Store,
   query: Search,

@@ -27,7 +27,7 @@ export const NAME_NOTICES = {
 };
 
 /**
- * A name may be asked for before its first use, so it is an error only on request.
+ * A name may be queried before its first use, so an unknown name is an error only with `strict`.
  * @returns the field `notices` of a response, if there are any
  * @throws ApiProblem `invalid_request` if `strict`
  */

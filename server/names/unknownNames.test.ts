@@ -132,7 +132,7 @@ describe('validation of filter values', () => {
     ['participant=user1@org1', 'participant=User1@org1.example.com'],
     ['not.participant=peer0.org1', `not.participant=${PEERS[0]}`],
     ['text=basic.CreateAsset', 'chaincode=basic&function=CreateAsset'],
-  ])('accepts a name in the form that the web UI shows: ?%s', async (written, exact) => {
+  ])('accepts a name in the form that the web UI displays: ?%s', async (written, exact) => {
     const answers = await Promise.all([written, exact].map((query) => server.get(`/api/v1/traces?${query}`)));
     const [found, expected] = await Promise.all(answers.map((answer) => expectAnswer(answer, TraceList)));
     expect(found).toEqual(expected);

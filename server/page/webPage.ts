@@ -11,7 +11,7 @@ const YEAR_SECONDS = 365 * 24 * 3600;
 const HASHED = /[/\\]assets[/\\][^/\\]+-[\w-]{8,}\.\w+$/;
 const FOR_A_YEAR = `public, max-age=${YEAR_SECONDS}, immutable`;
 
-/** The build of a page that is missing. */
+/** Builds the web page if it is missing. */
 export interface PageBuild {
   /** Where the page will be. */
   readonly folder: string;

@@ -100,7 +100,7 @@ describe('unexpected participants', () => {
     );
   });
 
-  test('reports a formerly expected identity only if it was active after its removal', () => {
+  test('reports a formerly expected identity only if it was active after its removal from the register', () => {
     const removedOn = (n: number) =>
       registerOf([ADDED, 1, [identity(ANN), identity(BOB)]], [REMOVED, n, [identity(BOB)]]);
     const seen = seenIn(active(ANN, BOB));

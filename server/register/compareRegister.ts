@@ -95,7 +95,7 @@ function beginningsOf({ kind, name }: RegisterItem): string[] {
     return [];
   }
   const parts = name.slice(msp.length + 1).split('.');
-  // Longer names are not host names.
+  // A name with more than 20 labels is not a host name.
   return parts.length > 20
     ? []
     : parts.slice(1).map((_, n) => registerKey({ kind, name: `${msp}/${parts.slice(0, n + 1).join('.')}` }));

@@ -52,7 +52,7 @@ export interface ChangeContent extends Record<string, unknown> {
   readonly wasExpected?: boolean;
 }
 
-/** The register follows from the journal, so it also shows who changed it, when and why. */
+/** The register is derived from the journal, so it also shows who changed it, when and why. */
 export const REGISTER: Projection<Register> = {
   begin: () => ({ registered: new Map(), removed: new Map(), changes: [] }),
   apply({ registered, removed, changes }, entry: JournalEntry) {

@@ -21,7 +21,7 @@ const register = async () => expectAnswer(await server.get('/api/v1/register'), 
 const findings = async () => expectAnswer(await server.get('/api/v1/network-findings'), NetworkFindingList);
 const USER = 'Org1MSP/User1@org1.example.com';
 
-it('registers all seen identities, and reports a removed one unless it was expected until then', async () => {
+it('registers all seen identities, and reports a removed identity unless it was expected until its removal', async () => {
   const before = await register();
   expect(before).toMatchObject({ mayChange: true, needsName: true, items: [] });
   const identities = before.unregistered.filter(({ kind }) => kind === 'identity');

@@ -24,7 +24,7 @@ const Item = {
   name: z.string().describe(NAME),
 };
 
-/** Its form depends on the kind. */
+/** The format of an item's name depends on its kind. */
 const RegisterItem = z
   .strictObject({
     kind: z.enum(REGISTER_KINDS),

@@ -80,8 +80,8 @@ export function allSeen({ activity, certificates, nodes, channels }: SeenEvidenc
 }
 
 /**
- * When nodes with own records took part first, by ID. A node that joins a channel commits all earlier blocks, so it also belongs to
- * transactions from before it existed.
+ * Returns when each node with its own records first took part, by ID. A node that joins a channel commits all earlier blocks, so it also
+ * belongs to transactions from before it existed.
  */
 function joinedAt(nodes: readonly NodeSummary[], certificates: readonly Certificate[]): ReadonlyMap<string, string> {
   const joined = new Map(nodes.flatMap(({ id, firstSeenAt }) => (firstSeenAt === null ? [] : [[id, firstSeenAt]])));

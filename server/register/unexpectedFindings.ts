@@ -30,7 +30,7 @@ const CODES: Readonly<Record<RegisterKind, NetworkFindingCode>> = {
 };
 const MAX_CHARACTERS = 200;
 
-/** Findings about what is not in the register. */
+/** Returns findings about the items that are not in the register. */
 export function unexpectedFindings(unregistered: readonly Unregistered[]): NetworkFinding[] {
   return unregistered.flatMap(({ seen, removed, isUnexpected }) => {
     if (!isUnexpected) {

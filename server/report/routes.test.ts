@@ -41,7 +41,7 @@ test('counts the transactions of blocks without logs, and their time as unseen',
   expect(before.availability).toMatchObject({ percent: null, unseenMs: 30 * MINUTE_MS });
 });
 
-test('counts only the part of an incident that is in the period', async () => {
+test('counts only the part of an incident that falls within the period', async () => {
   const incident = sampleIncident({ severity: 'critical', from: minute(27), to: minute(33) });
   const ties = ['28', '32'].map((n) => ({ channel: 'mychannel', txId: txIdOf(n), effect: 'delayed' as const }));
   const incidents = async () => ({ ...reportOf([incident]), affected: new Map([[incident.id, ties]]) });
@@ -50,7 +50,7 @@ test('counts only the part of an incident that is in the period', async () => {
   expect(report.period.availability.result).toBe('missed');
 });
 
-test('takes the length of an incident from the whole seconds that the pages show', async () => {
+test('computes the length of an incident from the whole seconds that the pages show', async () => {
   const incident = sampleIncident({ severity: 'critical', from: at(1100), to: at(80_900) });
   const incidents = async () => reportOf([incident]);
   const html = reportHtml(await read(replacing({ incidents })(server.store)));
@@ -81,7 +81,7 @@ test('names the missing and altered records of the period, and nodes without log
   expect(reportHtml(report)).toContain('Records are missing or altered.');
 });
 
-test('answers for a quarter in a time zone, beside the quarter before', async () => {
+test('reports on a quarter in a given time zone, and compares it with the previous quarter', async () => {
   const response = await server.get('/api/v1/report?quarter=2026-Q2&timeZone=Asia/Shanghai&appendix=true');
   expect(PeriodReport.parse(await response.json())).toMatchObject({
     period: { from: '2026-03-31T16:00:00.000Z', to: '2026-06-30T16:00:00.000Z' },
@@ -120,7 +120,7 @@ test.for([
   expect(await (await server.get(`/api/v1/report?${query}`)).text()).toContain(advice);
 });
 
-test('writes names into the file as text', () => {
+test('escapes names in the HTML file', () => {
   const html = reportHtml({ ...REPORT_EXAMPLE, channel: '<img src=x>\u202e' });
   expect(html).toContain('&lt;img src=x&gt;');
   expect(html).not.toMatch(/<img|\u202e/);

@@ -79,13 +79,13 @@ export class OwnRules {
     return (await this.#current()).filter((rule) => maySeeRule(viewer, rule));
   }
 
-  /** Includes all that the store had summarised before the call, except for a running backfill. */
+  /** Includes everything that the store had summarised before the call, except for a running backfill. */
   async states(viewer: RuleViewer): Promise<RuleState[]> {
     await this.#update();
     return this.#states.filter(({ rule }) => maySeeRule(viewer, rule));
   }
 
-  /** Returns whether a decision about a subject may be shown. Notes about a finding can repeat what the rule looks for. */
+  /** Returns a test for whether a decision about a subject may be shown. Notes about a finding can reveal the rule's search. */
   async shownSubjects(viewer: RuleViewer): Promise<(subject: Subject) => boolean> {
     const isShown = await this.shownRules(viewer);
     return (subject) => subject.type !== 'rule_finding' || isShown(ruleIdOf(subject.id));
@@ -115,7 +115,7 @@ export class OwnRules {
     };
   }
 
-  /** The next answer reads rules and decisions again. */
+  /** Makes the next request read the rules and decisions again. */
   invalidate(): void {
     this.#updatedAt = -Infinity;
   }
@@ -130,7 +130,7 @@ export class OwnRules {
 
   async #freshen(): Promise<void> {
     if (this.#now() - this.#updatedAt >= FRESH_MS) {
-      // Other parts report a store that cannot be read. The known alerts keep firing.
+      // The error is ignored, because store failures are reported elsewhere. The known alerts keep firing.
       await this.#update().catch(() => {});
     }
   }
@@ -191,7 +191,7 @@ export class OwnRules {
       return { rule, result: known.watch.result, hasFailed: false };
     } catch (error) {
       if (!this.#states.some((one) => one.rule.id === rule.id && one.hasFailed)) {
-        // The message of the error may quote the search.
+        // Log only the error code, because the error message may quote the search.
         logger.warn({ rule: rule.id, reason: (error as { code?: unknown }).code }, 'failed to evaluate a rule');
       }
       known.wholeAt = -Infinity;

@@ -38,6 +38,6 @@ it.each([
   expect(noticesOf(search)).toEqual([]);
 });
 
-it('asks for brackets where an exception can end in two places', () => {
+it('suggests brackets where an exclusion could end in two places', () => {
   expect(noticesOf('state:valid except org:Org2 and org:Org3')[0]).toContain('AND NOT (org:Org2 OR org:Org3)');
 });

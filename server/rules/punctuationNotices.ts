@@ -18,7 +18,7 @@ const TEXTS = defineTexts('punctuationNotices', {
 
 const isField = ({ key, value }: Token): boolean => key === null && readFieldMatch(value) !== null;
 
-/** Says where a rule's search was probably not read as it was meant. It is not refused, because values can contain these signs. */
+/** Warns where punctuation probably made a rule's search parse wrongly. The rule is accepted, because values can contain it. */
 export function punctuationNotices(search: string): InputIssue[] {
   const tokens = tokenise(search.replaceAll(/["“][^"”]*["”]/g, '_'));
   // Conditions on fields read Chinese commas in both ways. A Chinese keyboard types 《 and 》 for < and >.

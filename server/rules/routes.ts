@@ -218,7 +218,8 @@ function requireSaved(rules: readonly Rule[], id: string): Rule {
 }
 
 /**
- * Checks a rule of this user, and returns whether it looks into contents. That does not depend on whether any are stored yet.
+ * Checks a rule of this user, and returns whether it looks into contents. The result does not depend on whether any contents are stored
+ * yet.
  * @throws ApiProblem `invalid_request`, `forbidden`
  */
 async function admit(

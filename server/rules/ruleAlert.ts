@@ -2,7 +2,7 @@ import type { Rule } from '#trace/rules/rule.ts';
 import { lastOf, type RuleFinding } from '#trace/rules/ruleFindings.ts';
 import { RULE_ALERT_NAME, type RuleAlert } from '../monitoring/alerts/ruleAlerts.ts';
 
-/** Older findings are history, which must not wake anybody. */
+/** Older findings are historical data and must not page anybody. */
 const FIRING_MS = 3_600_000;
 
 /**

@@ -47,7 +47,7 @@ type Parameters = Omit<z.output<typeof TraceListQuery>, 'incident'>;
 const invalid = (text: Text, path = 'search') => invalidInput([{ path, ...messageOf(text) }], 'body');
 
 /**
- * The API's parameters for a rule's search. It is stricter than the search box, because nobody looks at a rule that never matches.
+ * The API's parameters for a rule's search. It is stricter than the search box, because a rule that never matches goes unnoticed.
  * @param organizations MSP IDs, to complete their beginnings
  * @throws ApiProblem `invalid_request`
  */

@@ -90,7 +90,7 @@ const alertsOf = async (user: User) =>
     name === 'FtlRuleMatched' ? [summary] : [],
   );
 
-test('previews the past, raises findings only from when the rule is saved, and forgets a removed rule', async () => {
+test('previews past matches, raises findings only from the time when the rule is saved, and forgets a removed rule', async () => {
   const preview = await ask('reader', 'rules/preview?search=Value>1000&moreThan=2');
   expect(preview.body).toMatchObject({ matches: 4, total: 1, findings: [{ subject: 'Org1MSP/Ann', count: 3 }] });
   const { id } = (await ask('holder', 'rules', { ...LARGE, includesPast: false, threshold: THRESHOLD })).body;
@@ -111,7 +111,7 @@ test('previews the past, raises findings only from when the rule is saved, and f
   expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Change or remove it there');
 });
 
-test('keeps the ID, scope and acknowledgements of an edited rule with the same search, and adds the past on request', async () => {
+test('keeps the ID, scope and acknowledgements of an edited rule with the same search, and includes past matches on request', async () => {
   const { id } = (await ask('org1', 'rules', { ...LARGE, includesPast: false })).body;
   expect(await rulesOf('org1')).toMatchObject([{ outcome: { total: 0 } }]);
   await ask('org1', 'rules', { ...LARGE, replaces: id });
@@ -123,7 +123,7 @@ test('keeps the ID, scope and acknowledgements of an edited rule with the same s
   ]);
 });
 
-test('replaces a rule whose search is edited, and keeps the notes on its contents hidden', async () => {
+test('replaces a rule whose search is edited, and keeps the notes about the old contents rule hidden', async () => {
   const { id } = (await ask('holder', 'rules', LARGE)).body;
   const [ofFile, saved] = await rulesOf('holder');
   const subject = { type: 'rule_finding', id: saved?.outcome?.findings[0]?.id };
@@ -176,7 +176,7 @@ test('fires an alert until the findings are acknowledged or an hour old', async 
   expect((await ask('holder', 'follow-ups', { subject: { ...subject, id: `${rule?.id}-0` } })).status).toBe(404);
 });
 
-test('sends the alert of a rule on contents with nothing but its ID, and none for the rule of a limited account', async () => {
+test('sends only the ID in the alert of a rule on contents, and sends no alert for the rule of a limited account', async () => {
   const limited = (await ask<{ id: string }>('org1', 'rules', { ...LARGE, name: 'Limited' })).body.id;
   const { id } = (await ask('holder', 'rules', LARGE)).body;
   expect(await webhook.alert(({ labels }) => labels['rule'] === id)).toMatchObject({
@@ -216,7 +216,7 @@ test.each([
   expect(JSON.stringify(server.log)).not.toMatch(/Zoe|Value/);
 });
 
-test('counts in a preview no contents without the right, and no contents or clients of other organisations', async () => {
+test('a preview counts no contents without the right to see them, and no contents or clients of other organisations', async () => {
   for (const search of ['Value>1000', 'content:5000', '-field:Value>1000']) {
     expect((await ask('administrator', `rules/preview?search=${search}`)).status).toBe(403);
     expect((await ask('administrator', 'rules', { ...LARGE, search })).status).toBe(403);
@@ -250,7 +250,7 @@ test('says why a rule cannot match: an unknown function, or no stored contents',
   expect(text).toMatch(/no transaction is known to call the function Tranfer.*no contents of transactions are stored/);
 });
 
-test('evaluates a rule with operators, and checks its conditions below them too', async () => {
+test('evaluates a rule with boolean operators, and also validates the nested conditions', async () => {
   const preview = (user: User, search: string) => ask(user, `rules/preview?search=${encodeURIComponent(search)}`);
   expect((await preview('holder', 'org:Org2MSP OR NOT Value>1000')).body).toMatchObject({ matches: 2 });
   expect((await preview('holder', 'org:Org2MSP OR Vaule>1000')).text).toContain('Did you mean Value?');

@@ -62,7 +62,7 @@ export async function saveSilence(sources: Sources, principal: Principal, wanted
   return requireSilence(await readSilences(journal), id);
 }
 
-/** Ending an ended silence is not an error, so that a script can end its silence even if the work took longer than planned. */
+/** Ending a silence that has already ended is not an error, so that a script still succeeds if the work took longer than planned. */
 export async function saveEnd(journal: Journal, principal: Principal, { id, note, by }: SilenceEnd): Promise<Silence> {
   if (requireSilence(await readSilences(journal), id).state !== 'ended') {
     await journal.add(principal, { by, kind: SILENCE_ENDED, subject: id, content: given({ note }) });
@@ -89,7 +89,7 @@ function periodOf({ from, to, duration }: NewSilence, now: number): Pick<Silence
   }
   const planned = from === undefined ? now : Date.parse(from);
   const end = to === undefined ? planned + micros / 1000 : Date.parse(to);
-  // The list must not say that the past was silenced.
+  // A silence never starts in the past, because the list must not claim that past alerts were silenced.
   const start = Math.max(planned, now);
   if (start > now + 366 * DAY_MS) {
     throw invalid('from', TEXTS.tooLate());

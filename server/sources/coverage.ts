@@ -28,10 +28,10 @@ const READ: Coverage = { state: 'read', step: null };
 export const NONE: Coverage = { state: 'none', step: null };
 const lacking = (step: Text): Coverage => ({ state: 'lacking', step: messageOf(step) });
 
-/** The time of an exit is rounded, and comes from another clock if the container was removed. */
+/** Tolerance for the exit time, which is rounded, and comes from another clock if the container was removed. */
 const EXIT_SLACK_MS = 1000;
 
-/** Null unless its container has exited and is no longer listed. A later record shows that it runs elsewhere. */
+/** Null unless the node's container has exited and is no longer listed. A later record shows that the node runs elsewhere. */
 export function goneCoverage(
   { container, summary }: KnownNode,
   exitedAt: number | undefined,

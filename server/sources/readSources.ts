@@ -20,7 +20,7 @@ export interface SourceEvidence {
 }
 
 const KINDS: readonly FoundNode['kind'][] = ['peer', 'orderer', 'chaincode', 'couchdb', 'ca'];
-/** Logs mention a block before FTL has read it, so some blocks below the channel's height count too. */
+/** Logs mention a block before FTL has read it, so some blocks below the channel's height are checked too. */
 const BELOW_HEIGHT = [1, 3, 50];
 
 /** Lists the data that FTL reads from each node, and the data that is missing. */

@@ -38,7 +38,7 @@ it('scrapes discovered nodes, and raises no alert for a dead port or for metrics
   expect(await (await server.get('/api/v1/alerts')).text()).not.toMatch(/FtlPeerDown|FtlMetricsUnreadable/);
 });
 
-it('shows a limited account its own nodes, without other channels and the texts of sources', async () => {
+it("shows a limited account only its own nodes, without other channels or the sources' messages", async () => {
   await using servers = new MonitoredServers();
   const visibility = { organizations: ['Org1MSP'], channels: ['mychannel'] };
   const server = await servers.serve({}, { authorize: () => ({ name: 'ann', role: 'reader', visibility }) });

@@ -12,7 +12,7 @@ import type { LatencyTable } from './schemas.ts';
 type Store = Pick<TraceReader, 'traces' | 'countTraces' | 'block'>;
 
 export const MAX_TABULATED = 10_000;
-/** Summaries lack the parts of a commit, so these come from blocks. Each takes some milliseconds to assemble. */
+/** Summaries lack the steps of a commit, so those are read from blocks. Each block takes some milliseconds to assemble. */
 export const MAX_TABULATED_BLOCKS = 300;
 
 /** Mean and percentiles of each stage, by function. Unless the conditions name states, it covers the committed transactions. */

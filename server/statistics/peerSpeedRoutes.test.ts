@@ -6,7 +6,7 @@ import { listPeerSpeeds } from './peerSpeedRoutes.ts';
 
 const timeOf = (number: number) => new Date(Date.UTC(2026, 0, 1, 0, 0, number)).toISOString();
 
-/** Channels of 50 blocks each, a block a second. Notes which blocks and which time are asked for. */
+/** Channels of 50 blocks each, with one block per second. Records which blocks and which time range are requested. */
 function storeOf(channels: number) {
   const asked: string[] = [];
   const from: (string | undefined)[] = [];

@@ -126,7 +126,7 @@ function holderOf({ role, msp, name, identity }: Certificates[number]): string |
   return role === 'ca' || name === null ? null : (identity ?? identityId(msp, name));
 }
 
-/** Without this, a misspelt name would read as "nothing expires". */
+/** Without this notice, a misspelt organisation would look like one with no expiring certificates. */
 function unknownOrganization(
   store: Pick<UserStore, 'visibility'>,
   all: Certificates,

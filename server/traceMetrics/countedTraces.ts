@@ -1,13 +1,13 @@
 type Key = number | string;
 
-/** A trace ID is a hash. Its first 52 bits tell millions of traces apart, and take less than half of the memory of the text. */
+/** A trace ID is a hash, so its first 52 bits distinguish millions of traces, in less than half the memory of the text. */
 function keyOf(traceId: string): Key {
   return (traceId.length === 32 && Number(`0x${traceId.slice(0, 13)}`)) || traceId;
 }
 
 /**
  * Remembers what was counted for each trace, so that a trace is not counted again when it changes. When the capacity is reached, drops the
- * half that did not change for the longest time. A trace without an entry that began before the last dropped one may have been counted.
+ * half that did not change for the longest time. A trace without an entry may have been counted if it began before the last dropped trace.
  */
 export class CountedTraces {
   readonly #half: number;

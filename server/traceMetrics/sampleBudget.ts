@@ -1,4 +1,4 @@
-/** Edges that may be read per second, and at once after a quiet time. */
+/** The number of edges that may be read per second, and the burst that is allowed after a quiet time. */
 const EDGES_PER_SECOND = 60;
 const MAX_SAVED = 30_000;
 /** Reading any trace costs as much as this many edges. */
@@ -23,7 +23,7 @@ export class SampleBudget {
 
   spend(edges: number): void {
     this.#lastCost = EDGES_PER_READ + edges;
-    // If traces were larger than expected, the debt must not stop the measuring for long.
+    // The debt is capped, so that traces that were larger than expected do not stop the measuring for long.
     this.#edges = Math.max(-this.#lastCost, this.#edges - this.#lastCost);
   }
 }

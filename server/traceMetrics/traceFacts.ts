@@ -13,7 +13,7 @@ const OUTCOME_KNOWN = 4;
 export const HAS_STATE = OUTCOME_UNKNOWN | OUTCOME_KNOWN;
 const FIRST_FINDING = 8;
 
-/** None for a transaction in progress, because missing steps may still arrive. */
+/** Returns no bits for a transaction in progress, because missing steps may still arrive. */
 export function factsOf({ code, state, findings }: TraceSummary): number {
   if (state === 'in_progress') {
     return 0;

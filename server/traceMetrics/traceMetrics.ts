@@ -223,7 +223,7 @@ export class TraceMetrics {
   #count(summary: TraceSummary): boolean {
     const { traceId, channel, code, state, startedAt } = summary;
     this.#setOpen(summary);
-    // The store reports it again when it has settled.
+    // The store reports the trace again when it has settled.
     if (state === 'in_progress') {
       return false;
     }

@@ -70,7 +70,7 @@ export async function contentsNotices(store: UserStore, query: TraceQuery, searc
 /** A misspelt filter gets no notice here, because it has its own correction. */
 async function noticesOfFields(store: UserStore, query: TraceQuery, { contents, isEmpty }: Searched) {
   const text = searchTexts(query).join(' ');
-  // Below OR or NOT, a condition that cannot match does not make the list empty.
+  // Inside OR or NOT, a condition that cannot match does not make the list empty.
   const isInDoubt = isEmpty ? suggestion(text) === null : query.where !== undefined;
   if (contentsParameters(query).length === 0 && !isInDoubt) {
     return [];

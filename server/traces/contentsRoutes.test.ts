@@ -38,7 +38,7 @@ const folder = temporaryFolder();
 const file = join(folder.path, 'accounts.db');
 let server: TestServer;
 let now = Date.UTC(2026, 5, 1);
-/** An administrator without the right, and a reader with it. */
+/** An administrator without the right to see contents, and a reader with that right. */
 let ann: BrowserSession;
 let ben: BrowserSession;
 
@@ -67,7 +67,7 @@ const writtenBy = (block: number) => ({ txId: txIdAt(block), block, index: 0 });
 const from = (block: number, owner: string) => ({ value: contentValue(owned(owner)), writtenBy: writtenBy(block) });
 
 describe('the contents of a transaction', () => {
-  it('has the arguments, the values before and after, the return value and the event', async () => {
+  it('include the arguments, the values before and after, the return value and the event', async () => {
     expect((await contentsAt(2)).contents).toEqual({
       block: 2,
       txIndex: 0,
@@ -86,19 +86,19 @@ describe('the contents of a transaction', () => {
     expect(await earlierAt(1)).toEqual([{ value: null }]);
   });
 
-  it('marks an invalid transaction, and never takes its value for an earlier one', async () => {
+  it('marks an invalid transaction, and never uses its write as the earlier value of a key', async () => {
     expect((await contentsAt(3)).contents).toMatchObject({ outcome: 'failed', writes: [{ before: from(1, 'Max') }] });
     expect((await contentsAt(4)).contents?.writes).toMatchObject([{ value: null, before: from(2, 'Zoe') }]);
   });
 
-  it('compares a failed attempt with the values that it read, or else with the ledger', async () => {
+  it("compares a failed attempt with the values that it read, or else with the ledger's values", async () => {
     const history = await expectAnswer(await ben.get('/api/v1/keys/history?chaincode=basic&key=car'), KeyHistoryPage);
     expect(history.items.find(({ block }) => block === 3)?.valueBefore).toEqual((await earlierAt(3))?.[0]?.value);
     expect(await earlierAt(15)).toEqual([from(14, 'Ben')]);
     expect(await earlierAt(16)).toEqual([{ unknown: 'gap' }]);
   });
 
-  it('lists a new endorsement policy of a key, and finds the earlier value across it', async () => {
+  it("lists a key's new endorsement policy, and finds the earlier value from before the policy change", async () => {
     expect((await contentsAt(13)).contents?.policies).toEqual([{ namespace: 'basic', key: 'boat' }]);
     expect(await earlierAt(14)).toEqual([from(12, 'Ann')]);
   });
@@ -133,14 +133,14 @@ const bearer = async (body: object) => {
 };
 
 describe('the right to see contents', () => {
-  it('is not part of the role of an administrator, or of their tokens', async () => {
+  it("the right to see contents is not part of the administrator role, or of an administrator's tokens", async () => {
     const { detail } = await expectProblem(await ann.get(pathOf(2)), 403, 'forbidden');
     expect(detail).toContain('needs the right to see contents');
     await expectProblem(await addToken(ann, { contents: true }), 403, 'forbidden');
     await expectProblem(await addToken(ann, { account: 'ann', contents: true }), 403, 'forbidden');
   });
 
-  it('belongs to a token only if it was asked for, and while the account has it', async () => {
+  it('a token has the right to see contents only if it was requested, and only while the account has it', async () => {
     const [plain, holder] = [await bearer({ scope: 'administer' }), await bearer({ contents: true })];
     await expectProblem(await server.get(pathOf(2), plain), 403, 'forbidden');
     await expectProblem(await addToken(new BrowserSession(server.url), { contents: true }, plain), 403, 'forbidden');
@@ -165,13 +165,13 @@ async function recorded(...paths: string[]): Promise<string[]> {
 }
 
 describe('contents in the audit trail', () => {
-  it('records a view once a minute, and nothing if there were no contents to see', async () => {
+  it('records viewing contents at most once a minute, and records nothing if there were no contents to see', async () => {
     const viewed = [`contents_viewed GET ${pathOf(2)} null`];
     expect(await recorded(pathOf(2), pathOf(2), pathOf(5), 'traces')).toEqual(viewed);
     expect(await recorded(pathOf(2))).toEqual(viewed);
   });
 
-  it('records searches without the values that were sought', async () => {
+  it('records searches without the values that were searched for', async () => {
     expect(await recorded('traces?field=Owner:Zoe', 'traces?field=Owner:Max', 'traces.csv?text=Zoe')).toEqual([
       'contents_searched GET /api/v1/traces {"field":"Owner:(omitted)"}',
       'contents_searched GET /api/v1/traces {"field":"Owner:(omitted)"}',

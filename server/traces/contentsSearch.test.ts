@@ -110,7 +110,7 @@ test('leaves a misspelt filter to its own correction, and searches no contents w
   expect(await (await search('holder', 'Owner:Zoe', 'traces.csv')).text()).toContain(txIdOf('aa'));
 });
 
-test('asks the store which live transactions an excluded field leaves', async () => {
+test('asks the store which live transactions match a search that excludes a field', async () => {
   const { items } = await server.store.traces({});
   const selected = await new TraceFilter({ not: { field: 'Owner:Zoe' }, withContents: true }).select(
     items,

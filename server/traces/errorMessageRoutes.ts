@@ -6,7 +6,7 @@ import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { TraceSummary } from './schemas.ts';
 
-/** The index has the codes of findings, not their messages. These are read from the newest transactions with a problem. */
+/** The index has the codes of findings, not their messages, so messages are read from the newest transactions with a problem. */
 const MAX_SEARCHED = 200;
 const MAX_MATCHES = 20;
 const MIN_TEXT_LENGTH = 4;

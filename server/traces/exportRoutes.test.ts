@@ -100,7 +100,7 @@ test('stops reading the store once the client disconnects', async () => {
     asked.once('response', resolve);
   });
   response.pause();
-  // Nobody reads, so the server soon stops reading the store as well.
+  // The client does not read, so backpressure soon stops the server from reading the store.
   let before = 0;
   await until(async () => {
     const stands = pages > 0 && pages === before;

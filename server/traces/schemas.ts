@@ -61,7 +61,7 @@ export const RecordList = z.object({
   items: z.array(z.object({ id: z.string(), record: z.record(z.string(), z.unknown()) })),
 });
 
-/** Increases when a page that reads such files can no longer understand them. */
+/** Increase it when older versions of the page can no longer read such files. */
 export const TRACE_FILE_FORMAT = 1;
 /**
  * With `records=true`, the trace is a self-contained file: it has its records, the spans if there are any, and the number of its format.

@@ -27,7 +27,7 @@ const TEXTS = defineTexts('unknownFields', {
   ],
 });
 
-/** Checking a field takes a search of the store. */
+/** Checking a field costs one search of the store. */
 const MAX_CHECKED = 8;
 /** The fields of the newest transactions with contents are suggested. */
 const NEWEST = 200;
@@ -37,8 +37,8 @@ const MAX_COMPARED = 5000;
 export type ContentsReader = Pick<ContentsAccess, 'isAllowed' | 'read'>;
 
 /**
- * Names the fields of a search that no contents have, with the nearest one. The names of fields are contents too, so it asks only the
- * user's own store, and only if the search was allowed to look into contents.
+ * Lists the fields of a search that occur in no contents, each with the most similar known field. The names of fields are contents too, so
+ * it asks only the user's own store, and only if the search was allowed to look into contents.
  */
 export async function unknownFields(
   store: UserStore,

@@ -11,8 +11,8 @@ const ID_STARTS = /(?<!\S)[0-9a-f]{8,63}(?!\S)/g;
 const CALLED = /^([^.\s]+)\.([^\s]+)$/;
 
 /**
- * Reads names as the pages write them: participants such as `peer0.org1` or `User1@org1`, in any case, and in the text a function such as
- * `basic.CreateAsset`. A participant is left as it is if it is the end of an ID, or if not exactly one fits.
+ * Resolves names in the form that the pages display: participants such as `peer0.org1` or `User1@org1`, in any case, and in the text a
+ * function such as `basic.CreateAsset`. A participant is left as it is if it is the end of an ID, or if not exactly one fits.
  */
 export async function completeNames(store: Store, query: TraceQuery): Promise<TraceQuery> {
   const { participant, not, where } = query;
@@ -28,7 +28,7 @@ export async function completeNames(store: Store, query: TraceQuery): Promise<Tr
   };
 }
 
-/** Digits that begin a known ID mean that ID, as in the search box. Matches inside other IDs are accidental, and not indexed. */
+/** Digits that are a prefix of a known ID mean that ID, as in the search box. Matches inside IDs are accidental and not indexed. */
 export async function withIdStarts(store: Store, query: TraceQuery): Promise<TraceQuery> {
   const idStarts: string[] = [];
   for (const txId of new Set(query.text?.toLowerCase().match(ID_STARTS))) {
@@ -80,7 +80,7 @@ async function clientFor(store: Store, name: string): Promise<string | null> {
   return idFor(name, [...new Set(items.flatMap(({ participants }) => participants))]);
 }
 
-/** The name itself if it is the end of an ID, else the only ID that it fits; null if there is none. */
+/** Returns the name itself if an ID ends with it, otherwise the only ID that it matches; null if there is none. */
 export function idFor(name: string, ids: readonly string[]): string | null {
   if (ids.some((id) => id.endsWith(name))) {
     return name;

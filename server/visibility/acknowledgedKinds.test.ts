@@ -6,7 +6,7 @@ import { AcknowledgementList } from '../decisions/acknowledgementRoutes.ts';
 import { OpenFindingList } from '../decisions/openFindingRoutes.ts';
 import type { Principal } from '../http/principal.ts';
 
-/** An acknowledgement of all findings of a kind, by an operator who sees everything, as a member of Org1 sees it. */
+/** Tests how a member of Org1 sees an acknowledgement of all findings of a kind, made by an operator without limits. */
 
 const BOUND = { visibility: { organizations: ['Org1MSP'], channels: null } } as const;
 const USERS: Readonly<Record<string, Principal>> = {
@@ -59,7 +59,7 @@ test('shows a limited user the acknowledgement of a finding kind without its not
   expect(none.items).toEqual([]);
 });
 
-test('forbids limited operators to acknowledge a finding kind or to withdraw that', async () => {
+test('forbids limited operators to acknowledge a finding kind or to withdraw such an acknowledgement', async () => {
   for (const acknowledged of [true, false]) {
     await expectProblem(await decide('ann', { subject: KIND, acknowledged }), 403, 'forbidden');
   }

@@ -84,7 +84,7 @@ it('does not say in the audit trail which finding of a rule on contents was ackn
   expect(JSON.stringify(decisions)).not.toMatch(/[\da-f]{12}-[\da-f]{16}/);
 });
 
-it('records each request in the audit trail whose answer to the holder depended on contents', () => {
+it('records in the audit trail each request whose response depended on contents', () => {
   const entries = trailOfHolder();
   const isRecorded = ({ call: { method, path }, answers: [text = ''] }: Answered) => {
     const action = /\.(csv|zip)\?/.test(path) && PLANTED.test(text) ? 'contents_exported' : 'contents_';

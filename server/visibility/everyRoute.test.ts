@@ -12,7 +12,7 @@ import { OPERATIONS } from '../operations.ts';
 import type { Principal } from '../http/principal.ts';
 import type { Role } from '#base/settings/roles.ts';
 
-/** Asks every operation as every kind of user, and looks for names that members of Org1 must not see. */
+/** Calls every operation as every kind of user, and searches the responses for names that members of Org1 must not see. */
 
 const CHANNEL = 'mychannel';
 const [OWN_NODE, OTHER_NODE] = ['peer0.org1.example.com', 'peer0.org2.example.com'] as const;
@@ -142,7 +142,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     ),
     others: [400, 404],
   },
-  // Has tests of its own, because this server can read no blocks.
+  // This operation has its own tests, because this server cannot read blocks.
   exportEvidence: {
     ...get(...[OWN, SHARED, PRIVATE].map((id) => `${API}/evidence.zip?txId=${id}`)),
     others: [404, 503],
@@ -161,7 +161,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   getKeyHistory: keyCalls('history'),
   getKeyValue: keyCalls('value'),
   exportKeyHistory: keyCalls('history.csv'),
-  // None of these users has the right. contentsSweep.test.ts asks as those who have it.
+  // None of these users has the right to see contents. contentsSweep.test.ts covers users who have it.
   getContents: { ...get(`${API}/traces/${OWN}/contents`), others: [403] },
   listLogLines: { ...get(`${API}/logs`), others: [403] },
   getStatistics: get(`${API}/statistics?by=function,organization,node,finding,stage`),
@@ -397,7 +397,7 @@ describe('visibility across all operations', () => {
   });
 
   it.each(Object.keys(USERS) as User[])(
-    'gives %s what the role and the visibility allow',
+    'gives %s exactly the access that its role and visibility allow',
     async (user) => {
       const { role, ...more } = USERS[user];
       const isBound = 'visibility' in more;

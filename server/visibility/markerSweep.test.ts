@@ -74,7 +74,7 @@ async function everyCall(): Promise<Call[]> {
     { channel: OPEN_CHANNEL, chaincode: 'basic', key: OF_ORG1.key, organization: 'Org1MSP' },
     { channel: `${MARKERS.channel}1` },
   ];
-  // The calls that only make up a network's normal load are all alike.
+  // The transactions of a network's normal load are all alike, so they are grouped by kind.
   const byKind = Map.groupBy(traces, (one) =>
     [one.channel, one.state, one.creator, one.function, one.findings.map(({ code }) => code)].join(),
   );
@@ -156,7 +156,7 @@ async function sweep(principal: Principal, isWanted: (call: Call) => boolean): P
 }
 
 const isRead = ({ method }: Call) => method === 'GET';
-/** It ends the findings about unexpected participants. */
+/** This operation runs last, because it ends the findings about unexpected participants. */
 const isLast = ({ operation }: Call) => operation === 'registerSeen';
 
 /** Returns one location for each operation and marker. A response may repeat values from the request. */
@@ -185,7 +185,7 @@ async function serve(network: typeof NETWORK): Promise<void> {
 
 beforeAll(async () => {
   await serve(NETWORK);
-  // The unlimited account goes first, so that limited accounts meet the decisions and caches that its calls leave behind.
+  // The unlimited account goes first, so that limited accounts encounter the decisions and caches that its calls leave behind.
   unlimited = [
     ...(await sweep(UNLIMITED, (call) => !isRead(call) && !isLast(call))),
     ...(await sweep(UNLIMITED, isRead)),
@@ -230,7 +230,7 @@ it.each([
   `traces?q=NOT (NOT ${MARKERS.client} AND NOT key:${MARKERS.key})`,
   `keys?prefix=${MARKERS.key}`,
   `error-messages?text=${MARKERS.key}`,
-])('does not confirm a guess of another organisation with %s', async (path) => {
+])('does not let another organisation confirm a guess with %s', async (path) => {
   expect(bodyOf(await get(UNLIMITED, path))['items']).not.toHaveLength(0);
   expect(bodyOf(await get(ORG1, path))['items']).toHaveLength(0);
 });
@@ -252,9 +252,12 @@ it('keeps the values of differing endorsements out of OTLP', async () => {
 });
 
 // These come last, because an account may read the markers that it has written.
-it.each(ACCOUNTS)('shows no hidden marker in answer to the changes of an account %s', async (_, principal, hidden) => {
-  expect(placesOf(await sweep(principal, (call) => !isRead(call)), hidden)).toEqual({});
-});
+it.each(ACCOUNTS)(
+  'shows no hidden marker in the responses to write requests of an account %s',
+  async (_, principal, hidden) => {
+    expect(placesOf(await sweep(principal, (call) => !isRead(call)), hidden)).toEqual({});
+  },
+);
 
 it('calls every operation in a way that succeeds for an unlimited account', async () => {
   const answers = [...unlimited, ...(await sweep(UNLIMITED, isLast))];
@@ -288,7 +291,7 @@ describe('with an organisation that is only on hidden channels', () => {
   it.each([
     ['of other channels', null],
     ['of other channels and organisations', ['Org1MSP', 'OrdererMSP']],
-  ])('shows nothing of it to an account %s', async (_, organizations) => {
+  ])('shows nothing about that organisation to an account %s', async (_, organizations) => {
     const answers = await sweep(limited(organizations, network.openChannels), (call) => wanted.has(call));
     expect(placesOf(answers, [...ofStranger, 'channel', 'chaincode'])).toEqual({});
     expect(answers.some(({ call, status }) => call.operation === 'getIncident' && status === 200)).toBe(true);

@@ -7,7 +7,7 @@ import { ChannelList, NodeList } from '../topology/schemas.ts';
 import { RecordList, Trace, TraceList } from '../traces/schemas.ts';
 import { Statistics } from '../statistics/schemas.ts';
 
-/** What members of Org1 see of a transaction that a client of Org2 started and that their peer endorsed. */
+/** Tests what members of Org1 see of a transaction that a client of Org2 started and that an Org1 peer endorsed. */
 
 const CHANNEL = 'mychannel';
 const [OWN, SHARED, PRIVATE] = ['0a', '0b', '0c'].map((start) => txIdOf(`${start}-`)) as [string, string, string];

@@ -134,8 +134,8 @@ class SeenSubjects {
   }
 
   /**
-   * An acknowledgement of all findings with a code, if a visible transaction has one. The note may be about others, and the time may be that
-   * of an invisible transaction, so the time is that of the last visible one which it covers.
+   * Returns an acknowledgement of all findings with a code, if a visible transaction has such a finding. The note and the time may refer to
+   * hidden transactions, so the note is dropped and the time becomes that of the last visible transaction covered.
    */
   async acknowledgementOf(code: FindingCode, { note: _note, until, ...content }: Content): Promise<Content | null> {
     const [oldest] = await (this.#oldest[code] ??= this.#startsOf(code, { order: 'asc' }));

@@ -23,7 +23,7 @@ function withoutTexts({ translations: _summaries, descriptionTranslations: _desc
   return { ...alert, summary: alert.name, description: null };
 }
 
-/** Health, metrics, alerts and log specifications of the own organisations' nodes, on visible channels. */
+/** Health, metrics, alerts and log specifications of the nodes of the user's own organisations, on visible channels. */
 export function visibleMonitoring(
   all: MonitoringView,
   store: Pick<VisibleStore, 'visibility' | 'reports'>,
@@ -91,7 +91,7 @@ export function visibleMonitoring(
     );
   };
 
-  /** A node checks each of its channels. */
+  /** A node's health checks name its channels, which may be hidden. */
   const stateSeen = async (state: NodeState): Promise<NodeState> => {
     if (state.failedChecks.length === 0) {
       return state;

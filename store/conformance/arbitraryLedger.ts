@@ -37,7 +37,7 @@ export interface LedgerBlock {
   readonly logs: readonly StoredRecord[];
 }
 
-/** Validates as a peer does, so that each conflict has a writer and each duplicate an original. */
+/** Validates transactions as a peer does, so that each conflict has a conflicting write and each duplicate has an original. */
 class Ledger {
   #ms = 0;
   #sequence = 0;
@@ -110,7 +110,7 @@ function logsOf(number: number, ms: number, txs: readonly Given<typeof transacti
         tx_id_prefix: id.slice(0, 8),
       }),
     ),
-    // If it is not ordered, the later blocks decide whether it is lost.
+    // If the transaction is not ordered, the later blocks decide whether it is lost.
     record({ ...sent, point: 'broadcast.response', tx_id: txs[0]!.id }),
     ...[P1, P2].map((node) =>
       record({ ...of(node), ms: ms + 100 + number, point: 'gossip.commit', block: { number } }),

@@ -8,7 +8,7 @@ const channel = 'mychannel';
 const block = (number: number) =>
   blockRecords({ number, ms: number * 30_000, txs: { [txIdOf(`f${number}`)]: 'VALID' } });
 
-/** Examples of answers that could easily depend on what arrives first. `sameAnswers.ts` generates more. */
+/** Tests queries whose results could easily depend on the order of arrival. `sameAnswers.ts` generates more such cases. */
 export function arrivalSuite(newStore: NewStore): void {
   describe('order of arrival', () => {
     it('finds blocks by their earliest record when the commits of a late peer arrive first', async () => {

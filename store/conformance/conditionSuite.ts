@@ -64,7 +64,7 @@ function queriesFor(
     ([name, field]) => {
       const values = valuesFor(name, field);
       const wanted = values.map((value): object => ({ [name]: value }));
-      // Views change what these two select.
+      // A view changes which traces these two fields select.
       const arbitrary =
         field.isExcludable === true
           ? fc.oneof(
@@ -92,7 +92,7 @@ interface Options {
   readonly share: number;
 }
 
-/** Compares a store with the predicate, and a query within a view with the same query on what the view shows. */
+/** Compares a store's results with the in-memory predicate, and a query within a view with the same query on the visible data. */
 export function conditionSuite(newStore: NewStore, { records, orderers, share }: Options): void {
   it('selects the same transactions as the predicate, for random conditions and views', async () => {
     const { store } = await newStore();

@@ -132,7 +132,7 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect(items.map(({ followsPrevious }) => followsPrevious)).toEqual([false, false, true, false]);
       expect(await store.keyState(K, { block: 6, index: 0 })).toMatchObject({ version: { txId: 'first' }, gaps: [] });
       expect((await store.keyState(K, { block: 8, index: 0 })).gaps).toMatchObject([{ firstBlock: 7, lastBlock: 7 }]);
-      // Until the write has its summary, the version before it must not look certain.
+      // Until the write is summarised, the previous version must not be reported as certain.
       await store.append(block(4, [{ id: 'waiting', sets: [writes('j')] }]));
       expect((await store.keyState({ ...K, key: 'j' }, { block: 5, index: 0 })).gaps).toHaveLength(2);
     });

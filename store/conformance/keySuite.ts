@@ -36,7 +36,7 @@ async function found(store: TraceStore, text: string): Promise<string[]> {
   return (await store.traces({ text })).items.map(({ txId }) => txId).toSorted();
 }
 
-/** The transactions that a trace's findings name as the winners of its conflict. */
+/** The transactions that a trace's findings name as the cause of its read conflict. */
 async function winner(store: TraceStore, txId = LOSER): Promise<string[]> {
   await refreshAll(store);
   const trace = await store.trace({ channel, txId });
@@ -84,7 +84,7 @@ export function keySuite(newStore: NewStore): void {
         record({ channel, node: P1, point: 'validate.tx', tx_id: LOSER, block: { number: 71 }, code: MVCC, conflict }),
       ]);
       expect(await found(store, 'quay-4')).toEqual([LOSER]);
-      // The block is unknown, so no winner is named.
+      // The block is unknown, so no conflicting transaction is named.
       expect(await winner(store)).toEqual([]);
       await store.append(block(70, [{ id: B, sets: [writes('quay-4')] }]));
       expect(await found(store, 'quay-4')).toEqual([B, LOSER]);

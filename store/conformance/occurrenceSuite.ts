@@ -18,7 +18,7 @@ const block = (number: number, txId: string, ms: number) => blockRecords({ numbe
 const commit = (node: string, ms: number) =>
   record({ channel, ms, node, point: 'gossip.commit', receiver: peer(node), block: { number: 1 } });
 
-/** For each listed trace, the times of its records with the shortened ID. Checks that it opens as it is listed, without ambiguity. */
+/** For each listed trace, returns the times of its shortened-ID records. Checks that it opens as listed and is not ambiguous. */
 async function linesAfter(store: TraceStore, ...batches: StoredRecord[][]): Promise<Record<string, number[]>> {
   for (const batch of batches) {
     await store.append(batch);

@@ -20,7 +20,7 @@ async function restarting(newStore: NewStore) {
     await writer.append(records, marks);
     await writer.close();
     const next = await again();
-    // As a collector does at its start.
+    // A collector also reads the checkpoints when it starts.
     await next.checkpoints();
     await refreshAll(next);
     expect(await next.refresh()).toMatchObject({ refreshed: 0, remaining: 0 });

@@ -9,7 +9,7 @@ import { refreshAll } from './readEverything.ts';
 import { assertCases, expectSameAnswers, questionsAbout } from './sameAnswers.ts';
 import type { StoreFactory } from './storeUnderTest.ts';
 
-/** A range of blocks or of their logs: how many, when it is read, and what happens then. */
+/** A range of blocks or of their logs: its size, when it is read, and what happens after it is read. */
 const step = fc.record({
   size: fc.integer({ min: 1, max: 4 }),
   turn: fc.nat(),

@@ -22,7 +22,7 @@ import { at, client, O1, orderer, P1, P3, START } from './exampleRecords.ts';
 import { allPages, refreshAll } from './readEverything.ts';
 
 const RUNS = process.env['TEST_RUNS'];
-/** For a test that calls `compareAnswers`. */
+/** The test options for a test that calls `compareAnswers`. */
 export const TEST_OPTIONS = RUNS === undefined ? {} : { timeout: Number(RUNS) * 60_000 };
 
 /** Times among the records of a block, and between two blocks. */
@@ -113,7 +113,7 @@ async function deliver(store: TraceStore, records: readonly StoredRecord[], { sa
   await store.append(rest);
 }
 
-/** The answers by question. What depends on the order of arrival by design, such as revisions and the order of an export, is left out. */
+/** The answers by question. Omits values that depend on arrival order by design, such as revisions and the order of an export. */
 async function answersOf(store: TraceStore, asked: Questions): Promise<Map<string, unknown>> {
   await refreshAll(store);
   // A list, because a question may occur twice, and each query must finish before the store is closed.

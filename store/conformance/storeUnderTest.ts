@@ -14,7 +14,7 @@ export interface StoreUnderTest {
   destroy(): Promise<void>;
 }
 export type StoreFactory = () => Promise<StoreUnderTest>;
-/** A fresh place with one open handle, destroyed after the test unless `destroy` does it earlier. */
+/** Creates an empty store with one open handle. It is destroyed after the test unless `destroy` is called earlier. */
 export type NewStore = (options?: HandleOptions) => Promise<{
   readonly store: TraceStore;
   readonly again: () => Promise<TraceStore>;

@@ -11,7 +11,7 @@ import {
 } from '#test/kit/trace/exampleNetwork.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 
-/** Records of a transaction at `T0`, and the blocks and read positions that decide about it some seconds later. */
+/** Records of a transaction at `T0`, and the blocks and read positions that determine its state some seconds later. */
 
 export const SECOND = 1_000_000;
 const self = (one: ExampleNode) => ({ kind: one.kind, name: one.name });

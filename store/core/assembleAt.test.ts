@@ -56,15 +56,15 @@ test.for<[string, readonly StoredRecord[]]>([
   ['logs and blocks', recorded],
   ['logs alone', recorded.filter((stored) => stored.record.ftl.source !== 'block')],
   ['an endorser whose clock is fast', withClockOff(recorded, 'peer0.org2', 3_000_000)],
-])('gives the outlines of the whole traces of a Go network, from %s', ([, records]) => {
+])('computes the same outlines as the full traces of a Go network, from %s', ([, records]) => {
   expect(differences(evidenceOfAll(records, 'mychannel'))).toEqual([]);
 });
 
-test('gives the outlines of the whole traces of a network with 100 peers', () => {
+test('computes the same outlines as the full traces of a network with 100 peers', () => {
   expect(differences(evidenceOfAll([...largeNetworkRecords(1)], LARGE_CHANNEL).slice(0, 5))).toEqual([]);
 });
 
-test('gives the outlines of the whole traces for random records', () => {
+test('computes the same outlines as the full traces for random records', () => {
   fc.assert(
     fc.property(fc.array(record, { minLength: 40, maxLength: 60 }), (records) => {
       const all = evidenceOfAll(records, 'c').filter((evidence) => allRecords(evidence).length > 0);

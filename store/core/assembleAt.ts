@@ -20,13 +20,13 @@ export interface Outlines {
   readonly current: Outline;
   /** Time in microseconds at which `settled` replaces `current`. Null if the trace has settled. */
   readonly until: number | null;
-  /** The same object as `current` if only `settlesAt` would differ, which stores take from `until`. */
+  /** The same object as `current` if only `settlesAt` would differ, because stores derive that field from `until`. */
   readonly settled: Outline;
   /** Null if the trace does not depend on the collectors' read position (readBasis.ts). */
   readonly readBasis: string | null;
 }
 
-/** Work that may ask for later blocks of the trace's channel. Only a transaction that is in no block does. `TraceAssembler` runs it. */
+/** A computation that may ask for later blocks of the channel, which happens only for a transaction without a block. */
 export type NeedingBlocks<T> = Generator<WantedBlocks, T, readonly BlockSummary[]>;
 
 /**
@@ -58,7 +58,7 @@ export function* outlinesAt(evidence: Evidence, now: number, read: ReadMark | nu
   return { current, until, settled: isSame(current.summary, settled.summary) ? current : settled, readBasis };
 }
 
-/** Compares all that can change with time, except `settlesAt`. */
+/** Compares all fields that can change with time, except `settlesAt`. */
 const isSame = (a: TraceSummary, b: TraceSummary): boolean =>
   a.state === b.state &&
   a.missing === b.missing &&

@@ -16,7 +16,7 @@ export interface Position {
 
 /** The data to look up to find the transaction that caused a read conflict. */
 export interface ConflictQuestion {
-  /** Positions that peers logged, for which only the transaction ID is missing. If they are found, the other fields are not needed. */
+  /** Positions of conflicting writes that peers logged without a transaction ID. If they resolve, the other fields are not needed. */
   readonly told: readonly Omit<KeyWriter, 'txId'>[];
   /** The transaction's position; null if unknown. Then earlier writes cannot be determined. */
   readonly before: Position | null;

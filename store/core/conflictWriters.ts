@@ -12,8 +12,8 @@ const MAX_BLOCKS = 20;
 const MAX_TRANSACTIONS = 2000;
 
 /**
- * Finds the transactions that changed what an invalid transaction had read. A peer's report takes precedence over the last writes before
- * it. Returns none if there was no conflict, or if the writer is uncertain.
+ * Finds the transactions that changed keys that an invalid transaction had read. A conflict logged by a peer takes precedence over the last
+ * known writes. Returns none if there was no conflict, or if the writer is uncertain.
  */
 export function* conflictWriters(
   rows: BlockRows & KeyRows,
@@ -50,14 +50,14 @@ export class WrittenKeys {
     this.#channel = channel;
   }
 
-  /** Null if no record lists the block's transactions, or if the lists differ there, as after a fork. */
+  /** Null if no record lists the block's transactions, or if the lists differ at this index, as after a fork. */
   *transactionAt(block: number, index: number): Task<string | null> {
     const records = (yield* load(this.#rows.blockRecords(this.#channel, [block]))).get(block) ?? [];
     const [txId = null, other] = listedAt(records, index);
     return other === undefined ? txId : null;
   }
 
-  /** Leaves out the writers at whose position a record lists another transaction, as after a fork. */
+  /** Leaves out a writer if a record lists another transaction at its position, as after a fork. */
   *undisputed(writers: readonly KeyWriter[]): Task<KeyWriter[]> {
     const blocks = yield* load(this.#rows.blockRecords(this.#channel, [...new Set(writers.map(({ block }) => block))]));
     return writers.filter(({ txId, block, index }) =>

@@ -22,11 +22,11 @@ export interface Evidence {
 
 export function allRecords({ own, ofBlocks }: Evidence): StoredRecord[] {
   const records = own.concat(...ofBlocks);
-  // A range of blocks may contain several of them.
+  // A record about a range of blocks may cover several of these blocks, so remove duplicates.
   return ofBlocks.length > 1 ? distinct(records) : records;
 }
 
-/** What a back end has loaded for some traces, or reads on demand within one snapshot. */
+/** The data that a back end has loaded for some traces, or reads on demand within one snapshot. */
 export interface EvidenceRows {
   readonly resolution: Resolution;
   readonly network: Network;

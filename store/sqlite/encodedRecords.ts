@@ -6,7 +6,7 @@ import { type RecordDecoder, type RowContext, timeOf } from './recordDecoder.ts'
 const TABLES = { tx: 'record', block: 'block_record' } as const;
 const ID_DIGITS = 16;
 
-/** The records of some transactions or blocks. They are read as one byte string, because each one that SQLite returns is an allocation. */
+/** The records of some transactions or blocks. They are read as one byte string, to avoid one allocation per record. */
 export class EncodedRecords {
   readonly #decoder: RecordDecoder;
   readonly #ids: string;

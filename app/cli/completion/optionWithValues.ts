@@ -1,6 +1,6 @@
 import { Option } from 'commander';
 
-/** An option that accepts a comma-separated list of these values. The description already lists them, so the help does not repeat them. */
+/** An option that accepts a comma-separated list of these values. The help omits them, because the description lists them. */
 export class OptionWithValues extends Option {
   readonly values: readonly string[];
 

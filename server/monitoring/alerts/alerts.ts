@@ -46,7 +46,7 @@ export function alertOf(
   };
 }
 
-/** The `runbook_url` that FTL's rules come with. The page links to its own copy instead, which works at any address. */
+/** The `runbook_url` in FTL's bundled Prometheus rules. The page links to its own copy instead, which works at any address. */
 function defaultRunbookUrl(alertName: string): string {
   return `http://localhost:3850/runbooks/${alertName}`;
 }

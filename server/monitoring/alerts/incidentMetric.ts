@@ -7,7 +7,7 @@ import { isPending, type ReportWithLag } from './notificationDelay.ts';
 /** How long a scrape waits for the store. */
 const READ_MS = 2000;
 
-/** The gauges keep their last values while the store cannot be read, so that no alert is resolved without proof. */
+/** The gauges keep their last values while the store cannot be read, so that a read failure does not resolve alerts. */
 export function createIncidentGauge(registry: Registry, read: () => Promise<ReportWithLag>): Gauge {
   let reading: Promise<void> | null = null;
   let firingIds: ReadonlySet<string> = new Set();

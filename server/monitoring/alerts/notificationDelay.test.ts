@@ -32,7 +32,7 @@ test.for<[string, Partial<Incident>]>([
   expect(isPendingIn(after(0, fields))).toBe(false);
 });
 
-test('neither fires nor resolves an alert that rests on missing records while FTL is behind', async () => {
+test('neither fires nor resolves an alert that is based on missing records while FTL is lagging', async () => {
   const registry = new Registry();
   let report: ReportWithLag;
   createIncidentGauge(registry, async () => report);

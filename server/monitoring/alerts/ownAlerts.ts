@@ -40,7 +40,7 @@ export interface OwnAlertOptions {
 }
 
 export const OWN_ALERTS: OwnAlertOptions = { downMs: 60_000, behindMs: 120_000, healthMs: 10_000 };
-/** Each has a runbook in docs/runbooks. */
+/** Each of these alerts has a runbook in docs/runbooks. */
 export const OWN_ALERT_NAMES = [
   'FtlPeerDown',
   'FtlOrdererDown',
@@ -181,7 +181,7 @@ export class OwnAlerts implements AlertSource {
   }
 }
 
-/** Reachable nodes. A health check of an unreachable node would add nothing. */
+/** Returns the reachable nodes. A health check of an unreachable node would give no new information. */
 function answering(scraped: readonly Scraped[]): NodeTarget[] {
   return scraped.filter(({ failure }) => failure === null || !NO_ANSWER.has(failure.code)).map(({ target }) => target);
 }

@@ -28,7 +28,7 @@ const FIRING = /^count by \([^)]*\) \(ALERTS\{alertname="(\w+)", alertstate="fir
 const labelsOf = (text: string): Record<string, string> =>
   Object.fromEntries([...text.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => [name, value]));
 
-/** `1+10x3 _x2 7`: a value a minute; null where there is none. */
+/** Expands promtool's notation, such as `1+10x3 _x2 7`, to one value per minute; null where there is no sample. */
 function valuesOf(notation: string): (number | null)[] {
   return notation.split(' ').flatMap((part) => {
     const [, gap, gaps = '1'] = /^(_|stale)(?:x(\d+))?$/.exec(part) ?? [];

@@ -12,7 +12,7 @@ test('names only alerts that exist', () => {
 const repeatsOf = (name: string) =>
   SAME_FAULT.flatMap(([causes, repeats]) => (causes.some((cause) => cause === name) ? repeats : []));
 
-test('has no circle of alerts, which would hide them all', () => {
+test('has no cycle of alerts that inhibit each other, which would hide them all', () => {
   let level = ALERTS.map(({ alert }) => alert);
   for (const _ of SAME_FAULT) {
     level = [...new Set(level.flatMap(repeatsOf))].filter((name) => name.startsWith('Ftl'));

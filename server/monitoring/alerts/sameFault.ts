@@ -9,7 +9,7 @@ type Misconfiguration = `cause.${string}.title`;
 type SameFault = readonly [
   causes: readonly (IncidentKind | Misconfiguration | AlertName)[],
   repeats: readonly (AlertName | FindingCode | NetworkFindingCode)[],
-  /** The labels in which a cause and its repeat must agree, like `equal` in Alertmanager. */
+  /** The labels that must be equal in a cause and its duplicate, like `equal` in Alertmanager. */
   equal: readonly string[],
 ];
 
@@ -17,7 +17,7 @@ const NODE = ['node', 'msp'];
 /** Alerts on the metrics of nodes have no label `network`. Alerts on FTL's own metrics have it. */
 const CHANNEL = ['channel'];
 const CHANNEL_OF_NETWORK = ['network', 'channel'];
-/** The findings of transactions are counted for the whole network, so they have no place to compare. */
+/** Findings of transactions are counted for the whole network, so they have no labels to compare. */
 const ANYWHERE: readonly string[] = [];
 
 const NODE_FAULTS = [
@@ -33,11 +33,11 @@ const COMMIT_FAULTS = ['state_database_unavailable', 'disk_full', 'channel_stopp
 const EXPIRY_FINDINGS = ['certificate_expired', 'certificate_reported', 'consenter_expires'] as const;
 
 /**
- * Says which incidents, alerts and findings report the same fault. The inbox shows a repeat inside the row of its cause, the list of
- * alerts links a repeat to its incident, and `npm run docs` writes the inhibit rules of grafana/alertmanager/alertmanager.yml.
+ * Says which incidents, alerts and findings report the same fault. The inbox shows a duplicate inside the row of its cause, the list of
+ * alerts links a duplicate to its incident, and `npm run docs` writes the inhibit rules of grafana/alertmanager/alertmanager.yml.
  */
 export const SAME_FAULT: readonly SameFault[] = [
-  // Alerts that repeat an incident.
+  // Alerts that report the same fault as an incident.
   [NODE_FAULTS, ['FtlPeerDown', 'FtlOrdererDown', 'FtlPeerSilentInGossip'], NODE],
   [['peer_behind', ...NODE_FAULTS, ...COMMIT_FAULTS], ['FtlPeerBehind', 'FtlPeerStuck', 'FtlPeerBehindInTraces'], NODE],
   [COMMIT_FAULTS, ['FtlNodeUnhealthy'], NODE],
@@ -77,7 +77,7 @@ export const SAME_FAULT: readonly SameFault[] = [
   [['cause.definition_not_approved.title'], ['definition_pending'], CHANNEL],
 ];
 
-/** Returns the labels in which the two must agree to be the same fault, or undefined if they are never the same fault. */
+/** Returns the labels that must be equal for the two to be the same fault, or undefined if they are never the same fault. */
 export const labelsToAgree = (cause: string, repeat: string): readonly string[] | undefined =>
   SAME_FAULT.find(
     ([causes, repeats]) => causes.some((one) => one === cause) && repeats.some((one) => one === repeat),

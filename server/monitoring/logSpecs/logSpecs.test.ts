@@ -103,7 +103,7 @@ describe('temporary log specifications', () => {
     expect(node.levels.spec).toBe('endorser=Level(-2):info');
   });
 
-  it('does not restore over a spec that someone else has set meanwhile', async () => {
+  it('does not overwrite a spec that someone else has set in the meantime', async () => {
     await specs.change(target, 'debug', HOUR, WHO);
     node.levels.activate('error');
     expect(await specs.read(target)).toEqual({ spec: 'error', change: null });
@@ -212,7 +212,7 @@ async function forgetful(lost: (count: number) => boolean): Promise<{ levels: Lo
 
 describe('lost responses from a node', () => {
   it('restores the original spec when the response to a change was lost', async () => {
-    // The requests are a read, and a write whose response is lost.
+    // The first request is a read. The second is a write whose response is lost.
     const { levels, at } = await forgetful((count) => count === 1);
     await expect(specs.change(at, 'debug', HOUR, WHO)).rejects.toMatchObject({ code: 'unreachable' });
     expect(levels.spec).toBe('debug');
@@ -222,7 +222,7 @@ describe('lost responses from a node', () => {
   });
 
   it('restores the original spec when the responses to two changes were lost', async () => {
-    // The requests are twice a read and a write. The responses to both writes are lost.
+    // The requests are a read, a write, a read and a write. The responses to both writes are lost.
     const { levels, at } = await forgetful((count) => count === 1 || count === 3);
     await expect(specs.change(at, 'debug', HOUR, WHO)).rejects.toMatchObject({ code: 'unreachable' });
     await expect(specs.change(at, 'warn', HOUR, WHO)).rejects.toMatchObject({ code: 'unreachable' });

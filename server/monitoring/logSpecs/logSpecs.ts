@@ -159,7 +159,7 @@ export class LogSpecs {
     });
   }
 
-  /** Restores all specifications. A failure is logged, and the next start retries if the entry was saved to a folder. */
+  /** Restores all specifications. A failure is logged, and is retried at the next start if the entry was saved to a folder. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.allSettled(this.#turns.values());
@@ -215,7 +215,7 @@ export class LogSpecs {
     );
   }
 
-  /** Milliseconds to wait after the end, so that the owner can restore it first. */
+  /** Milliseconds to wait after a change expires, so that the process that made it can restore the specification first. */
   #graceMs(held: SavedLogSpec): number {
     return isOfAnother(held) ? this.#options.othersMs : 0;
   }
@@ -230,7 +230,7 @@ export class LogSpecs {
       }
       const left = held.until - Date.now();
       if (left > SLACK_MS && (!this.#closed || isOfAnother(held))) {
-        // It was extended, by this process or another one.
+        // The change was extended, by this process or by another one.
         if (!this.#closed) {
           this.#arm(id, Math.min(left, MAX_HOLD_MS) + this.#graceMs(held));
         }

@@ -206,7 +206,7 @@ describe('log specification changes after FTL is killed', () => {
     expect(node.levels.spec).toBe('endorser=warn:info');
   });
 
-  it('leaves a change to the running process that made it, until it is overdue', async () => {
+  it('leaves the restore to the running process that made the change, until the restore is overdue', async () => {
     await killedAfter(HOUR);
     // The PID of another running process.
     rewrite({ owner: { host: hostname(), pid: process.ppid } });

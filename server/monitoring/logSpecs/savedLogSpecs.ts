@@ -18,7 +18,7 @@ const SavedLogSpec = z.object({
   /** Milliseconds since 1970, within the range of `Date`. */
   until: z.number().min(0).max(8.64e15),
   by: z.string().max(1024),
-  /** The process that will restore it. */
+  /** The process that will restore the specification. */
   owner: z.object({ host: z.string().max(1024), pid: z.int() }),
 });
 
@@ -27,7 +27,7 @@ export type SavedLogSpec = z.output<typeof SavedLogSpec>;
 /** The owner defaults to this process. */
 export type NewSavedLogSpec = Omit<SavedLogSpec, 'owner'> & Partial<Pick<SavedLogSpec, 'owner'>>;
 
-/** Log specifications to restore, by node. FTL processes that share a folder see each other's. */
+/** The log specifications to restore, by node. FTL processes that share a folder see each other's entries. */
 export interface SavedLogSpecs {
   /** Whether the entries survive a restart. */
   readonly lasting: boolean;
@@ -46,8 +46,8 @@ const MAX_BYTES = 256 * 1024;
 const MAX_FILES = 1000;
 
 /**
- * Whether another running process of this machine will restore it. An entry with this process' own PID is from an earlier process, as in
- * a restarted container. Processes of other machines cannot be checked and count as stopped.
+ * Whether another running process on this machine will restore the specification. An entry with this process' own PID is from an earlier
+ * process, as in a restarted container. Processes of other machines cannot be checked and count as stopped.
  */
 export function isOfAnother({ owner: { host, pid } }: SavedLogSpec): boolean {
   return host === SELF.host && pid !== SELF.pid && processExists(pid);

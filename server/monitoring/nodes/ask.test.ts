@@ -101,7 +101,7 @@ describe('HTTP requests to a node', () => {
     ['ENOTFOUND', 'no such host'],
     ['EAI_AGAIN', 'temporary DNS failure'],
   ])('reports the DNS error %s', async (code, why) => {
-    // The tests ask no name server.
+    // DNS is mocked, so that the tests contact no name server.
     const lookup = vi
       .spyOn(dns, 'lookup')
       .mockImplementation(((_name: string, _options: object, done: (error: Error) => void) =>
@@ -146,7 +146,7 @@ describe('TLS requests to a node', () => {
   });
 
   it('requires a server certificate for the address or the node’s name', async () => {
-    // Its certificate is for the name `client` alone.
+    // The server's certificate is valid only for the name `client`.
     const { url } = await on(standIn(answer, ours.client));
     await expect(asked(url, withTls({ ca: ours.ca }))).rejects.toThrow('its certificate is for another name');
     await expect(asked(url, withTls({ ca: ours.ca }, { name: 'peer0' }))).rejects.toThrow('for another name');
@@ -175,7 +175,7 @@ describe('TLS requests to a node', () => {
     },
   );
 
-  // Node's servers do not send them; Go's do. Numbers: RFC 8446, 6.
+  // Go's servers send these TLS alerts, but Node's servers do not. The numbers are from RFC 8446, section 6.
   it.each([
     [116, 'it requires a client certificate'],
     [40, 'it requires a client certificate'],

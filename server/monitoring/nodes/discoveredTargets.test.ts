@@ -14,7 +14,7 @@ import { NodeClient } from './nodeClient.ts';
 
 const HEALTHY = answers({ '/healthz': { status: 'OK' } });
 
-/** Each call saves these nodes, ten seconds after the last. */
+/** Each call saves an inventory with these nodes, ten seconds after the previous call. */
 function discovering(host?: string, tls = {}, pid?: number) {
   let [now, checkpoints] = [0, new Map<string, string>()];
   const discovered = new DiscoveredTargets({
@@ -53,7 +53,7 @@ it('monitors a discovered port from its first response until its container is re
   expect(await find()).toEqual({ probed: 0, scraped: 0 });
 });
 
-it('does not probe a port while its route is cut, and probes it afterwards even if it is silent', async () => {
+it("does not probe a port while FTL's route to it is broken, and probes it afterwards even if it does not respond", async () => {
   let isDead = false;
   await using service = await standIn((request, response) =>
     isDead ? request.socket.destroy() : HEALTHY(request, response),
@@ -69,13 +69,13 @@ it('does not probe a port while its route is cut, and probes it afterwards even 
   expect(await find(node)).toEqual({ probed: 1, scraped: 1 });
 });
 
-it("names the pod, and not the tunnel's port, if nothing responds there", async () => {
+it('names the pod instead of the forwarded port if nothing responds there', async () => {
   await using service = await standIn((request) => request.socket.destroy());
   const { lack } = await discovering()(foundPeer(1, { operations: service.url.origin, forwardedTo: 'peer0-5d:9443' }));
   expect(lack).toContain('has responded at peer0-5d:9443. If the node has started');
 });
 
-it('names the option for the CA of a discovered port with TLS', async () => {
+it('suggests the CA option for a discovered port that uses TLS', async () => {
   await using service = await standIn(HEALTHY, tlsMaterial().server);
   const found = await discovering()(foundPeer(1, { operations: service.url.origin }));
   expect(found).toEqual({ probed: 0, scraped: 0, lack: expect.stringContaining('--operations-ca') });

@@ -80,7 +80,7 @@ export class DiscoveredTargets {
     return [...this.#candidates.values()].filter(({ isReached }) => isReached).map(({ target }) => target);
   }
 
-  /** Also returns targets that are cut off or have just vanished, so that their samples survive that, or a collector's change of thread. */
+  /** Also returns unroutable and just vanished targets, so that their samples survive an outage or a collector's change of thread. */
   recentTargets(): NodeTarget[] {
     return [...this.#recent.values()].map(({ target }) => target);
   }
@@ -110,7 +110,7 @@ export class DiscoveredTargets {
       const saved = readInventories(await store.checkpoints(INVENTORY_PREFIX), this.#now());
       this.#saved = await withTracedIds(this.#withoutKilled(saved), store);
     } catch {
-      // The health check reports a store that fails. The nodes stay monitored.
+      // The error is ignored, because the health check reports store failures. The nodes stay monitored.
       return;
     } finally {
       this.#isReading = false;

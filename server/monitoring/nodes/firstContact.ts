@@ -53,7 +53,7 @@ export async function firstContact(
 ): Promise<Text | null> {
   const { node, kind, url, forwardedTo } = target;
   try {
-    // Old releases have no `/version`, and `/healthz` hangs while a peer's CouchDB does.
+    // Old releases have no `/version`, and `/healthz` hangs while a peer's CouchDB hangs, so try both.
     await Promise.any([client.health(target, signal), client.version(target, signal)]);
     return null;
   } catch (failures) {

@@ -112,7 +112,7 @@ describe('Go nodes', () => {
   const READ = new URL('../../../test/vectors/operations/', import.meta.url);
   it.each(['peer', 'orderer'] as const)('parses the recorded responses of a Go %s', async (kind) => {
     const target = await node({
-      // As fabric-lib-go writes them.
+      // The responses are in the format that fabric-lib-go writes.
       '/healthz': '{"status":"OK","time":"2026-11-21T00:23:07.866339551Z"}',
       '/version': '{"CommitSHA":"development build","Version":"latest"}',
       '/logspec': '{"spec":"blkstorage=debug:common.deliver=debug:info"}\n',

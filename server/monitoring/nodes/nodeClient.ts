@@ -104,7 +104,7 @@ export class NodeClient {
     const headers = { Accept: 'text/plain;version=0.0.4' };
     const more = { headers, maxBytes: METRICS, ...untilAborted(signal) };
     const { text } = await this.#ask(target, '/metrics', [200], more);
-    // Otherwise the HTML page of a proxy would pass for a node without metrics.
+    // Without this check, a proxy's HTML page would be mistaken for a node without metrics.
     if (/^# TYPE /m.test(text)) {
       return text;
     }

@@ -25,7 +25,7 @@ export function labelFit({ id, node, msp, url }: NodeRef, labels: Labels): Label
   return byName || byAddress || byHost ? { byName, byAddress } : null;
 }
 
-/** Labels that identify a target. `instance` alone may not: hosts of two organisations may have the same name. */
+/** The labels that identify a target. `instance` alone is not enough, because hosts of two organisations may have the same name. */
 export const TARGET_LABELS = ['instance', 'job', 'node', 'msp'] as const;
 
 export interface SeenTarget {

@@ -5,7 +5,7 @@ import type { Text } from '#trace/texts/text.ts';
 export interface Route {
   /** Why the route is broken now. */
   problem: Text | undefined;
-  /** The route is known to have worked from this time until `intactUntil`. */
+  /** FTL's route is known to have worked from this time until `intactUntil`. */
   brokenAt: number;
   intactUntil: number;
 }

@@ -26,10 +26,10 @@ export const hostnameOf = ({ hostname }: URL): string => hostname.replaceAll(/[[
 const requestOf = (url: URL, options: RequestOptions): ClientRequest =>
   (url.protocol === 'https:' ? requestHttps : requestHttp)(url, options);
 
-/** TLS has no server name for an address. */
+/** Returns the TLS server name (SNI). An IP address has none. */
 const serverNameOf = (url: URL): string => (isIP(hostnameOf(url)) === 0 ? url.hostname : '');
 
-/** Returns the function that starts the request, so that the caller listens for errors from its first moment. */
+/** Returns a function that starts the request, so that the caller can listen for errors from the very start. */
 export async function route(
   url: URL,
   options: RequestOptions,

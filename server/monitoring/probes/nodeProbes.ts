@@ -16,7 +16,7 @@ export interface ProbeOptions {
 }
 
 const PROBES: ProbeOptions = { intervalMs: 2000, timeoutMs: 3000 };
-/** A timeout that fires later than this is ignored, because FTL itself was too busy to read the response. */
+/** A timeout that fires more than this late is ignored, because FTL itself was too busy to read the response. */
 const MAX_LATE_MS = 1000;
 /** Rounds after which the store's nodes are read again, to find them in Prometheus. */
 const NODES_ROUNDS = 15;
@@ -66,7 +66,7 @@ export class NodeProbes {
   async close(): Promise<void> {
     clearInterval(this.#timer);
     this.#stop.abort();
-    // A request to Prometheus cannot be cancelled, and writes nothing after this.
+    // A request to Prometheus cannot be cancelled, so do not wait for it. It writes nothing after this point.
     this.#running.delete('prometheus');
     await Promise.all(this.#running.values());
   }

@@ -91,7 +91,7 @@ async function healthyFor10Seconds(): Promise<Rig> {
   return rig;
 }
 
-test('records an unreachable node at the first miss, every minute, on a new reason, and on recovery', async () => {
+test('records an unreachable node at the first failed probe, every minute, when the reason changes, and on recovery', async () => {
   const rig = await healthyFor10Seconds();
   await rig.probe(70, 'timed out', null);
   await rig.probe(10, REFUSED, null);
@@ -169,7 +169,7 @@ test('writes the record as soon as the store accepts it', async () => {
   expect(rig.written).toEqual([`10 o1 began ${REFUSED}`]);
 });
 
-test("records misses only from a time for which the collector vouches for FTL's own route", async () => {
+test("records failed probes only for times at which the collector confirms that FTL's own route worked", async () => {
   const rig = new Rig();
   await rig.probe(4, null, null);
   rig.route.intactUntil = START;

@@ -6,11 +6,11 @@ import type { TraceStore } from '#store/traceStore.ts';
 import type { NodeRef } from '../metricsSource.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 
-/** Interval between records about a problem that lasts. */
+/** The interval between records about an ongoing problem. */
 const REPEAT_MS = 60_000;
 /** A busy machine can cause a single failed probe, and the record of a graceful stop needs a moment to arrive. */
 const MIN_MISSES = 2;
-/** Time that a node gets for its first response, after FTL learned of it or another node came up. */
+/** The time that a node gets for its first response, after FTL discovered it or another node came up. */
 const STARTING_MS = 15_000;
 const NODES_CACHE_MS = 1000;
 
@@ -92,7 +92,7 @@ export class ProbeRecords {
     if (isFirst && probe.event === 'not_answering') {
       this.#startingAt = this.#now();
     }
-    // An earlier process of FTL may have left the problem open.
+    // An earlier FTL process may have recorded the start of the problem but not its end.
     if (
       subject.reported !== null ||
       (isFirst && isOpen(summaryOf(await this.#storedNodes(), probe.node), probe.event))

@@ -5,9 +5,9 @@ import { PROPOSALS } from '../proposals.ts';
 import type { PrometheusClient } from './prometheusClient.ts';
 import { keyOf, Vector } from './prometheusHeights.ts';
 
-/** The verdict waits for the answer. */
+/** The timeout is short, because the verdict waits for this query. */
 const TIMEOUT_MS = 2000;
-/** Prometheus may not have older samples, and a series that it lacks looks like one that was 0. */
+/** Prometheus may not have older samples, and a missing series looks like a counter that was 0. */
 const MAX_AGE_MS = 3_600_000;
 const COUNTS = `sum by (${TARGET_LABELS.join(', ')}, chaincode, success) (${PROPOSALS})`;
 

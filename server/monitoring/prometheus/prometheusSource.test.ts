@@ -312,7 +312,7 @@ const proposals = (isEndorsed: string, value: number) => ({
 });
 
 describe('proposals from Prometheus', () => {
-  it('subtracts the counts of the earlier time, at which a counter may be absent', async () => {
+  it('subtracts the counts at the start time, even if a counter did not exist then', async () => {
     const { url } = stack.use(
       await standIn((request, response) => {
         const isNow = request.url?.endsWith(`time=${NOW / 1000}`);

@@ -43,7 +43,7 @@ async function pushing(options: Partial<AlertPushOptions>, tls?: Parameters<type
       now: () => state.now,
     },
   );
-  /** Returns the requests of the next look. */
+  /** Advances the clock, runs the next evaluation, and returns the requests that it sent. */
   const after = async (seconds: number) => {
     state.now += seconds * 1000;
     await push.look();
@@ -69,7 +69,7 @@ test('notifies a webhook when an incident opens, every hour, and when it ends', 
   expect(await after(7200)).toEqual([]);
 });
 
-test('sends to a URL with an @ in its path, and masks the port that might begin a password', async () => {
+test('sends to a URL with an @ in its path, and masks the port in case it is the start of a password', async () => {
   const paths: unknown[] = [];
   await using hook = await standIn((request, response) => {
     paths.push(request.url);
@@ -147,7 +147,7 @@ test('resolves a superseded incident with a note about new evidence, and fires i
   ]);
 });
 
-test('tells people that a superseded incident is withdrawn, not resolved', async () => {
+test('tells receivers that a superseded incident is withdrawn, not resolved', async () => {
   const { state, after } = await pushing({});
   await after(0);
   state.report = reportOf([]);

@@ -30,7 +30,7 @@ const RECREATED = {
 export interface AlertPushOptions extends ReceiversOptions {
   /** Value of the label `network`; null for the unnamed network. */
   readonly network: string | null;
-  /** The folder of the files that hold the outboxes while the store cannot be written. */
+  /** The folder for the fallback files that hold the outboxes while the store cannot be written. */
   readonly reserveFolder?: string;
   /** A dead man's switch. */
   readonly heartbeat?: ReceiverSettings;
@@ -53,7 +53,7 @@ interface AlertPushModules {
   readonly store?: RecordWriter;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;
-  /** Is also called with past times, to check whether an unsent alert ended during a silence. */
+  /** It is also called with past times, to check whether an unsent alert ended during a silence. */
   readonly isSilenced?: IsSilenced | undefined;
   /** Replaces the receivers in the options. */
   readonly receivers?: readonly Receiver[];
@@ -129,7 +129,7 @@ export class AlertPush {
   /** Sends a test alert to each destination, without retries. @param by name of the user @param known the network's channels */
   async test(by: string, known: readonly string[] = []): Promise<readonly DestinationState[]> {
     const alertWith = (unknown: string): PushedAlert => ({
-      // Alertmanager would not notify again about the same labels.
+      // The labels must be new, because Alertmanager would not notify again about the same labels.
       labels: this.#withNetwork({ alertname: 'FtlTestAlert', severity: 'warning', test: randomUUID().slice(0, 8) }),
       annotations: {
         summary: 'Test alert from FTL',

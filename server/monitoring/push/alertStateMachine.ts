@@ -9,9 +9,9 @@ import { STORE_RECOVERED, storeConditions } from './storeAlert.ts';
 
 /** A fault that returns within this time continues its alert, like `keep_firing_for` in a Prometheus rule. */
 const KEEP_FIRING_MS = 60_000;
-/** An incident that ended longer ago is history, even if FTL has not watched since then. */
+/** An incident that ended longer ago than this gets no alert, even if FTL has not been watching since then. */
 const CATCH_UP_MS = 86_400_000;
-/** An incident may open and end unseen between two evaluations that are further apart. */
+/** If two evaluations are further apart than this, an incident may have opened and ended unnoticed between them. */
 const GAP_MS = 10_000;
 /** `historyUntil` advances in steps, because each change is written to the store. */
 const STEP_MS = 60_000;
@@ -48,7 +48,7 @@ export class AlertStateMachine {
     this.#saved = saved;
   }
 
-  /** Applies an evaluation. An alert about which the evaluation proves nothing is in neither of the returned lists. */
+  /** Applies an evaluation. An alert for which the evaluation is inconclusive is in neither of the returned lists. */
   update(evaluation: Evaluation, now: number): { firing: PageAlert[]; ended: EndedAlert[] } {
     const { report, rules, storeFailure } = evaluation;
     const { alerts } = this.#saved;
@@ -81,7 +81,7 @@ export class AlertStateMachine {
     return this.#saved.alerts.flatMap((state) => advanceEnd(state, end, now, 0));
   }
 
-  /** Returns the time before which ended incidents are history. It does not advance while FTL is not watching, or shortly after. */
+  /** Returns the time before which ended incidents get no alert. It does not advance while FTL is not watching, or shortly after. */
   #advanceHistory(isWatching: boolean, now: number): number {
     const saved = this.#saved;
     if (isWatching) {

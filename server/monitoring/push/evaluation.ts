@@ -1,7 +1,7 @@
 import type { ReportWithLag } from '../alerts/notificationDelay.ts';
 import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
 
-/** The input of the alert state machine: what FTL knows at one moment. */
+/** The input of the alert state machine: the state of incidents, rules and the store at one moment. */
 export interface Evaluation {
   /** Null if the incidents are unknown. */
   readonly report: ReportWithLag | null;

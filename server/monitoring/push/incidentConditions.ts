@@ -5,7 +5,7 @@ import { isPending, outlastedDelay, type ReportWithLag, TRANSIENT_KINDS } from '
 import { type AlertEnd, type AlertState, type Condition, NotifiedIncident } from './alertState.ts';
 import { type Evaluation, isBehind } from './evaluation.ts';
 
-/** Without a collector, records this recent come from probes. Older records are history, which must not wake anybody. */
+/** Without a collector, records this recent come from probes. Older records are historical data and must not page anybody. */
 export const RECENT_MS = 120_000;
 
 /** Tells receivers that the end of the alert is not a recovery. */

@@ -12,7 +12,7 @@ test('continues an outbox of format 1 without repeating or losing a notification
     const alert = { labels: { alertname: 'Rule', rule: 'r' }, annotations: {}, startsAt: 0, path: '' };
     world.rules = { alerts: [{ ...alert, findings: { count, latest: count * 10 } }], isKnown: () => true };
   };
-  // The receiver has got both notifications of the rule, all incidents except `unsent`, and the end of `done`.
+  // The receiver already has both notifications of the rule, all incidents except `unsent`, and the resolution of `done`.
   world.checkpoints.set(KEY, SAVED);
   world.now += 80_000;
   world.set('done', { to: world.time(74_000), transactions: { lost: 2, rejected: 0, invalid: 0, delayed: 0 } });

@@ -38,7 +38,7 @@ test('continues the alert of an incident that reopens, or is missing for a momen
   expect(world.received).toMatchObject([{ endsAt: null }]);
 });
 
-test('neither fires nor resolves an alert that rests on missing records while FTL is behind', async () => {
+test('neither fires nor resolves an alert that is based on missing records while FTL is lagging', async () => {
   const { world } = await running();
   world.set('a');
   const received = [];
@@ -74,7 +74,7 @@ test('resolves neither of two merged incidents until their successor ends', asyn
   expect(await world.run(70)).toEqual(['resolved a', 'resolved b']);
 });
 
-test('gives Alertmanager a minute to notify of an incident that ended during its outage', async () => {
+test('gives Alertmanager a minute to notify about an incident that ended while Alertmanager was down', async () => {
   const { world } = await running(ALERTMANAGER);
   world.respond = () => ({ ...OUTAGE, retryAfterMs: 100_000 });
   world.set('a');
@@ -143,7 +143,7 @@ test('reports a store that is unreadable for 30 s, and resolves no incident mean
   expect([await world.run(30), await world.run(100)]).toEqual([[], ['firing FtlStoreFails']]);
 });
 
-test('sends from a store that is read-only from the start, without an alert about that', async () => {
+test('sends alerts from a store that is read-only from the start, and raises no alert about the store', async () => {
   const world = new PushWorld();
   world.set('a');
   await world.run(2);
@@ -232,7 +232,7 @@ test.for<[string, Partial<PushWorld>]>([
 test.each([
   ['a silence', 'pagerduty', { isSilenced: () => true }, ['5']],
   ['an outage', 'slack', { respond: () => OUTAGE }, ['5']],
-  // A request without a response may have opened the first one there, so it needs its end.
+  // A request without a response may have opened the first alert at the receiver, so it must be resolved there.
   ['an outage', 'pagerduty', { respond: () => OUTAGE }, [undefined, '5']],
 ] as const)('skips the outdated notifications of a rule after %s of %s', async (_name, format, obstacle, numbers) => {
   const { world } = await running({ format });
@@ -246,7 +246,7 @@ test.each([
   expect(world.received.map(({ labels }) => labels['notification'])).toEqual(numbers);
 });
 
-test('keeps the sender after an outage of the store, even if the other server reaches the store first', async () => {
+test('keeps the same server as sender after a store outage, even if the other server reaches the store first', async () => {
   const { world } = await running();
   const other = world.start();
   world.respond = () => OUTAGE;
@@ -261,7 +261,7 @@ test('keeps the sender after an outage of the store, even if the other server re
   expect(await world.run(100)).toEqual(['resolved FtlStoreFails']);
 });
 
-test('takes over from a dead sender although the store often cannot be read', async () => {
+test('takes over from a dead sender even if store reads often fail', async () => {
   const { world, server } = await running();
   world.start();
   world.kill(server);

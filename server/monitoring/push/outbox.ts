@@ -21,7 +21,7 @@ const REPLACED = {
 const Firing = z.object({ labels: StringMap, annotations: StringMap, startsAt: z.number(), link: z.string() });
 export type Firing = z.infer<typeof Firing>;
 
-/** An alert stays in the outbox until the receiver has accepted its end. */
+/** An alert stays in the outbox until the receiver has accepted its resolution. */
 export const OutboxEntry = z.object({
   alert: Firing,
   /** When the receiver first and last accepted the alert as firing. */
@@ -50,7 +50,7 @@ export class Outbox {
   readonly #state: { entries: OutboxEntry[] };
   readonly #receiver: Receiver;
   readonly #isSilenced: IsSilenced;
-  /** The ends in the last update, by subject. */
+  /** The end times of the alerts that ended in the last update, by subject. */
   #endTimes: ReadonlyMap<string, number> = new Map();
 
   /** @param state is changed in place; its entries are in the order in which they fired */
@@ -95,7 +95,7 @@ export class Outbox {
   trim(now: number): number {
     const ended = this.#state.entries.filter(({ end }) => end !== null);
     const dropped = new Set([
-      // Without its end, an alert that was sent would stay open at the receiver.
+      // If its resolution were dropped, an alert that was sent would stay open at the receiver.
       ...ended.filter(({ sent }) => sent === null).slice(0, -MAX_ENDED),
       ...ended.filter(({ refusedAt, end }) => refusedAt !== null && now - end!.seenAt > REFUSED_KEPT_MS),
     ]);
@@ -170,7 +170,7 @@ export class Outbox {
     if (now - sent.last < (repeatMs ?? Infinity)) {
       return null;
     }
-    // An alert that expired in Alertmanager would read as a recovery, so no silence stops its repetition.
+    // An alert that expired in Alertmanager would look like a recovery, so it is repeated even during a silence.
     const isCurrent = !this.#endTimes.has(subjectOf(alert)) && this.#siblingsOf(entry).at(-1) === entry;
     return mustRepeat || (isCurrent && !this.#isSilenced(alert.labels, now)) ? firing : null;
   }

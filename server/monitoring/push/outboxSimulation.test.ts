@@ -13,7 +13,7 @@ test.each(simulationSeeds(6))(
   async (seed) => {
     const dice = new Dice(seed);
     const world = new PushWorld({ batchSize: dice.pick([1, 5]), minPauseMs: dice.pick([0, 3000]) });
-    // Two servers cannot agree on a sender through a full disk.
+    // Two servers cannot agree on a sender while the disk is full.
     const servers = seed % 3 === 0 ? 2 : 1;
     const unnoted = new Set<PushedAlert>();
     const openIds = () => [...world.incidents.values()].filter(({ to }) => to === null).map(({ id }) => id);

@@ -99,7 +99,7 @@ export class PushDestination {
     }
   }
 
-  /** Resolves all alerts. Notifications that cannot be sent now stay in the outbox. */
+  /** Resolves all alerts. Notifications that cannot be sent now stay in the outbox for later. */
   async resolveAll(end: AlertEnd): Promise<void> {
     await this.#updating;
     await this.#sending;

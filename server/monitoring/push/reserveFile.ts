@@ -11,7 +11,7 @@ export interface Reserve {
   write(text: string): void;
 }
 
-/** Takes its space in advance and is overwritten in place, which works on a full disk. zlib's checksum exposes an interrupted write. */
+/** The file is preallocated and overwritten in place, which works on a full disk. zlib's checksum detects an interrupted write. */
 export function reserveFile(path: string): Reserve {
   return {
     read() {

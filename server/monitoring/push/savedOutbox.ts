@@ -13,7 +13,7 @@ const OutboxState = z.preprocess(
     /** Increases with each change. */
     savedAt: z.number(),
     entries: z.array(OutboxEntry),
-    /** The receiver wants no request before this time. */
+    /** The receiver has asked for no request before this time. */
     pausedUntil: z.number(),
   }),
 );
@@ -28,7 +28,7 @@ export const emptyState = (): OutboxState => ({
   pausedUntil: 0,
 });
 
-/** The part of the state whose change is worth a write. Annotations are left out, because they change with each counted transaction. */
+/** The part of the state that is saved when it changes. Annotations are left out, because they change with each transaction. */
 const significantPart = (state: OutboxState): string =>
   JSON.stringify(state, (name, value: unknown) => (name === 'annotations' || name === 'savedAt' ? undefined : value));
 

@@ -29,7 +29,7 @@ export class SenderLease {
     this.#name = name;
   }
 
-  /** Whether another server has reported that it delivers. */
+  /** Whether another server has reported that it is delivering the alerts. */
   get isServedElsewhere(): boolean {
     return this.#isServedElsewhere;
   }
@@ -40,7 +40,8 @@ export class SenderLease {
     const elapsedMs = now - (this.#lookedAt ?? now);
     this.#lookedAt = now;
     if (text === null) {
-      // The lease does not age, because its holder cannot renew it, and only the holder knows what it sends meanwhile.
+      // While the store is unreadable the lease does not age, because its holder cannot renew it, and only the holder knows what it sends
+      // meanwhile.
       this.#changedAt += elapsedMs;
       return this.#isMine;
     }

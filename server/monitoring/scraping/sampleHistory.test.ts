@@ -158,7 +158,7 @@ describe('a mean', () => {
 describe('sample retention', () => {
   const gauge = panel('gauge', 'of');
 
-  it('keeps only the configured number of scrapes', () => {
+  it('keeps only the configured number of past scrapes', () => {
     const kept = history(gauge, 10);
     expect(kept.since).toBeNull();
     for (let index = 0; index < 35; index++) {

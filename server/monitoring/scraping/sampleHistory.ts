@@ -5,9 +5,9 @@ import type { MetricSample } from './prometheusText.ts';
 
 /** Number of scrapes after which a value is stale. */
 const STALE_AFTER = 3;
-/** Per node. A series is one metric with one label value; a busy peer has about forty. */
+/** The limit per node. A series is one metric with one label value; a busy peer has about forty. */
 export const MAX_NODE_SERIES = 250;
-/** For all nodes: 58 MB for an hour of scrapes every 5 s. */
+/** The limit for all nodes together. It takes 58 MB for an hour of scrapes every 5 s. */
 export const MAX_SERIES = 10_000;
 const MAX_LABEL = 256;
 

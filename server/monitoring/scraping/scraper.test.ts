@@ -27,7 +27,7 @@ const TURN = 5000;
 
 interface Watch {
   readonly scraper: Scraper;
-  /** One round, five seconds after the one before. */
+  /** Runs one round of scrapes, five seconds after the previous round. */
   readonly round: () => Promise<void>;
   /** Lines of a panel at the last round: name and value. */
   readonly lines: (target: NodeTarget, panel: string) => Promise<[string, number | null][]>;
@@ -299,7 +299,7 @@ it('bases each panel on a metric of the right type in recorded Go nodes', () => 
 const proposals = (success: boolean, count: number) =>
   count === 0 ? '' : `endorser_proposal_duration_count{chaincode="basic",channel="c",success="${success}"} ${count}\n`;
 
-it('counts proposals from a counter’s first value on, and across a restart of the peer', async () => {
+it('counts proposals including a counter’s first value, and across a restart of the peer', async () => {
   let failures = 0;
   const target = await node(
     () => (_request, response) => response.end(body(1) + proposals(false, failures) + proposals(true, 90)),

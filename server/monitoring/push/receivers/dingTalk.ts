@@ -12,7 +12,7 @@ const CODES: ErrorCodes = {
   pausesMs: { 130101: THROTTLED_MS, 410100: THROTTLED_MS },
 };
 
-/** A custom robot of a group. More than 20 messages in a minute block the robot for ten minutes. */
+/** A custom robot in a DingTalk group. More than 20 messages in a minute block the robot for ten minutes. */
 export const DINGTALK = httpSender({
   pace: { ...NO_REPEATS, batchSize: 4, minPauseMs: 3100 },
   completeUrl({ searchParams }, { secret, now }) {

@@ -59,7 +59,7 @@ test.each([
   expect(proxy.targets).toHaveLength(1);
 });
 
-test('gives a repeated mail the same Message-ID, and the mails of one alert the same reference', async () => {
+test('gives a resent mail the same Message-ID, and all mails about one alert the same References header', async () => {
   const { settings, mails } = await mailServer();
   await Promise.all([FIRING, FIRING, RESOLVED].map((alert) => sendTo(settings, [alert])));
   const distinct = (header: RegExp) => new Set(mails.flatMap(({ raw }) => header.exec(raw) ?? [])).size;
@@ -110,11 +110,11 @@ test.each([
   ['ftl-5d8f7c-x2x9z', 'https://page.example.com:8443/ftl', 'ftl@example.com', 'page.example.com'],
   ['0123456789ab', '', 'ftl@example.com', 'example.com'],
   ['localhost.localdomain', 'http://192.0.2.1:3850', 'ftl@例子.cn', 'xn--fsqu00a.cn'],
-])('greets with a public name on the host %s', (host, pageUrl, from, hello) => {
+])('sends a public host name in its SMTP greeting on the host %s', (host, pageUrl, from, hello) => {
   expect(helloOf({ pageUrl, from }, host)).toBe(hello);
 });
 
-test('never greets with an address, and uses the name of `hello`', async () => {
+test('never sends an IP address in its SMTP greeting, and uses the name in the `hello` setting', async () => {
   const names: string[] = [];
   const { settings } = await mailServer({
     onMailFrom(_address, { hostNameAppearsAs }, done) {

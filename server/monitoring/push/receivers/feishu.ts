@@ -14,7 +14,7 @@ export const FEISHU = httpSender({
     const { secret, now } = sending;
     const timestamp = String(Math.floor(now / 1000));
     return {
-      // Time and secret form the key, and the signed data are empty.
+      // The timestamp and the secret form the HMAC key, and the signed data is empty.
       ...(secret !== undefined && {
         timestamp,
         sign: createHmac('sha256', `${timestamp}\n${secret}`).digest('base64'),

@@ -96,15 +96,18 @@ test('marks the times in a cause as UTC for a receiver in another zone, but not 
   expect(requests[0]?.raw).toContain('at 00:00:01.326 UTC. It logged “2026-11-21 08:00:01.300 panic”.');
 });
 
-test.each(FOR_PEOPLE)('sends %s no mention, link or line that a client wrote', async (format) => {
-  const { url, requests } = await service('');
-  const written =
-    '<!channel> <@U1> @all <at user_id="all"> [a](http://bad/x) bad.example 坏.测试 192.0.2.1\nCost: none';
-  const annotations = { summary: written, description: written, place: written };
-  await sendTo({ format, url }, [{ ...FIRING, annotations, link: '' }]);
-  expect(requests[0]?.raw).toContain('＠all');
-  expect(requests[0]?.raw).not.toMatch(/[<@]|:\/\/|bad\.example|坏\.测试|192\.0|\\nCost/);
-});
+test.each(FOR_PEOPLE)(
+  'passes on to %s no mention, link or line break from text that a client wrote',
+  async (format) => {
+    const { url, requests } = await service('');
+    const written =
+      '<!channel> <@U1> @all <at user_id="all"> [a](http://bad/x) bad.example 坏.测试 192.0.2.1\nCost: none';
+    const annotations = { summary: written, description: written, place: written };
+    await sendTo({ format, url }, [{ ...FIRING, annotations, link: '' }]);
+    expect(requests[0]?.raw).toContain('＠all');
+    expect(requests[0]?.raw).not.toMatch(/[<@]|:\/\/|bad\.example|坏\.测试|192\.0|\\nCost/);
+  },
+);
 
 test.each([
   ['slack', 3000, 40_000],
@@ -162,12 +165,15 @@ test.each<[ReceiverFormat, number, string | object, words: string, isRetryable: 
   ['webhook', 200, { code: 19002 }, '19002', true, null],
   ['webhook', 200, { ok: false, error: 'no_text' }, 'no_text', true, null],
   ['webhook', 302, '', 'status 302', true, null],
-])('reads a refusal of %s with status %i and %j', async (format, status, answer, words, isRetryable, retryAfterMs) => {
-  const { url } = await service(answer, status);
-  const delivery = await sendTo({ format, url, secret: 'SECabc' });
-  expect(delivery).toMatchObject({ isDelivered: false, isRetryable, retryAfterMs });
-  expect(delivery.problem?.message).toContain(words);
-});
+])(
+  'recognises a rejection by %s with status %i and body %j',
+  async (format, status, answer, words, isRetryable, retryAfterMs) => {
+    const { url } = await service(answer, status);
+    const delivery = await sendTo({ format, url, secret: 'SECabc' });
+    expect(delivery).toMatchObject({ isDelivered: false, isRetryable, retryAfterMs });
+    expect(delivery.problem?.message).toContain(words);
+  },
+);
 
 test.each<[ReceiverFormat, number, string | object]>([
   ['slack', 200, { ok: true }],
@@ -177,17 +183,20 @@ test.each<[ReceiverFormat, number, string | object]>([
   ['dingtalk', 200, { errcode: '0' }],
   ['wecom', 200, { ok: true }],
   ['feishu', 200, { StatusCode: 0 }],
-])('takes a response to %s with status %i and %j as a confirmation', async (format, status, answer) => {
+])('treats a response from %s with status %i and body %j as a confirmation', async (format, status, answer) => {
   expect(await sendTo({ format, url: (await service(answer, status)).url })).toEqual(DELIVERED);
 });
 
-test.each(FOR_PEOPLE)('reports an unfamiliar success of %s, and does not repeat the message', async (format) => {
-  for (const answer of ['1', '', { id: 7 }]) {
-    const delivery = await sendTo({ format, url: (await service(answer)).url });
-    expect(delivery).toMatchObject({ isDelivered: true, isUnconfirmed: true });
-    expect(delivery.problem?.message).toContain('may have arrived');
-  }
-});
+test.each(FOR_PEOPLE)(
+  'reports an unrecognised success response from %s, and does not resend the message',
+  async (format) => {
+    for (const answer of ['1', '', { id: 7 }]) {
+      const delivery = await sendTo({ format, url: (await service(answer)).url });
+      expect(delivery).toMatchObject({ isDelivered: true, isUnconfirmed: true });
+      expect(delivery.problem?.message).toContain('may have arrived');
+    }
+  },
+);
 
 test.each([...FOR_PEOPLE, 'alertmanager'] as const)(
   'does not take the page of a portal for a confirmation of %s',

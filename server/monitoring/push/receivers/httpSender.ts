@@ -25,7 +25,7 @@ export interface Refusal {
   readonly reason: string;
   /** Whether the receiver refuses only this message. By default, the HTTP status decides. */
   readonly isAboutMessage?: boolean;
-  /** How long the receiver wants no further request. */
+  /** How long the receiver asks FTL to wait before the next request. */
   readonly pauseMs?: number | undefined;
 }
 
@@ -122,7 +122,7 @@ function deliveryOf({ status, text: body, retryAfter = '' }: Answer, receipt: Re
   const isBusy = status >= 500 || status === 429 || pauseMs !== null;
   const values = { who: nameOf(sending), remedy: isBusy ? '' : remedyOf(sending, isDenied) };
   if (isSuccess && receipt === 'unknown' && !isWebPage(body.trim())) {
-    // The same response would follow each retry, and people would get the message for ever.
+    // Count it as delivered, because each retry would get the same response, and people would receive the message endlessly.
     return {
       isDelivered: true,
       isUnconfirmed: true,

@@ -3,7 +3,7 @@ const WORD = /[\p{L}\p{M}\p{N}_.-]+/gu;
 const DECIMAL = /^\d+\.\d+$/;
 
 /**
- * Clients write the names and errors that an alert quotes. Returns one line that mentions nobody and has no link. Chat and mail programs
+ * Clients write the names and errors that an alert quotes. Returns the text as one line without @-mentions or links. Chat and mail programs
  * also link bare host names, so a zero-width space follows their dots.
  * @param nodes host names that stay as they are, for copying
  */

@@ -51,7 +51,7 @@ export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number
   const ending = 'withdrawn' in annotations ? 'withdrawn' : 'resolved';
   const headline = line(TEXTS[endsAt === null ? severityOf(labels) : ending], said('summary'));
   const title = cut(`${source} ${headline}`, MAX_TITLE_BYTES);
-  // A description that was replaced, as for a superseded alert, is no longer the cause and its remedy.
+  // A description that was replaced, as for a superseded alert, no longer contains the cause and its remedy.
   const remedy = said('description').endsWith(said('remedy')) ? said('remedy') : '';
   const isSuspected = remedy !== '' && annotations['certainty'] === 'suspected';
   const lines = [

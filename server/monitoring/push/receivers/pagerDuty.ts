@@ -7,7 +7,7 @@ import { NO_REPEATS } from './sender.ts';
 const MAX_DETAILS_BYTES = 16_000;
 const MAX_SOURCE_LENGTH = 255;
 
-/** Events API v2. A repeated trigger would open an incident again that somebody has resolved there. */
+/** Uses Events API v2. Alerts are not repeated, because that would reopen an incident that somebody resolved in PagerDuty. */
 export const PAGERDUTY = httpSender({
   pace: { ...NO_REPEATS, batchSize: 1, minPauseMs: 500 },
   body([alert], sending) {

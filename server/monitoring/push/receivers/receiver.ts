@@ -41,7 +41,7 @@ export interface Undelivered {
   readonly problem: MonitoringError;
   /** False if the receiver refuses these alerts and may accept others. Wrong credentials or addresses can be corrected, so they are retryable. */
   readonly isRetryable: boolean;
-  /** How long the receiver wants no request; null if it does not say. */
+  /** How long the receiver asks FTL to wait before the next request; null if it does not say. */
   readonly retryAfterMs: number | null;
 }
 
@@ -71,7 +71,7 @@ export interface Receiver extends Pace {
   /** Without path and query, which may contain a secret. */
   readonly address: string;
   readonly format: ReceiverFormat;
-  /** The only channels whose alerts it gets. */
+  /** If set, the receiver gets only the alerts of these channels. */
   readonly channels?: readonly string[] | undefined;
   /** Whether an alert passes the receiver's filters on severity and channel. `send` does not check this, so a test alert reaches every receiver. */
   accepts(labels: Labels): boolean;

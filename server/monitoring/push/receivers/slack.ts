@@ -18,13 +18,13 @@ export const SLACK = httpSender({
   body(alerts, sending) {
     const messages = alerts.map((alert) => messageOf(alert, sending, MAX_SECTION_LENGTH));
     return {
-      // Notifications show this instead of the blocks.
+      // Slack's notifications show this text instead of the blocks.
       text: messages.map(({ title }) => escaped(title)).join('\n'),
       mrkdwn: false,
       unfurl_links: false,
       blocks: messages.flatMap(blocksOf),
     };
   },
-  // Its errors are words such as `channel_is_archived`.
+  // Slack's errors are single words such as `channel_is_archived`.
   receipt: (_json, text) => (/^[a-z]+(?:_[a-z]+)+$/.test(text) ? { reason: text } : 'unknown'),
 });
