@@ -8,7 +8,7 @@ const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 const FIRST_REQUESTS = 'firstRequests';
 
-/** Adds the script before all others. Written into index.html, it would become a part of the main script and wait for all of it. */
+/** Inserts the script before all others. If it were written in index.html, it would be bundled into the main script and wait for it. */
 const firstRequests: Plugin = {
   name: 'ftl-first-requests',
   apply: 'build',
@@ -51,7 +51,7 @@ export default defineConfig({
       input: { index: here('index.html'), [FIRST_REQUESTS]: here(`src/${FIRST_REQUESTS}.ts`) },
       treeshake: { moduleSideEffects: [{ test: UNUSED_MODULES, sideEffects: false }] },
       output: {
-        // The first page comes in 3 files. By default it would be 30 small ones, because other pages need parts of them too.
+        // The first page is bundled into 3 files. By default it would be 30 small ones, because other pages share parts of them.
         codeSplitting: {
           groups: [
             { name: 'early', test: /[\\/]firstRequests\.ts$/, priority: 3 },

@@ -148,7 +148,7 @@ export function App() {
       theme={{
         algorithm: dark ? theme.darkAlgorithm : theme.defaultAlgorithm,
         token: {
-          // Darker than links on a dark background, because it is the background of white text.
+          // This colour is darker than links in dark mode, because it is the background of white text.
           colorPrimary: dark ? '#3d72dc' : palette.accent,
           colorBgContainer: palette.panel,
           colorText: palette.text,
@@ -188,7 +188,7 @@ const signInPage = (session: Session, hasEnded: boolean) => (
 function ShownNetwork() {
   const place = useSyncExternalStore(watchPlace, shownPlace);
   const client = queriesOf(place);
-  // A request that is still running would be retried at the address of the next network.
+  // Cancel running requests, because they would otherwise be retried at the address of the next network.
   useLayoutEffect(() => () => void client.cancelQueries(), [client]);
   return (
     <QueryClientProvider client={client}>
@@ -318,7 +318,7 @@ function ToPerformance({ part }: { readonly part: string }) {
   return <Navigate replace to={`/latency?${new URLSearchParams({ q, ...(tz && { tz }) })}#${part}`} />;
 }
 
-/** Links of earlier releases have the search at this address. */
+/** Links from earlier releases expect the search page at this address. */
 function Home() {
   const { search } = useLocation();
   const params = new URLSearchParams(search);

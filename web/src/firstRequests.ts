@@ -19,7 +19,7 @@ async function startOf(order: 'asc' | 'desc', conditions: TraceListQuery): Promi
 
 async function requestFigures(): Promise<void> {
   const recorded = await readRecorded(startOf, Date.now());
-  // With parameters, the page may show another range.
+  // If the URL has parameters, the page may show another range, so nothing is prefetched.
   if (window.location.search === '' && recorded !== null) {
     await requestEarly(figuresPath(rangeOf(NO_CHOICE, recorded, Date.now())));
   }

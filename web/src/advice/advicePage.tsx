@@ -17,7 +17,7 @@ import { useAnalysis } from './useAnalysis.ts';
 
 const KINDS = ['batch', 'deltas', 'reorder', 'submitted_queries', 'slow_endorser', 'index'] as const;
 
-/** `/advice?range=1h`: what to change, what it would gain, and what could not be checked. */
+/** `/advice?range=1h`: recommended changes, their expected gain, and the rules that could not be checked. */
 export function AdvicePage() {
   return (
     <AnalysisPage query={useAnalysis<AdviceList>('advice')}>
@@ -152,7 +152,7 @@ function Alternatives({ advice: { channel, recorded, recommended, alternatives }
   );
 }
 
-/** Without this list, having no advice would read as "all is well", even where a rule had no data. */
+/** Without this list, an empty list of advice would suggest that all is well, even if a rule had no data. */
 function OtherChecks({ items, unchecked }: Pick<AdviceList, 'items' | 'unchecked'>) {
   const text = adviceTexts.useText();
   const clear = KINDS.filter((kind) => ![...items, ...unchecked].some((one) => one.kind === kind));

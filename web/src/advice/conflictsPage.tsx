@@ -15,7 +15,7 @@ import { useAnalysis } from './useAnalysis.ts';
 
 type Counts = Pick<Conflicts['keys'][number], 'conflicts' | 'sameBlock' | 'earlierBlock' | 'example'>;
 
-/** `/conflicts?range=1h`: the keys on which transactions fail, and the transactions that win those conflicts. */
+/** `/conflicts?range=1h`: the keys on which transactions fail, and the transactions whose writes cause those conflicts. */
 export function ConflictsPage() {
   return (
     <AnalysisPage query={useAnalysis<Conflicts>('conflicts')}>

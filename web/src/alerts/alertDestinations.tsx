@@ -9,7 +9,7 @@ import { alertsTexts } from './texts.ts';
 
 type Destinations = NonNullable<AlertList['destinations']>;
 
-/** Where FTL sends alerts, with a button that tests it. */
+/** Lists the destinations of FTL's alerts, with a button that sends a test alert. */
 export function AlertDestinations({ destinations }: { readonly destinations: Destinations }) {
   const text = alertsTexts.useText();
   const queries = useQueryClient();

@@ -4,7 +4,7 @@ import { AlertDestinations } from './alertDestinations.tsx';
 import { alertsTexts } from './texts.ts';
 import './alerts.css';
 
-/** Below the inbox: where alerts come from, what they do not cover, and where they go. */
+/** Shown below the inbox: the sources of alerts, the gaps in their coverage, and their destinations. */
 export function AlertSources() {
   const text = alertsTexts.useText();
   const { data } = useAlerts();

@@ -76,7 +76,7 @@ export function FileForm({ register, onClose }: FormProps) {
   );
 }
 
-/** Unseen items may join later, but a misspelt name or the footer of a table is more likely. */
+/** Lists items that were never seen. They may join later, but a misspelt name or a table's footer is more likely. */
 function Unseen({ items }: Pick<RegisterFile, 'items'>) {
   const text = auditTexts.useText();
   const known = new Set(mspIdsOf(useNodes().data?.items));

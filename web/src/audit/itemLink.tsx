@@ -22,7 +22,7 @@ export function ItemName({ item: { kind, name, role } }: { readonly item: Item }
   return role === 'peer' || role === 'orderer' ? <Link to={nodePath(name)}>{shown}</Link> : shown;
 }
 
-/** Leads to the search for the transactions of an item, from a time on if there is one. */
+/** Links to the search for an item's transactions, starting at `from` if that is given. */
 export function TransactionsLink(props: {
   readonly item: Item;
   readonly from?: string;

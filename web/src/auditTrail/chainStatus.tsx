@@ -2,7 +2,7 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { auditTrailTexts } from './texts.ts';
 import { useTrailCheck } from './trailQueries.ts';
 
-/** Whether anybody has changed or removed an entry. */
+/** Shows whether anybody has changed or removed an entry of the audit trail. */
 export function ChainStatus() {
   const text = auditTrailTexts.useText();
   const { data, error, refetch } = useTrailCheck();

@@ -21,7 +21,7 @@ import { blockTexts } from './texts.ts';
 export function BlockHeader({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const { channel, number, txCount, hidden } = block;
-  // The search lacks transactions that no record names, and finds a duplicate only in its first block.
+  // The search omits transactions that no record names, and finds a duplicate ID only in its first block.
   const isListed = useBlockTransactions(channel, number).data?.length === txCount;
   const search = isListed ? searchOf('total', { channel, block: String(number) }) : null;
   return (
@@ -82,7 +82,7 @@ const PROPOSED = { block: 'proposedInView', leader: 'proposedByLeader', record: 
 
 function creationOf(block: BlockDetails, text: Text): string {
   const { number, ordering, firstSeenAt, createdBy, createdBySource, bft } = block;
-  // A BFT orderer's own record does not outweigh the block, or the records of the others.
+  // A single BFT orderer's record does not override the block itself or the other orderers' records.
   const created = ordering.filter(
     ({ stage, orderer }) => stage === 'created' && (bft === undefined || orderer === createdBy),
   );
@@ -119,7 +119,7 @@ function commitsOf({ commits, missing, unobserved, spreadUs, number }: BlockDeta
   }
   const late = commits.filter(({ catchUp }) => catchUp).length;
   const parts = [committed === count ? text('onAll', { count }) : text('onSome', { committed, count })];
-  // Each peer commits the first block when it joins, so the time between them has no meaning.
+  // Each peer commits the genesis block when it joins, so the delay between those commits is meaningless.
   if (number > 0 && late > 0) {
     parts.push(text('caughtUp', { count: late }));
   }
@@ -130,7 +130,7 @@ function commitsOf({ commits, missing, unobserved, spreadUs, number }: BlockDeta
   return [parts.join(''), ...(unobserved.length === 0 ? [] : [text('unknownOn', { count: unobserved.length })])];
 }
 
-/** Links to the neighbours, which the arrow keys also open. */
+/** Links to the previous and the next block. The arrow keys open them too. */
 export function BlockNavigation({ channel, number }: { readonly channel: string; readonly number: number }) {
   const text = blockTexts.useText();
   const navigate = useNavigate();

@@ -9,7 +9,7 @@ import { userText } from '../shared/model/userText.ts';
 import { commitHashes } from './model/peerRows.ts';
 import { blockTexts } from './texts.ts';
 
-/** The block's hashes, each with what was checked. */
+/** Shows the block's hashes, each with the result of its check. */
 export function HashFacts({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const { channel, number, hash, previousHash, dataHash } = block;

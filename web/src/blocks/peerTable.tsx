@@ -123,9 +123,9 @@ interface CommittedProps {
   readonly row: PeerRow;
   readonly day: number;
   readonly isDivided: boolean;
-  /** No other peer committed it at the same time as the first. */
+  /** Whether exactly one peer committed the block first. */
   readonly isAloneFirst: boolean;
-  /** The peer may commit it in a moment. */
+  /** Whether the peer may still commit the block at any moment. */
   readonly isSettling: boolean;
 }
 

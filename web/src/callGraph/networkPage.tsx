@@ -125,7 +125,7 @@ function linesOf(
   return asPairs ? pairsOf(calls) : calls;
 }
 
-/** The box or line that contains a node or call which the table or an address selects. */
+/** Returns the box or line that contains the node or call selected in the table or the URL. */
 function markedIn(drawnAs: Folding['drawnAs'], chosen: Choice | null, foldedCalls: readonly Call[]): Choice | null {
   if (chosen?.element === 'node') {
     return { element: 'node', id: drawnAs(chosen.id) };
@@ -212,7 +212,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
   const byId = useMemo(() => new Map([...drawn, ...participants].map((one) => [one.id, one])), [drawn, participants]);
 
   const move = (next: Partial<NetworkRange>) => put(writeNetworkRange({ ...range, ...next }));
-  // Fixes the end of the range, so that the selected part does not move as time passes.
+  // Pins the end of the range, so that the selected part does not move as time passes.
   const moveTo = (steps: readonly [number, number]) => move({ steps, until: reach.to });
 
   const arrived = shown.data !== undefined && !shown.isPlaceholderData;

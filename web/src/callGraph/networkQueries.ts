@@ -6,7 +6,7 @@ import { isoOf } from '../shared/model/time.ts';
 
 const SOMETIMES = 10_000;
 const RARELY = 60_000;
-/** Late records may still arrive for a minute, in milliseconds. */
+/** The time in milliseconds for which late records may still arrive. */
 const SETTLED = 60_000;
 /** The delay between two requests is this multiple of the response time, so that the server has time for other clients. */
 const EASE = 20;

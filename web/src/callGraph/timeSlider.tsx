@@ -74,7 +74,7 @@ export function TimeSlider({ reach, steps, onSteps, counts, playing, onPlay, now
               move([from, to]);
             }
           }}
-          // The times are below the slider, where they cover nothing.
+          // No tooltip is shown. The times appear below the slider, where they cover nothing.
           tooltip={{ formatter: null }}
           ariaLabelForHandle={[text('shownFrom'), text('shownUntil')]}
           ariaValueTextFormatterForHandle={[timeOf, timeOf]}

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { nextSteps, type StepRange } from './model/networkRange.ts';
 
-/** Minimum milliseconds between two steps. It takes longer if a response does. */
+/** The minimum time between two steps in milliseconds. A step takes longer if its response is slow. */
 const PLAY_MS = 900;
 
 /**

@@ -25,7 +25,7 @@ export function ChannelPage() {
     if (details.error === null) {
       return <Skeleton active className="panel pad" paragraph={{ rows: 10 }} />;
     }
-    // The list of blocks says that the channel is unknown.
+    // No error is shown for a 404, because the block list already says that the channel is unknown.
     return details.error.status !== 404 && <ErrorNotice error={details.error} onRetry={() => void details.refetch()} />;
   }
   return <ChannelView key={channel} details={details.data} />;

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { ChannelDetails } from '../shared/api/types.ts';
 
-// The first part of a key says which notices refetch it (live/liveUpdates.tsx).
+// The first part of a query key determines which live notices refetch the query (live/liveUpdates.tsx).
 
 export function useChannel(channel: string) {
   return useQuery<ChannelDetails, ApiError>({

@@ -44,7 +44,7 @@ function splitRef(ref: string): { readonly channel: string | undefined; readonly
 
 const isOf = ({ channel, txId }: Trace, data: Trace | undefined) => data?.txId === txId && data.channel === channel;
 
-/** `/compare?tx=mychannel/<id>&tx=…`: transactions side by side, and each beside others of its function. */
+/** `/compare?tx=mychannel/<id>&tx=…`: shows transactions side by side, and compares each with other calls of its function. */
 export function ComparePage() {
   const text = compareTexts.useText();
   const [params, setParams] = useSearchParams();
@@ -64,7 +64,7 @@ export function ComparePage() {
   const put = (next: readonly string[]) =>
     setParams(new URLSearchParams(next.map((ref) => ['tx', ref])), { preventScrollReset: true });
   const add = (ref: string) => put([...refs.filter((one) => one !== ref), ref]);
-  // One transaction can be named in several ways.
+  // Remove duplicates, because the URL can name one transaction in several ways.
   const traces = [
     ...new Map(
       answers.flatMap(({ data }) => (data === undefined ? [] : [[`${data.channel}/${data.txId}`, data]])),

@@ -82,7 +82,7 @@ export function Comparison({ found, listPath }: { readonly found: Differences; r
   );
 }
 
-/** The stage that loses the most time, and the largest differences, in sentences. */
+/** Describes in sentences the stage that adds the most time, and the largest differences. */
 function Answer({ found }: { readonly found: Differences }) {
   const text = differenceTexts.useText();
   const { dimensions, blocks, selected } = found;

@@ -27,13 +27,13 @@ import {
 import { differenceTexts } from './texts.ts';
 import './differences.css';
 
-/** The map, and the conditions with which it was loaded, so that a comparison counts `since:1h` back from the same time. */
+/** The heat map and the conditions with which it was loaded, so that a comparison resolves `since:1h` to the same time. */
 interface Loaded {
   readonly map: LatencyMap;
   readonly conditions: TraceListQuery;
 }
 
-/** `/latency?q=…&select=slowest`: the heat map of a search, and what is different about a part of it. */
+/** `/latency?q=…&select=slowest`: the heat map of a search, and how a selected part differs from the rest. */
 export function LatencyPage() {
   const text = differenceTexts.useText();
   const [params] = useSearchParams();

@@ -55,7 +55,7 @@ function Certificates({ list, filter }: { readonly list: CertificateList; readon
   const isLimited = useLimits() !== null;
   const put = usePutAddress();
   const { organization, kind } = filter;
-  // Only a list that lacks some certificates has to be loaded again for a filter.
+  // A filter needs a new request only if the loaded list is incomplete.
   const isPart = list.total > list.items.length && (organization !== null || kind !== null);
   const part = useCertificates(
     { ...(organization === null ? {} : { organization }), ...(kind === null ? {} : { kind }) },

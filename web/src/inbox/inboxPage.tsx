@@ -29,7 +29,7 @@ import { inboxTexts } from './texts.ts';
 const PAGE = 50;
 /** The largest `limit` that the API accepts. */
 const MAX_INCIDENTS = 1000;
-/** An open incident gets longer without a change that the live stream would report. */
+/** The polling interval, because an open incident's duration grows without any change that the live stream would report. */
 const REFETCH_MS = 15_000;
 /** Each filter is also the path of the page. */
 const FILTERS = ['incidents', 'alerts', 'findings', 'checks', 'follow-up'] as const;

@@ -13,7 +13,7 @@ const figureAt = (millis: number, count: number) => ({
 });
 const figures = [figureAt(0, 2), figureAt(0, 1), figureAt(1000, 1), figureAt(2000, 2)];
 
-test('counts the transactions of all figures', () => {
+test('counts the transactions across all finding figures', () => {
   expect([transactionsIn([]), transactionsIn(figures)]).toEqual([0, 6]);
 });
 

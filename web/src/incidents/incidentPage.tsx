@@ -130,7 +130,7 @@ function IncidentView({ incident, openAt }: ShownIncident) {
   );
 }
 
-/** The times of an incident have no microseconds, and the end of a time range is not part of it. */
+/** The range is widened, because an incident's times have no microseconds and the end of a time range is exclusive. */
 const MARGIN_MS = 1000;
 
 function ConflictsLink({ incident: { channel, from, to }, openAt }: ShownIncident) {

@@ -13,7 +13,7 @@ import type { ShownIncident } from './withIncident.tsx';
 /** The part at each end of the axis, in percent, in which a time label would be cut off. */
 const EDGE = 4;
 
-/** What each node did before, during and after an incident, above the blocks of that time. */
+/** Shows one lane per node with its activity before, during and after an incident, above the blocks of that period. */
 export function Lanes({ incident, openAt }: ShownIncident) {
   const text = incidentsTexts.useText();
   const axis = laneAxis(incident, openAt);

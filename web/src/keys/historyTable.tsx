@@ -15,7 +15,7 @@ import { keyTexts } from './texts.ts';
 
 interface Props {
   readonly history: KeyHistory;
-  /** For paper: with whole IDs and all fields, and without links to provenance. */
+  /** For printing: shows whole IDs and all fields, and no links to provenance. */
   readonly isPrinted?: boolean;
 }
 

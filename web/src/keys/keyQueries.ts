@@ -4,7 +4,7 @@ import type { KeyName } from '../../../trace/keys/keyHistory.ts';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { KeyHistory } from '../shared/api/types.ts';
 
-/** The key that the address names, and the block after which it is shown; null for now. */
+/** Returns the key in the URL, and the block as of which it is shown; the block is null for the current state. */
 export function useAddressedKey(): { readonly name: KeyName; readonly block: number | null } {
   const { channel = '', namespace = '' } = useParams();
   const [params] = useSearchParams();

@@ -18,7 +18,7 @@ interface Props {
   readonly block: number | null;
 }
 
-/** The value of a key now or after a block, who wrote it, and how sure that is. */
+/** Shows a key's current value or its value after a block, who wrote it, and how certain that value is. */
 export function KeyState({ history, block }: Props) {
   const text = keyTexts.useText();
   const { channel, namespace, version, isCertain, contents } = history;

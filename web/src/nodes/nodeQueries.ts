@@ -52,7 +52,7 @@ export function useLogSpec(id: string, enabled: boolean) {
   });
 }
 
-/** Null ends the temporary specification. */
+/** Changes a node's log specification. Passing null ends the temporary specification. */
 export function useChangeLogSpec(id: string) {
   const queries = useQueryClient();
   return useMutation<LogSpecState, ApiError, LogSpecChange | null>({

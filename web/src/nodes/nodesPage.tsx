@@ -157,7 +157,7 @@ const shownHealth = ({ health, isHidden }: NodeRow) => (isHidden ? 'hidden' : he
 function Alerts({ row: { alerts, health, isHidden } }: { readonly row: NodeRow }) {
   const text = nodesTexts.useText();
   const { count, gravest } = alertCount(alerts);
-  // Problems of a node that is not monitored are not detected.
+  // Show nothing for a node that is not monitored, because its problems would not be detected.
   if (isHidden || (gravest === null && health === null)) {
     return null;
   }

@@ -6,8 +6,8 @@ import { userText } from '../shared/model/userText.ts';
 import { organizationsTexts } from './texts.ts';
 
 /**
- * Changes of channels that members of the organisation requested or signed. They are not among the transactions that it started, because
- * an orderer creates the transaction that contains them.
+ * Changes of channels that members of the organisation requested or signed. They are not among the organisation's transactions, because an
+ * orderer creates each configuration transaction.
  */
 export function ConfigurationChanges({ msp }: { readonly msp: string }) {
   const text = organizationsTexts.useText();

@@ -11,7 +11,7 @@ import { chosenWindow, type RangeChoice } from '../shared/range/pageRange.ts';
 import { type Organization, organizationsOf } from './model/organizations.ts';
 import { organizationsTexts } from './texts.ts';
 
-/** Says when the newest transaction was, if the chosen time has none. Otherwise, all figures would be 0 without a reason. */
+/** If the chosen range has no transactions, says when the newest one was. Otherwise all figures would be 0 without explanation. */
 export function OlderData({ period }: { readonly period: RangeChoice }) {
   const text = organizationsTexts.useText();
   const now = useNow(60_000);

@@ -14,7 +14,7 @@ import { overviewTexts } from './texts.ts';
 
 interface Props {
   readonly current: RangeStatistics;
-  /** The same time a day or a week before; undefined while loading. */
+  /** The figures of the same range a day or a week earlier; undefined while loading. */
   readonly before: RangeStatistics | undefined;
   readonly against: Against;
   readonly observed: TimeWindow;
@@ -35,7 +35,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
   const earlierCount = countOf('total', earlier ?? {});
   const { total } = statistics.latency;
   const isUndecided = hasIncident && failed.count === 0 && range.kind !== 'own';
-  // The space keeps the line free while the earlier figures are loading.
+  // A non-breaking space reserves the line while the earlier figures are loading.
   const than = (value: ReactElement) =>
     earlierCount === 0 ? '\u00a0' : overviewTexts.rich('beforeWas', { value }, { when: text(against) });
   const earlierFigure = (name: CountName) => figureOf(name, earlier ?? {}, searchTimes(before?.range ?? range));

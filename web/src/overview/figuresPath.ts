@@ -1,7 +1,7 @@
 import { paths } from '../shared/api/client.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
 
-/** Where the overview gets the figures of a time range. */
+/** The API path from which the overview gets the figures of a time range. */
 export const figuresPath = ({ from, to, bucketMs }: PageRange): string =>
   paths.statistics({
     from: new Date(from).toISOString(),

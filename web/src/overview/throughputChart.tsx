@@ -17,7 +17,7 @@ import { overviewTexts } from './texts.ts';
 
 interface Props {
   readonly columns: readonly Column[];
-  /** The same time a day or a week before, as a line. */
+  /** The figures of the same range a day or a week earlier, drawn as a line. */
   readonly before: readonly Column[];
   readonly range: PageRange;
   readonly label: string;

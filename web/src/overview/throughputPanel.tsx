@@ -25,7 +25,7 @@ interface Props {
 export function ThroughputPanel({ current: { statistics, range }, before, against, observed, now, isWall }: Props) {
   const text = overviewTexts.useText();
   const columns = columnsOf(statistics.throughput, range, observed, now);
-  // A bar that is wider than the shift has no earlier bar to compare with.
+  // A bar that is wider than the comparison offset has no earlier bar to compare with.
   const earlier =
     before === undefined || AGAINST[against] < range.bucketMs || before.statistics.throughput.length === 0
       ? []

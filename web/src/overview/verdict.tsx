@@ -141,7 +141,7 @@ interface NoVerdictProps {
   readonly now: number;
 }
 
-/** Shown instead of a verdict that may no longer hold. */
+/** Shown instead of a verdict that may be outdated. */
 export function NoVerdict({ error, last, now }: NoVerdictProps) {
   const text = verdictTexts.useText();
   const problem = error === null || error.status === 0 ? null : problemWords(error.problem);

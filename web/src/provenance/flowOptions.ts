@@ -13,7 +13,7 @@ const BOX = [168, 66] as const;
 const COLUMN = 296;
 const ROW = 86;
 const MARGIN = 24;
-/** An edge that skips a column bends by this much, to pass the boxes in it. */
+/** An edge that skips a column bends by this much, to avoid the boxes in that column. */
 const BEND = 66;
 
 type Point = readonly [x: number, y: number];
@@ -112,7 +112,7 @@ function shortKey(key: string, most: number): string {
   return shortened(key, most) === key ? key : shortened(key, most - 3) + Array.from(key).slice(-2).join('');
 }
 
-/** The label is near the end at which the lines of a transaction are apart. */
+/** The label is placed near the end where a transaction's lines fan out. */
 function edgeData(
   { writer, reader, links }: FlowEdge,
   [from, to]: readonly [Point, Point],

@@ -21,7 +21,7 @@ import '../shared/parts/plainTable.css';
 import './provenance.css';
 
 const DIRECTIONS = ['sources', 'readers'] as const satisfies readonly Direction[];
-/** In each direction. Their IDs are in the address, whose length is limited. */
+/** The limit per direction. The IDs of followed transactions are in the URL, whose length is limited. */
 const MAX_FOLLOWED = 25;
 const NO_STATES = {};
 
@@ -123,7 +123,7 @@ export function ProvenancePage() {
   );
 }
 
-/** It scrolls instead of shrinking, so that a long chain stays readable. */
+/** The graph scrolls instead of shrinking, so that a long chain stays readable. */
 function FlowGraph({ flow, onToggle }: { readonly flow: Flow; readonly onToggle: (node: FlowNode) => void }) {
   const text = provenanceTexts.useText();
   const dark = useDark();

@@ -118,7 +118,7 @@ function notesOf({ links, limits, direction }: Provenance): string[] {
   return [...(isEmpty ? [text(`none_${direction}`)] : []), ...limits.map((limit) => text(`limit_${limit}`))];
 }
 
-/** Why a version leads to no transaction, or to no further one. */
+/** Says why a version leads to no transaction, or to no further transactions. */
 function endOf({ version, transactions, hasMore, possibleReader }: KeyVersion, direction: Direction): string | null {
   const { text } = provenanceTexts;
   if (possibleReader !== undefined) {

@@ -45,7 +45,7 @@ export function ReportPage() {
   if (recorded.data === null) {
     return <NothingYet />;
   }
-  // A document has a fixed period, also if the chosen one ends now.
+  // A report needs a fixed period, even if the chosen range ends now.
   const chosen = chosenWindow(readChoice(params), now);
   const fixed = chosen === null ? daysOf(usualPeriod(recorded.data.oldest, recorded.data.newest)) : inIso(chosen);
   return <Navigate replace to={`?${new URLSearchParams({ ...choicesIn(params), ...fixed })}`} />;
@@ -102,7 +102,7 @@ function Report({ period }: { readonly period: Period }) {
 
 function Sheets({ report }: { readonly report: PeriodReport }) {
   useEffect(() => {
-    // The browser suggests it as the name of the PDF file.
+    // The browser suggests the title as the name of the PDF file.
     document.title = fileNameOf(report);
   }, [report]);
   const sheets = useMemo(() => elementOf(documentOf(report)), [report]);

@@ -17,7 +17,7 @@ import { ruleTexts } from '../shared/rules/texts.ts';
 interface Props {
   readonly rule: ListedRule;
   readonly decider: RuleList['decider'];
-  /** The address names this rule, as the link of an alert does. */
+  /** Whether the URL names this rule, as an alert's link does. */
   readonly isWanted: boolean;
   readonly onDraft: (draft: Draft) => void;
 }

@@ -82,7 +82,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
     ...codes.map((code) => ({ to: searchPath(`code:${code}`), label: words('choiceCode', { code }) })),
   ];
   const isLooking = blockHash !== null && hashed.isFetching;
-  // Above a transaction with this ID, the note would read as "in no block".
+  // If a transaction with this ID is listed, the note would be misread as saying that it is in no block.
   const isNowhere = isEmpty && pasted.blockHash !== null && hashed.data?.length === 0;
   if (links.length === 0 && !isLooking && !isNowhere) {
     return null;

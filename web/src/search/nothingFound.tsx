@@ -56,7 +56,7 @@ export function NothingFound({ text, isUnknownError, onShowAll }: Props) {
   );
 }
 
-/** In a recording, the last hour is empty: says when the newest matching transaction was. */
+/** Says when the newest matching transaction was, because in a recording the last hour is empty. */
 function OutsideRange({ text }: { readonly text: string }) {
   const words = searchTexts.useText();
   const hasRange = ['since', 'until'].some((key) => tokenValue(text, key) !== undefined);

@@ -36,7 +36,7 @@ export function ResultsHead({ search, conditions, sorting, listed, added }: Prop
   const timeless = ['since', 'until', 'incident'].reduce((rest, key) => withToken(rest, key, null), search);
   const mayOperate = useMayOperate();
   const number = (total?.count ?? 0) + added;
-  // Time and channel also limit the rest, so they alone leave nothing to compare with.
+  // Time and channel filters also apply to the comparison group, so a search with only these has nothing to compare with.
   const isPart = Object.keys(conditions).some((name) => !['from', 'to', 'channel'].includes(name));
   return (
     <div className="results-head">

@@ -31,13 +31,13 @@ interface Props {
 
 const HEADER = 44;
 const NEAR_END = 600;
-/** Pixels below which a row is a card. */
+/** Below this width in pixels, rows are shown as cards. */
 const NARROW = 700;
 /** The sum of the columns. */
 const MIN_WIDTH = 1236;
 export const SORTS = ['startedAt', 'durationUs', 'block'] as const;
 
-/** Pixels that the list was scrolled, by entry of the browser's history: Back returns to the place in the list. */
+/** The list's scroll offset in pixels for each browser history entry, so that Back restores the position. */
 const places = new Map<string, number>();
 
 /** The results as one long table. Only visible rows are rendered, and the next page is loaded before the user reaches the end. */

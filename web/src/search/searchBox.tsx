@@ -57,7 +57,7 @@ export function SearchBox({ text, onSearch }: Props) {
             onPaste={(event) => {
               const pasted = event.clipboardData.getData('text').trim();
               const { txIds, shortIds } = readPasted(pasted);
-              // The field would join the lines of an error.
+              // Pasted text is handled here, because the input field would join the lines of an error message.
               if (typed === '' && (txIds.length + shortIds.length > 0 || pasted.includes('\n'))) {
                 event.preventDefault();
                 setTyped(pasted);

@@ -87,7 +87,7 @@ export function SearchPage() {
   const empty = list.isSuccess && rows.length === 0;
   const searchedTo = list.data?.at(-1)?.searchedTo;
   const hasNoMatch = empty && searchedTo === undefined;
-  // Until all pages are loaded, the rest may contain them.
+  // Missing IDs are reported only once all pages are loaded, because a later page may contain them.
   const missing = empty || !list.isSuccess || list.hasNextPage ? [] : missingIds(parsed.filter.txId, rows);
   const onScreen = useMemo(() => new Set(rows.map(rowKey)), [rows]);
   // Relative times count back from the time at which the list was loaded, because the stream continues that list.
@@ -125,7 +125,7 @@ export function SearchPage() {
   }, [text, words]);
 
   const put = (changes: Readonly<Record<string, string | null>>, replace = false) => {
-    // Not from the last render, because a recent change of the address may not be rendered yet.
+    // Read the parameters from the URL, not from the last render, because a recent change may not be rendered yet.
     const next = new URLSearchParams(window.location.search);
     for (const [name, value] of Object.entries(changes)) {
       if (value === null || value === '') {

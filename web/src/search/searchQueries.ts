@@ -27,7 +27,7 @@ export function useTraces(key: readonly unknown[] | null, makeQuery: () => Trace
   });
 }
 
-/** The query for the cause of a search text. It is disabled unless the text may be an error message. */
+/** The query that explains a search text as an error. It is disabled unless the text may be an error message. */
 export function explanationQuery(text: string) {
   const path = paths.explain(fitForAddress(text));
   return {
@@ -106,7 +106,7 @@ export function useMissedRows(
     const left = new AbortController();
     void getJson<TraceList>(path, left.signal)
       .then(({ items, next, searchedTo }) => told(items, next === null || searchedTo !== undefined))
-      // The list itself shows the error.
+      // The error is ignored here, because the list itself shows it.
       .catch(() => undefined);
     return () => left.abort();
   }, [path]);

@@ -9,7 +9,7 @@ interface Props {
   readonly onContinue: () => void;
 }
 
-/** Says how far a search got that stopped early because no index serves it. */
+/** Says how far a search got before it stopped early because no index supports it. */
 export function StoppedSearch({ searchedTo: { startedAt, durationUs, block }, isLoading, onContinue }: Props) {
   const text = searchTexts.useText();
   const place = [

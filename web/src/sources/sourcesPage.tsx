@@ -21,7 +21,7 @@ const COLUMNS = ['node', ...ASPECTS, 'container', 'step'] as const;
 /** The live stream reports records, and a failing source writes none, so this page polls. */
 const REFETCH_MS = 5000;
 
-/** `/sources`: what FTL reads of each node, what it lacks, and the step that adds it. */
+/** `/sources`: the data that FTL reads from each node, the data that is missing, and the step that adds it. */
 export function SourcesPage() {
   const text = sourcesTexts.useText();
   const now = useNow(60_000);

@@ -3,7 +3,7 @@ import { PhaseList } from '../shared/bft/phaseList.tsx';
 import { bftTexts } from '../shared/bft/texts.ts';
 import { namesOf } from './model/sentences.ts';
 
-/** Who proposed and signed the transaction's block, and where the time of ordering went. Complaints are among the sentences. */
+/** Shows who proposed and signed the block, and how long each ordering phase took. Complaints appear in the sentence list. */
 export function BftView({ trace }: { readonly trace: Trace }) {
   const text = bftTexts.useText();
   const { bft, block } = trace;

@@ -99,7 +99,7 @@ function FindingDetails({ finding, message: { text, lang }, trace }: DetailsProp
   );
 }
 
-/** The transactions that a text names, such as the one that won a conflict, are links. */
+/** Turns the transaction IDs in a text, such as the ID of a conflicting writer, into links. */
 function WithLinks({ text, channel }: { readonly text: string; readonly channel: string }) {
   return transactionsIn(text).map((part) =>
     typeof part === 'string' ? (

@@ -9,7 +9,7 @@ import { mentionFinder } from './model/mentions.ts';
 import { namesOf, sentencesOf } from './model/sentences.ts';
 import { traceTexts } from './texts.ts';
 
-/** For sentences that no call proves. */
+/** The symbols for sentences that do not correspond to a call. */
 const ENDING_SYMBOLS = { good: '✔', bad: '✘', calm: '–', unknown: '?' } as const;
 
 /** A longer list draws only this many sentences at first. They fill more than the visible part of the panel. */
@@ -60,7 +60,7 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
       return;
     }
     if (stepping) {
-      // The page stays where it is, because the reader may be looking at the graph.
+      // Scroll only the list, not the page, because the reader may be looking at the graph.
       list.current?.scrollTo({
         top: current.current.offsetTop - list.current.offsetTop - list.current.clientHeight / 3,
       });

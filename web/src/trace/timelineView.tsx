@@ -18,7 +18,7 @@ import { useSpans } from './traceQueries.ts';
 const LANE = 21;
 const ROW_PAD = 5;
 const AXIS = 24;
-/** Height of a line with a name or the correction of a clock above the bars. */
+/** The height of a text line above the bars, which holds a name or a clock correction. */
 const NAME_LINE = 15;
 /** Until the width is measured. */
 const USUAL_WIDTH = 900;

@@ -12,7 +12,7 @@ import { OpenedFile } from './file/openedFile.ts';
 /** Milliseconds after its settling time at which a trace is refetched, and the delay before further attempts while it has not settled. */
 const SETTLED_MS = 500;
 const AGAIN_MS = 2000;
-/** Milliseconds for which a trace that was left stays in memory. In a large network, it has hundreds of kilobytes. */
+/** Milliseconds for which a trace stays in memory after the user left it. In a large network, it has hundreds of kilobytes. */
 const KEPT_MS = 20_000;
 /** Applications send their spans some seconds after the transaction, and the server does not report them as a change. */
 const SPANS_ARRIVE_MS = 60_000;
@@ -48,7 +48,7 @@ export function useTraceUpdates(txId: string): void {
     onGap: () => load(),
   });
   useEffect(() => {
-    // It may have changed after it was loaded and before the stream started.
+    // The trace may have changed after it was loaded and before the stream started.
     if (stream === 'open') {
       load();
     }
@@ -57,8 +57,8 @@ export function useTraceUpdates(txId: string): void {
 }
 
 /**
- * Refetches a trace when the nodes or the incidents change. A cause may be found, or end, after the trace has settled, and the server does
- * not report that as a change of the transaction.
+ * Refetches a trace when the nodes or the incidents change. An incident may be found, or may end, after the trace has settled, and the
+ * server does not report that as a change of the transaction.
  */
 function useLateCauses(txId: string): void {
   const queries = useQueryClient();

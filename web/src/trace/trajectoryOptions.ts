@@ -45,7 +45,7 @@ const LATER_EDGE = {
   badgeBackgroundFillOpacity: 0.3,
 };
 
-/** The opacities without that state. G6 does not restore a property that an element's own style lacks. */
+/** The normal opacities, set explicitly because G6 does not restore a property that an element's own style lacks. */
 const NODE_SHOWN = { strokeOpacity: 1, iconFillOpacity: 1, labelFillOpacity: 1 };
 const EDGE_SHOWN = { labelFillOpacity: 1, badgeFillOpacity: 1, badgeBackgroundFillOpacity: 1 };
 

@@ -87,7 +87,7 @@ describe('a table', () => {
     expect(read(bytes)).toEqual(expected);
   });
 
-  test('names the lines that cannot be read, and keeps the others', () => {
+  test('reports the lines that cannot be read, and keeps the other lines', () => {
     const text =
       'kind,name,note\nidentity,Org1MSP/ann,"two\nlines"\nuser x,b,\nidentity,,\nfunction,Create,\n,basic,\n';
     expect(read(utf8(text))).toEqual([
@@ -156,7 +156,7 @@ test.for<[string, Uint8Array]>([
     utf8(`Name: ${USER}, Type: client, Affiliation: org1.a, Max Enrollments: -1, Attributes: []`),
   ],
   ['a table of persons', utf8(`User,Role\n${USER},auditor\n`)],
-])('%s lack the MSP ID, which the person adds', ([, bytes]) => {
+])('%s lack the MSP ID, so the user supplies it', ([, bytes]) => {
   expect(readRegisterFile(bytes).problems).toMatchObject([{ kind: 'identityWithoutMsp', found: USER }]);
   expect(readRegisterFile(bytes, 'Org1MSP')).toEqual({
     items: [{ kind: 'identity', name: `Org1MSP/${USER}` }],
@@ -164,7 +164,7 @@ test.for<[string, Uint8Array]>([
   });
 });
 
-test('an identity of a wallet has its MSP ID', () => {
+test('takes the MSP ID of a wallet identity from the wallet file', () => {
   const wallet = {
     credentials: { certificate: PEM, privateKey: 'secret' },
     mspId: 'Org1MSP',

@@ -6,7 +6,7 @@ import { type ItemProblem, kindOf, kindOfName, makeItem, type NewItem } from './
 import { type Column, type TableColumns, tableWithHeadings, tableWithoutHeadings } from './tableColumns.ts';
 
 export interface FileProblem {
-  /** From 1; null if the problem concerns the whole file. */
+  /** The line number, starting at 1; null if the problem concerns the whole file. */
   readonly line: number | null;
   readonly kind:
     | ItemProblem
@@ -70,10 +70,10 @@ function readText(text: string, found: FoundItems): void {
   }
 }
 
-/** As `fabric-ca-client identity list` prints it. */
+/** Matches a line of the output of `fabric-ca-client identity list`. */
 const CA_IDENTITY = /^\s*Name: (.+?), Type: \w*, Affiliation: /gm;
 
-/** JSON, a list, or a line that ends with a colon. Identities and functions in CSV contain none of these. */
+/** Matches JSON, a YAML list, or a line that ends with a colon. Identities and functions in CSV contain none of these. */
 const looksLikeYaml = (text: string) => /^\s*(?:#[^\r\n]*[\r\n]\s*|---\s+)*(?:[[{]|-\s|[\w-]+:\s)/.test(text);
 
 class FoundItems {
@@ -152,10 +152,10 @@ function readCertificates(
   }
 }
 
-/** Without the apostrophe that marks text which begins like a formula. */
+/** Removes the apostrophe that spreadsheets put before text that begins like a formula. */
 const plain = (cell: string) => (/^'[=+\-@\t\r\n＝＋－＠]/.test(cell) ? cell.slice(1) : cell);
 
-/** Text, a number or a truth value; nothing for anything else. */
+/** Returns a string, number or boolean as text, and an empty text for any other node. */
 function wordOf(node: unknown): string {
   const value = isScalar(node) ? node.value : null;
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';

@@ -48,7 +48,7 @@ export type ItemProblem = 'nameMissing' | 'identityWithoutMsp' | 'functionWithou
 const LONGEST_NAME = 1000;
 const LONGEST_NOTE = 2000;
 
-/** Checks what somebody typed or saved. Identities can have the subject of their certificate in place of the common name. */
+/** Validates an item that a user typed or saved. An identity may have its certificate's subject instead of the common name. */
 export function makeItem(kind: RegisterKind, text: string, note = ''): NewItem | ItemProblem {
   const name = kind === 'identity' ? withCommonName(text.trim()) : text.trim();
   if (name === '') {

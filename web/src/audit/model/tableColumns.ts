@@ -5,7 +5,7 @@ import { kindOf, kindOfName } from './registerItem.ts';
 const HEADINGS = {
   kind: ['kind', 'type', 'art', 'typ', '类型'],
   msp: ['msp', 'mspid', 'mspname', 'org', 'orgid', 'organization', 'organisation', 'organizationid', '组织', '组织id'],
-  // Whatever is in these columns is an identity.
+  // Every value in a column with one of these headings is an identity.
   identity: [
     'identity',
     'identityname',
@@ -71,7 +71,7 @@ export function tableWithoutHeadings(text: string): TableColumns | CsvRow {
   if (kindOfName(firstCells[0]!) === null && rows.length > 1) {
     return first;
   }
-  // If an organisation appears in several rows, it is the column before the names of its members.
+  // If an organisation appears in several rows, its column is followed by a column with the names of its members.
   const organizations = firstCells.filter((cell) => kindOfName(cell) === 'organization');
   const isRepeated = new Set(organizations).size < organizations.length;
   return { columns: isRepeated ? ['msp', 'identity', 'note'] : ['name', 'note'], rows };
@@ -82,7 +82,7 @@ function isHeading(cells: readonly string[], next: readonly string[] | undefined
   const isKnown = columns.every((column, n) => column !== null || cells[n] === '');
   const hasNames = columns.includes('name') || columns.includes('identity');
   return (
-    // Without names, it is a list of organisations. Where another column is unknown, the names may be there.
+    // A table without names is a list of organisations, unless an unknown column may contain the names.
     (isKnown ? hasNames || columns.includes('msp') : hasNames && next !== undefined) &&
     // Rows such as `identity,ann` also begin with a known word, but several such rows begin with the same word.
     cells.every((cell, n) => kindOfName(cell) === null && (cell === '' || cell !== next?.[n]))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pointWords } from './callWords.ts';
 
-test('trace points of a newer server keep their names', () => {
+test('shows unknown trace points from a newer server under their own names', () => {
   expect(pointWords(['endorse', 'teleport'])).toBe('endorse, teleport');
 });

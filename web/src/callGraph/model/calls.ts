@@ -19,7 +19,7 @@ const KINDS: ReadonlyMap<string, CallKind> = new Map([
 
 /** All calls of one kind from one participant to another. */
 export interface Call {
-  /** Independent of the time range. */
+  /** A key that stays the same when the time range changes. */
   readonly key: string;
   readonly kind: CallKind;
   readonly from: string;
@@ -28,7 +28,7 @@ export interface Call {
   readonly points: readonly string[];
   /** Number of transactions; each transaction of a block counts. */
   readonly count: number;
-  /** Number of these that failed. A transaction that was committed as invalid is not included, because its transfer succeeded. */
+  /** The number of failed calls. A transaction that was committed as invalid is not included, because its transfer succeeded. */
   readonly errors: number;
   /** Set if so many outcomes are unknown that they could hide many errors. A Go peer does not log its response to a client. */
   readonly mayHideErrors?: true | undefined;
@@ -51,7 +51,7 @@ export interface Participant {
   /** `organization` is a folded organisation, with its peers and clients. */
   readonly kind: 'client' | 'peer' | 'orderer' | 'organization';
   readonly msp: string | null;
-  /** IDs of the identities that are shown as one participant: an organisation's clients, or all of it. `id` is then not an identity's ID. */
+  /** The identities that are shown as one participant: an organisation's clients, or all its members. `id` is then no identity ID. */
   readonly together: readonly string[];
   /** Present for a folded organisation. */
   readonly counts?: Counts;
@@ -153,7 +153,7 @@ export function callsOf(edges: readonly CountedEdge[], participants: readonly Pa
       }
       const handed = group.filter(({ point }) => point !== 'commit');
       const commits = group.filter(({ point }) => point === 'commit');
-      // The commits of a line concern the same blocks as its deliveries, so they count only if no delivery was recorded.
+      // A line's commits concern the same blocks as its deliveries, so commits are counted only if no delivery was recorded.
       const counted = handed.length > 0 ? handed : commits;
       const proposals = handed.filter(({ point, from }) => point === 'endorse' && !nodes.has(from));
       const mayHideErrors = proposals.length > 0 && unknown >= MANY_ERRORS * sum(proposals, 'count');

@@ -6,7 +6,7 @@ export interface Placed {
   readonly participant: Participant;
   readonly x: number;
   readonly y: number;
-  /** Hull that contains it; null without a known organisation, and for a folded one. */
+  /** The hull that contains the participant; null if its organisation is unknown or folded. */
   readonly hull: string | null;
 }
 
@@ -21,7 +21,7 @@ const RING_HEIGHT = 280;
 const FOLDED_ROW = 56;
 const OPEN_ROW = 96;
 const HULL_GAP = 24;
-/** Columns while an organisation is open. */
+/** The x positions of the columns while an organisation is unfolded. */
 const [CLIENTS, PEERS] = [-OUTERMOST + 10, -80];
 
 /**
@@ -60,14 +60,14 @@ export function layoutFolded(participants: readonly Participant[], hullOf: HullO
 /** The distance of a row from the middle one. */
 const centred = (row: number, rows: number) => row - (rows - 1) / 2;
 
-/** Down the left side, then down the right side. */
+/** Places the boxes in a ring: down the left side, then down the right side. */
 function ring(boxes: readonly Participant[]): Placed[] {
   const half = Math.ceil(boxes.length / 2);
   return [boxes.slice(0, half), boxes.slice(half)].flatMap((own, side) => {
     const steps = Math.max(1, own.length - 1);
     const height = Math.max(RING_HEIGHT, steps * FOLDED_ROW);
     return own.map((participant, index) => {
-      // From -1 to 1. Two single boxes are placed higher, so that their line passes the ordering service.
+      // The level ranges from -1 to 1. Two single boxes are placed higher, so that their line avoids the ordering service.
       const level = half === 1 ? -0.6 : (2 * centred(index, own.length)) / steps;
       const x = OUTERMOST * Math.sqrt(1 - level ** 2 * (1 - (INNERMOST / OUTERMOST) ** 2));
       return { participant, x: Math.round(side === 0 ? -x : x), y: Math.round((level * height) / 2), hull: null };

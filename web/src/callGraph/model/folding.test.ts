@@ -41,7 +41,7 @@ test('folds each closed organisation into one box, and all orderers into another
   expect(foldNetwork(large, 'all').participants).toBe(large);
 });
 
-test('makes one line of a pair’s calls, whose colour fits the numbers of its label, and names errors within a box', () => {
+test('merges a pair’s calls into one line whose colour matches its label, and reports errors within a box', () => {
   const { participants } = foldNetwork(large, new Set());
   const pairs = pairsOf(
     callsOf(
@@ -68,7 +68,7 @@ test('omits the least busy lines between many organisations, but none with error
   expect(drawn.map(({ count }) => count)).toEqual([...Array.from({ length: 15 }, () => 19), 1]);
 });
 
-test('boxes of a folded network keep apart and within a page, whatever is open', () => {
+test('boxes of a folded network do not overlap and fit on a page, whichever organisations are unfolded', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 24 }), fc.subarray(['Org0MSP', 'Org3MSP', ORDERING]), (count, open) => {
       const all = Array.from({ length: count }, (_, org) => [

@@ -63,6 +63,6 @@ export function foldNetwork(participants: readonly Participant[], open: OpenFold
 export const isOrdering = ({ kind, msp }: Participant): boolean =>
   kind === 'orderer' || (kind === 'organization' && msp === ORDERING);
 
-/** Whether it is a peer or client of an open organisation. */
+/** Whether the participant is a peer or client of an unfolded organisation. */
 export const isUnfolded = ({ kind, msp }: Participant): boolean =>
   (kind === 'peer' || kind === 'client') && msp !== null;

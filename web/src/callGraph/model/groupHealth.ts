@@ -2,7 +2,7 @@ import type { HealthNow } from '../../shared/api/monitoring.ts';
 import { worstHealth } from '../../shared/model/health.ts';
 import type { Participant } from './calls.ts';
 
-/** The health of the nodes, and of each folded organisation the health of its worst node. */
+/** Returns the health of the nodes, and for each folded organisation the health of its worst node. */
 export function withOrganizations(
   health: ReadonlyMap<string, HealthNow>,
   participants: readonly Participant[],

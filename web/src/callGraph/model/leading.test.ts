@@ -32,7 +32,7 @@ const lastOf = (terms: readonly LeaderTerm[], from: number, to: number) =>
 test('distinguishes the leader at the end of the time range from earlier leaders', () => {
   const terms = [gossip(P1, 0, 5), gossip(P0, 5, null), gossip(Q0, 1, null)];
   expect(lastOf(terms, 0, 10)).toEqual({ [P1]: [false], [P0]: [true], [Q0]: [true] });
-  // A part before the change, and one after it.
+  // One time range before the leader change, and one after it.
   expect(lastOf(terms, 0, 4)).toEqual({ [P1]: [true], [Q0]: [true] });
   expect(lastOf(terms, 6, 10)).toEqual({ [P0]: [true], [Q0]: [true] });
   expect(lastOf(terms, -9, 0)).toEqual({});

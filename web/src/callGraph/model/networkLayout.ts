@@ -42,7 +42,7 @@ interface Band {
 /**
  * Places the orderers in the middle, and the organisations in bands on their left and right, with peers towards the orderers and clients
  * outside. If there are many organisations, several bands are next to each other. The same participants always get the same positions,
- * whatever they did.
+ * regardless of their calls.
  */
 export function layoutNetwork(participants: readonly Participant[]): {
   readonly placed: Placed[];
@@ -137,7 +137,7 @@ function bandsOf(participants: readonly Participant[]): Band[] {
   return bands.toSorted((a, b) => Number(a.msp === '') - Number(b.msp === '') || (a.msp < b.msp ? -1 : 1));
 }
 
-/** Alternates between left and right, from the middle outwards, with the number of bands that shows everything largest. */
+/** Distributes the bands to the left and right, from the middle outwards, with the lane count that allows the largest zoom. */
 function lanesOf(bands: readonly Band[], pitch: Pitch): Band[][] {
   const tries = Array.from({ length: MAX_LANES }, (_, more) => stacked(bands, 2 * (more + 1)));
   const size = (lanes: Band[][]) => {
@@ -148,7 +148,7 @@ function lanesOf(bands: readonly Band[], pitch: Pitch): Band[][] {
   return tries.reduce((best, one) => (size(one) < size(best) ? one : best));
 }
 
-/** Places them in the order of their names, each into the shortest lane. */
+/** Places the bands in the order of their names, each into the shortest lane. */
 function stacked(bands: readonly Band[], count: number): Band[][] {
   const lanes = Array.from({ length: count }, () => ({ bands: [] as Band[], rows: 0 }));
   for (const band of bands) {

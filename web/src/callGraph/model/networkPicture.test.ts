@@ -65,7 +65,7 @@ describe('graph layout', () => {
         });
         for (const [index, a] of boxes.entries()) {
           for (const b of boxes.slice(index + 1)) {
-            // With room for both frames and a name.
+            // The gap must leave room for both frames and a name.
             const apart = Math.max(a.left - b.right, b.left - a.right) >= 32;
             expect(apart || Math.max(a.top - b.bottom, b.top - a.bottom) >= 58).toBe(true);
           }

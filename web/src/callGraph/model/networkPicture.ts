@@ -22,7 +22,7 @@ export interface Way extends Pick<Call, 'key' | 'kind' | 'from' | 'to'> {
   readonly gossip: boolean;
   /** Whether the line represents calls of all kinds in both directions. */
   readonly isPair?: true;
-  /** A text as long as its label, for which the routes leave space. */
+  /** A sample text with the length of the line's label, so that routing leaves space for the label. */
   readonly sample: string;
 }
 export interface PictureLine {
@@ -54,7 +54,7 @@ export function waysOf(calls: readonly Call[]): Way[] {
     .slice(0, MAX_LINES)
     .map(({ key, kind, from, to, points, errors, medianUs, parts }): Way => {
       const sample = `${medianUs === null ? '000×' : '0.00 ms'}${errors === 0 ? '' : ' ✘ 00 %'}`;
-      // The kind of a pair's busiest part may change, and the graph must not be drawn again for that.
+      // The kind of a pair's busiest call may change, which must not cause the graph to be redrawn.
       return parts === undefined
         ? { key, kind, from, to, gossip: points.includes('gossip'), sample }
         : {
@@ -151,11 +151,11 @@ export interface NetworkLooks {
 
 /** If there are more lines, only lines with errors or under the pointer have labels. */
 const MAX_LABELS = 80;
-/** All pairs of six organisations and the ordering service. */
+/** Enough for all pairs among six organisations and the ordering service. */
 const MAX_PAIR_LABELS = 21;
 const THIN = 1.2;
 const WIDE = 9;
-/** Many pairs are about equally busy, and as many wide lines would fill the graph. */
+/** The maximum width of a pair's line. Many pairs are about equally busy, and that many wide lines would fill the graph. */
 const WIDE_PAIR = 4;
 
 /** The appearance of the graph in a part of its time range, to which `calls` belong. */

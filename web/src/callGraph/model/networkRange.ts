@@ -102,7 +102,7 @@ export function readNetworkRange(params: { get(name: string): string | null }): 
   return { reach, until, steps: first < end ? [first, end] : ALL_STEPS };
 }
 
-/** A range of the time picker as the selected part of the shortest slider that holds it, or as its last week. */
+/** Converts a time picker range to a selection on the shortest slider that contains it. A longer range is cut to its last week. */
 function rangeAround({ from, to }: TimeWindow): NetworkRange {
   const { key: reach } = SPANS.find(({ key }) => reachWindow(key, to).from <= from) ?? SPANS.at(-1)!;
   const first = Math.max(0, Math.floor((from - reachWindow(reach, to).from) / stepOf(reach)));

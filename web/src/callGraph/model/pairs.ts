@@ -1,7 +1,7 @@
 import { type Call, errorTone, type Participant } from './calls.ts';
 import { isOrdering, isUnfolded } from './folding.ts';
 
-/** All pairs of six organisations. More lines between them could not be told apart. */
+/** Enough for all pairs among six organisations. More lines between organisations could not be told apart. */
 const MAX_CROSS_ORG_PAIRS = 15;
 
 export const pairKey = (a: string, b: string): string => `pair ${[a, b].toSorted().join(' ↔ ')}`;
@@ -16,7 +16,7 @@ export function pairsOf(calls: readonly Call[]): Call[] {
       return {
         key,
         kind,
-        // Independent of which direction is busier, so that the line keeps its route.
+        // The ends are sorted by name, not by the busier direction, so that the line keeps its route.
         from: from < to ? from : to,
         to: from < to ? to : from,
         points,

@@ -3,7 +3,7 @@ export type PolicyWords =
   | { readonly key: 'any' | 'all' | 'channelPolicy' };
 
 /**
- * What an endorsement policy of the channel means, for those that refer to the organisations' own policies. Null for rules such as
+ * Describes an implicit meta policy of the channel, which refers to the organisations' own policies. Null for rules such as
  * `OR('Org1MSP.peer')`, which `signatureWords` describes.
  *
  * @param organizations number of the channel's organisations that may endorse

@@ -6,7 +6,7 @@ export type StageName = (typeof STAGES)[number];
 export const ROWS = ['channel', 'called', 'creator', 'endorsers', ...STAGES, 'outcome', 'findings', 'block'] as const;
 export type RowName = (typeof ROWS)[number];
 
-/** Differences that say nothing about why two transactions went differently. */
+/** Differences in these rows do not explain why two transactions had different outcomes. */
 const INCIDENTAL: ReadonlySet<RowName> = new Set(['block']);
 /** In these rows, an empty value means that no record has the value. */
 const CAN_BE_UNKNOWN: ReadonlySet<RowName> = new Set(['called', 'creator', 'endorsers']);
@@ -49,7 +49,7 @@ export function valueOf(trace: Trace, row: Exclude<RowName, StageName>): string 
 
 export const isStage = (row: RowName): row is StageName => (STAGES as readonly string[]).includes(row);
 
-/** Whether the known values differ. An unknown one may be the same. */
+/** Whether the known values differ. An unknown value is ignored, because it may be equal. */
 export function differs(traces: readonly Trace[], row: RowName): boolean {
   if (!isStage(row)) {
     const known = traces.filter((trace) => !CAN_BE_UNKNOWN.has(row) || isKnown(trace, row));
@@ -101,6 +101,6 @@ export function speedOf(trace: Trace, figures: readonly FunctionFigures[]): Spee
     const { p50, p95 } = own.latency[stage];
     return us !== null && p50 !== null && p95 !== null && us > p95 && us >= MUCH * p50;
   });
-  // The total alone adds nothing to the stages that explain it.
+  // If a stage is slow, the total is not listed too, because the stage already explains it.
   return { count, slow: slow.length > 1 ? slow.filter((stage) => stage !== 'total') : slow, figures: own };
 }

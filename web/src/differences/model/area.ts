@@ -75,7 +75,7 @@ const later = (a = '', b = '') => (a === '' || Date.parse(b) > Date.parse(a) ? b
 
 const earlier = (a = '', b = '') => (a === '' || Date.parse(b) < Date.parse(a) ? b : a);
 
-/** The search text that lists the transactions of an area. It narrows the conditions that the text has. */
+/** Returns the search text that lists the transactions of an area, by narrowing the conditions in the given text. */
 export function searchOfArea(text: string, area: Area, searched: Area & { readonly state?: unknown }): string {
   const shortest = Math.max(area.minDurationUs ?? 0, searched.minDurationUs ?? 0);
   const longest = Math.min(area.maxDurationUs ?? Infinity, searched.maxDurationUs ?? Infinity);

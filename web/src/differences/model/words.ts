@@ -25,8 +25,9 @@ const lossOf = ({ meanUs: { selected, rest } }: Stage): number =>
   selected === null || rest === null ? 0 : selected - rest;
 
 /**
- * How much longer the selected transactions take, and in which stage. Means add up, and medians do not. Null if they take no longer, or if
- * that may be chance. Transactions that were selected by duration need no test, because the sentence only splits up their time.
+ * How much longer the selected transactions take, and in which stage. It uses means, because they add up and medians do not. Null if they
+ * take no longer, or if that may be chance. Transactions that were selected by duration need no test, because the sentence only splits up
+ * their time.
  */
 export function lossWords({ stages, area }: Pick<Differences, 'stages' | 'area'>): string | null {
   const total = stages.find(({ stage }) => stage === 'total');

@@ -27,7 +27,7 @@ export function toneOf(network: ListedNetwork): Tone {
 const shareOf = ({ figures }: ListedNetwork): number =>
   figures === null || figures.submitted === 0 ? 0 : figures.failed / figures.submitted;
 
-/** The networks that need attention first: the broken ones, then by incidents, alerts, other troubles and the share of failed transactions. */
+/** Sorts networks by need for attention: broken ones first, then by incidents, alerts, other problems and failure rate. */
 export function worstFirst(networks: readonly ListedNetwork[]): ListedNetwork[] {
   return networks.toSorted((a, b) => {
     const [own, other] = [troublesOf(a), troublesOf(b)];

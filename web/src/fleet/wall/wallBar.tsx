@@ -37,7 +37,7 @@ export function WallBar() {
   const at = items.findIndex(({ path }) => path === networkAddress());
   const current = items[at];
   const newestAt = current?.figures?.newestAt ?? null;
-  // While a collector is running, the verdict distinguishes an idle network from a stopped one.
+  // While a collector is running, the verdict already distinguishes an idle network from a stopped one.
   const { data: status } = useStatus();
   const mayBeOld = params.has('old') || (status !== undefined && status.about !== 'now');
   const isOld = mayBeOld && newestAt !== null && now - Date.parse(newestAt) > oldMs;

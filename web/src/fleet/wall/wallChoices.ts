@@ -5,7 +5,7 @@ const USUAL_MINUTES = 15;
 export interface WallChoices {
   /** Milliseconds for each network; null to stay with one. */
   readonly everyMs: number | null;
-  /** Milliseconds after which the newest record is old. */
+  /** Milliseconds after which the newest record counts as outdated. */
   readonly oldMs: number;
 }
 

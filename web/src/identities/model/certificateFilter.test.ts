@@ -18,7 +18,7 @@ const filtered = (query: string) => {
 };
 
 describe('filterCertificates', () => {
-  it('counts periods without the certificates that were renewed', () => {
+  it('leaves renewed certificates out of the counts per expiry period', () => {
     expect(filtered('')).toEqual({ shown: 'acde', counts: { all: 4, expired: 1, '30': 1, '90': 2 }, renewed: 1 });
     expect(filtered('renewed=1').shown).toBe('abcde');
   });

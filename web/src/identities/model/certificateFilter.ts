@@ -16,7 +16,7 @@ export interface CertificateFilter {
   readonly period: Period;
   readonly organization: string | null;
   readonly kind: string | null;
-  /** Whether certificates are shown for which there is a newer one. */
+  /** Whether to also show certificates that have been renewed. */
   readonly renewed: boolean;
 }
 

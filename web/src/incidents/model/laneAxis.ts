@@ -3,7 +3,7 @@ import { TIME_STEPS, timeTicks } from '../../shared/metrics/timeTicks.ts';
 import type { TimeWindow } from '../../shared/model/range.ts';
 
 const MIN_MARGIN_MS = 5000;
-/** The lanes of the API reach this far. */
+/** The lanes that the API returns extend this far beyond the incident. */
 const MAX_MARGIN_MS = 15_000;
 const MAX_TICKS = 7;
 
@@ -14,7 +14,7 @@ export interface LaneAxis extends TimeWindow {
 }
 
 /**
- * The incident with some time before and after it. The axis of an open incident ends with what is known.
+ * The time axis of an incident, with a margin on both sides. For an open incident, it ends at the last known time.
  *
  * @param openAt the time at which an open incident is known to be open
  */

@@ -39,7 +39,7 @@ test('the trail of a field shows where versions or values are missing', () => {
   ]);
 });
 
-test('the first known version of a key is called its creation only if no gap precedes it', () => {
+test('labels the first known version of a key as its creation only if no gap precedes it', () => {
   expect(deedOf(version(1, 'Ann'))).toBe('created');
   expect(deedOf(version(1, 'Ann', { followsPrevious: false }))).toBe('applied_write');
 });

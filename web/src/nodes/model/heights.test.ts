@@ -47,7 +47,7 @@ test('leaves out an unknown height instead of showing 0', () => {
   expect(nothing(undefined, read({ a: 0 }, AFTER))).toEqual([{ channel: 'a', height: 0, behind: 0, readAt: AFTER }]);
 });
 
-test('a node below the channel’s height of a minute ago is behind by all blocks up to the present height', () => {
+test('a node below the channel’s height of a minute ago is behind by the difference to the current height', () => {
   const measure = heightMeasure({
     ledgers: [],
     channels: [{ channel: 'a', heightMinuteAgo: 8 }],
@@ -76,7 +76,7 @@ test("takes a peer's lag from the comparison of ledgers, unless metrics are newe
   expect(measure(recorded('A/silent', { a: 7 }), null)).toMatchObject([{ behind: 0 }]);
 });
 
-test('notes that a height is behind, and that it is old', () => {
+test('adds notes when a height is behind or outdated', () => {
   const now = Date.parse('2026-11-21T00:30:00Z');
   const height = { channel: 'a', height: 5, behind: 0, readAt: null };
   expect(heightNotes(height, now)).toBe('');

@@ -31,8 +31,8 @@ export interface KnownHeights {
 export type MeasureHeights = (node: NetworkNode | undefined, health: NodeHealth | null | undefined) => ChannelHeight[];
 
 /**
- * Uses the newer height from records or metrics. If the records know that height and tell whether the peer is behind, they decide. Otherwise
- * a node is behind if it lacks blocks that the channel had a minute ago, because metrics are not read at the same moment.
+ * Uses the newer height from records or metrics. If the records contain that height and show whether the peer is behind, their result is
+ * used. Otherwise a node is behind if it lacks blocks that the channel had a minute ago, because metrics are not read at the same moment.
  */
 export function heightMeasure({ ledgers, channels, health: all = [] }: KnownHeights): MeasureHeights {
   const known = Map.groupBy([...(ledgers ?? []), ...all.flatMap(({ heights }) => heights)], ({ channel }) => channel);

@@ -41,7 +41,7 @@ export const LOG_SPEC_CHOICES: Readonly<Record<'peer' | 'orderer', readonly LogS
 
 export const costsMuch = (spec: string): boolean => /\bdebug\b/i.test(spec);
 
-/** When a temporary specification ends, and what follows it, or why it failed; null for a permanent one. */
+/** Says when a temporary specification ends and which one is restored, or why that failed; null for a permanent one. */
 export function changeWords({ change }: Pick<LogSpecState, 'change'>, nowMillis: number): string | null {
   if (change === null) {
     return null;

@@ -5,7 +5,7 @@ type Found = Pick<Statistics['findings'][number], 'code' | 'severity' | 'count'>
 
 /** Acknowledged findings come last, because a wall screen shows only the beginning of the list. */
 export function attentionOrder<One extends Found>(findings: readonly One[], acknowledged: ReadonlySet<string>): One[] {
-  // A kind may occur with several severities, but has one list.
+  // A kind of finding may occur with several severities, but is listed only once.
   const kinds = Array.from(Map.groupBy(gravestFirst(findings), ({ code }) => code).values(), (all) => ({
     ...all[0]!,
     count: all.reduce((sum, { count }) => sum + count, 0),

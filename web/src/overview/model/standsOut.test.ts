@@ -12,7 +12,7 @@ test.each([
   expect(failsMore(group, all)).toBe(stands);
 });
 
-test('a group is slow compared with the median of the others', () => {
+test('marks a group as slow relative to the median of the other groups', () => {
   const slow = { count: 30, p50: 90_000 };
   const usual = { count: 100, p50: 50_000 };
   const rare = { count: 3, p50: 500_000 };
@@ -21,7 +21,7 @@ test('a group is slow compared with the median of the others', () => {
   expect(isSlower(slow, [slow, rare])).toBe(false);
 });
 
-test('does not mark a group as slow for a few milliseconds', () => {
+test('does not mark a group as slow for a difference of a few milliseconds', () => {
   const slower = { count: 59, p50: 6000 };
   expect(isSlower(slower, [slower, { count: 59, p50: 4000 }, { count: 59, p50: 4000 }])).toBe(false);
 });

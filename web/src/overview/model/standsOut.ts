@@ -4,7 +4,7 @@ import type { Statistics } from '../../shared/api/types.ts';
 
 /** A group with fewer transactions never stands out, because its figures may be chance. */
 export const MIN_COUNT = 20;
-/** How many times as often as the others a group must fail, and how many times their median it must take. */
+/** The factors by which a group's failure rate and median must exceed those of the other groups. */
 export const FAILS_TIMES = 2;
 export const SLOWER_TIMES = 1.5;
 /** In microseconds. Logs have times in milliseconds, so smaller differences mean nothing. */
@@ -67,7 +67,7 @@ export interface Change {
   readonly stageUs: number;
 }
 
-/** A smaller change is not worth a sentence. */
+/** A smaller relative change is not mentioned. */
 const NOTABLE = 0.2;
 
 /** Null if there are too few transactions, or if the median hardly changed. */

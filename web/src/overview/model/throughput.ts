@@ -14,7 +14,7 @@ export interface Column {
 /** From the bottom of a bar to its top. Failures come first, because the axis makes even a few of them visible. */
 export const STACKED: readonly TxState[] = ['lost', 'rejected', 'invalid', 'valid', 'query', 'in_progress', 'unknown'];
 
-/** A bar that has only just begun would show a random rate. */
+/** A bar that covers less than this share of its bucket would show a meaningless rate. */
 const MIN_BUCKET_SHARE = 0.25;
 
 /** The part of a time range in which FTL observed the network, in milliseconds. Rates divide by it, because the rest is unknown, not idle. */

@@ -32,7 +32,7 @@ const step = (block: number, direction: Direction, others: readonly number[]): P
 const placesOf = (steps: readonly Provenance[]) =>
   flowOf(inBlock(5), steps).nodes.map(({ transaction, column, state }) => [transaction.block, column, state]);
 
-test('provenance draws a transaction once, left of all that read from it, also if two paths lead to it', () => {
+test('provenance draws a transaction once, to the left of all its readers, even if two paths lead to it', () => {
   const steps = [
     step(5, 'sources', [1, 3, 3]),
     step(3, 'sources', [1]),

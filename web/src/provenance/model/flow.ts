@@ -35,7 +35,7 @@ export interface Flow {
 
 export const MAX_NODES = 80;
 
-/** Joins the steps that lead away from a transaction. Others are ignored, so closing a step also closes what lies behind it. */
+/** Combines the steps that are reachable from a transaction. Others are ignored, so collapsing a step also hides its successors. */
 export function flowOf(first: KeyTransaction, loaded: readonly Provenance[]): Flow {
   const stepOf = (txId: string, direction: Direction) =>
     loaded.find((step) => step.direction === direction && step.transaction.txId === txId);
@@ -44,7 +44,7 @@ export function flowOf(first: KeyTransaction, loaded: readonly Provenance[]): Fl
   const edges = new Map<string, FlowEdge>();
   const steps: Provenance[] = [];
   found.set(first.txId, { transaction: first, direction: null });
-  // A map's iteration also visits what is added during it.
+  // Iterating a map also visits the entries that are added during the iteration.
   for (const { transaction, direction: reached } of found.values()) {
     for (const direction of reached === null ? (['sources', 'readers'] as const) : [reached]) {
       const step = stepOf(transaction.txId, direction);

@@ -6,7 +6,7 @@ it.each([
   ['Rejecting broadcast on channel:trade because of an error', true],
   ['MVCC_READ_CONFLICT', false],
   ['state:invalid basic CreateAsset', false],
-])('takes %s for a possible error message: %s', (text, expected) => {
+])('decides whether %s may be an error message: %s', (text, expected) => {
   expect(mayBeError(text)).toBe(expected);
 });
 

@@ -58,7 +58,7 @@ test('follows the rows that may still change by their start times', () => {
   expect(settlingRange([failed])).toBeNull();
 });
 
-test('draws the stages of all rows on one round scale, cuts an outlier, and names unknown stages', () => {
+test('draws the stages of all rows on one rounded scale, clips an outlier, and names unknown stages', () => {
   expect(commonScale([valid])).toBe(1_000_000);
   const late = { durationUs: 67_000_000, stages: { ...valid.stages, commit: 66_000_000 } };
   expect(commonScale([valid, valid, valid, late, late])).toBe(2_000_000);

@@ -8,7 +8,7 @@ interface Started {
   readonly to: string;
 }
 
-/** Time range of the rows that may still change, by further records or by time alone; null if there are none. */
+/** The time range of the rows that may still change, through new records or as time passes; null if there are none. */
 export function settlingRange(rows: readonly Pick<TraceSummary, 'settlesAt' | 'startedAt'>[]): Started | null {
   const starts = rows
     .filter(({ settlesAt }) => settlesAt !== null)

@@ -9,7 +9,7 @@ test('names each requested ID that has no row once', () => {
   expect(missingIds(['be8ab01d', 'bfda939f'.repeat(8)], rows)).toEqual([]);
 });
 
-test('leaves it to the empty list to say that a single ID was not found', () => {
+test('reports no missing ID for a search for a single ID, because the empty list already says so', () => {
   expect(missingIds([OTHER], [])).toEqual([]);
   expect(missingIds(undefined, rows)).toEqual([]);
 });

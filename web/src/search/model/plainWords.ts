@@ -17,8 +17,8 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
 const FILLERS = /\b(?:what|did|all|everything|that|transactions?|start(?:ed)?|by|of|from|in|on)\b|交易|发起|的|[?？]/gi;
 
 /**
- * The search with filters that plain words stand for: `Org2 failed today`. As text, they would match wherever an organisation took part.
- * Null if a word is not understood, or if the text is a single name or state, which have their own choices.
+ * Translates plain words such as `Org2 failed today` into filters. As free text, they would match every transaction in which the
+ * organisation took part. Null if a word is not understood, or if the text is a single name or state, which have their own choices.
  */
 export function filtersFor(text: string, organizations: readonly string[]): string | null {
   if (text.includes(':')) {

@@ -21,7 +21,7 @@ export function writeSaved(searches: readonly string[]): readonly string[] {
   try {
     localStorage.setItem(stored(), JSON.stringify(kept));
   } catch {
-    // Without storage, they are kept until the page is loaded again.
+    // Without storage, the searches are kept until the page is reloaded.
   }
   return kept;
 }

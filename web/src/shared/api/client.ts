@@ -114,7 +114,7 @@ function search(query: Query): string {
   return text === '' ? '' : `?${text}`;
 }
 
-/** A page about one name shows an error with the known names if no record contains it, and not an empty list. */
+/** A page about one name requests strict checking, so that an unknown name gives an error with suggestions, not an empty list. */
 const strictFor = (name: string | undefined) => (name === undefined ? {} : { strict: true });
 
 type EvidenceQuery = Readonly<

@@ -15,7 +15,7 @@ export function useServerHealth(): ServerHealth {
     queryKey: ['healthz'],
     queryFn: async ({ signal }) => {
       const { failed_checks: failed = [] } = (await (await fetch(paths.health(), { signal })).json()) as Health;
-      // The server adds the other networks to the health of the unnamed one.
+      // Leave out the other networks' checks, which the server adds to the health of the unnamed network.
       return failed.filter(({ component }) => !component.startsWith('network '));
     },
     retry: false,

@@ -16,7 +16,7 @@ export type FindingKind = NonNullable<Report['kind']>;
 /** The time range advances in steps, because each step causes a request. */
 const STEP_MS = 15_000;
 
-/** Returns the inbox, and the time range of its findings of transactions. Both stay while another request is loading or has failed. */
+/** Returns the inbox, and the time range of its transaction findings. Both are kept while a new request is loading or has failed. */
 export function useInbox(choice: RangeChoice, query: InboxQuery, refetchMs: number) {
   const now = Math.ceil(useNow(5000) / STEP_MS) * STEP_MS;
   const recorded = useRecorded();
@@ -42,7 +42,7 @@ export function useInbox(choice: RangeChoice, query: InboxQuery, refetchMs: numb
   const kept = useKept(request.data);
   const inbox = kept?.view === query.view ? kept : undefined;
   const queries = [request, recorded, status] as const;
-  // A query has no error while it is being repeated after an error.
+  // Compare the times, because a query's error is cleared while it is being retried.
   const hasFailed = queries.some(({ errorUpdatedAt, dataUpdatedAt }) => errorUpdatedAt > dataUpdatedAt);
   return { inbox, queries, isIncomplete: hasFailed || inbox?.problem != null || status.data?.lag !== undefined };
 }

@@ -6,7 +6,7 @@ import type { Incident, IncidentList, IncidentListQuery, Status } from './types.
 
 // The live stream reports changes to all of these queries (live/liveUpdates.tsx).
 
-/** An open incident gets longer without any change that the stream would report. */
+/** The polling interval, because an open incident's duration grows without any change that the live stream would report. */
 const WHILE_OPEN_MS = 10_000;
 
 const STATUS = {

@@ -9,7 +9,7 @@ export interface KeySearch {
   readonly prefix: string;
 }
 
-/** Where a list continues: with which of the prefixes, and at which key. */
+/** The position at which a list continues: which prefix, and which key. */
 interface Place {
   readonly form: number;
   readonly cursor: string | null;
@@ -20,7 +20,7 @@ interface KeyPage {
   readonly next: Place | null;
 }
 
-/** Nobody types the separators of a composite key, so `color / bl` also means its parts as the page shows them. */
+/** Nobody types the separators of a composite key, so `color / bl` is also read as the key parts that the page shows. */
 export function prefixesOf(typed: string): string[] {
   const [objectType = '', ...attributes] = typed.split(/ \/(?: |$)/);
   const separator = compositeKey('').slice(0, compositeKey('').length / 2);

@@ -8,7 +8,7 @@ import type { AlertList, MonitoringState, NodeHealth, NodeList } from './types.t
 /** No retries, because the server has already retried, and the next notice comes soon. */
 export const ONCE = { retry: false, staleTime: 2000 } as const;
 
-/** `meta` of data that hardly ever changes. */
+/** The query `meta` for data that hardly ever changes. */
 export const SELDOM = { mayChange: (loadedAt: number) => Date.now() - loadedAt > 60_000 };
 
 export function useNodes() {
@@ -28,7 +28,7 @@ export function useMonitoring() {
 
 /** Whether there is a source of alerts, because FTL's own rules need monitored nodes. Undefined while loading. */
 export function useAlertsWatched(): boolean | undefined {
-  // Has its own key, because every page needs this, but few need the health of the nodes.
+  // This query has its own key, because every page needs it, but few pages need the health of the nodes.
   const { data } = useQuery<MonitoringState, ApiError>({
     ...ONCE,
     queryKey: ['watched'],

@@ -108,7 +108,7 @@ export type LeaderChange = NonNullable<Trace['leaderChanges']>[number];
 export type TraceSummary = z.infer<typeof TraceSummarySchema>;
 export type TxState = TraceSummary['state'];
 export type TraceList = z.infer<typeof TraceListSchema>;
-/** A single value needs no list. */
+/** A parameter with a single value need not be wrapped in a list. */
 type Parameters<Query> = {
   readonly [Name in keyof Query]: Query[Name] extends readonly (infer Value)[] | undefined
     ? Value | readonly Value[] | undefined

@@ -10,7 +10,7 @@ const MARK = '◆';
 
 interface Props {
   readonly actor: Actor;
-  /** With at least one transaction. */
+  /** Must contain at least one transaction. */
   readonly activity: Activity;
   readonly unusual: readonly Observation[];
 }

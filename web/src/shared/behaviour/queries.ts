@@ -19,7 +19,7 @@ export interface Actor {
 }
 
 const REFETCH_MS = 60_000;
-/** Each request continues the reading of the history. */
+/** The polling interval while the server reads the history, because each request advances the reading. */
 const WHILE_READING_MS = 100;
 
 function queryOf(actor: Actor, period: RangeChoice) {

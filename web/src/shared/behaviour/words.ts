@@ -10,7 +10,7 @@ export const formatCount = (count: number): string => count.toLocaleString('en',
 const formatValue = (value: number) => value.toLocaleString('en', { maximumSignificantDigits: 15 });
 const timeOfDay = (iso: string) => formatClock(iso).slice(0, 5);
 
-/** In the largest unit that fits. */
+/** Formats a duration in the largest unit that fits. */
 export function formatLength(ms: number): string {
   const inUnits = (unit: number) => ({ count: Math.round((10 * ms) / unit) / 10 });
   if (ms >= HOUR_MS) {

@@ -47,7 +47,7 @@ export function MaskedTag({ label }: { readonly label?: string }) {
   );
 }
 
-/** Text from a user. A long text is collapsed. */
+/** Shows text that a user supplied. A long text is collapsed. */
 export function LongText({ text: whole, compact }: { readonly text: string; readonly compact: boolean }) {
   const text = contentsTexts.useText();
   const [isOpen, setOpen] = useState(false);

@@ -74,7 +74,7 @@ export function ValueChange({ before, after, compact = false }: Props) {
   );
 }
 
-/** Explains why two values differ in no field. */
+/** Explains why two values have no field that differs. */
 function sameness(before: Side, after: Side, fields: readonly FieldChange[]) {
   if (isUnchanged(before, after)) {
     return 'unchanged';

@@ -24,7 +24,7 @@ interface Props {
   readonly subject: FindingSubject;
   /** For a kind of finding: start of the last transaction that the page shows. */
   readonly until?: string;
-  /** Whether the acknowledgement covers everything, so that it can only be taken back. */
+  /** Whether the acknowledgement covers everything, so that it can only be withdrawn. */
   readonly isCovered: boolean;
 }
 
@@ -66,7 +66,7 @@ function AcknowledgeDialog({ subject, until, isCovered, onClose }: Props & { rea
   const acknowledge = useAcknowledge();
   const known = list.data?.items.find((item) => isSameSubject(item.subject, subject));
   const words = useSubjectWords([subject])(subject);
-  // The decision stays the same if somebody else acknowledges meanwhile.
+  // Keep the initial state, so that the dialog's action does not change if somebody else acknowledges in the meantime.
   const [wasCovered] = useState(isCovered);
   const takesBack = wasCovered && known?.current != null;
   const covers =

@@ -50,7 +50,7 @@ export function useFollowUp() {
   return useDecide<NewFollowUp, FollowUp>(paths.followUps());
 }
 
-/** Lets the server refuse a decision if somebody else has decided meanwhile, but only once. */
+/** Lets the server refuse a decision if somebody else has decided in the meantime. A second attempt is not refused. */
 export function unlessTold(
   error: ApiError | null,
   history: readonly { readonly at: string }[] = [],

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react';
 
-/** For the button of a dialog, which gets the focus back when the dialog closes. */
+/** Returns a ref for the button that opens a dialog. The button gets the focus back when the dialog closes. */
 export function useReturnedFocus(isOpen: boolean): RefObject<HTMLButtonElement | null> {
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {

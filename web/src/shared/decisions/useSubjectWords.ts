@@ -6,7 +6,7 @@ import { useNetworkFindings } from '../networkFindings/useNetworkFindings.ts';
 import { type SubjectWords, subjectWords } from './subjects.ts';
 import { useFindingTitles } from './useFindingTitles.ts';
 
-/** Returns how to name and link these subjects. */
+/** Returns a function that gives the display name and link of each of these subjects. */
 export function useSubjectWords(subjects: readonly Subject[]): (subject: Subject) => SubjectWords {
   const titles = useFindingTitles();
   const networkFindings = useNetworkFindings().data?.items ?? [];

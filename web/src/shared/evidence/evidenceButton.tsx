@@ -18,7 +18,7 @@ export function EvidenceButton({ about, size }: Props) {
   const text = evidenceTexts.useText();
   const { data: session } = useSession();
   const name = (about.txId ?? about.organization ?? about.key?.replaceAll(/\W+/g, '_') ?? 'period').slice(0, 16);
-  // Resolves with what the file would lack, or with nothing once it is saved.
+  // Resolves with the data that the file would lack, or with nothing once the file is saved.
   const {
     mutate,
     reset,

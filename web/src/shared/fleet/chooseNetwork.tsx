@@ -5,7 +5,7 @@ import { samePage } from './samePage.ts';
 import { networksTexts } from './texts.ts';
 import { useNetworks } from './useNetworks.ts';
 
-/** Links to the same page of each network, for an address that belongs to none. */
+/** Links to the same page in each network, for a URL that belongs to no network. */
 export function ChooseNetwork() {
   const text = networksTexts.useText();
   const { pathname, search } = useLocation();

@@ -59,7 +59,7 @@ export function Elsewhere({ wanted }: { readonly wanted: string | null }) {
   const networks = useNetworks();
   const { data } = useNetworkSearch((networks.data?.items.length ?? 0) > 1 ? wanted : null);
   const others = data?.items.filter(({ path }) => path !== networkAddress()) ?? [];
-  // If this network has it too, the rest of the search is why nothing was found.
+  // If this network has the item too, the empty result is caused by the other search conditions.
   if (others.length === 0 || others.length < (data?.items.length ?? 0)) {
     return null;
   }

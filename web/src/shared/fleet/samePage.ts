@@ -1,7 +1,7 @@
 import { tokenValue, withToken } from '../model/query.ts';
 import { searchPath } from '../model/paths.ts';
 
-/** Pages of one transaction. Another network does not have it. */
+/** The pages that show one transaction. They have no counterpart in another network. */
 const OF_TRANSACTION = new Set(['trace', 'report', 'compare']);
 const KEPT = ['range', 'from', 'to', 'at', 'against', 'tz'];
 

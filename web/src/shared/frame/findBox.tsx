@@ -3,7 +3,7 @@ import { useNavigate } from 'react-router';
 import { searchPath } from '../model/paths.ts';
 import { frameTexts } from './texts.ts';
 
-/** Searches for whatever somebody has at hand: an ID, a name or an error text. */
+/** A search box for any input: an ID, a name or an error text. */
 export function FindBox() {
   const text = frameTexts.useText();
   const navigate = useNavigate();

@@ -7,7 +7,7 @@ import { serverText } from '../model/serverText.ts';
 export function HistoryNotice() {
   const { data } = useStatus();
   const completeness = data?.completeness;
-  // Refetches at each percent of the blocks, or else at each month of the summaries.
+  // Refetches after each percent of the blocks is read, or else after each month of summaries.
   useRefetchAtEach(data && String(completeness?.reading?.percent ?? completeness?.from.slice(0, 7)));
   if (completeness === undefined) {
     return null;

@@ -8,7 +8,7 @@ const REFETCH_MS = 30_000;
 
 /** Shows the number of items that need attention. It is hidden at zero, because only the verdict may say that all is in order. */
 export function IncidentBadge() {
-  // The page's own requests come first.
+  // Wait for the status, so that the page's own requests are sent first.
   return useStatus().isFetched && <Count />;
 }
 

@@ -10,7 +10,7 @@ type Name = SubPage['name'];
 interface Props {
   readonly name: Name;
   readonly parts: Readonly<Partial<Record<Name, ReactNode>>>;
-  /** The part that the address is about. */
+  /** The part of the page that the URL points to. */
   readonly at?: string | undefined;
   /** Choices that apply to all parts. */
   readonly children?: ReactNode;

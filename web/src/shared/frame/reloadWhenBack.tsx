@@ -2,11 +2,11 @@ import { useEffect } from 'react';
 import { paths } from '../api/client.ts';
 
 const PAUSE_MS = 3000;
-/** If the part is missing although the server responds, reloading again and again would not help. */
+/** If a script is missing although the server responds, repeated reloads would not help. */
 const MIN_RELOAD_INTERVAL_MS = 60_000;
 const RELOADED_AT = 'ftl.reloadedAt';
 
-/** Reloads the page as soon as the server responds, because browsers do not fetch a part again that once failed to load. */
+/** Reloads the page as soon as the server responds, because browsers do not retry a module that failed to load. */
 export function ReloadWhenBack() {
   useEffect(() => {
     const timer = setInterval(() => void reloadOnce(), PAUSE_MS);

@@ -71,7 +71,7 @@ function SubPages({ section }: { readonly section: Section }) {
   );
 }
 
-/** The top of the comparison, which belongs to no network. */
+/** The top bar of the page that compares all networks, which belongs to no single network. */
 export function ComparisonBar({ timePicker }: { readonly timePicker: ReactNode }) {
   const text = frameTexts.useText();
   return (

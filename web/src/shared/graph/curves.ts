@@ -16,7 +16,7 @@ interface Centre {
   readonly y: number;
 }
 
-/** Marks, among the bends, the curve that leaves and arrives horizontally. */
+/** A special bend value that stands for the curve that leaves and arrives horizontally. */
 export const SWEEP = 1e6;
 
 /**

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { drawingOrder } from './drawingOrder.ts';
 
-test('a line comes before the labels that it crosses', () => {
+test('draws a line before the labels that it crosses', () => {
   expect(drawingOrder([[], [0], [1], []])).toEqual([2, 1, 0, 3]);
 });
 

@@ -5,7 +5,7 @@
  * @returns the positions of all lines, in the order in which to draw them
  */
 export function drawingOrder(crossed: readonly (readonly number[])[]): number[] {
-  /** For each line that is not drawn yet, the number of such lines that cross its label. */
+  /** For each undrawn line, the number of undrawn lines that cross its label. */
   const waiting = new Map(crossed.map((_, line) => [line, 0]));
   const change = (labels: readonly number[], by: number) => {
     for (const label of labels.filter((one) => waiting.has(one))) {

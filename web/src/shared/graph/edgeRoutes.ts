@@ -121,14 +121,14 @@ export function routeEdges(
   function lineOf(edge: RoutedEdge, from: RoutedNode, to: RoutedNode): Route {
     const pair = [from.id, to.id].toSorted().join('|');
     const used = bends.get(pair) ?? new Set<number>();
-    // The bend is relative to the pair's own direction, so that the two directions do not share one.
+    // The bend is relative to the pair's own direction, so that lines in opposite directions do not get the same bend.
     const turn = from.id < to.id ? 1 : -1;
     const obstacles = nodeBoxes.filter((one) => one.id !== from.id && one.id !== to.id).map((one) => one.around);
     const text = labels.get(edge.seq) ?? '';
     const width = labelWidth(text);
     const height = labelHeight(text);
     if (edge.isBranch === true && !used.has(SWEEP)) {
-      // On the side from which the line does not come.
+      // The label goes on the side opposite the incoming line.
       const labelShift: Point = [-width / 2 - 6, (to.y > from.y ? 1 : -1) * (height / 2 + 5)];
       const route: Route = { seq: edge.seq, shape: 'line', ...branch(from, to), labelRatio: 1, labelShift, height: 0 };
       const box = { x: route.end[0] + route.labelShift[0], y: to.y + route.labelShift[1], w: width, h: height };
@@ -158,7 +158,7 @@ export function routeEdges(
         const [x, y] = pointAt(way, ratio);
         for (const [right, down, dear] of shifts) {
           const near = base + Math.abs(ratio - 0.5) * 60 + dear;
-          // Most positions are too far away to be worth the long comparison.
+          // Most positions are too far away to be worth the expensive comparison.
           if (best !== undefined && near >= best.cost) {
             continue;
           }
@@ -207,8 +207,8 @@ export function routeEdges(
   }
 
   /**
-   * Cost of a label's position: higher over a node or another label, over another line, or over most of its own line. From `limit` on, it
-   * may be less than the full cost.
+   * Cost of a label's position: higher over a node or another label, over another line, or over most of its own line. Once the cost reaches
+   * `limit`, the result may be incomplete.
    */
   function placeCost(box: Box, own: Line, limit: number): number {
     const covered =
@@ -224,7 +224,7 @@ export function routeEdges(
   }
 }
 
-/** On the line, next to it, or above and below the nodes. Greater distances cost more. */
+/** The candidate label offsets: on the line, next to it, or above and below the nodes. Greater distances cost more. */
 function shiftsOf(width: number, height: number): [right: number, down: number, cost: number][] {
   const [aside, off, clear] = [width / 2 + 8, height / 2 + 4, (NODE_HEIGHT + height) / 2 + 4];
   return [

@@ -9,7 +9,7 @@ export interface Fold {
   readonly isOpen: boolean;
   /** The contents of the box, such as `5 peers`. */
   readonly contents: string;
-  /** The worst health in it; undefined if none is known. */
+  /** The worst health of the nodes in the box; undefined if none is known. */
   readonly health?: NodeHealth['health'] | undefined;
 }
 

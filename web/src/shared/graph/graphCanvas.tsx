@@ -9,7 +9,7 @@ import { fit, fitReadably, MIN_READABLE_ZOOM } from './viewport.ts';
 
 const loadLibrary = async () => (await import('./graphLibrary.ts')).Graphin;
 const Graphin = loadedLater(loadLibrary);
-// Loads while the page waits for its data, and texts don't wait for it. A failure is reported when the graph is drawn.
+// The library loads while the page waits for its data, so text is not delayed. A failure is reported when the graph is drawn.
 void loadLibrary().catch(() => {});
 
 declare global {
@@ -165,7 +165,7 @@ export function GraphCanvas(props: Props) {
               if (made.destroyed) {
                 return;
               }
-              // G6 makes each layer the first stop of the Tab key, where no key does anything.
+              // G6 puts each canvas layer first in the tab order, although no key does anything there.
               for (const layer of box.current?.querySelectorAll('canvas') ?? []) {
                 layer.tabIndex = -1;
               }

@@ -78,7 +78,7 @@ export function nodeStates(palette: Palette) {
   };
 }
 
-/** Appearance of a node's health: border and symbol. A hollow node has only the symbol, because its border has another meaning. */
+/** Appearance of a node's health: border and symbol. A hollow node gets only the symbol, as its border has another meaning. */
 function healthStates(palette: Palette) {
   return Object.fromEntries(
     (['ok', 'failing', 'unreachable'] as const).map((health) => {
@@ -137,7 +137,7 @@ export function routeStyle(route: Route, palette: Palette) {
   };
 }
 
-/** Organisations get the colours in turn. */
+/** Colours are assigned to the organisations in rotation. */
 export function hullData(
   hull: { readonly id: string; readonly label: string },
   index: number,

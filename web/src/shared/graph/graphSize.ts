@@ -1,7 +1,7 @@
 import { pointAt, type Route } from './edgeRoutes.ts';
 import { NODE_HEIGHT, NODE_WIDTH } from './nodeSize.ts';
 
-/** For hulls, labels and the margin of the canvas, pixels. */
+/** The extra space for hulls, labels and the canvas margin, in pixels. */
 const [BESIDE, ABOVE_AND_BELOW] = [60, 100];
 
 /** The room that a graph needs at zoom 1, in pixels. Lines that bend around others may need more than the nodes. */

@@ -4,7 +4,7 @@ import { lettersIn } from './textWidth.ts';
 export const NODE_WIDTH = 132;
 export const NODE_HEIGHT = 46;
 
-/** No text of a graph is smaller, in pixels at zoom 1. */
+/** The smallest font size in a graph, in pixels at zoom 1. */
 export const LABEL_SIZE = 12;
 
 /** A graph of this width fits a laptop's screen unscaled, and A4 with texts of 8 pt. */

@@ -19,7 +19,7 @@ export async function fit(graph: Graph): Promise<void> {
   }
 }
 
-/** Fits the graph, or shows a part at a readable zoom, and then returns true. */
+/** Fits the graph into the view. If it would be too small to read, shows a part of it instead and returns true. */
 export async function fitReadably(graph: Graph): Promise<boolean> {
   await fit(graph);
   if (graph.destroyed || graph.getZoom() >= MIN_READABLE_ZOOM) {
@@ -32,7 +32,7 @@ export async function fitReadably(graph: Graph): Promise<boolean> {
   return true;
 }
 
-/** Towards the box at the top left, where reading begins, but not beyond the drawing. Its corner and its middle may be empty. */
+/** Returns the shift towards the top left box, where reading begins, within the drawing. Its corner and middle may be empty. */
 function shiftToStart(graph: Graph): [number, number] {
   const boxes = graph.getNodeData().map(({ id }) => graph.getViewportByCanvas(graph.getElementPosition(id)));
   const [first = [0, 0]] = boxes.toSorted((a, b) => a[0] + a[1] - (b[0] + b[1]));

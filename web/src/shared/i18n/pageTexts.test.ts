@@ -19,12 +19,12 @@ test('texts follow the language and the count, and show values unchanged', () =>
   expect(text('blocks', { count: 1, name: 'a' })).toBe('a 的 1 个区块');
 });
 
-test('texts name options as the server does, whenever they were defined, and values stay as they are', () => {
+test('texts use the server’s names for options, whenever the texts were defined, and leave values unchanged', () => {
   const texts = { add: ['Add {name} to --operations.', '请将 {name} 加入 --operations。'] } as const;
   const earlier = definePageTexts('earlier', texts);
   adoptOptionNames({ '--operations': 'config.operations' });
   const shown = [earlier, definePageTexts('later', texts)].map(({ text }) => text('add', { name: '--operations' }));
-  // Other tests share these texts.
+  // Reset the option names, because other tests share these texts.
   nameOptions(undefined);
   expect(new Set(shown)).toEqual(new Set(['Add --operations to config.operations.']));
 });

@@ -16,7 +16,7 @@ interface Props {
   readonly openAt: number | null;
 }
 
-/** Channel, period, doubt about the cause and relapses in one line. */
+/** Shows the channel, the period, any doubt about the cause, and recurrences in one line. */
 export function IncidentFacts({ incident, openAt }: Props) {
   const text = incidentTexts.useText();
   const now = useNow(60_000);
@@ -31,7 +31,7 @@ export function IncidentFacts({ incident, openAt }: Props) {
   return <span className="incident-facts">{facts.filter(Boolean).join(' · ')}</span>;
 }
 
-/** What an incident did to transactions. Each count is a link to them. */
+/** Shows how an incident affected transactions. Each count links to those transactions. */
 export function IncidentCost({ incident }: Pick<Props, 'incident'>) {
   const text = incidentTexts.useText();
   const effects = effectsOf(incident);

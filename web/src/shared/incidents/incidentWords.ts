@@ -28,7 +28,7 @@ export function placeWords({ place }: Pick<IncidentSummary, 'place'>): string | 
 export const formatSecond = (iso: string, nowMillis: number): string =>
   formatWhen(iso, nowMillis).replace(/\.\d+$/, '');
 
-/** The difference of the whole seconds that the page shows for the start and the end. */
+/** Formats an incident's length as the difference between the whole seconds that the page shows for its start and end. */
 export function formatLength(from: string, toMillis: number): string {
   const seconds = Math.floor(toMillis / 1000) - Math.floor(Date.parse(from) / 1000);
   return seconds < 1 ? '< 1 s' : formatDuration(seconds * 1e6);
@@ -52,7 +52,7 @@ export function periodWords({ from, to }: Period, openAt: number | null, nowMill
   return text('period', { from: start, to: end, duration: formatLength(from, Date.parse(to)) });
 }
 
-/** The time that a response is about, in milliseconds since 1970. The end of imported logs is not now. */
+/** The time that a response refers to, in milliseconds since 1970. For imported logs, it is their end, not the current time. */
 export const millisOf = (at: string | null | undefined): number | null => (at == null ? null : Date.parse(at));
 
 const EFFECTS: readonly Effect[] = ['lost', 'rejected', 'invalid', 'delayed'];

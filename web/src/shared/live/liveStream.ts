@@ -70,7 +70,7 @@ export class LiveStream {
     };
   }
 
-  /** When the page becomes visible again, it loads the current state. */
+  /** When the page becomes visible again, it reloads the current state. */
   setVisible(isVisible: boolean): void {
     if (isVisible === this.#isVisible) {
       return;

@@ -13,7 +13,7 @@ import { type LogSubject, useLogLines } from './useLogLines.ts';
 type Side = ReturnType<typeof useLogLines>;
 type Line = LogPage['items'][number];
 
-/** Lines that are further from a moment are not its context. */
+/** Lines further than this from the chosen moment are not shown as its context. */
 const NEAR_MS = 60_000;
 
 /** The lines around a moment, with their filters. */

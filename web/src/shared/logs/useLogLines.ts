@@ -2,7 +2,7 @@ import { type InfiniteData, keepPreviousData, useInfiniteQuery } from '@tanstack
 import type { LogPage, LogQuery } from '../../../../server/logs/schemas.ts';
 import { type ApiError, getJson, paths } from '../api/client.ts';
 
-/** Without a time or a transaction, the end of the logs. */
+/** Selects log lines. Without a time or a transaction, it selects the end of the logs. */
 export interface LogSubject extends Readonly<Pick<LogQuery, 'at' | 'node' | 'txId' | 'channel'>> {
   /** The end of the activity that started at that time. */
   readonly end?: string | null;

@@ -49,7 +49,7 @@ export function LineChart({ panel, window, mark, at, onAt }: Props) {
   const width = useWidth(box);
   const data = useMemo(() => aligned(panel.lines), [panel.lines]);
   const pointed = useEffectEvent((moved: uPlot) => {
-    // Only for user events, because the cursor also moves when the user points at another chart.
+    // React only to user events, because the cursor also moves when the user points at another chart.
     if ((moved.cursor.event ?? null) === null) {
       return;
     }
@@ -191,7 +191,7 @@ function drawMark(chart: uPlot, mark: TimeWindow | undefined, palette: Palette):
   ctx.globalAlpha = 0.28;
   ctx.fillRect(start, bbox.top, end - start, bbox.height);
   ctx.globalAlpha = 1;
-  // A flag on top, because the range itself may be extremely narrow.
+  // Draw a flag on top, because the marked range itself may be extremely narrow.
   ctx.beginPath();
   const [middle, size] = [(start + end) / 2, 4 * devicePixelRatio];
   ctx.moveTo(middle - size, bbox.top - size);

@@ -98,7 +98,7 @@ function Panel({ panel, window, stepMs, mark, at, onAt }: PanelProps) {
   const text = metricsTexts.useText();
   const palette = PALETTES[useDark() ? 'dark' : 'light'];
   const unit = unitName(panel.unit);
-  // A height stays true after a node has died. A rate does not.
+  // The last block height stays valid after a node has died, but the last rate does not.
   const isRate = panel.unit === 'perSecond' || panel.unit === 'cores';
   const { times, values } = aligned(panel.lines);
   const index = at === null ? null : nearest(times, at);

@@ -20,7 +20,7 @@ export function timeTicks(from: number, to: number, stepMs: number): number[] {
     if (tick > to) {
       return ticks;
     }
-    // An hour that clocks skip would have the place of the next one.
+    // A tick for an hour that daylight saving skips would coincide with the next tick.
     if (tick >= from && tick !== ticks.at(-1)) {
       ticks.push(tick);
     }

@@ -26,7 +26,7 @@ test('each validation code is explained', () => {
   }
 });
 
-test('each problem of a node has a name', () => {
+test('each kind of node event has a display name', () => {
   for (const kind of NODE_EVENT_KINDS) {
     expect(eventWords(kind)).toMatch(CHINESE);
   }

@@ -14,12 +14,13 @@ export interface Completeness extends Counts {
   /** True only if every known peer has committed the block. */
   readonly complete: boolean;
   /**
-   * Whether a finding reports that peers lack the block. A count alone does not show this, because the others may just be a moment later.
+   * Whether a finding reports that peers lack the block. A count alone does not show this, because the other peers may commit a moment
+   * later.
    */
   readonly lacking: boolean;
   /** `4 of 5 peers`; `2 peers so far`; `no commit seen`. */
   readonly label: string;
-  /** A sentence, which never says `complete` unless it is. */
+  /** A sentence that says `complete` only if every known peer has committed the block. */
   readonly plain: string;
 }
 
@@ -39,7 +40,7 @@ export function completenessOf(trace: Judged & Pick<Trace, 'commits' | 'missing'
   return judge(counts, trace);
 }
 
-/** The same for a row in a list. */
+/** Like `completenessOf`, for a row in a list. */
 export const completenessOfRow = (row: Judged & Counts): Completeness => judge(row, row);
 
 function judge({ committed, missing, unobserved }: Counts, { block, settlesAt, findings }: Judged): Completeness {

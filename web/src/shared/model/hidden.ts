@@ -33,7 +33,7 @@ export const hiddenTexts = definePageTexts('hidden', {
 type Part = NonNullable<Trace['hidden']>[number];
 type Hiding = Pick<Trace, 'hidden'>;
 
-/** Whether the server withholds this part of a transaction from the user, so that it is not unknown. */
+/** Whether the server hides this part of a transaction from the user, as opposed to the part being unknown. */
 export const isHidden = ({ hidden }: Hiding, part: Part): boolean => hidden?.includes(part) === true;
 
 /** What the user should know about a trace with hidden parts; null if nothing is hidden. */

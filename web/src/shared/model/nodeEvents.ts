@@ -39,7 +39,7 @@ const NAMED = [
   'unrecognised',
 ] as const satisfies readonly NodeEvent['kind'][];
 
-/** Names of the nodes' problems. */
+/** Returns the display name of a kind of node event. */
 export function eventWords(kind: NodeEvent['kind']): string {
   const named = NAMED.find((one) => one === kind);
   return named === undefined ? kind.replaceAll('_', ' ') : text(named);

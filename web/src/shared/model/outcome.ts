@@ -64,7 +64,7 @@ type Judged = Pick<TraceSummary, 'state' | 'code' | 'block'> & {
   readonly findings?: readonly { readonly code: string }[];
 };
 
-/** The outcome of a transaction. Only this function puts it into words. */
+/** Returns the outcome of a transaction. This is the only function that puts an outcome into words. */
 export function outcomeOf({ state, code, block, findings = [] }: Judged): Outcome {
   if (code !== null && isDisputed(findings)) {
     return { ...codeLook(code), plain: text('disputed', { code }) };
@@ -104,7 +104,7 @@ export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'sour
 export const isLostAt = (edge: Edge, { state }: Partial<Trace>): boolean =>
   state === 'lost' && edge.point === 'broadcast' && toneOfEdge(edge) === 'good';
 
-/** The colour of an edge. In a failed transaction, calls are green only if another call shows the failure. */
+/** The colour of an edge. In a failed transaction, calls are green only if some other call is shown as the failure. */
 export function toneInTrace(edge: Edge, trace: Trace): Tone {
   const tone = isLostAt(edge, trace) ? 'bad' : toneOfEdge(edge);
   const hidesFailure = isFailed(trace.state) && trace.edges.every((one) => toneOfEdge(one) !== 'bad');

@@ -44,7 +44,7 @@ test('finds a transaction by the shortened ID that pages show', () => {
 });
 
 test.each(['[be8ab01d]', 'be8ab01d...', 'be8ab01d…', '"BE8AB01D"', '[mychannel][be8ab01d]', 'txID=be8ab01d'])(
-  '%s finds the transactions that begin so',
+  '%s finds the transactions whose IDs have that prefix',
   (text) => {
     const short = { start: 'be8ab01d', end: '' };
     expect(meanings(text)).toEqual({ shortIds: [short] });
@@ -113,7 +113,7 @@ test.each<readonly [string, Partial<Pasted>]>([
   ],
   ['[mychannel] Could not read block 1,234 of the ledger', { blocks: [{ channel: 'mychannel', number: 1234 }] }],
   ['read block 1,2', {}],
-])('extracts what the log line %s names', (line, expected) => {
+])('extracts the IDs, blocks and codes from the log line %s', (line, expected) => {
   expect(meanings(line)).toEqual(expected);
 });
 

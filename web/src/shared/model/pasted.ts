@@ -45,7 +45,7 @@ const BLOCK_WITHIN = /\bblock(?:\s+(?:number|no\.))?\s*[[#=:]?\s*(\d{1,3}(?:,\d{
 const CHANNEL_WITHIN = /\bchannel(?:\s*[=:]\s*|\s+)["'[]?([a-z][a-z0-9.-]*)|^.*?\[([a-z][a-z0-9.-]*)\]\s/i;
 const CODE_WITHIN = /\b[A-Z]{2,}(?:_[A-Z]+)+\b/g;
 
-/** Understands what a text names, as far as that is possible without data. A text with filters is a search and means nothing else. */
+/** Works out what a text refers to, as far as possible without data. A text with filters is only a search. */
 export function readPasted(written: string): Pasted {
   // IDs, numbers and channel names have no full-width characters, but people type them that way.
   const text = written.normalize('NFKC').replaceAll(INVISIBLE, '');
@@ -119,7 +119,7 @@ function readLine(line: string): Pasted {
   };
 }
 
-/** The shortened ID that the whole text consists of, so that no other search is meant. */
+/** Returns the shortened ID if the text consists of nothing else, so that no other search can be meant. */
 export function onlyShortId(text: string, { txIds, shortIds }: Pasted): Pasted['shortIds'][number] | null {
   const [short, ...others] = shortIds;
   const isAlone = txIds.length === 0 && others.length === 0 && (short?.end !== '' || !/\s/.test(text.trim()));

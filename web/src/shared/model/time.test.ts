@@ -17,12 +17,12 @@ test.each([
   expect(formatWhen(time, Date.parse('2026-11-21T18:15:00Z') - 1)).toBe(short);
 });
 
-test('a time of another year has its year', () => {
+test('shows the year of a time that is in another year', () => {
   showTimeZone('UTC');
   expect(formatWhen('2025-09-10T05:00:04Z', Date.parse('2026-12-24T16:00:00Z'))).toBe('2025-09-10 05:00:04.000');
 });
 
-test('certificates that never expire have a year', () => {
+test('shows the year for certificates that never expire', () => {
   showTimeZone('Asia/Shanghai');
   expect(formatDateTime('9999-12-31T23:59:59Z')).toBe('10000-01-01 07:59:59.000');
 });

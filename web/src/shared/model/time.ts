@@ -63,7 +63,8 @@ export const formatMinute = (iso: string | null | undefined): string => formatDa
 export const formatDate = (iso: string | null | undefined): string => formatDateTime(iso).slice(0, 10);
 
 /**
- * Date and clock time with all known digits, `2026-11-21 00:20:43.026123`, for documents. Times that clocks show twice have their offset.
+ * Date and clock time with all known digits, `2026-11-21 00:20:43.026123`, for documents. Times that are ambiguous because of daylight
+ * saving also show their offset.
  */
 export function formatExact(iso: string | null | undefined): string {
   const us = microsOf(iso);

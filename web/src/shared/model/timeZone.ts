@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { readMoment, timeZoneNamed } from '../../../../base/timeZone.ts';
 
-/** The parameter of the page's address that names the zone in which its dates are meant. */
+/** The URL parameter that names the time zone of the dates in the URL. */
 export const ZONE_PARAMETER = 'tz';
 const STORED = 'ftl.timeZone';
 
@@ -62,7 +62,7 @@ export function showTimeZone(name: string | null): void {
   }
 }
 
-/** Null if the address names none, or one that does not exist. */
+/** Returns the time zone in the URL; null if the URL names none, or an unknown one. */
 export function zoneInAddress(search: string): string | null {
   const name = new URLSearchParams(search).get(ZONE_PARAMETER);
   return name === null ? null : timeZoneNamed(name);

@@ -1,6 +1,6 @@
 import { withToken } from '../model/query.ts';
 
-/** Names in the search box of the API's parameters. */
+/** Maps the API's parameters to their filter names in the search box. */
 const TOKENS: Readonly<Record<string, string>> = {
   participant: 'who',
   startedBy: 'org',

@@ -72,7 +72,7 @@ function AlertDescription({ alert }: { readonly alert: Alert }) {
   return <p lang={lang && languageOf(alert)}>{text}</p>;
 }
 
-/** FTL's own rules are in English. The language of others is unknown. */
+/** FTL's own rules are in English. The language of other rules is unknown. */
 const languageOf = ({ name }: Alert) => (hasRunbook(name) ? 'en' : undefined);
 
 function Where({ alert: { nodes, node, msp } }: { readonly alert: Alert }) {

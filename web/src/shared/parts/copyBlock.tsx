@@ -21,7 +21,7 @@ export function CopyBlock({ label, value, children }: Props) {
     }
   };
   const copy = () => {
-    // Missing in pages that came over plain HTTP.
+    // The clipboard API is missing in pages that were loaded over plain HTTP.
     const clipboard = navigator.clipboard as Clipboard | undefined;
     if (clipboard === undefined) {
       select();

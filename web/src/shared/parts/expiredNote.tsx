@@ -13,7 +13,7 @@ interface Props {
   readonly expired: Statistics['expired'];
 }
 
-/** Says what the figures lack for periods of which retention has left only sums. */
+/** Says what the figures lack for periods in which retention has deleted everything except the sums. */
 export function ExpiredNote({ expired }: Props) {
   const text = expiredTexts.useText();
   return expired === undefined ? null : (

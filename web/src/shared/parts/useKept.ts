@@ -5,7 +5,7 @@ const byKey = new Map<string, unknown>();
 /**
  * The last known value, so that a failing server does not empty the page.
  *
- * @param key keeps the value also until the component is shown again, as a wall screen does with each network
+ * @param key also keeps the value while the component is unmounted, as when a wall screen rotates between networks
  */
 export function useKept<T>(value: T | undefined, key: string | null = null): T | undefined {
   const [kept, setKept] = useState(() => value ?? (key === null ? undefined : (byKey.get(key) as T | undefined)));

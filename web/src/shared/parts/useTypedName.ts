@@ -16,7 +16,7 @@ export function useTypedName(): readonly [string, (name: string) => void] {
     try {
       localStorage.setItem(STORED, next);
     } catch {
-      // Without storage, it holds until the page is closed.
+      // Without storage, the name is kept until the page is closed.
     }
   };
   return [name, change];

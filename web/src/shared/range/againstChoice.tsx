@@ -4,7 +4,7 @@ import type { Against } from './pageRange.ts';
 import './range.css';
 import { rangeTexts } from './texts.ts';
 
-/** The earlier time that the figures are compared with. It is in the URL. */
+/** Selects the earlier time that the figures are compared with. The choice is stored in the URL. */
 export function AgainstChoice({ against }: { readonly against: Against }) {
   const text = rangeTexts.useText();
   const put = usePutAddress();

@@ -24,7 +24,7 @@ export function KeepChoice({ children }: { readonly children: ReactNode }) {
   const [{ choice, seen }, setKept] = useState({ choice: NO_CHOICE, seen: {} });
   const shown = choiceOfPage(pathname, new URLSearchParams(search));
   const hasRange = usualOf(pathname) !== null;
-  // A search for an ID or an incident must find it at any time.
+  // No range is added to a search, because a search for an ID or an incident must find it regardless of time.
   const isMissing = hasRange && isLink && !isSearch(pathname) && !isChosen(shown) && isChosen(choice);
   if (seen !== location) {
     // A report writes its default period into its address, which is not a choice of the user.

@@ -15,7 +15,7 @@ const read = (address: string) => {
 };
 
 test.each(['/', '/incidents', '/transactions', '/network', '/organizations/Org1MSP', '/nodes/Org1MSP/peer0'])(
-  'reads from the address of %s the time range that was written into it',
+  'reads back the time range that was written into the URL of %s',
   (path) => {
     for (const choice of [NO_CHOICE, { span: '15m', own: null }, { span: null, own: { from: 0, to: NOON } }] as const) {
       expect(read(addressWith(path, choice))).toEqual({ ...choice, written: null });
@@ -36,7 +36,7 @@ test('reads the time ranges of older addresses', () => {
   expect(read('/network?range=1h&until=2026-11-21T12:00:00Z').own).toEqual({ from: NOON - HOUR, to: NOON });
 });
 
-test('shows a range of a search that the picker does not offer as it is written, and replaces only that', () => {
+test('shows a search range that the picker does not offer as it was typed, and replaces only that range', () => {
   const params = new URLSearchParams({ q: 'state:failed since:today' });
   expect(choiceOfPage('/transactions', params)).toEqual({ ...NO_CHOICE, written: 'since:today' });
   expect(paramsWith('/transactions', params, { span: '1h', own: null }).get('q')).toBe('state:failed since:1h');

@@ -35,7 +35,7 @@ export function choiceOfPage(pathname: string, params: URLSearchParams): PageCho
     ? [tokenValue(text, 'since'), tokenValue(text, 'until')]
     : [params.get('from') ?? undefined, params.get('to') ?? undefined];
   const choice = isSearch(pathname) ? choiceOfTokens(since, until) : readChoice(params);
-  // Only these pages take a range with one end.
+  // Only these pages accept a range that is open at one end.
   const isOther = choice.span === null && choice.own === null && (isSearch(pathname) || pathname === '/audit-trail');
   const written = [since && `since:${since}`, until && `until:${until}`].filter(Boolean).join(' ');
   return { ...choice, written: isOther && written !== '' ? written : null };
@@ -52,7 +52,7 @@ function choiceOfTokens(since = '', until = ''): RangeChoice {
 /** The parameters of a page with another time range. */
 export function paramsWith(pathname: string, params: URLSearchParams, choice: RangeChoice): URLSearchParams {
   const next = new URLSearchParams(params);
-  // `before` is a place in the list of the former range.
+  // Drop `before`, because it is a position in the list of the previous range.
   const changes = isSearch(pathname)
     ? { q: searchWith(params.get('q') ?? '', choice) || null }
     : { ...writeChoice(choice), before: null };

@@ -7,7 +7,7 @@ const NOW = Date.parse('2026-11-21T12:00:30Z');
 const iso = (millis: number) => new Date(millis).toISOString();
 const read = (text: string) => readChoice(new URLSearchParams(text));
 
-test('gives a range that ends now 60 bars, the last of which is whole', () => {
+test('divides a range that ends now into 60 bars, the last of which is complete', () => {
   const range = rangeOf(read('range=1h'), null, NOW);
   expect([range.kind, iso(range.from), iso(range.to), range.bucketMs]).toEqual([
     'live',
@@ -19,7 +19,7 @@ test('gives a range that ends now 60 bars, the last of which is whole', () => {
   expect(iso(earlier(range, 'day').from)).toBe('2026-11-20T11:01:00.000Z');
 });
 
-test('a recording of the past has its own range, unless another one is chosen', () => {
+test('an old recording is shown with its own time range, unless another range is chosen', () => {
   const recorded = {
     firstRecent: null,
     oldest: Date.parse('2026-10-01T00:20:18Z'),

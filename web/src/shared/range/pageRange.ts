@@ -20,7 +20,7 @@ export const AGAINST = { day: DAY, week: 7 * DAY } as const;
 export type Against = keyof typeof AGAINST;
 
 const BUCKETS = 60;
-/** In seconds. Up to a day, each divides a day, so that the buckets of two days match. */
+/** Bar widths in seconds. Each width up to a day divides a day evenly, so that the buckets of two days line up. */
 const WIDTHS = [
   1,
   2,
@@ -42,7 +42,7 @@ const WIDTHS = [
   7 * 86_400,
   30 * 86_400,
 ];
-/** A longer recording is shown only from a day before its end. */
+/** If a recording is longer than this, only its last day is shown. */
 const LONGEST_RECORDING = 7 * DAY;
 
 /** The time range in the URL: `?range=15m`, or `?from=…&to=…`. */
@@ -85,7 +85,7 @@ export async function readRecorded(
   if (oldest === null || newest === null) {
     return null;
   }
-  // A whole minute, so that the page finds the response to its early request.
+  // Round to a whole minute, so that the URL matches the page's early request and its response can be reused.
   const since = Math.floor((nowMillis - HOUR) / MINUTE) * MINUTE;
   if (oldest >= since || newest < since) {
     return { oldest, newest, firstRecent: newest < since ? null : oldest };

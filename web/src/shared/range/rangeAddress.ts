@@ -50,11 +50,11 @@ export function searchWith(text: string, { span, own }: RangeChoice): string {
   return withToken(withToken(text, 'since', since), 'until', own === null ? null : isoOf(own.to));
 }
 
-/** Which earlier time to compare with. A week overlaps with the week that began a day before. */
+/** Returns the earlier time to compare with. A week is not compared with the day before, because the ranges would overlap. */
 export function readAgainst(params: Params, { from, to }: TimeWindow): Against {
   return params.get('against') === 'week' || to - from > AGAINST.day ? 'week' : 'day';
 }
 
-/** The range as tokens of a search. It begins with a whole bar of the chart, so `since:1h` would list more than it counts. */
+/** The range as search filters. It starts at a bar boundary, so `since:1h` would list more transactions than the chart counts. */
 export const searchTimes = ({ kind, from, to }: PageRange): Readonly<Record<string, string>> =>
   kind === 'live' ? { since: isoOf(from) } : { since: isoOf(from), until: isoOf(to) };

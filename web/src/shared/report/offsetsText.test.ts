@@ -16,7 +16,7 @@ test('a report names the offset from UTC, and when it changes', () => {
   expect(words('2026-01-01T00:00:00Z', '2026-12-01T00:00:00Z').split('; ')).toHaveLength(3);
 });
 
-test('times in a report keep all digits, and their offset if clocks show them twice', () => {
+test('times in a report keep all digits, and show their offset if daylight saving makes them ambiguous', () => {
   showTimeZone('Europe/Berlin');
   expect(formatExact('2026-10-25T00:30:00.123456Z')).toBe('2026-10-25 02:30:00.123456 +02:00');
   expect(formatExact('2026-10-25T01:30:00Z')).toBe('2026-10-25 02:30:00 +01:00');

@@ -13,7 +13,7 @@ import './report.css';
 
 interface Props {
   readonly title: string;
-  /** The browser suggests it as the name of the PDF file. */
+  /** The name that the browser suggests for the PDF file. */
   readonly fileName: string;
   readonly back: string;
   readonly backText: string;

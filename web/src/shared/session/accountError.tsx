@@ -22,7 +22,7 @@ export function AccountError({ error }: { readonly error: ApiError }) {
   return <InlineError error={error} />;
 }
 
-/** Counts down. Screen readers do not read it each second, as they would in an alert. */
+/** Shows a countdown. It is not an alert, because screen readers would then read it every second. */
 function Wait({ until }: { readonly until: number }) {
   const text = fieldTexts.useText();
   const left = Math.ceil((until - useNow(1000)) / 1000);

@@ -24,7 +24,7 @@ export function AccountMenu({ isComparison }: { readonly isComparison: boolean }
   if (session == null || session.name === null || session.role === null) {
     return null;
   }
-  // Pages about accounts belong to no network, but have its navigation.
+  // Account pages belong to no network, but show the navigation of a network.
   const base = isComparison ? networks.data?.items[0]?.path : undefined;
   const pageLink = (page: string, label: string) => ({
     key: page,

@@ -20,7 +20,7 @@ interface Props {
   readonly children: (session: SignedInSession) => ReactNode;
 }
 
-/** A page about accounts. It sends no requests that would be refused, but says who may see it. */
+/** A page about accounts. For users without access, it says who may see it instead of sending requests that would be refused. */
 export function AccountPage({ title, isForAdministrators = false, children }: Props) {
   const text = accountPageTexts.useText();
   const session = useSession();

@@ -9,7 +9,7 @@ export function AccountsNav() {
   const text = sessionTexts.useText();
   const { data } = useSession();
   const { pathname } = useLocation();
-  // The audit trail is a page of the entry Audit, which has its own links.
+  // The audit trail belongs to the navigation entry Audit, which has its own links.
   if (sectionOf(pathname) !== undefined || data?.role !== 'administrator') {
     return null;
   }

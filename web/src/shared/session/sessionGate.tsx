@@ -34,7 +34,7 @@ export function SessionGate({ signIn, children }: Props) {
   }
   useEffect(() => {
     if (isOther) {
-      // Nothing that the previous person saw may remain.
+      // Reload, so that no data that the previous user saw remains.
       window.location.reload();
     }
   }, [isOther]);

@@ -52,7 +52,7 @@ export function SilenceButton({ label, silence, ...about }: ButtonProps) {
   const text = silenceTexts.useText();
   const decider = useSilences().data?.decider;
   const end = useDecide<SilenceEnd, Silence>(paths.silenceEnds());
-  // The dialog stays the same if somebody else decides meanwhile.
+  // The dialog does not change if somebody else adds or ends a silence in the meantime.
   const [opened, setOpened] = useState<Silence | 'new' | null>(null);
   const button = useReturnedFocus(opened !== null);
   const close = () => setOpened(null);

@@ -28,7 +28,7 @@ export function SilenceDialog({ incident, onClose }: { readonly incident?: strin
   const match = incident === undefined ? { ...(field !== 'all' && { [field]: values }) } : { incident: [incident] };
   const limit = data?.receivers.length === 0 ? 'noReceivers' : data?.receivers.includes('alertmanager') && 'repeated';
   const millis = readTime(start);
-  // The server refuses an unreadable start, which must not mean now.
+  // An unparsable start is sent as it is, so that the server rejects it instead of starting the silence now.
   const from = millis === null ? start || undefined : isoOf(millis);
   return (
     <DecisionDialog

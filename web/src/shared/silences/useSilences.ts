@@ -6,7 +6,7 @@ export type { NewSilence, Silence, SilenceEnd } from '../../../../server/silence
 
 export function useSilences() {
   return useQuery<SilenceList, ApiError>({
-    // Loaded again with the incidents, because it says which of them are silenced.
+    // The list is refetched together with the incidents, because it says which incidents are silenced.
     queryKey: ['incidents', 'silences'],
     queryFn: ({ signal }) => getJson<SilenceList>(paths.silences(), signal),
     refetchInterval: 15_000,

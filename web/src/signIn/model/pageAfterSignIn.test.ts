@@ -29,6 +29,6 @@ test.each([
   expect(pageAfterSignIn(HOST + address, '/ftl')).toBe(page);
 });
 
-test('other ways to sign in return to the page', () => {
+test('other sign-in methods return to the requested page', () => {
   expect(signInAddress('/api/v1/openid', `${HOST}/blocks?a=1`)).toBe('/api/v1/openid?returnTo=%2Fblocks%3Fa%3D1');
 });

@@ -17,7 +17,7 @@ export function pageAfterSignIn(address: string, basePath = BASE_PATH): string {
   return isOwn && pathname !== signIn ? pathname + search + hash : first;
 }
 
-/** Where another way to sign in begins. It returns to the page that was asked for. */
+/** Returns the URL that starts another sign-in method. That method returns to the requested page. */
 export function signInAddress(path: string, address: string): string {
   return `${path}${path.includes('?') ? '&' : '?'}returnTo=${encodeURIComponent(pageAfterSignIn(address))}`;
 }

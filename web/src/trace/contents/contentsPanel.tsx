@@ -17,7 +17,7 @@ import { useContents } from './useContents.ts';
 /** The number of written keys shown before "Show more", so that the graph stays close by. */
 const FOLDED_WRITES = 3;
 
-/** What the transaction did. Nothing if its contents are missing. */
+/** Shows what the transaction did. Renders nothing if its contents are missing. */
 export function ContentsPanel({ trace }: { readonly trace: Trace }) {
   const text = effectTexts.useText();
   const contents = useContents(trace).query.data?.contents;

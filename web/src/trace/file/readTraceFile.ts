@@ -55,7 +55,7 @@ export async function readTraceFile(file: Blob): Promise<ReadTraceFile> {
   try {
     bytes = new Uint8Array(await file.arrayBuffer());
   } catch {
-    // It was moved or changed after it was chosen.
+    // The file was moved or changed after it was chosen.
     throw new TraceFileError('unreadable');
   }
   const text = decode(bytes);
@@ -109,7 +109,7 @@ function parse(text: string): unknown {
   }
 }
 
-/** A list with one trace, and a trace next to its records, are traces too. */
+/** Also accepts a list with one trace, and an object that holds a trace next to its records. */
 function unwrapped(value: unknown): unknown {
   if (Array.isArray(value)) {
     return value.length === 1 ? value[0] : { items: value };
@@ -120,7 +120,7 @@ function unwrapped(value: unknown): unknown {
   return value;
 }
 
-/** Other things that FTL exports. */
+/** Recognises the other kinds of files that FTL exports. */
 function otherKind(value: object): FileProblem | null {
   if ('items' in value && Array.isArray(value.items)) {
     const first: unknown = value.items[0];

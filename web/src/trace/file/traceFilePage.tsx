@@ -92,7 +92,7 @@ function FromFile({ file, name }: { readonly file: ReadTraceFile; readonly name:
   const { trace, records, spans, hasLostCharacters } = file;
   const text = fileTexts.useText();
   const here = useTrace(trace.txId, trace.channel, false);
-  // Only then do the file's names of nodes, channel and block refer to the same objects in this FTL.
+  // Only if this FTL has the same transaction do the file's nodes, channel and block refer to the same objects here.
   const known = here.data?.txId === trace.txId && here.data.block?.hash === trace.block?.hash;
   const opened = useMemo(() => ({ name, records, spans }), [name, records, spans]);
   return (

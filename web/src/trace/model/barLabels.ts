@@ -9,7 +9,7 @@ import { stepWord } from './blockPath.ts';
 const LETTER = 7;
 const GAP = 10;
 
-/** The part of a lane that something takes, as shares of the axis. */
+/** The part of a lane that a bar or label occupies, as fractions of the axis. */
 export type Extent = readonly [from: number, to: number];
 
 export type LabelSide = 'inside' | 'after' | 'before';
@@ -28,7 +28,7 @@ export function barWords(edge: Edge): string {
 /** The share of an axis of this many pixels that a label takes. */
 export const shareOf = (words: string, pixels: number): number => (lettersIn(words) * LETTER + 2 * GAP) / pixels;
 
-/** Where the label of a bar has room, and what both take together. */
+/** Returns the side on which a bar's label has room, and the extent of bar and label together. */
 export function placeLabel([from, to]: Extent, words: string, pixels: number): { side: LabelSide; extent: Extent } {
   const [label, gap] = [shareOf(words, pixels), GAP / pixels];
   if (label <= to - from) {

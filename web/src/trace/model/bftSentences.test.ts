@@ -16,7 +16,7 @@ test('lists forwards, complaints and the view change of BFT in order of time', (
   ]);
 });
 
-test('leads the critical path through the proposer, not through the frozen leader', () => {
+test('routes the critical path through the proposer, not through the frozen leader', () => {
   const critical = criticalPath(trace);
   const calls = trace.edges.filter(({ seq, to }) => critical.has(seq) && to.includes('orderer'));
   expect(calls.map(({ point, to }) => [point, to])).toEqual([['broadcast', 'OrdererMSP/orderer2.example.com']]);

@@ -28,7 +28,7 @@ test('gives each peer the node that delivered the block and the number of hops',
   });
 });
 
-test('after an unknown delivery, the number of deliveries is unknown', () => {
+test('reports the number of hops as unknown after an unknown delivery', () => {
   const edges = gossipTrace.edges
     .filter(({ point }) => point !== 'deliver')
     .map((edge) => (edge.from?.includes('orderer') ? Object.assign({}, edge, { from: null }) : edge));

@@ -18,7 +18,7 @@ export interface PolicyLine {
   readonly words: string;
   /** Whether it has further lines below it. */
   readonly isGroup: boolean;
-  /** The endorser that counts for it. */
+  /** The endorser that satisfies this line of the policy. */
   readonly endorser: { readonly id: string; readonly name: string } | null;
 }
 

@@ -52,7 +52,7 @@ test.each(fixtures)('$txId: a trace of three organisations starts unfolded', (tr
   expect(shownFolded(trace, new Set())).toBeNull();
 });
 
-test('a folded trace shows who endorsed, one box for the peers of an organisation that did the same, and the exceptions', () => {
+test('a folded trace shows the endorsers, one box for an organisation’s peers with the same result, and the exceptions', () => {
   expect(boxesOf(large(4))).toEqual([
     'User1@org1: client',
     'peer0.org1: endorser, gateway',
@@ -66,7 +66,7 @@ test('a folded trace shows who endorsed, one box for the peers of an organisatio
   ]);
 });
 
-test('many organisations that did the same are one box, which unfolds into organisations and then into peers', () => {
+test('many organisations with the same result are one box, which unfolds into organisations and then into peers', () => {
   const trace = large(18);
   expect(boxesOf(trace)).toContain('20 organisations: ✔ 94 peers: valid');
   expect(boxesOf(trace, 'result valid VALID')).toContain('▸ Big3: ✔ 5 peers: valid');
@@ -74,7 +74,7 @@ test('many organisations that did the same are one box, which unfolds into organ
   expect(shownFolded(trace, 'all')).toBeNull();
 });
 
-test('the address of an unfolded organisation shows its peers, also among many organisations', () => {
+test('a URL with an unfolded organisation shows its peers, even among many organisations', () => {
   expect(boxesOf(large(18), 'peers of Big3MSP')).toEqual(
     expect.arrayContaining(['peer2.big3: ✔ valid', '19 organisations: ✔ 89 peers: valid']),
   );
@@ -114,7 +114,7 @@ test('folds many endorsers into one box, unless an endorser failed or their resp
 });
 
 test.each([...fixtures, large(4), large(18)])(
-  'folded trace %#: boxes keep apart, and every call has its ends in boxes',
+  'folded trace %#: boxes do not overlap, and both ends of every call are in boxes',
   (trace) => {
     const folded = foldTrace(trace);
     const { nodes, edges } = graphModelOf(trace, folded);

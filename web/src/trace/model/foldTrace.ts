@@ -16,7 +16,7 @@ const MAX_PARTICIPANTS = 12;
 /** If more endorsers or organisations than this have the same result, they become one box. */
 const MAX_UNFOLDED = 6;
 
-/** One participant, or several that did the same. A peer that endorsed is also in a box of the stage `block`. */
+/** One participant, or several with the same result. A peer that endorsed also appears in a box of the stage `block`. */
 export interface Box {
   readonly id: string;
   readonly stage: 'sender' | 'endorser' | 'orderer' | 'block';
@@ -143,7 +143,7 @@ function submissionBoxes(
 }
 
 /**
- * One box for the peers of an organisation that did the same, and one for many organisations that did the same.
+ * Makes one box for an organisation's peers with the same result, and one for many organisations with the same result.
  * @param taken IDs of the boxes of earlier stages
  */
 function blockBoxes(

@@ -3,10 +3,10 @@ import type { Box, FoldedTrace } from './foldTrace.ts';
 /** Pixels at zoom 1. Three columns fit `PAGE_WIDTH`. */
 const COLUMN_PITCH = 294;
 const ROW_PITCH = 62;
-/** Between two boxes of a column that a line connects, for its label. */
+/** The gap between two connected boxes of a column, which leaves room for the line's label. */
 const LINE_GAP = 44;
 const STAGE_GAP = 26;
-/** For a label under a box, which may have two lines. */
+/** The space for a label under a box, which may have two lines. */
 const DOCK = 36;
 
 export interface PlacedBox {

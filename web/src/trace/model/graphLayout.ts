@@ -74,7 +74,7 @@ export function layoutNodes(trace: Trace): GraphNode[] {
 
   const left = new Map<Column, number>();
   let width = 0;
-  // In bands of their own, orderers need no column, and the graph stays narrow enough to be read.
+  // If the orderers have their own bands, they need no column, and the graph stays narrow enough to read.
   const hasOwnBands = bands.every(
     (band) =>
       cell(band, 'orderer').length === 0 || present.every((one) => one === 'orderer' || cell(band, one).length === 0),

@@ -145,7 +145,7 @@ function foldedNodes(trace: Trace, folded: FoldedTrace): ModelNode[] {
   });
 }
 
-/** For several calls, their number, and only what they have in common. */
+/** The label of several calls: their number, and only the details that they have in common. */
 function labelOfAll(calls: readonly Edge[], trace: Trace): string {
   const first = calls[0]!;
   if (calls.length === 1) {

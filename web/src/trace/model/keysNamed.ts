@@ -1,6 +1,6 @@
 import type { Finding, Trace } from '../../shared/api/types.ts';
 
-/** The keys that the sentence of a finding names. It has no namespaces, so they come from the trace. */
+/** The keys that a finding's message names. The message has no namespaces, so those are taken from the trace. */
 export function keysNamed(
   { text }: Pick<Finding, 'text'>,
   { readWriteSets, conflictingWrites = [] }: Pick<Trace, 'readWriteSets' | 'conflictingWrites'>,

@@ -12,10 +12,10 @@ const LOOKS = {
   /** Without a known validation code. */
   committed: { symbol: '?', tone: 'unknown', state: 'seen' },
   late: { symbol: '⚠', tone: 'warn', state: 'seen' },
-  /** It got the block after it had started or joined, and no finding calls that late. */
+  /** The peer got the block after it started or joined, and no finding reports it as late. */
   catchUp: { symbol: '↻', tone: 'unknown', state: 'seen' },
   diverging: { symbol: '‼', tone: 'bad', state: 'seen' },
-  /** The block was sent to it, and no commit is known. */
+  /** The block was sent to the peer, and no commit is known. */
   uncommitted: { symbol: '?', tone: 'unknown', state: 'seen' },
   missing: { symbol: '✘', tone: 'bad', state: 'missing' },
   awaited: { symbol: '…', tone: 'unknown', state: 'awaited' },
@@ -26,12 +26,12 @@ export type ResultTone = (typeof LOOKS)[keyof typeof LOOKS]['tone'];
 
 /** What a peer did with the transaction's block. */
 export interface PeerResult {
-  /** Equal for peers that did the same. */
+  /** Equal for peers with the same result. */
   readonly key: string;
   readonly kind: keyof typeof LOOKS;
   readonly tone: ResultTone;
   readonly state: NodeState;
-  /** After the first commit; null if unknown. */
+  /** The delay after the first commit; null if unknown. */
   readonly delayUs: number | null;
 }
 

@@ -26,7 +26,7 @@ test('summarises a record as its writer, its location and its event', () => {
 });
 
 test.each([{}, { ftl: null }, { ftl: { sender: 7, block: [], error: { a: 1 } } }, { message: 'x'.repeat(10_000) }])(
-  'a strange record has a line as well: %#',
+  'summarises a malformed record too: %#',
   (record) => {
     const line = recordLine({ record });
     expect(line.writer).toBe('unknown writer');

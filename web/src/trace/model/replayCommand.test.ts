@@ -11,7 +11,7 @@ it('replays a transaction in a block by its ID', () => {
   );
 });
 
-it('replays the chaincode twice if the endorsements of a transaction outside blocks differed', () => {
+it('offers to run the chaincode twice if the endorsements of a transaction without a block differed', () => {
   const findings = [{ code: 'endorsements_differ' } as Finding];
   expect(replayCommand({ ...committed, block: null, findings })).toBe(
     'ftl replay basic --twice --blocks LEDGER --path ./chaincode',

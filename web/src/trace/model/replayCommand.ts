@@ -4,7 +4,7 @@ import type { Trace } from '../../shared/api/types.ts';
 /** Clients choose the names in a block, and people copy the command into a shell. */
 const PLAIN_WORD = /^[a-zA-Z\d][\w.-]*$/;
 
-/** The replay of a transaction in a block, or of its chaincode if endorsements differed. Null if there is nothing to replay. */
+/** Returns the command that replays a transaction in a block, or its chaincode if endorsements differed. Null if neither applies. */
 export function replayCommand({
   block,
   chaincode,

@@ -56,7 +56,7 @@ function describe(trace: Trace): Sentence[] {
       afterUs: at === null || start === null ? null : at - start,
     };
   });
-  // The sentence about a new view names its leader.
+  // The sentence about a view change already names the new leader.
   const newLeaders = new Set(trace.bft?.viewChanges.map(({ leader }) => leader));
   const successions = (trace.leaderChanges ?? [])
     .filter(({ kind, to }) => kind !== 'consensus' || to === null || !newLeaders.has(to))
@@ -177,7 +177,7 @@ const forwardStoryOf = ({ from, to, consensus }: Edge) =>
 const heldOf = ({ held }: Edge): string =>
   held === undefined ? '' : text(HELD_STORIES[held.reason], { duration: formatDuration(held.durationUs) });
 
-/** A follower's leader is in the sentence about its forward. */
+/** For a follower, the leader is named in the sentence about the forwarded request. */
 function acceptanceOf({ to, consensus }: Edge) {
   return consensus?.leader === to
     ? 'acceptedAsLeader'

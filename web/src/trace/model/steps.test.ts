@@ -39,7 +39,7 @@ test('steps without times are shown for the shortest time', () => {
   expect([...delays.values()]).toEqual([400, 400]);
 });
 
-test('hundreds of steps take a minute at most', () => {
+test('playback of hundreds of steps takes at most a minute', () => {
   const { delays } = paceOf(Array.from({ length: 600 }, (_, n) => step(n + 1, 0)));
   expect([...delays.values()].reduce((sum, ms) => sum + ms, 0)).toBeLessThanOrEqual(60_000);
 });

@@ -8,7 +8,7 @@ const LONGEST_MS = 2000;
 /** With many steps, each is shown for a shorter time, so that the whole takes at most this long. */
 const WHOLE_MS = 60_000;
 const USUAL_SECONDS = 8;
-/** A pause longer than this share of the whole does not define the scale. */
+/** A pause longer than this share of the whole trace is ignored when the time scale is chosen. */
 const LONG_PAUSE = 0.5;
 
 type Steps = readonly Pick<Edge, 'seq' | 'at' | 'respondedAt'>[];
@@ -17,7 +17,7 @@ type Steps = readonly Pick<Edge, 'seq' | 'at' | 'respondedAt'>[];
 export const stepsOf = (trace: Pick<Trace, 'edges'>): readonly Edge[] =>
   trace.edges.filter((edge) => edge.redundant !== true).toSorted((a, b) => a.seq - b.seq);
 
-/** The number of the step before or after `current`. Null at either end. From no step, both directions lead to the first. */
+/** The number of the step before or after `current`. Null at either end. Without a current step, it is the first. */
 export function stepBeside(steps: Steps, current: number | null, direction: 1 | -1): number | null {
   if (current === null) {
     return steps[0]?.seq ?? null;

@@ -17,24 +17,27 @@ test('has one row per participant that received a request, in the order of the g
   expect(timeline.rows.find((row) => row.id.includes('peer0.org2'))?.clockOffsetUs).toBe(-1200);
 });
 
-test.each(fixtures)('$txId: every timed edge has one bar, inside the axis, and bars of a lane keep apart', (trace) => {
-  const { rows, untimed } = timelineOf(trace);
-  const seqs = rows.flatMap((row) => row.bars.map((bar) => bar.seq)).concat(untimed);
-  expect(seqs.toSorted((a, b) => a - b)).toEqual(trace.edges.map((edge) => edge.seq));
-  for (const row of rows) {
-    for (const bar of row.bars) {
-      expect(bar.from).toBeGreaterThanOrEqual(0);
-      expect(bar.to).toBeLessThanOrEqual(1);
-      expect(bar.to).toBeGreaterThanOrEqual(bar.from);
-      for (const other of row.bars) {
-        const apart = other.seq <= bar.seq || other.lane !== bar.lane || other.from >= bar.to;
-        expect(apart).toBe(true);
+test.each(fixtures)(
+  '$txId: every timed edge has one bar, inside the axis, and bars of a lane do not overlap',
+  (trace) => {
+    const { rows, untimed } = timelineOf(trace);
+    const seqs = rows.flatMap((row) => row.bars.map((bar) => bar.seq)).concat(untimed);
+    expect(seqs.toSorted((a, b) => a - b)).toEqual(trace.edges.map((edge) => edge.seq));
+    for (const row of rows) {
+      for (const bar of row.bars) {
+        expect(bar.from).toBeGreaterThanOrEqual(0);
+        expect(bar.to).toBeLessThanOrEqual(1);
+        expect(bar.to).toBeGreaterThanOrEqual(bar.from);
+        for (const other of row.bars) {
+          const apart = other.seq <= bar.seq || other.lane !== bar.lane || other.from >= bar.to;
+          expect(apart).toBe(true);
+        }
       }
     }
-  }
-});
+  },
+);
 
-test('one commit that came an hour late does not flatten the rest: the gap is folded and named', () => {
+test('folds and labels the gap before a commit that is an hour late, so that the other bars stay readable', () => {
   const late = structuredClone(mvccConflict);
   const last = late.edges.at(-1);
   if (last === undefined) {
@@ -62,7 +65,7 @@ test('a trace without times has no timeline', () => {
   expect(timelineOf(timeless).rows).toEqual([]);
 });
 
-test('the axis also covers the applications around the transaction, unless they take much longer', () => {
+test('the axis also covers the application spans around the transaction, unless they take much longer', () => {
   const alone = timelineOf(validMissingPeer);
   const begin = Date.parse(validMissingPeer.startedAt ?? '') * 1000;
   const around = timelineOf(validMissingPeer, [{ start: begin - 100_000, end: begin + 700_000 }]);

@@ -161,7 +161,7 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
     // A BFT orderer has a leader, and still waits for the block after it has forwarded the transaction.
     const forwards = spans.filter(({ edge }) => edge.point === 'forward' && edge.held?.reason !== 'overdue');
     const last = forwards.at(-1);
-    // Until its last forward, the orderer that accepted the transaction had no leader that would order it.
+    // Until its last forward, the orderer that accepted the transaction was waiting for a leader to order it.
     const late = forwards.findLast(({ edge }) => edge.from === id && edge.held !== undefined);
     if (broadcast !== undefined && late !== undefined && late.start > broadcast.end) {
       const label = text('waitingForLeader', { duration: formatDuration(late.start - broadcast.end) });
@@ -185,7 +185,7 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
   }
 }
 
-/** The beginnings and ends of the periods, except for what is too far away from the transaction. */
+/** Returns the starts and ends of the periods, except those that are too far from the transaction. */
 function withinReach(periods: readonly Period[], moments: readonly number[]): number[] {
   const [begin, end] = [Math.min(...moments), Math.max(...moments)];
   if (end <= begin) {
@@ -252,7 +252,7 @@ function ticksOf(
       us = Math.ceil((us + fold.durationUs * ((fold.to - at) / (fold.to - fold.from))) / step) * step - step;
       continue;
     }
-    // The fold's own label is above it.
+    // Skip ticks near a fold, because the fold's own label is shown there.
     const beside = folds.some((one) => at > one.from - 0.07 && at < one.to - 0.01);
     if (at - last > 0.07 && !beside) {
       ticks.push({ at, label: tickLabel(us, step) });
@@ -262,7 +262,7 @@ function ticksOf(
   return ticks;
 }
 
-/** As precise as the distance between ticks: `66.5 s`, because `1 min 7 s` would appear twice. */
+/** A label is as precise as the tick distance: `66.5 s`, because `1 min 7 s` would appear on two ticks. */
 function tickLabel(us: number, step: number): string {
   if (us === 0) {
     return '0';

@@ -147,7 +147,7 @@ function lineOf({ edge, route, tone }: ModelEdge, palette: Palette): string {
   const derived = edge.source !== 'record';
   const dashes = derived ? ' stroke-dasharray="2 5"' : edge.point === 'gossip' ? ' stroke-dasharray="8 5"' : '';
   const { start, control1, control2, end } = route;
-  // The line ends inside the arrow, whose tip would else be blunt.
+  // The line ends inside the arrowhead, because otherwise the tip would look blunt.
   const [tip, back] = [end, towards(end, backOf(route), size * 0.7)];
   const path = `M${at(start)} C${at(control1)} ${at(control2)} ${at(back)}`;
   return `<path d="${path}" fill="none" stroke="${colour}" stroke-width="${width}"${dashes}/>${arrow(tip, backOf(route), size, colour)}`;

@@ -14,7 +14,7 @@ const gap = (since: string, until: string) => ({
   record: '0',
 });
 
-test('counts chained records, and names the nodes with gaps in the time of the transaction', () => {
+test('counts chained records, and names the nodes whose records have gaps during the transaction', () => {
   const records = [
     { record: { ftl: { chain: 'ab', seq: 4 } } },
     { record: { ftl: { source: 'log' } } },

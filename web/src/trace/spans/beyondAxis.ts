@@ -9,7 +9,7 @@ export interface AxisRange {
   readonly origin: number;
 }
 
-/** When a span begins and ends, if that is beyond the axis, so that nobody takes its bar for the whole span. */
+/** Describes a span's start and end if they lie beyond the axis, so that nobody mistakes its bar for the whole span. */
 export function beyondAxis({ start, end }: Period, { period, origin }: AxisRange) {
   return {
     before: start < period.start ? `◂ ${formatDuration(start - origin)}` : null,

@@ -16,7 +16,7 @@ export function foldSpans(nodes: readonly SpanNode[], txId: string, most: number
     }
   }
   const rankOf = (node: SpanNode) => ranks.get(node) ?? 0;
-  // An ancestor never comes after its descendants, so it is never missing above them.
+  // An ancestor never ranks after its descendants, so every chosen span has its ancestors too.
   const chosen = new Set(nodes.toSorted((a, b) => rankOf(a) - rankOf(b) || a.depth - b.depth).slice(0, most));
   return nodes.filter((node) => chosen.has(node));
 }

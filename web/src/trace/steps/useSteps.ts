@@ -61,7 +61,7 @@ export function useSteps(trace: Pick<Trace, 'edges'>, selected: number | null): 
     }
     const target = event.target instanceof Element ? event.target : null;
     if (event.key === 'ArrowRight' || event.key === 'ArrowLeft') {
-      // From the URL, because with a key held down the last step may not be rendered yet.
+      // Read the step from the URL, because while a key is held down the last step may not be rendered yet.
       const current = selectedEdge(trace, new URLSearchParams(window.location.search).get('edge'));
       const next = stepBeside(steps, current, event.key === 'ArrowRight' ? 1 : -1);
       if (next !== null && target?.closest(USES_ARROWS) === null) {
