@@ -4,7 +4,7 @@ const REGISTRY = /@antv[\\/]g6[\\/]esm[\\/]registry[\\/]build-in\.js$/;
 /** The page places nodes itself, and draws its own legends, cards and buttons. */
 const UNUSED = ['layout', 'plugin'];
 
-/** Modules that only these extensions and G's export of pictures need. Their packages do not say that they can be left out. */
+/** Modules that only these extensions and G's image export need. Their packages do not mark them as removable. */
 export const UNUSED_MODULES =
   /node_modules[\\/](@antv[\\/](g6[\\/]esm[\\/](layouts|plugins)|layout|component|hierarchy|algorithm)|bubblesets-js|html2canvas)[\\/]/;
 

@@ -36,7 +36,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   completion: async () => (await import('./commands/completion.ts')).completionCommand(),
 };
 
-/** The advice of these commands refers to the running FTL's settings. Other commands' advice refers to the flags just typed. */
+/** The advice of these commands refers to the running FTL's settings. Other commands' advice refers to their own flags. */
 const ABOUT_THE_SERVICE = new Set(['start', 'status', 'inbox', 'incidents', 'report', 'trace', 'traces', 'key']);
 
 /** Loading all commands takes longer than running most of them. Help, suggestions and completion need them all. */

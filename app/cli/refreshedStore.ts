@@ -36,7 +36,7 @@ export async function withStore<T>(options: Options, use: (store: TraceStore) =>
   }
 }
 
-/** Leaves old transactions to a running collector, because summarising them may take hours. */
+/** Leaves old transactions for a running collector to summarise, because that may take hours. */
 async function summarise(store: TraceStore): Promise<void> {
   const heartbeats = await store.checkpoints(HEARTBEAT_PREFIX);
   const backlog = joinHeartbeats(heartbeats.values(), Date.now()) && (await store.backlog());

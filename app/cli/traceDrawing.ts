@@ -93,7 +93,7 @@ function header(trace: Trace, paint: Paint): string {
       : '',
     trace.durationUs === null ? '' : formatDuration(trace.durationUs),
     commits.length === 0 ? '' : `committed by ${peers(commits.length)}`,
-    // Before `settlesAt`, these peers may still commit it.
+    // No peers are shown as missing before `settlesAt`, because they may still commit the block.
     missing.length === 0 || trace.settlesAt !== null ? '' : paint('red', `missing on ${peers(missing.length)}`),
   ];
   return parts.filter((part) => part !== '').join('   ');

@@ -33,7 +33,7 @@ describe('options of contents', () => {
   });
 
   it.each(['basci:Owner', 'items[0].name', 'items.*.name', '$.Owner', 'a..b', 'basic:', 'basic: Owner'])(
-    'refuse the mask %s, which would mask nothing',
+    'refuse the mask %s, because it would mask nothing',
     (mask) => expect(() => contentsOf({ contents: ['basic'], contentsMask: [mask] })).toThrow(mask),
   );
 });

@@ -12,7 +12,7 @@ import { StoreCollector } from './storeCollector.ts';
 const folder = temporaryFolder();
 afterAll(folder.remove);
 
-test('copies its checkpoints to a new store, even if that already has the sign-in checkpoint', async () => {
+test('copies its checkpoints to a new store, even if that store already has the sign-in checkpoint', async () => {
   const log = join(folder.path, 'peer0.log');
   writeFileSync(log, '');
   const [first, second] = await Promise.all([openSqliteStore(':memory:'), openSqliteStore(':memory:')]);

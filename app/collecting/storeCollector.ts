@@ -27,7 +27,7 @@ export class StoreCollector implements RunningCollector {
   readonly #ending = new AbortController();
   /** The latest stored checkpoints. They are needed if the collector must ignore lines from before its first start. */
   readonly #checkpoints = new Map<string, string>();
-  /** Incremented for each new store, so that a collector for an earlier one can no longer write. */
+  /** Incremented for each new store, so that the collector of an earlier store can no longer write. */
   #generation = 0;
   #running: RunningCollector | null = null;
   #turn: Promise<void> = Promise.resolve();

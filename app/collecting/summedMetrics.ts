@@ -18,7 +18,7 @@ export interface MetricValues {
 /** Adds up the metrics of successive collectors, so that counters do not reset when the collector moves to another thread. */
 export class SummedMetrics {
   readonly #read: () => Promise<readonly MetricValues[]>;
-  /** The sums of the collectors that have stopped. */
+  /** The summed metrics of the collectors that have stopped. */
   readonly #earlier = new Map<string, readonly Sample[]>();
   #latest: readonly MetricValues[] = [];
 

@@ -11,7 +11,7 @@ export function misspeltVariables(environment: Readonly<Record<string, string | 
     .filter((name) => name.toUpperCase().startsWith(PREFIX) && !known.includes(name))
     .flatMap((name) => {
       const meant = nearest(name.slice(PREFIX.length), endings);
-      // Windows ignores the case of names, so the right name may give the same value.
+      // Windows ignores the case of variable names, so no warning is needed if the correct name has the same value.
       return meant === undefined || environment[PREFIX + meant] === environment[name]
         ? []
         : [`the variable ${name} has no effect. Did you mean ${PREFIX}${meant}?`];

@@ -99,7 +99,7 @@ export function networksOf({ options, defaulted, fromFile, configFile }: LoadedO
     ...(isApart('retention') && { retention: '' }),
     ...(isApart('contentsRetention') && { contentsRetention: '' }),
   };
-  // Flags and the environment can only contain a list.
+  // Flags and environment variables can define networks only as a list.
   const where = isList ? 'networks' : `networks in ${configFile}`;
   const entries = isList ? networks.map(splitEntry) : Object.entries(networks);
   const named = entries.map(([name, content]) => networkOf(name, content ?? {}, top, where));

@@ -67,7 +67,7 @@ test('gives the top-level receivers to networks without their own list', () => {
   expect(named.map(({ options }) => readAlertPush(options))).toMatchObject([{ receivers: [{ name: 'email' }] }, null]);
 });
 
-test('refuses a heartbeat that no network would send', () => {
+test('refuses a heartbeat setting that no network would use', () => {
   const loaded = load('store: sqlite:none/ftl.db\nalertHeartbeat: https://switch.example\nnetworks: { trade: {} }');
   expect(() => networksOf(loaded)).toThrow('do not inherit `alertHeartbeat`');
 });

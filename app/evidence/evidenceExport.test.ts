@@ -77,7 +77,7 @@ test.each([
   ['a time range', () => 'from=2020-01-01T00:00:00Z'],
   ['another organisation', () => 'organization=Org2MSP&to=2030-01-01T00:00:00Z'],
   ['a transaction', () => `txId=${startedBy('Org1MSP')[0]?.channelHeader.txId}`],
-])('leaks no client data of other organisations in the evidence for %s', async (_name, query) => {
+])('leaks no client data of other organisations in the evidence file for %s', async (_name, query) => {
   principal = limitedTo(['Org1MSP']);
   const own = startedBy('Org1MSP').flatMap(contentsOf).join(' ');
   const secrets = startedBy('Org2MSP').flatMap(contentsOf);

@@ -15,7 +15,7 @@ const Entry = z.looseObject({
   err: z.union([z.object({ message: z.string() }).transform(({ message }) => message), z.unknown()]).optional(),
 });
 
-/** Fields with a duration, and the number of microseconds per unit. */
+/** The fields that hold a duration, each with the number of microseconds in its unit. */
 const DURATIONS: Readonly<Record<string, number>> = { delay: 1000, 'event.duration': 0.001 };
 
 const LEVELS = [

@@ -8,9 +8,9 @@ export type ExportFailure = 'rejected' | 'failed' | 'store' | 'stopped';
 export interface ExportFigures {
   traces: number;
   spans: number;
-  /** Attempts that failed and are repeated. */
+  /** The number of attempts that failed and are retried. */
   failures: number;
-  /** Traces that the destination kept rejecting while it accepted others. They are not sent again. */
+  /** The number of traces that the destination kept rejecting while it accepted others. They are not sent again. */
   rejected: number;
   /** Seconds since the oldest unsent change was read. */
   lagSeconds: number;

@@ -22,7 +22,7 @@ export async function positionsForCopy(
     if (position === null) {
       continue;
     }
-    // The copy may have unsent traces of its own.
+    // The copy may already have its own unsent traces.
     const own = parsePosition((await copy.checkpoints(key)).get(key) ?? '');
     const unsent = await unsentTraces(source, position);
     const pending = [...(own?.pending ?? []), ...(unsent ?? [])];

@@ -10,10 +10,10 @@ export const MAX_REJECTIONS = 10;
 export class Rejections {
   /** Trace ID → its rejection since the destination last accepted spans. */
   readonly #unconfirmed = new Map<string, Rejection>();
-  /** Trace ID → rejections that count against it. */
+  /** The number of confirmed rejections, by trace ID. */
   readonly #confirmed = new Map<string, number>();
 
-  /** The number of traces against which a rejection counts. */
+  /** The number of traces with at least one confirmed rejection. */
   get suspects(): number {
     return this.#confirmed.size;
   }

@@ -1,7 +1,7 @@
 import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import { BoundedMap } from '#base/boundedMap.ts';
 
-/** Traces to remember, with some 300 bytes each. */
+/** The number of traces to remember. Each takes about 300 bytes. */
 const REMEMBERED = 50_000;
 /** The number of recent traces that are saved, so that they are not sent again after a restart. */
 const STORED = 2000;

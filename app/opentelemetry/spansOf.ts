@@ -75,7 +75,7 @@ export function spansOf(trace: Trace, links: readonly Link[], { resources, pageO
   ];
 }
 
-/** Used for transactions of which only late steps are known, such as the commit of a peer that was catching up. */
+/** The time used for a transaction of which only late steps are known, such as the commit of a peer that was catching up. */
 function firstTime(steps: readonly StepSpan[]): SpanTime | null {
   const [first] = steps.map(({ time }) => time.start).toSorted((a, b) => a - b);
   return first === undefined ? null : { start: first, end: first, isDurationKnown: false };

@@ -64,7 +64,7 @@ export async function applyToEarlierStores(
   for (const archive of earlierStoresOf(file)) {
     const log = logger.child({ archive });
     try {
-      // Masks apply at once, even while deletion is held back.
+      // Masks apply at once, even while the retention guard holds back deletion.
       const allowed = (await rules.mayDelete?.()) === false ? { masks: rules.masks, keepMs: null } : rules;
       await applyTo(archive, allowed, log, signal);
     } catch (err) {
@@ -79,7 +79,7 @@ export async function applyToEarlierStores(
 async function applyTo(archive: string, rules: DataRules, logger: Logger, signal: AbortSignal): Promise<void> {
   const { keepMs } = rules;
   const store = await openStore(`sqlite:${archive}`, { mustExist: true });
-  // Closing ends a long deletion.
+  // Closing the store aborts a long deletion.
   const close = () => void store.close();
   signal.addEventListener('abort', close);
   try {

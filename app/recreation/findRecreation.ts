@@ -130,7 +130,7 @@ async function aroundLast(
     if (last !== undefined) {
       return ledgerRecords(store, channel, last - BLOCKS_AT_ONCE / 2);
     }
-    // A log line can claim any height.
+    // A log line can claim any block height, so there may be no records at that height.
     if (records.length === 0) {
       break;
     }
@@ -138,7 +138,7 @@ async function aroundLast(
   return ledgerRecords(store, channel, 0);
 }
 
-/** Without logs, the followed ledgers represent the peers. */
+/** Without logs, the ledgers that FTL follows stand in for the peers. */
 async function haveLedgersMoved(store: WholeReader, from: Set<string>, to: Set<string>): Promise<boolean> {
   const positions = ledgerPositions(await store.checkpoints());
   const count = (chain: Set<string>) => positions.filter(([, hash]) => chain.has(hash)).length;

@@ -87,7 +87,7 @@ async function committed(store: TraceStore) {
     .map(({ txId, state, block, findings }) => ({ txId, state, block, findings }));
 }
 
-/** Only the log of one of three peers shows the second network. */
+/** Builds a store in which the log of only one of three peers shows the second network. */
 async function withStrayPeer() {
   const stray = (await recordsOf(SECOND)).filter(
     (one) => isBlock(one) || one.record['service.node.name']?.startsWith('peer1.org1'),

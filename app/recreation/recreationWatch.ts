@@ -16,7 +16,7 @@ const LOOK_MS = 2000;
 const WARN_LOOK_MS = 15_000;
 /** A store with two chains takes longer to check, and may stay mixed. The pause grows to this multiple of a check's duration. */
 const MAX_PAUSE_PER_LOOK = 100;
-/** Time from the first sign of a new network until all its sources are read. */
+/** The time from the first sign of a new network until all its sources are expected to be read. */
 const DECISION_MS = 60_000;
 /** Alerts are held back at most this often, so that a peer that keeps rejoining a channel cannot silence them. */
 const REARM_MS = 2 * DECISION_MS;

@@ -33,7 +33,7 @@ const DEBUG_PORTS = {
   NODE_OPTIONS: '--inspect=127.0.0.1:0',
   JAVA_TOOL_OPTIONS: '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0',
 };
-/** At the default level, shims log each call. */
+/** At the default log level, the shims log each call. */
 const QUIET = { CORE_CHAINCODE_LOGGING_LEVEL: 'WARNING' };
 /** The lines that Node's shim logs at each start and each call. */
 const SHIM_INFO = /^\S+ info \[c-api:(?:lib|contracts-spi)\//;

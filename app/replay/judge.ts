@@ -27,7 +27,7 @@ export interface Judgement {
   readonly varying: readonly Mismatch[];
 }
 
-/** How often a changed input must change the outcome, so that random behaviour is not mistaken for its effect. */
+/** How many times a changed input must change the outcome, so that random behaviour is not mistaken for the input's effect. */
 const CONFIRMATIONS = 4;
 /** The pause before the second run, so that a chaincode that reads the time in seconds gets a different value. */
 const NEXT_SECOND_MS = 1100;

@@ -75,7 +75,7 @@ export class KeyVersions implements Disposable {
 
   /** Call it for each block, in their order. */
   begin({ number }: BlockView): void {
-    // Block 0 has only a configuration.
+    // Block 0 contains only a configuration, so its absence is not a gap.
     if (number > Math.max(1, this.#nextBlock)) {
       this.#completeFrom = positionOf({ block: number, tx: 0 });
     }

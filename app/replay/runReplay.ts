@@ -112,7 +112,7 @@ async function* results(
     },
     { observe: (matches) => (unmatched = (unmatched ?? options.contentsMask).filter((mask) => !matches(mask))) },
   );
-  // Lines of JSON would break up the progress bar.
+  // The progress bar is hidden if lines of JSON would break it up.
   using progress = await showProgress(
     summary,
     isQuiet || (request.isJson && txId === undefined && process.stdout.isTTY),

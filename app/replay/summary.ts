@@ -88,7 +88,7 @@ export class Summary {
 const row = (calls: number, text: string): string => `${String(calls).padStart(7)}  ${text}`;
 const verb = (count: number): string => (count === 1 ? 'differs' : 'differ');
 
-/** For a whole value, being added and being missing are different findings. */
+/** For a whole value, an added value and a missing value belong to different groups. */
 function groupOf(one: Difference): string {
   const isKind = one.change === VARIES || (one.field === undefined && ['is new', 'is missing'].includes(one.change));
   return `${one.part} ${headline({ ...one, change: isKind ? one.change : '' })}`;

@@ -66,7 +66,7 @@ export function watchSettings(check: () => Promise<SettingNotice[]>, logger: Log
   let logged = new Set<string>();
   const look = async (): Promise<void> => {
     notices = await check();
-    // Retention logs its own notices.
+    // Retention notices are not logged here, because retention logs them itself.
     const texts = new Set(notices.flatMap(({ component, text }) => (component === 'retention' ? [] : english(text))));
     texts.difference(logged).forEach((text) => logger.warn(text));
     logged = logged.union(texts);

@@ -44,7 +44,7 @@ export async function unknownSettingNames(uses: readonly NameUse[], stores: Stor
     const search = own.length < networks.length ? {} : typeof names === 'function' ? await names(own[0]!) : names;
     for (const { path, message: en, translations } of await unknownNames(namesOfAll(own), search)) {
       const text = TEXTS.unknown({ setting, what: { en, zh: translations?.['zh-CN'] ?? en } });
-      // Many rules watch for a function that should never be called, so its name is unknown. This is logged, but not shown on every page.
+      // Many rules watch for a function that should never be called, so its name is unknown. This is only logged, not shown on pages.
       notices.push({ component: 'configuration', text, isFor: path.endsWith('function') ? () => false : isFor });
     }
   }

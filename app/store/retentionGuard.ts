@@ -41,7 +41,7 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
       const uncounted = (await store.backlog()).transactions;
       const total = await count(store, setting, {});
       const expired = await count(store, setting, { to: ago(minutes * MINUTE_MS) });
-      // The logs of an idle network have incidents and lines, but no transactions.
+      // The logs of an idle network yield incidents and raw lines, but no transactions.
       const isIdle = total + uncounted === 0 && (await store.nodes()).length > 0;
       if (2 * expired <= total && !isIdle && !hasEarlierStores) {
         // Transactions without summaries may be old too. The next run counts them.

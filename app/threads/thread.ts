@@ -15,7 +15,7 @@ type Message =
   | { readonly id: number; readonly error: CopiedError }
   | { readonly network: number; readonly event: unknown };
 
-/** Copying an error itself would lose its class and its code. */
+/** An error as plain data, because cloning the error itself for another thread would lose its class and its code. */
 export interface CopiedError {
   readonly name: string;
   readonly message: string;

@@ -313,7 +313,7 @@ it('asks for sign-in as soon as another process adds an account', async () => {
   // Deleting the file does not switch sign-in off while this server runs.
   rmSync(file);
   await expectProblem(await own.get(TRACES), 401, 'unauthenticated');
-  // Replacing it with an empty file does not either.
+  // Replacing it with an empty file does not switch sign-in off either.
   writeFileSync(file, '');
   await expectProblem(await own.get(TRACES), 401, 'unauthenticated');
   await own.stop();

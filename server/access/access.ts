@@ -66,7 +66,7 @@ export interface AccessOptions {
   readonly others?: readonly OtherSignIn[];
   /** File with a token for `/metrics`. */
   readonly metricsTokenFile?: string;
-  /** Milliseconds after which entries of the audit trail are deleted. By default, all are kept. */
+  /** Milliseconds after which entries of the audit trail are deleted. By default, all entries are kept. */
   readonly trailKeptMs?: number;
   /** The value may have been meant as months, so each process warns and waits an hour before it first deletes most entries. */
   readonly isTrailKeptInDoubt?: boolean;

@@ -43,7 +43,7 @@ export interface AuditQuery {
   readonly limit: number;
 }
 
-/** The last entry that was deleted: the chain continues from it. */
+/** The last entry that was deleted. The hash chain continues from it. */
 interface Start {
   readonly seq: number;
   readonly chain: string;
@@ -148,7 +148,7 @@ export class AuditTrail {
       if (found === null) {
         return null;
       }
-      // At the beginning, and if the oldest entries have been deleted in the meantime.
+      // This applies at the beginning, and again if the oldest entries were deleted in the meantime.
       if (found.start.seq > last.seq) {
         last = found.start;
         check = { entries: 0, first: null, brokenAt: null };

@@ -8,7 +8,7 @@ const deriveKey = promisify(argon2);
 const COST = { memory: 19_456, passes: 2, parallelism: 1 };
 const TAG_LENGTH = 32;
 
-/** Each hash needs memory and a thread, which the rest of FTL needs too. */
+/** Concurrency is limited, because each hash needs memory and a thread, which the rest of FTL needs too. */
 const turns = pLimit(2);
 
 /** Returns the Argon2id hash in the PHC string format: `$argon2id$v=19$m=19456,t=2,p=1$SALT$HASH`. */

@@ -31,7 +31,7 @@ export async function passwordProblem(password: string, name: string): Promise<T
 }
 
 async function guessesLog10(password: string, name: string): Promise<number> {
-  // Its dictionaries are large, and hardly any process needs them.
+  // The library is loaded on demand, because its dictionaries are large and hardly any process needs them.
   const [{ ZxcvbnFactory }, { adjacencyGraphs, dictionary }] = await Promise.all([
     import('@zxcvbn-ts/core'),
     import('@zxcvbn-ts/language-common'),

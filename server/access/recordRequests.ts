@@ -17,7 +17,7 @@ const UNCHANGED = new Set([401, 404, 405]);
  */
 export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>): RequestHandler {
   return (request, response, next) => {
-    // The router rewrites the path.
+    // The path is captured now, because the router rewrites it.
     const subject = `${request.method.slice(0, 16)} ${request.path.slice(0, 500)}`;
     beforeDownload(response, () => {
       const uses = contentsUses(response);

@@ -4,7 +4,7 @@ import type { Rights } from './rights.ts';
 export const SIGN_IN_METHODS = ['password', 'openid', 'certificate'] as const;
 export type SignInMethod = (typeof SIGN_IN_METHODS)[number];
 
-/** The scopes of tokens. A token gets the rights of its scope or of its account, whichever are fewer. */
+/** The scopes of tokens. A token has only the rights that both its scope and its account grant. */
 export const TOKEN_SCOPES = ['metrics', 'read', 'operate', 'administer'] as const;
 export const LONGEST_TOKEN_DAYS = 730;
 export type TokenScope = (typeof TOKEN_SCOPES)[number];

@@ -27,7 +27,7 @@ export const getActivity = jsonOperation({
     const search: TraceQuery = given({
       participant: identity,
       startedBy: organization ?? mspIdOf(identity ?? '') ?? undefined,
-      // Setting a start excludes the transactions without a time.
+      // A start time is always set, because that excludes the transactions without a time.
       from: asUtc(from ?? new Date(0).toISOString()),
       to: to && asUtc(to),
       sort: 'startedAt',

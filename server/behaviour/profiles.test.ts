@@ -88,7 +88,7 @@ it('needs no more memory for a busy hour than for a quiet one, and notices a lat
   const done = { by: ADMIN, name: 'CreateAsset', key: 'busy', value: 110 };
   const busy = Array.from({ length: 120 }, (_, n) => ({ ...done, ms: 2 * DAY_MS + 1000 * n }));
   await add([...ALL, ...recordsOfAll(busy, 100)]);
-  // The quiet days have about 230 entries, and each two transactions of the busy hour would add three.
+  // The quiet days have about 230 entries, and every two transactions of the busy hour would add three more.
   expect(await new Profiles({ ...SMALL, slice: 2, entries: 260 }).read(source)).toEqual(await anew());
   const profiles = new Profiles(SMALL);
   expect(await profiles.read(source)).toEqual(await anew());
@@ -98,7 +98,7 @@ it('needs no more memory for a busy hour than for a quiet one, and notices a lat
   expect(await profiles.read(source)).toEqual(await anew());
 });
 
-it('keeps its history if more has changed than one request reads', async () => {
+it('keeps its history if more transactions have changed than one request can read', async () => {
   const profiles = new Profiles({ ...SMALL, request: 10 });
   await add(ALL);
   while ((await profiles.read(source)).identities === null) {}

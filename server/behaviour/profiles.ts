@@ -13,7 +13,7 @@ export const PROFILE_LIMITS = {
   slice: 4500,
   /** Transactions that one request reads. */
   request: 45_000,
-  /** The history is cut off only when both limits are reached, so that even a busy network has enough days to judge. */
+  /** The history is cut off only when both of these limits are reached, so that even a busy network has enough days to judge. */
   transactions: 5_000_000,
   days: 2 * THRESHOLDS.history.days,
   /** The history is also cut off at this limit, to bound memory. */
@@ -72,7 +72,7 @@ export class Profiles {
     });
   }
 
-  /** False if more has changed than one request reads. */
+  /** Returns false if more transactions have changed than one request can read. */
   async #dropChanged(source: Source, periods: readonly SummedPeriod[]): Promise<boolean> {
     const { store } = source;
     const newest = await store.revision();

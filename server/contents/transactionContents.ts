@@ -58,7 +58,7 @@ export async function transactionContents(
 /** The value before a write is the value that the transaction read. For a blind write, it is the ledger's value at that position. */
 function previousWrites(store: Pick<KeyReader, 'keyState'>, trace: Trace, own: Contents): Promise<Previous[]> {
   const reads = readsOf(trace.readWriteSets);
-  // Other transactions may lack endorsements, and so claim a version that never existed.
+  // Other transactions may lack endorsements, so they could claim to have read a version that never existed.
   const isEndorsed = trace.code === 'VALID' || trace.code === 'MVCC_READ_CONFLICT';
   const position = { block: own.block, index: own.txIndex };
   return Promise.all(

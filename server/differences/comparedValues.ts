@@ -10,7 +10,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 /** Returns the transactions with their values in all dimensions, as far as the user may see them. */
 export async function withValues(store: IncidentSource, traces: readonly TraceSummary[]): Promise<Compared[]> {
   const [nodes, { affected }] = await Promise.all([store.nodes(), shownIncidents(store)]);
-  // Without facts about an orderer, the list has only its name.
+  // If no facts describe an orderer, the node list has only its name.
   const orderers = new Set(nodes.filter(({ kind }) => kind === 'orderer').map(({ id }) => id));
   const isOrderer = (id: string) => orderers.has(id) || orderers.has(id.slice(id.indexOf('/') + 1));
   const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [nameOfTrace(key), id] as const)));

@@ -11,7 +11,7 @@ interface Cached {
   reading: Promise<void> | null;
 }
 
-/** Figures of this age are read again. */
+/** Figures older than this are read again. */
 const FRESH_MS = 5000;
 /** Figures of a slow store are read less often, so that it has time for other requests. */
 const EASE = 20;

@@ -144,7 +144,7 @@ test('searches all networks, and lists the networks that could not be searched',
   expect(await textOf(`/api/v1/networks/search?text=${txId.slice(0, 12).toUpperCase()}`)).toContain(txId);
 });
 
-test('metrics have the network as a label, and each name appears once', async () => {
+test('labels the metrics with the network, and exposes each metric name once', async () => {
   for (const Accept of ['text/plain', 'application/openmetrics-text']) {
     const text = await (await fetch(`${server.url}/metrics`, { headers: { Accept } })).text();
     const names = [...text.matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name);

@@ -9,7 +9,7 @@ import { ApiProblem } from './problems.ts';
 export const COMPLETE_FROM = 'FTL-Complete-From';
 
 const ABOUT_RECORDS: ReadonlySet<Operation['tag']> = new Set(['incidents', 'traces', 'network', 'decisions']);
-/** The requests of one page share a result. */
+/** Results are cached for this long, so that the requests of one page share a result. */
 const FRESH_MS = 1000;
 const RESULTS = new WeakMap<UserStore, { readonly at: number; readonly result: Promise<Completeness | null> }>();
 
@@ -23,7 +23,7 @@ export async function completenessFor(
   }
   let known = RESULTS.get(store);
   if (known === undefined || performance.now() - known.at >= FRESH_MS) {
-    // If the operation needs the store, it reports the store's failure itself.
+    // Errors are ignored here. If the operation needs the store, it reports the store's failure itself.
     known = { at: performance.now(), result: completenessOf(store).catch(() => null) };
     RESULTS.set(store, known);
   }

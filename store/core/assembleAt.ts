@@ -26,7 +26,7 @@ export interface Outlines {
   readonly readBasis: string | null;
 }
 
-/** A computation that may ask for later blocks of the channel, which happens only for a transaction without a block. */
+/** A computation, run by `TraceAssembler`, that asks for later blocks of the channel if the transaction is in no block. */
 export type NeedingBlocks<T> = Generator<WantedBlocks, T, readonly BlockSummary[]>;
 
 /**

@@ -47,7 +47,7 @@ export class Batch {
   readonly #work: Workload;
   /** The open shares by document ID, in the order of their revisions. */
   readonly #open = new Map<string, OpenShare>();
-  /** IDs that finished or expired shares left to do. The leader summarises them itself. */
+  /** IDs that shares handed back unsummarised. The leader summarises them itself. */
   readonly #returned: string[] = [];
   readonly #revisions = { given: 0, last: Infinity };
   /** The highest revision that a document may have. */

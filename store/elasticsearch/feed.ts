@@ -64,7 +64,7 @@ export const HAS_FAILED = {
   },
 };
 
-/** The fields of a new record that refresh reads. They come from doc values. Even its ID would make the cluster decompress the document. */
+/** The fields of a new record that refresh reads from doc values. Reading even the ID would decompress the document. */
 export const FEED_BODY = {
   stored_fields: '_none_',
   docvalue_fields: [

@@ -21,7 +21,7 @@ interface NewBlocks {
   readonly ranges: (readonly [number, number])[];
 }
 
-/** Most records are about one transaction and no block. Only their IDs matter, and the first and last of each writer for the watermarks. */
+/** Most records concern one transaction and no block. Only their IDs matter, and each writer's first and last time. */
 const IS_PLAIN = {
   bool: {
     filter: [{ terms: { 'ftl.point': TX_POINTS } }],

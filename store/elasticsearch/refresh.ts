@@ -134,7 +134,7 @@ export class Refresher {
       await this.#lease.look();
       if (remaining === 0 && (await this.#lease.take())) {
         try {
-          // The exception is a takeover from a leader whose shares other processes may still be writing.
+          // Do not run the work after a takeover from a leader whose shares other processes may still be writing.
           if (!(this.#lease.document.unclean && this.#lease.document.offer)) {
             return await this.#lease.during(work);
           }

@@ -24,7 +24,7 @@ interface Shard {
   readonly end: number;
 }
 
-/** The sequence numbers up to the heads of the shards that are not summarised yet. Deleted indices have no heads, and are forgotten. */
+/** The sequence numbers, up to each shard's head, that are not summarised yet. Deleted indices have no heads and are dropped. */
 export class Unread {
   readonly #shards = new Map<string, Shard>();
 

@@ -3,7 +3,7 @@ import { addOptions } from '../commandOptions.ts';
 import type { OpenAccounts } from './openAccounts.ts';
 
 /**
- * A command on the accounts file. Changes apply at once, also to a running FTL.
+ * Defines a command that uses the accounts file. Changes apply at once, even to a running FTL.
  *
  * @param run gets the first argument, or an empty text
  */

@@ -126,10 +126,10 @@ function breakChecks({ id, streamBreaks }: NodeSummary): Check[] {
   return shown;
 }
 
-/** Events listed per node. Earlier ones are only counted. */
+/** The maximum number of events listed per node. Earlier events are only counted. */
 const SHOWN_EVENTS = 3;
 
-/** Problems that a node reported outside of incidents. They concern the network, not the installation, so they are notes. */
+/** Problems that a node reported outside of incidents. They concern the network, not the installation, so they are only notes. */
 function eventChecks({ id, events: all }: NodeSummary, incidents: readonly Incident[]): Check[] {
   const events = all.filter(
     (event) => !incidents.some(({ from, to }) => event.to >= from && event.from <= (to ?? event.from)),

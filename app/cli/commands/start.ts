@@ -149,12 +149,12 @@ interface Plan {
   readonly options: Options;
   /** By default, `options` are the only network. */
   readonly networks?: ConfiguredNetworks;
-  /** Logs and blocks that this run creates. They may be missing at first, so no warning is needed. */
+  /** Logs and blocks that this run creates. They may not exist yet, so their absence needs no warning. */
   readonly made?: readonly string[];
   readonly demonstration?: Demonstration;
   /** Removes temporary files of this run. */
   readonly cleanUp?: () => void;
-  /** Runs in parallel until the signal aborts. It only ends earlier if it fails. */
+  /** A task that runs in parallel until the signal aborts. It ends earlier only if it fails. */
   readonly beside?: (signal: AbortSignal) => Promise<void>;
 }
 

@@ -92,7 +92,7 @@ and with --send if the destination does not accept all traces.`,
       await withStore(options, async (store) => {
         const mspIds = namesOrganization(command.searchText) ? await knownOrganizations(store) : null;
         const asked = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds), {
-          // A user who can open the store can read its contents anyway.
+          // No right is checked, because a user who can open the store can read its contents anyway.
           search: async (_, named) => ({ ...named, withContents: true }),
         });
         const isEmpty = (await store.traces({ ...asked, limit: 1 })).items.length === 0;
@@ -163,7 +163,7 @@ async function listTraces(pages: AsyncIterable<readonly TraceSummary[]>, format:
   if (format === 'csv') {
     process.stdout.write(CSV_HEADING);
   }
-  // Scripts read each line of a pipe as a trace.
+  // The heading is printed only on a terminal, because scripts read each line of a pipe as a trace.
   let needsHeading = format === 'line' && process.stdout.isTTY;
   for await (const traces of pages) {
     if (needsHeading && traces[0] !== undefined) {

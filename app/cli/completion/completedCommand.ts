@@ -84,7 +84,7 @@ function valueOf(one: Option | Argument, placeholder: string): Value {
   if (/^(dir|folder)$/.test(placeholder)) {
     return 'folder';
   }
-  // A store's address ends with the path of its file.
+  // A store URL ends with the path of its file, so it is completed as a file too.
   return /^(files?|paths?|blocks|glob|url)$/.test(placeholder) ? 'file' : 'none';
 }
 

@@ -63,7 +63,7 @@ export async function importBlocks(options: ImportBlocksOptions): Promise<Import
   return { channelId, height: ledger.height, ...counts, codes };
 }
 
-/** Returns the channel of the ledger, or of the first block for a new ledger. */
+/** Returns the channel of the ledger or, for a new ledger, the channel of the first block. */
 async function channelFor(folder: string, files: readonly string[]): Promise<string> {
   const [known, ...more] = await channelsIn(folder);
   if (more.length > 0) {
@@ -112,7 +112,7 @@ async function* newBlocks(
       }
       counts.known++;
     } else if (last?.number === view.number && Buffer.compare(last.hash, view.hash) === 0) {
-      // Two files can contain the same block, from two peers or in two formats.
+      // Two files can contain the same block, if they come from two peers or have two formats.
       counts.known++;
     } else {
       last = view;

@@ -29,7 +29,7 @@ export async function verifySm3Chain(blocks: BlockReader, onBlock: (number: numb
     if (dialectOf(block) !== 'sm3') {
       throw new CommitError('data_hash', number, 'the data hash in the header does not match (SM3)');
     }
-    // The hash does not cover where one transaction ends and the next begins.
+    // The data hash does not cover the boundaries between transactions, so they are checked separately.
     const malformed = transactionsNotWellFormed(block);
     if (malformed !== null) {
       throw new CommitError('malformed_block', number, malformed);

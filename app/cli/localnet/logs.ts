@@ -55,7 +55,7 @@ export class LogTail {
   printLast(lines: number): void {
     this.#position = Math.max(0, this.#size() - TAIL_BYTES);
     const isCut = this.#position > 0;
-    // The first line may begin before the part that is read.
+    // The first line is dropped if it may begin before the part that was read.
     const found = this.#read().slice(isCut ? 1 : 0);
     this.#print(found.slice(-lines || Infinity));
     if (isCut && found.length < lines) {

@@ -43,7 +43,7 @@ export async function surveyNetwork(options: Options, store: TraceStore): Promis
     const troubles = new Map(contacts.map(({ target, metrics }) => [target.id, metrics]));
     const counts = new Map(contacts.flatMap(({ target, proposals }) => (proposals ? [[target.id, proposals]] : [])));
     const source = { proposals: () => Promise.resolve(counts) };
-    // Silent logs mean an idle network only if the nodes respond.
+    // Logs without new lines mean an idle network only if the nodes respond.
     const monitoring = { targets: () => (contacts.every(({ hasResponded }) => hasResponded) ? targets : []), source };
     const status = isRead ? await refreshPass(store).then(() => readStatus({ store, monitoring })) : null;
     const { nodes } = await readSources({ store, inventories, targets, metrics: () => Promise.resolve(troubles) });

@@ -21,7 +21,7 @@ export interface CopyOptions {
 }
 
 export interface CopyResult {
-  /** Records that an earlier, interrupted run had copied. */
+  /** The number of records that an earlier, interrupted run had copied. */
   readonly resumedAt: number;
   readonly added: number;
   readonly known: number;
@@ -114,7 +114,7 @@ async function copyPages(
   let { after, copied } = run.note;
   const limit = run.pageSize ?? PAGE_SIZE;
   let page: ExportPage | null = await source.exportRecords(after, { limit }).catch((error: unknown) => {
-    // The saved progress belongs to an earlier store at the same location.
+    // The cursor is invalid if the saved progress belongs to an earlier store at the same location.
     if (after === null || !(error instanceof StoreError) || error.code !== 'invalid_query') {
       throw error;
     }

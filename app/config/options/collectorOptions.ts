@@ -13,7 +13,7 @@ interface SourceSpec extends Pick<Source, 'carries'> {
   readonly listens?: true;
 }
 
-/** An option that switches a source on, unless it is empty or false. */
+/** Defines an option that enables a source, unless its value is empty or false. */
 const source = <T>(spec: OptionSpec<T> & SourceSpec): OptionSpec<T> & SourceSpec => spec;
 
 /** The sources of records, and how to read them. */

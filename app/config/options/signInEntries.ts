@@ -48,7 +48,7 @@ const Rule = z
     { path: ['role'], message: 'administrators see everything: remove the organisations, channels and networks' },
   );
 
-/** Whether an earlier rule matches all users of a later rule, and lacks one of that rule's limits. */
+/** Whether an earlier rule matches all users of a later rule, and lacks one of the later rule's limits. */
 function overrides(earlier: z.output<typeof Rule>, later: z.output<typeof Rule>): boolean {
   return (
     (['claim', 'value'] as const).every((key) => earlier[key] === undefined || earlier[key] === later[key]) &&

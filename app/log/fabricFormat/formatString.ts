@@ -42,7 +42,7 @@ const VERB = new RegExp(`%\\{(${Object.keys(VERBS).join('|')})(?::([^}\\n]*))?\\
 export function compileFormatString(format: string): Part {
   const parts: Part[] = [];
   const verbs = [...format.matchAll(VERB)];
-  // The collector distinguishes FTL's entries from Go's by this name, because text from a request can imitate the last field.
+  // The collector uses this name to tell FTL's entries from Go's, because request text can imitate the marker in the last field.
   const prefix = verbs.some(({ 1: verb }) => verb === 'shortfunc') ? '' : `${LOG_MARK.value}.`;
   let done = 0;
   for (const { 0: whole, 1: verb = '', 2: option = '', index } of verbs) {

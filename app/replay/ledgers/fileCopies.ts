@@ -26,7 +26,7 @@ export async function fileCopies(patterns: readonly string[], request: LedgerReq
     let isEmpty = true;
     for (const file of withoutNodeData(files)) {
       request.signal.throwIfAborted();
-      // A file that is named like blocks, or by the user, is read even if its start is damaged, so that the damage is reported.
+      // A file with a block file's name, or one that the user named, is read even if its start is damaged, to report the damage.
       const isExpected = file === resolve(pattern) || file.endsWith('.block');
       const kind = hasLedgerFileName(file) ? 'ledger' : ((await blockFileKind(file)) ?? (isExpected && 'block'));
       if (kind !== false) {

@@ -24,7 +24,7 @@ export interface LedgerCopy {
   readonly restored?: ReadonlySet<number>;
 }
 
-/** Only a peer's copy says which transactions changed the state. */
+/** Only a peer's copy has the validation codes that say which transactions changed the state. */
 export const hasValidationCodes = (block: BlockView): boolean => block.validationCode(0) !== null;
 
 export const otherNetwork = (channel: string, number: number, one: string, other: string): LedgerError =>

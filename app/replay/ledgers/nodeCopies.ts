@@ -68,7 +68,7 @@ export async function containerCopies(platform: Platform, request: LedgerRequest
   return fromEach(running.length > 0 ? running : peers, request, async function* ({ container, folder }) {
     const local = (await platform.localPath?.(container, folder)) ?? null;
     const paths = local === null ? [] : await listFiles([local], { recursive: true });
-    // The listing of `copiedLedger` ends early in a large ledger, and would miss channels.
+    // This lists the files itself, because the listing of `copiedLedger` ends early in a large ledger and would miss channels.
     for await (const { path } of local === null ? platform.files(container, folder) : []) {
       request.signal.throwIfAborted();
       paths.push(path);

@@ -19,7 +19,7 @@ export async function openLedgers(
   if (!hasSources(options, ['blocks', 'deliver', 'profile', 'docker'])) {
     throw new LedgerError('no_source', 'A replay needs blocks. Use --blocks, --deliver, --profile or --docker.');
   }
-  // A damaged file is read several times.
+  // Warnings are deduplicated, because a damaged file is read several times.
   const warned = new Set<string>();
   const warn = (text: string) => {
     if (!warned.has(text)) {

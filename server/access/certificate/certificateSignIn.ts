@@ -15,7 +15,7 @@ const TEXTS = defineTexts('certificateSignIn', {
 });
 
 const PATH = '/sign-in/certificate';
-/** Sessions are limited, so that a revocation takes effect. */
+/** The session length is limited, so that a certificate revocation takes effect. */
 const SESSION_MS = 12 * 3_600_000;
 
 /** Sign-in with the certificates of organisations. The server itself does not know how to validate them. */

@@ -1,6 +1,6 @@
 import type { RequestHandler } from 'express';
 
-/** The first segments of the server's own paths. A base path that began with one of them would be ambiguous. */
+/** The first segments of the server's own paths. A base path must not begin with one of them, because it would be ambiguous. */
 const OWN = /^\/(api|assets|healthz|livez|metrics|networks|readyz|sign-in|version)(\/|$)/i;
 
 /** The path below which browsers reach this server, without a slash at the end: `/ftl` of `https://example.com/ftl/`. Empty at the root. */

@@ -22,7 +22,7 @@ export function requestLog(logger: Logger, metrics: ServerMetrics): RequestHandl
     response.setHeader('X-Request-Id', id);
     // The router rewrites `url`.
     const { method, path } = request;
-    // The addresses to which an OpenID provider returns contain codes.
+    // The query is not logged for OpenID callback URLs, because they contain authorization codes.
     const query = path.startsWith('/sign-in/') ? undefined : request.originalUrl.split('?')[1];
     // The socket may be gone when the response is closed.
     const address = request.ip ?? null;

@@ -33,7 +33,7 @@ export function clientRateLimit({ clientRequestRate }: ServerLimits, metrics: Se
     keyGenerator: clientOf,
     standardHeaders: false,
     legacyHeaders: false,
-    // Validation would write advice for developers to the console.
+    // Validation is off, because it would write advice for developers to the console.
     validate: false,
     handler: (_request, _response, next) => next(refused(TEXTS.rate({ count: clientRequestRate }), metrics)),
   });

@@ -36,7 +36,7 @@ export class ServerCertificate {
   readonly #options: TlsOptions;
   #pair: KeyPair;
   #leaf: X509Certificate;
-  /** The error of the last check. Files are invalid while they are being written, so only the second failure counts. */
+  /** The error of the last check. Files are invalid while they are being written, so only a second failure in a row counts. */
   #suspect: string | null = null;
   #isRefused = false;
 

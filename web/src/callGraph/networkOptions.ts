@@ -52,7 +52,7 @@ export function networkOptions(picture: NetworkPicture, palette: Palette): Graph
   };
 }
 
-/** The appearance, for a graph that is already drawn. Without their combos, because G6 would then place the nodes behind the lines. */
+/** The appearance for a graph that is already drawn. Combos are omitted, or G6 would place the nodes behind the lines. */
 export function networkData(picture: NetworkPicture, looks: NetworkLooks, palette: Palette): GraphData {
   return {
     nodes: picture.nodes.map((node) => nodeData(node, looks.nodes.get(node.id) ?? QUIET_NODE, palette)),

@@ -8,7 +8,7 @@ const PAGE = 100;
 
 /**
  * `makeQuery` is called only for the first page, so that relative times do not change while the user scrolls. Once a search has
- * stopped early, its further pages search all the rest.
+ * stopped early, its further pages search all remaining transactions.
  *
  * @param key null while the query is not known yet
  */

@@ -51,7 +51,7 @@ export interface Participant {
   /** `organization` is a folded organisation, with its peers and clients. */
   readonly kind: 'client' | 'peer' | 'orderer' | 'organization';
   readonly msp: string | null;
-  /** The identities that are shown as one participant: an organisation's clients, or all its members. `id` is then no identity ID. */
+  /** IDs of identities shown as one participant: an organisation's clients, or all its members. `id` is then not an identity ID. */
   readonly together: readonly string[];
   /** Present for a folded organisation. */
   readonly counts?: Counts;

@@ -8,7 +8,7 @@ interface Group {
   readonly chaincode?: string | null;
 }
 
-/** Whether it is a system chaincode. A deployment calls these more often than a new application calls its own chaincode. */
+/** Matches system chaincodes and no chaincode. A deployment calls them more often than a new application calls its own. */
 const isOfPlatform = ({ chaincode }: Group): boolean => chaincode === null || SYSTEM_CHAINCODES.has(chaincode);
 
 /** Sorts by failures, descending. In a tie, the group with fewer transactions comes first, because its failure rate is higher. */
