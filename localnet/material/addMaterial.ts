@@ -12,8 +12,8 @@ import { nodeMaterial, type OrganizationSpec } from './organizationMaterial.ts';
 import { copyRevocations } from './revocations.ts';
 
 /**
- * Adds the material of an organisation to a `crypto-config` folder. Existing files are kept, and the organisation's CAs issue the
- * certificates of nodes that have none.
+ * Adds the material of an organisation to a `crypto-config` folder. Complete material is kept, and the organisation's CAs issue the
+ * certificates of nodes whose material is missing or incomplete.
  */
 export function addMaterial(root: string, spec: OrganizationSpec, now: Date): void {
   const { kind, domain, nodes } = spec;

@@ -1,6 +1,6 @@
 import { ChaincodeBed, CONTRACT } from './chaincodeBed.ts';
 
-/** A peer that the test kills while its chaincode hangs. It first prints the chaincode's process ID. */
+/** A peer that prints its chaincode's process ID, and then kills itself while the chaincode hangs. */
 const bed = await ChaincodeBed.start({ runtime: { user: null } });
 await bed.install({ label: 'every_1', type: 'node', path: CONTRACT });
 const { payload } = await bed.invoke('environment', []);
