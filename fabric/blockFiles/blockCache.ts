@@ -36,7 +36,7 @@ export class BlockCache {
 
   /** Adds a block that was just stored. Readers at the end of the chain share what was decoded for its commit. */
   putStored(view: BlockView, record: Uint8Array): void {
-    // A new view, so that its `bytes` are the same as after a read from the file.
+    // Create a new view, so that its `bytes` are the same as after a read from the file.
     this.#stored = this.#put(view.number, record) ? BlockView.fromParts(view, view.envelopes) : null;
   }
 

@@ -66,7 +66,7 @@ export class BlockFiles {
     this.#hasArchived = archived.length > 0;
     const there = new Set([...local, ...archived]);
     for (let number = 0; number < there.size; number++) {
-      // The last file is never dropped.
+      // The last file must be on the disk, because it is never dropped.
       if (!(number === there.size - 1 ? local : there).has(number)) {
         throw new BlockStoreError('missing_file', `${blockFileName(number)} is missing in ${this.folder}`);
       }
@@ -130,7 +130,7 @@ export class BlockFiles {
     try {
       return await this.#readLocal(file, offset, length);
     } catch (error) {
-      // This also covers a file that was dropped during the read.
+      // Try object storage only after the local read has failed, which also covers a file that was dropped during the read.
       const archived = (await this.localSize(file)) === null ? await this.archived(file) : null;
       if (archived === null) {
         throw error;

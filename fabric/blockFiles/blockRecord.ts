@@ -12,7 +12,7 @@ export interface EnvelopePlace {
 
 /** Maximum size of a record to read or write: the maximum size of a block, plus room for lengths. */
 export const MAX_RECORD_BYTES = MAX_BLOCK_BYTES + 1024 * 1024;
-/** Fabric has five kinds of metadata. */
+/** Limits the metadata entries of a block. Fabric has five kinds of metadata. */
 const MAX_METADATA = 100;
 /** Maximum length of the length prefix that Go reads. */
 export const MAX_LENGTH_BYTES = 8;

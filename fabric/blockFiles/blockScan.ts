@@ -19,7 +19,7 @@ export interface ScanEnd {
   readonly torn: string | null;
 }
 
-/** Enough for the length, the number and both hashes. */
+/** Bytes to read from the start of a record: enough for the length, the block number and both hashes. */
 const HEAD_BYTES = 128;
 const WINDOW_BYTES = 256 * 1024;
 

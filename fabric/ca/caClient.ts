@@ -97,7 +97,7 @@ export class CaClient {
     const request = { content: { ...target, reason, gencrl: withList }, authorization: tokenOf(caller) };
     try {
       const { RevokedCerts, CRL } = await caRequest(this.address, 'revoke', request, Revoked);
-      // The CA drops leading zeros.
+      // Pad each serial number to whole bytes, because the CA drops leading zeros.
       const serials = (RevokedCerts ?? []).map(({ Serial }) => (Serial.length % 2 === 0 ? Serial : `0${Serial}`));
       return { serials, list: CRL ? this.#list(CRL) : null };
     } catch (error) {

@@ -47,7 +47,7 @@ export async function caRequest<T>(
   const { url, caName } = address;
   const path = `/api/v1/${endpoint}`;
   const body = Buffer.from(JSON.stringify({ ...content, ...(caName !== null && { caname: caName }) }));
-  // The server checks the token against the path that it sees, which is without the prefix of a proxy.
+  // Sign the path without a proxy's prefix, because the server checks the token against the path that it sees.
   const prefix = url.pathname.replace(/\/+$/, '');
   const { status, text } = await post(address, `${prefix}${path}`, authorization(path, body), body);
   const { data } = Envelope.safeParse(tryParseJson(text));
@@ -86,7 +86,7 @@ async function post(
         ? httpsRequest(url, { ...options, ...tls, allowPartialTrustChain: true })
         : httpRequest(url, options);
     const answered = once(outgoing, 'response');
-    // After the response has begun, its stream reports the error too.
+    // Ignore errors here, because once the response has begun, its stream reports them too.
     outgoing.on('error', () => {}).end(body);
     const [incoming] = (await answered) as [IncomingMessage];
     const answer = await readUpTo(incoming, MAX_ANSWER_BYTES);
@@ -102,7 +102,7 @@ async function post(
   }
 }
 
-/** OpenSSL's messages wrap the reason in addresses and source lines, and Node appends advice about its own flags. */
+/** Extracts the reason, which OpenSSL wraps in addresses and source lines, and to which Node appends advice about its own flags. */
 function reasonOf(error: unknown): string {
   const text = connectionErrorText(error);
   return /:SSL routines:[^:]*:([^:]+):/.exec(text)?.[1] ?? text.replace(/; if the root CA.*/s, '');

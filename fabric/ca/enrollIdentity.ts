@@ -115,7 +115,7 @@ function requestFor(
       `${folder.path} has an enrolment certificate. A TLS certificate needs its own folder`,
     );
   }
-  // The channel configuration identifies a Raft consenter by the key of its TLS certificate.
+  // Keep an orderer's TLS key by default, because the channel configuration identifies a Raft consenter by that key.
   const isConsenter = forTls && current?.subject.organizationalUnits.includes('orderer') === true;
   const keepKey = options.keepKey ?? isConsenter;
   if (isConsenter && !keepKey) {
@@ -123,7 +123,7 @@ function requestFor(
   }
   return {
     name,
-    // Chaincode identifies a client by its subject (`getID`), often as the owner of assets.
+    // Keep the subject, because chaincode identifies a client by it (`getID`), often as the owner of assets.
     ...(current !== null && { subject: current.rawSubject }),
     key: keepKey ? ((forTls ? folder.serverPair : null) ?? folder.requireIdentity()).privateKey : newKey(current),
     profile,

@@ -159,7 +159,7 @@ export class IdentityFolder {
       { path: this.certificateFile, text: certificate.pem },
       ...renamed.map((path) => ({ path, text: keyPemOf(privateKey), secret: true })),
     ]);
-    // Applications often take the first file of the keystore.
+    // Delete the surplus key files, because applications often take the first file of the keystore.
     for (const file of generated) {
       rmSync(file);
     }

@@ -41,7 +41,7 @@ export function writeDurably(staging: string, files: readonly FileContent[]): vo
       rmSync(partial, { force: true });
     }
   }
-  // Windows cannot open a folder.
+  // Sync the folders, except on Windows, which cannot open a folder.
   for (const folder of process.platform === 'win32' ? [] : new Set(files.map(({ path }) => dirname(path)))) {
     const descriptor = openSync(folder, 'r');
     try {

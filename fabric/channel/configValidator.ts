@@ -137,7 +137,7 @@ export class ConfigValidator {
         words: 'delta set was empty -- update would have no effect',
       });
     }
-    // Many elements share a policy, and its result does not depend on the element.
+    // Evaluate each policy once, because many elements share a policy and its result does not depend on the element.
     const asked = new Map<string, Promise<PolicyResult>>();
     for (const [path, { content }] of changes) {
       checkModPolicy(content.modPolicy, path);

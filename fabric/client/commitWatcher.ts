@@ -102,7 +102,7 @@ export class CommitWatcher {
     const { channelId, retryMs = 500 } = this.#options;
     while (!signal.aborted) {
       try {
-        // The newest block arrives at once, which shows that later ones will arrive too.
+        // Start at the newest block. It arrives at once, which shows that later blocks will arrive too.
         const from = this.#next ?? 'newest';
         for await (const block of deliverFilteredBlocks({ channelId, from, client, signer, signal })) {
           this.#next = block.getNumber() + 1;

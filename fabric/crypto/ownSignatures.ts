@@ -3,7 +3,7 @@ import type { SignatureDigest } from './hash.ts';
 import { isSameKey } from './keys.ts';
 import type { Signer } from './sign.ts';
 
-/** A new signature evicts the one in its slot. About 3 % are evicted within ten blocks of 100 transactions. */
+/** The number of cache slots. A new signature evicts the one in its slot: about 3 % within ten blocks of 100 transactions. */
 const SLOTS = 16_384;
 /** Room for ECDSA with P-256 and for Ed25519. */
 const SIGNATURE_BYTES = 72;

@@ -119,7 +119,7 @@ function readAuthority(extensions: Uint8Array | null): Uint8Array | null {
   return null;
 }
 
-/** Fabric re-encodes the signature, so a signature with superfluous bytes is still valid. */
+/** Re-encodes an ECDSA signature as Fabric does, so that a signature with superfluous bytes is still valid. */
 function readableSignature(algorithm: string, signature: Uint8Array): Uint8Array {
   if (!isEcdsaAlgorithm(algorithm)) {
     return signature;

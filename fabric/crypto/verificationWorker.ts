@@ -26,7 +26,7 @@ export function startVerificationWorker(verification: VerificationWorkerData): W
   return new Worker(new URL(import.meta.url), {
     workerData: { verification },
     ...(cache === undefined ? {} : { env: { ...process.env, NODE_COMPILE_CACHE: dirname(cache) } }),
-    // The thread creates hardly any garbage.
+    // A small heap is enough, because the thread creates hardly any garbage.
     resourceLimits: { maxYoungGenerationSizeMb: 2, maxOldGenerationSizeMb: 64 },
   });
 }

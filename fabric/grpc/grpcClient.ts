@@ -46,13 +46,13 @@ class Connection implements GrpcClient {
     this.#client = new grpc.Client(options.address, credentials, {
       'grpc.max_receive_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
       'grpc.max_send_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
-      // Short outages are common on laptops, and the default backoff of up to two minutes is too long for them.
+      // Reconnect soon: short outages are common on laptops, and the default backoff of up to two minutes is too long for them.
       'grpc.initial_reconnect_backoff_ms': 100,
       'grpc.max_reconnect_backoff_ms': 5000,
       'grpc-node.flow_control_window': STREAM_WINDOW_BYTES,
       'grpc.use_local_subchannel_pool': 1,
       'grpc.enable_channelz': 0,
-      // Otherwise the library queries DNS for the service configuration of every host name.
+      // Without this option, the library queries DNS for the service configuration of every host name.
       'grpc.service_config_disable_resolution': 1,
       ...(serverName === undefined ? {} : { 'grpc.default_authority': serverName }),
       ...(options.tlsRoots === null ? {} : { 'grpc.ssl_target_name_override': sentName(options) }),
@@ -130,7 +130,7 @@ class Stream implements ClientStream {
     let error: RpcError | null = null;
     this.#incoming = new Incoming(call);
     call.on('data', (message: Uint8Array) => this.#incoming.push(message));
-    // The status arrives with the last message, but `end` only after all messages were read.
+    // Wait for `end`, because the status arrives with the last message, before all messages were read.
     call.on('end', () => this.#incoming.end(() => error));
     const cancel = (): void => {
       call.cancel();

@@ -36,7 +36,7 @@ export interface GrpcServerModules {
   readonly metrics?: GrpcMetrics | null;
 }
 
-// The library's own messages on standard error add nothing to the errors that it throws.
+// Silence the library, because its own messages on standard error add nothing to the errors that it throws.
 grpc.setLogVerbosity(grpc.logVerbosity.NONE);
 
 const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;

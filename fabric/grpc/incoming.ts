@@ -43,7 +43,7 @@ export class Incoming implements AsyncIterable<Uint8Array> {
     this.#wake?.();
   }
 
-  /** Not a generator, because a generator needs three microtask turns for each message. */
+  /** This is not a generator, because a generator needs three microtask turns for each message. */
   [Symbol.asyncIterator](): AsyncIterator<Uint8Array, void> {
     return {
       next: () => this.#next(),

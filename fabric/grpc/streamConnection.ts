@@ -42,7 +42,7 @@ export interface FrameClient extends StreamClient {
   stream(path: string): FrameStream;
 }
 
-/** Node refuses streams while 10 MB wait to be sent, which one block may exceed. Callers limit what they queue. */
+/** Raises Node's limit: it refuses streams while 10 MB wait to be sent, which one block may exceed. Callers limit what they queue. */
 const MAX_SESSION_MEGABYTES = 4096;
 const RETRY = { firstMs: 100, maxMs: 1000 };
 const STATUS_NAMES = new Map(Object.entries(RPC_STATUS).map(([name, code]) => [String(code), name as RpcStatus]));
@@ -77,7 +77,7 @@ class StreamConnection implements FrameClient {
     let cause: unknown = null;
     for (let retry = 0; !this.#closed; retry++) {
       try {
-        // The process may have been busy or frozen since the check below.
+        // Keep the timeout positive, because the process may have been busy or frozen since the deadline was last checked.
         await this.connect(Math.max(1, until - performance.now()));
         return;
       } catch (error) {
@@ -247,7 +247,7 @@ class Stream implements FrameStream {
       return;
     }
     const done = (error?: Error | null): void => {
-      // Node also reports success for data that it discards because the stream was reset.
+      // Check the stream too, because Node also reports success for data that it discards after a reset.
       if ((error ?? null) === null && !this.#call.destroyed && !this.#call.closed) {
         written();
       }

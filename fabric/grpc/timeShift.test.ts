@@ -85,7 +85,7 @@ describe.each([
 ])('a client for %s with a time shift', (_, accepts) => {
   const shifted = { timeShiftMs: SHIFT_MS };
 
-  it('accepts a server certificate that is valid now or was valid at the shifted time, the latter only with the shift', async () => {
+  it('accepts a server certificate that is valid now, and an expired one only if it was valid at the shifted time', async () => {
     const [current, old] = [await serve(valid), await serve(expired)];
     expect([await accepts(current, shifted), await accepts(old, shifted), await accepts(old, {})]).toEqual([
       true,
@@ -118,7 +118,7 @@ describe.each([
 describe('a gRPC server with a time shift', () => {
   const mutual = { requireClientCertificate: true, timeShiftMs: SHIFT_MS };
 
-  it('authenticates a client certificate that is valid now or was valid at the shifted time, the latter only with the shift', async () => {
+  it('authenticates a client certificate that is valid now, and an expired one only if it was valid at the shifted time', async () => {
     const [server, plain] = [await serve(valid, mutual), await serve(valid, { ...mutual, timeShiftMs: 0 })];
     expect([await call(server, as(valid)), await call(server, as(expired))]).toEqual([true, true]);
     expect([await call(server, {}), await call(plain, as(expired))]).toEqual(['refused', 'refused']);

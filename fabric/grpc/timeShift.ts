@@ -60,7 +60,7 @@ export function shiftClientCheck(server: Server, shiftMs: number | undefined, ro
 
 function shownChain(socket: TLSSocket): readonly Certificate[] {
   const shown = new Set<DetailedPeerCertificate>();
-  // A root is its own issuer.
+  // Stop at a certificate that was already seen, because a root is its own issuer.
   for (
     let one = socket.getPeerCertificate(true);
     one?.raw !== undefined && !shown.has(one);

@@ -204,7 +204,7 @@ export class HsmKey implements ExternalKey, AsyncDisposable {
     );
   }
 
-  /** The library's own errors are only a code, such as `CKR_DEVICE_ERROR`. */
+  /** Adds context to the library's own errors, which are only a code such as `CKR_DEVICE_ERROR`. */
   #named(error: unknown): HsmError {
     return error instanceof HsmError && error.code !== 'unavailable'
       ? error

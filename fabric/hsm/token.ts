@@ -51,7 +51,7 @@ export class Token {
 
   /** @returns R and S, each in half of the bytes @throws the library's error, after which the token must be opened again */
   async sign(digest: Buffer): Promise<Buffer> {
-    // All sessions of a process share its login.
+    // A new session needs no login, because all sessions of a process share one.
     const session = this.#idle.pop() ?? this.#api.C_OpenSession(this.#slot, CK.SERIAL_SESSION);
     this.#inUse.add(digest);
     try {

@@ -27,7 +27,7 @@ export class TokenClient {
     this.#child = fork(new URL('./tokenProcess.ts', import.meta.url), {
       execArgv: [NO_DEBUGGER_SIGNAL],
       env: { ...process.env, UV_THREADPOOL_SIZE: String(MAX_SESSIONS) },
-      // A node's output is read by programs, and a library's debug output may contain the PIN.
+      // Discard the output, because programs read a node's output, and a library's debug output may contain the PIN.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     });
     this.#child.on('message', (answer: TokenAnswer) => this.#waiting.get(answer.id)?.(answer));

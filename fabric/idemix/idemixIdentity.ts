@@ -83,7 +83,7 @@ export class IdemixIdentity implements MspIdentity {
       await this.#check(origin);
       return true;
     })();
-    // Callers start many verifications and await them in turn, so they stop waiting at the first refusal.
+    // Avoid an unhandled rejection: callers start many verifications, await them in turn, and stop at the first refusal.
     verified.catch(() => {});
     return verified;
   }
@@ -95,7 +95,7 @@ export class IdemixIdentity implements MspIdentity {
     });
   }
 
-  /** A block does not share the check of a client's request, which may be refused or wait behind other requests. */
+  /** Verifies the proof. A block never reuses the check of a client's request, which may be refused or wait behind other requests. */
   async #check(origin: SignatureOrigin): Promise<void> {
     if (this.#invalidReason !== undefined) {
       return;

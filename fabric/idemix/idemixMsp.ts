@@ -16,7 +16,7 @@ import { MSP_CONFIG } from './messages.ts';
 import { decode, type Message } from './schemaMessage.ts';
 import type * as Setup from './setupProblem.ts';
 
-/** Go verifies an identity's proof again for each principal. The verdict cannot change, so it is kept with the identity. */
+/** Identities to cache with their verdict, which cannot change. Go verifies an identity's proof again for each principal. */
 const IDENTITIES = 2_000;
 /** Larger identities, which do not occur in practice, are not cached. */
 const IDENTITY_BYTES = 4 * 1024;
@@ -83,7 +83,7 @@ function issuerProblem({ issuerKey, signer }: Message<typeof MSP_CONFIG>): strin
   return (createRequire(import.meta.url)(file) as typeof Setup).setupProblem(issuerKey, signer);
 }
 
-/** Go requires the key, but verifies nothing with it. */
+/** Checks only the format of the revocation key. Go requires the key, but verifies nothing with it. */
 function revocationKeyProblem(pem: Uint8Array): string | null {
   const problem = 'the revocation public key is not an ECDSA key in PEM';
   const block = decodePem(pem);

@@ -33,7 +33,7 @@ function startThread(): ProofThread {
   };
 }
 
-/** Posting a view would copy all of its buffer, which may be a whole block. */
+/** Copies a job's bytes for the thread, because posting a view would copy all of its buffer, which may be a whole block. */
 function copied(job: ProofJob): [message: object, transfer: ArrayBuffer[]] {
   const entries = Object.entries(job).map(([name, value]: [string, unknown]) => [
     name,

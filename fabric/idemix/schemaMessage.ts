@@ -72,7 +72,7 @@ function merge(schema: Schema, draft: Draft, bytes: Uint8Array, what: string): D
     const [name, [, kind, kept]] = entry;
     if (raw.wire !== (kind === 'int32' ? WIRE.varint : WIRE.bytes)) {
       keepUnknown(draft, raw);
-      // For Idemix's older generated code, Go's decoder creates a nested message before it looks at the wire type.
+      // Create the nested message anyway, because Go's decoder for Idemix's older generated code does so before it checks the wire type.
       draft[name] ??= empty(kind as Schema);
       continue;
     }

@@ -55,7 +55,7 @@ export function readMspFolder(folder: string, mspId: string): MspDefinition {
     })),
     nodeUnits: nodeUnitsOf(folder, config),
     tlsRootCerts,
-    // Without root CAs, no CA can have issued them.
+    // Ignore intermediate TLS certificates if there is no root CA that could have issued them.
     tlsIntermediateCerts: tlsRootCerts.length === 0 ? [] : (pemFiles(folder, 'tlsintermediatecerts') ?? []),
     signatureHashFamily: 'SHA2',
     identifierHash: 'SHA256',

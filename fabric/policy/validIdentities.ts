@@ -30,7 +30,7 @@ export async function validIdentities(
     }
     const { identity: bytes, data, signature, origin } = signed[index] as SignedData;
     const isFirst = index === signer.first;
-    // A pseudonym may come again with another proof or role. The identity that counts is the one with the valid signature.
+    // Deserialise each signer again: a pseudonym may return with another proof or role, and the one with a valid signature counts.
     const identity = isFirst ? signer.identity : msps.deserializeIdentity(bytes);
     if (signer.counts) {
       rejected.push({ index, reason: `${identity.label} signed more than once` });

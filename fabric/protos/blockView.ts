@@ -11,9 +11,9 @@ import { decodeMessage } from './decodeMessage.ts';
 
 const { SIGNATURES, LAST_CONFIG, TRANSACTIONS_FILTER, ORDERER, COMMIT_HASH } = common.BlockMetadataIndex;
 
-/** More than any realistic gRPC limit of an orderer. */
+/** The maximum size of a block, which is more than any realistic gRPC limit of an orderer. */
 export const MAX_BLOCK_BYTES = 128 * 1024 * 1024;
-/** A block of the maximum size could contain sixty million transactions of two bytes, whose views would not fit into memory. */
+/** Limits transactions, because a block of the maximum size could hold sixty million tiny ones, whose views would not fit into memory. */
 export const MAX_BLOCK_TRANSACTIONS = 100_000;
 
 /** One orderer's signature over a block. */

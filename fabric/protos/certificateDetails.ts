@@ -41,7 +41,7 @@ export function certificateDetails(der: Uint8Array): CertificateDetails {
     const extensions = fields.optional(0xa3);
     return { key, attributes: extensions === null ? {} : attributesOf(new DerReader(extensions.content).sequence()) };
   } catch (error) {
-    // OpenSSL also accepts encodings that are not DER.
+    // Return no attributes if the certificate is not strict DER. OpenSSL accepts such encodings too.
     if (error instanceof CryptoError) {
       return { key, attributes: {} };
     }

@@ -238,7 +238,7 @@ function organizationsOf(
 ): readonly OrganizationView[] {
   return [...(group?.groups ?? [])].map(([name, organization]) => {
     const config = value(organization, 'MSP', msp.MSPConfig);
-    // Type 0: X.509. An idemix MSP (1) has a name in the same field, but no certificates.
+    // Decode both MSP types as X.509 (type 0). An Idemix MSP (type 1) has its name in the same field, but no certificates.
     const fabric =
       config === null ? null : decodeMessage(msp.FabricMSPConfig, config.getConfig_asU8(), 'msp.FabricMSPConfig');
     const isX509 = config?.getType() === 0;

@@ -143,7 +143,7 @@ export function readReadWriteSet(bytes: Uint8Array): ReadWriteSetMessage {
   };
 }
 
-/** Most lists have one entry, and a `push` to an empty array would reserve room for 17. */
+/** Creates the list with its first entry. Most lists have only one, and a `push` to an empty array would reserve room for 17. */
 function appended<T>(list: T[] | null, entry: T): T[] {
   list?.push(entry);
   return list ?? [entry];

@@ -29,9 +29,7 @@ export interface ResolvedOptions extends BatchOptions {
   /** Whether chaincode that the peer starts connects over TLS, with its own certificate. */
   readonly tls: boolean;
   readonly restart: RestartOptions;
-  /**
-   * How long to wait for a chaincode's exit after its stream ends. An engine reports the exit late, and `npm start` outlives the chaincode.
-   */
+  /** How long to wait for a chaincode's exit after its stream ends. Container engines and `npm start` report the exit late. */
   readonly exitWaitMs: number;
   /** Folder for builds. */
   readonly buildsFolder: string;

@@ -270,7 +270,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     }
     let begun: ChaincodeLaunch | null = null;
     try {
-      // A new launch would kill the previous container before it has reported its own exit status.
+      // Wait for the previous launch to exit, because a new launch would kill its container before it has reported its exit status.
       await this.#exits.get(packageId);
       this.#exits.delete(packageId);
       const { delayMs } = this.#delayOf(packageId);

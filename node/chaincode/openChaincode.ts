@@ -52,7 +52,7 @@ export async function openChaincode(
   const { localMspId: mspId, fileSystemPath } = settings;
   const store = await DiskPackageStore.open({ folder: join(fileSystemPath, 'lifecycle', 'chaincodes') });
   const { environment } = settings;
-  // A Go peer refuses to run chaincode whose build names a builder of FTL.
+  // Keep builds apart from a Go peer's, because a Go peer refuses to run chaincode whose build names a builder of FTL.
   const buildsFolder = join(ownFolder(fileSystemPath), 'externalbuilder', 'builds');
   const log = operations.logs.named('chaincode');
   const containers =
@@ -127,7 +127,7 @@ export async function openChaincode(
     new LifecycleChaincode({ mspId }, { channels, access, packages, definitions }),
   ]);
   const listenAddress = settings.chaincodeListenAddress ?? `${hostOf(settings.listenAddress)}:${CHAINCODE_PORT}`;
-  // A container may have a loopback address of its own.
+  // Containers connect to the peer's own host name, because a loopback address may lead to the container itself.
   const from = containers === null ? listenAddress : withHost(listenAddress, hostOf(settings.address));
   const address = await chaincodes.listen(listenAddress, settings.chaincodeAddress ?? from);
   problems.watch(async () => {

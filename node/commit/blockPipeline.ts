@@ -155,7 +155,7 @@ export class BlockPipeline {
           inFlight.push(committed);
           before = committed;
           tip = { height: received.view.number + 1, hash: received.view.hash };
-          // A block cannot be checked before the configuration that applies to it is known.
+          // Wait for a configuration block to be committed, because the blocks after it are checked under its configuration.
           const mayWait = started.isConfig ? 0 : this.#lookAhead;
           while (inFlight.length > mayWait) {
             yield await (inFlight.shift() as Promise<CommittedBlock>);
@@ -186,7 +186,7 @@ export class BlockPipeline {
               ? Promise.resolve(uncheckedTransactions(view.envelopes))
               : this.#checkTransactions(view.envelopes, bundle),
           ),
-      // A genesis block has no signatures, so its source must be trusted.
+      // Skip the signatures of a genesis block. It has none, so its source must be trusted.
       view.number === 0 ? null : timed(durations, 'verify', () => verifyBlockSignatures(view, bundle)),
     ]).then(([transactions]) => transactions);
     checks.catch(() => {});

@@ -60,7 +60,7 @@ async function committedBefore(
   return new Set(asked.filter((_, position) => known[position] === true));
 }
 
-/** Of several transactions with the same ID, the first valid one counts. */
+/** Marks transactions that repeat an ID within the block. The first valid transaction with the ID stays valid. */
 function markDuplicatesInBlock(transactions: readonly CheckedTransaction[], results: ValidationResult[]): void {
   const seen = new Set<string>();
   for (const [index, { type, txId }] of transactions.entries()) {

@@ -68,7 +68,7 @@ function specProblem({ name, version, language }: LsccCall): string | null {
   return CHAINCODE_VERSION.test(version) ? null : `invalid chaincode version ${JSON.stringify(version.slice(0, 256))}`;
 }
 
-/** The chaincode's `Init` runs in the same transaction, and may write to its own namespace. Only public values count. */
+/** Finds a write of a public value outside the namespace of the chaincode, whose `Init` runs in the same transaction. */
 function foreignWrite({ name }: LsccCall, { namespaces }: ReadWriteSetView): string | null {
   const other = namespaces.find(
     ({ namespace, writes }) => namespace !== LEGACY_NAMESPACE && namespace !== name && writes.length > 0,

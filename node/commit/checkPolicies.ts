@@ -175,7 +175,7 @@ class PolicyChecks {
     return this.#met.has('') ? null : this.#evaluate(this.#rules.policy, '', `chaincode ${this.#namespace}`);
   }
 
-  /** A transaction that writes nothing must still be endorsed. */
+  /** Evaluates the chaincode's policy if no other policy applied, because a transaction that writes nothing must still be endorsed. */
   askAtLeastChaincode(): PolicyAnswer {
     return this.#any ? null : this.#evaluate(this.#rules.policy, '', `chaincode ${this.#namespace}`);
   }

@@ -35,7 +35,7 @@ export async function commitBlock(
     ledger.validateReads(validated.view, validated.codes, { mvcc }),
   );
   const own = nextCommitHash(validated.view.number, result, ledger.commitHash);
-  // With CouchDB, the commit hash can depend on the state cache, so an endorser cannot reproduce its committer's hash.
+  // Use the committer's commit hash if it depends on CouchDB's state cache, because an endorser cannot reproduce such a hash.
   const isCommitters =
     !mvcc && own !== null && result.hashesStoredValues === true && ledger.state.writeRefusal !== undefined;
   const hash = isCommitters ? (validated.view.commitHash ?? own) : own;

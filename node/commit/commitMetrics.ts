@@ -4,7 +4,7 @@ import type { CommittedBlock, Durations } from './blockStages.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
 
 const BUCKETS = [0.005, 0.01, 0.015, 0.05, 0.1, 1, 10];
-/** Fabric does not decode transactions that were already invalid before the MVCC check. */
+/** The codes of the transactions to decode for labels. Fabric does not decode those that were invalid before the MVCC check. */
 const LOOKED_INTO: ReadonlySet<number> = new Set([Code.VALID, Code.MVCC_READ_CONFLICT, Code.PHANTOM_READ_CONFLICT]);
 
 /** Metrics of the blocks that a peer commits, under Fabric's names (core/ledger/kvledger/metrics.go). */

@@ -18,7 +18,7 @@ export interface CommitContext {
  */
 export function commitRecord(block: CommittedBlock, { at, self, sender }: CommitContext): TraceRecord {
   const { signatures = 0, verify = 0 } = block.durations;
-  // The signatures of the orderers and of the transactions are checked at the same time.
+  // Count only the longer of the two signature checks (orderers and transactions), because they run at the same time.
   const total = Object.values(block.durations).reduce((sum, one) => sum + one, 0) - Math.min(signatures, verify);
   return {
     '@timestamp': at,

@@ -68,7 +68,7 @@ export async function lsccEndorsementRules(
       async (key) => (await state.get(LEGACY_NAMESPACE, key))?.value ?? null,
     );
   } catch (error) {
-    // The name may be the state key under which another chaincode's collections are stored.
+    // The value is not a definition. The name may be the state key under which another chaincode's collections are stored.
     return `definition of chaincode ${namespace}: ${invalidOrRethrow(error, Code.INVALID_OTHER_REASON).reason}`;
   }
   return rulesOfDefinition(namespace, found, plugins, ({ validationParameter: policy, version }) => {

@@ -115,7 +115,7 @@ export class KeyLevelPolicies {
   }
 
   /**
-   * The key's own policy, converted; null if that of its collection or chaincode applies.
+   * The key's own policy, converted; null if its collection's or chaincode's policy applies.
    * @throws CommitError `state_unreadable` for a policy that cannot be read, because validation cannot continue then, as in Fabric
    */
   policyOf(key: WrittenKey): Uint8Array | null {

@@ -35,7 +35,7 @@ export class ShadowLedger implements CommitLedger {
     this.channelId = stored.channelId;
     this.state = state;
     this.blocks = {
-      // The index knows all blocks, but those that this run has not reached yet must count as unknown.
+      // The index covers all blocks, so ignore the transactions of blocks that this run has not reached yet.
       hasTxIds: (txIds) =>
         Promise.all(
           txIds.map(async (txId) => {
@@ -58,7 +58,7 @@ export class ShadowLedger implements CommitLedger {
     return (await this.state.get(CONFIG_NAMESPACE, CONFIG_KEY))?.value ?? null;
   }
 
-  /** Only a peer with CouchDB gives INVALID_WRITESET, so its limits apply to a transaction that is stored with that code. */
+  /** Applies CouchDB's limits to a transaction that is stored as INVALID_WRITESET, because only a peer with CouchDB gives that code. */
   async validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
     const stored = block.transactionsFilter;
     const couchDb = stored.includes(INVALID_WRITESET) ? await import('#node/ledger/state/couch/documents.ts') : null;
@@ -83,7 +83,7 @@ export class ShadowLedger implements CommitLedger {
     this.#commitHash = commitHash;
   }
 
-  /** Private data itself is not available. Its hashes expire, and only they matter for the validation of reads. */
+  /** Returns only the hashes that expire. The private data itself is not available, and read validation needs only the hashes. */
   async #expiring(number: number): Promise<ExpiringBlock | null> {
     const [block, codes] = [await this.#stored.byNumber(number), this.#codes.get(number)];
     return block === null || codes === undefined

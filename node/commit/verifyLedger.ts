@@ -142,7 +142,7 @@ function compareCommitHash(stored: BlockView, computed: CommittedBlock, found: F
   }
 }
 
-/** Both states are sorted in the same order, so one pass is enough. Private data cannot be restored from blocks, but its hashes can. */
+/** Compares both states in one pass, as they are sorted alike. Blocks restore only the hashes of private data, so the data is skipped. */
 async function compareStates(state: StateDatabase, scratch: StateDatabase, found: Findings): Promise<number> {
   const stored = state.scan(madeByBlocks)[Symbol.asyncIterator]();
   const computed = scratch.scan(madeByBlocks)[Symbol.asyncIterator]();

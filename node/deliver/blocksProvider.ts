@@ -236,7 +236,7 @@ export class BlocksProvider implements BlockSource {
         other: partyOf(endpoint, chain),
       } as const;
       tracer.nodeEvent(problem, 'began', error);
-      // The peer switches to another orderer, so it never learns whether the suspect delivers again.
+      // End the problem at once, because the peer switches to another orderer and never learns whether the suspect delivers again.
       tracer.nodeEvent(problem, 'ended', NO_LONGER_ATTEMPTED);
       attempt.abort(new Error(error));
     }

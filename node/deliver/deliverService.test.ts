@@ -200,7 +200,7 @@ function orderer(service: DeliverService, request: Uint8Array) {
 }
 
 describe('access', () => {
-  it("is for the channel's readers", async () => {
+  it("is granted to the channel's readers", async () => {
     const { service, refused } = rig(1);
     expect(await orderer(service, await seek({ from: 0, to: 0 }))).toEqual([0, SUCCESS]);
     expect(await orderer(service, await seek({ from: 0, to: 0 }, orderers.node))).toEqual([0, SUCCESS]);

@@ -39,7 +39,7 @@ export class SessionAccess {
     if (bundle === this.#asked) {
       return null;
     }
-    // High load can cause a new session to be refused, but does not end an existing session.
+    // Only the first check counts as a client's request, so that high load can refuse a new session but never ends an existing one.
     const reason = await this.#authorize(this.#chain, {
       ...this.#signed,
       origin: this.#asked === null ? 'request' : 'internal',
@@ -51,7 +51,7 @@ export class SessionAccess {
   }
 }
 
-/** An identity without a certificate never expires here, because it is anonymous or the policy rejects it. */
+/** When the certificate expires. Without a certificate this is never, because the identity is anonymous or the policy rejects it. */
 function expiry(identity: Uint8Array): number {
   const certificate = identityOf(identity)?.certificate;
   return certificate == null ? Number.POSITIVE_INFINITY : certificate.x509.validToDate.getTime();

@@ -18,7 +18,7 @@ export function channelOverview({
     return null;
   }
   const msps = new Map<string, Uint8Array>();
-  // Clients would fail to decode an Idemix MSP.
+  // Leave out Idemix MSPs, because clients would fail to decode them.
   const isCertified = ({ mspId }: { readonly mspId: string }) => mspManager.msp(mspId) !== null;
   const ordering = orderer.organizations.filter(isCertified);
   const sections = { Orderer: ordering, Application: application.organizations.filter(isCertified) };

@@ -63,7 +63,7 @@ function decoded<T>(decode: () => T): T {
   }
 }
 
-/** Go ends such calls without a specific status. */
+/** Creates an error with the status UNKNOWN, because Go ends refused calls without a specific status. */
 function refused(message: string, options?: ErrorOptions): RpcError {
   return new RpcError('UNKNOWN', message, options);
 }

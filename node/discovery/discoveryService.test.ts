@@ -232,7 +232,7 @@ describe('a request', () => {
       "client claimed TLS hash doesn't match computed TLS hash from gRPC stream",
     );
     expect(await refusal(bytes)).toBeNull();
-    // As Fabric's own command does.
+    // Hash the certificate's PEM file, as Fabric's `discover` command does.
     const ofPem = createHash('sha256').update(new X509Certificate(certificate.der).toString()).digest();
     expect(await refusal(await request(org1.client, [], ofPem), { mutualTls }, certificate)).toBeNull();
   });

@@ -127,7 +127,7 @@ export class DiscoveryService {
         plans.push(await this.#modules.endorsers.plan(channelId, interest));
       } catch (cause) {
         if (cause instanceof DiscoveryError) {
-          // As in Fabric, the client does not learn why.
+          // As in Fabric, the message to the client omits the reason.
           throw new DiscoveryError(cause.code, `failed constructing descriptor for ${interestText(interest)}`, {
             cause,
           });
@@ -155,7 +155,7 @@ function checkInterests(interests: readonly peer.ChaincodeInterest[]): void {
   }
 }
 
-/** In the order in which gossip lists the peers. */
+/** Groups peers by organisation, in the order in which gossip lists them. */
 function byOrganization<P extends Pick<GossipPeer, 'mspId'>>(peers: readonly P[]): ReadonlyMap<string, readonly P[]> {
   return Map.groupBy(peers, ({ mspId }) => mspId);
 }

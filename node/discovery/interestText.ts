@@ -1,6 +1,6 @@
 import type { peer } from '@hyperledger/fabric-protos';
 
-/** Longer texts are cut, because clients choose them. */
+/** Maximum length of the text. Longer texts are cut, because clients choose their content. */
 const MAX_LENGTH = 1000;
 
 /** An interest in an error message, in the form of Go's text format but without the policies of keys. */

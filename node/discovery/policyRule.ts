@@ -69,7 +69,7 @@ export function signaturePolicyRule(envelope: common.SignaturePolicyEnvelope, nu
   return convert(envelope.getRule(), 0);
 }
 
-/** An organisation without the policy cannot satisfy it, but others can. */
+/** Converts a channel policy to a rule. An organisation that lacks the sub-policy cannot contribute, but the others still can. */
 function channelPolicyRule(policy: Policy, numberOf: PrincipalNumbers): PolicyRule {
   if (policy instanceof SignaturePolicy) {
     return signaturePolicyRule(policy.envelope, numberOf);

@@ -140,7 +140,7 @@ async function run(
   }
   const system = systemChaincodes.find(name);
   if (system === null) {
-    // A Go peer searches for a package with that name, so the message is the same.
+    // Use the message of a Go peer, which would search for a package with that name.
     throw new EndorserError(
       'not_defined',
       `could not launch chaincode ${packageId}: error building chaincode: chaincode install package '${packageId}' not found`,

@@ -218,13 +218,13 @@ export class Endorser {
         throw new EndorserError('not_allowed', textOfError(cause), { cause });
       }
     }
-    // The channel's state no longer advances. A Go peer would exit, and this status makes clients switch to another peer in the same way.
+    // Refuse, because the channel's state no longer advances. This status makes clients switch peers, as the exit of a Go peer would.
     if (channel.failure !== null && (isDuplicate === null || !WITHOUT_SIMULATOR.has(chaincode))) {
       throw new EndorserError('stopped', stoppedChannelText(channel));
     }
   }
 
-  /** From here on, errors become responses. */
+  /** Simulates and endorses the proposal. From here on, an error becomes a response instead of ending the call. */
   async #endorse(proposal: CheckedProposal, channel: PeerChannel | null, trace: ProposalTrace): Promise<Answer> {
     const { metrics } = this.#modules;
     let answer: Answer;

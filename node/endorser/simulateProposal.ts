@@ -100,7 +100,7 @@ async function takeResults(
     return { results: NOTHING, wrote: false, privateData: null, interest: null };
   }
   const results = simulator.results();
-  // A Go peer also keeps the private data of a failed proposal, although it can never be committed.
+  // Drop the private data of a failed proposal, because it can never be committed. A Go peer keeps it.
   const privateData =
     results.privateBytes === null || refused
       ? null

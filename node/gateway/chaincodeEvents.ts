@@ -72,7 +72,7 @@ async function startBlock(
   }
 }
 
-/** Several clients usually read the same blocks. */
+/** Caches the events of each block, because several clients usually read the same blocks. */
 const known = new WeakMap<BlockView, readonly ChaincodeEventMessage[]>();
 
 function eventsOf(block: BlockView): readonly ChaincodeEventMessage[] {

@@ -37,7 +37,7 @@ export async function checkOrderers(
   problems.failed(key, problem(first.address), `no connection to ${first.address}: ${reason}`);
 }
 
-/** The gRPC library does not tell why it has no connection. */
+/** Finds out why an address is unreachable, because the gRPC library does not tell why it has no connection. */
 function reasonAt(address: string): Promise<string> {
   const host = hostOf(address).replace(/^\[(.*)\]$/, '$1');
   const socket = connect({

@@ -45,7 +45,7 @@ export async function commitStatus(
   }
 }
 
-/** A channel that was closed because of a disk error is replaced by a new one, with a notifier of its own. */
+/** Keyed by the channel object: after a disk error, a channel is replaced by a new one, which needs its own notifier. */
 const notifiers = new WeakMap<PeerChannel, CommitNotifier>();
 
 /** @throws RpcError when the call ends or the channel is closed before the transaction is committed */

@@ -130,7 +130,7 @@ interface Endorsed {
   readonly payload: Uint8Array;
 }
 
-/** A chaincode can write any number of keys. */
+/** Maximum number of differences to report, because a chaincode can write any number of keys. */
 const MAX_DIFFERENCES = 20;
 
 function nameOf({ address, mspId }: GatewayEndorser): string {

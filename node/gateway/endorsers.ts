@@ -65,7 +65,7 @@ export class GatewayEndorsers {
     return {
       ...describe(self),
       isLocal: true,
-      // The local ledger's height is more recent than the height in gossip.
+      // Use the local ledger's height, which is more recent than the height in gossip.
       ledgerHeight: height,
       async process(signedProposal, context, signal) {
         const { address, traceparent } = context;

@@ -41,7 +41,7 @@ export async function evaluate(
     }
     const { message, reason, responseStatus } = answer;
     const answered = responseStatus === null ? {} : { status: responseStatus };
-    // If the other peer's records are missing, only this message shows that the error came from its chaincode.
+    // Record a remote peer's whole message: without that peer's records, nothing else shows that the error came from its chaincode.
     tracer.gatewayEvaluate(step, party, { ...answered, error: endorser.isLocal ? reason : message, durationUs });
     if (context.signal.aborted) {
       throw new RpcError('DEADLINE_EXCEEDED', 'evaluate timeout expired', { cause: context.signal.reason });

@@ -3,7 +3,7 @@ import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { textOfError } from '#base/errorText.ts';
 
 const ERROR_DETAIL = 'type.googleapis.com/gateway.ErrorDetail';
-/** Details are sent in a header, and clients accept 64 KiB of headers at most. */
+/** Limits for an error's details, because they are sent in a header and clients accept at most 64 KiB of headers. */
 const MAX_MESSAGE = 4096;
 const MAX_DETAILS_BYTES = 32 * 1024;
 

@@ -33,7 +33,7 @@ export interface GatewayOrderer {
   /** The address for error messages. It includes the configured address if the peer's settings override that. */
   readonly shownAddress: string;
   readonly mspId: string;
-  /** It has not answered its last calls, so other orderers are tried first. */
+  /** True if the orderer has not answered its last calls. Other orderers are then tried first. */
   readonly isSilent?: boolean;
   /** Never rejects. @param transaction a serialised `common.Envelope` @param signal aborted when the gateway no longer waits */
   broadcast(transaction: Uint8Array, signal: AbortSignal): Promise<BroadcastAnswer>;

@@ -84,7 +84,7 @@ class Submission {
       this.#throwIfOver();
       const { status, message } = answer;
       if (status !== null && status >= 400 && status < 500) {
-        // Other orderers would reject it too.
+        // Give up, because other orderers would reject the transaction too.
         throw this.#gaveUp(new RpcError('ABORTED', message));
       }
       failures.push({ address: orderer.shownAddress, mspId: orderer.mspId, message });
@@ -93,8 +93,8 @@ class Submission {
   }
 
   /**
-   * An orderer that has already ordered the transaction counts, because a block can overtake this call. If no orderer takes it as new, the
-   * client has repeated it, and gets Go's error.
+   * An orderer that has already ordered the transaction counts towards the quorum, because a block can overtake this call. If no orderer
+   * accepts the transaction as new, the client has repeated it and gets Go's error.
    * @throws RpcError if too few orderers accept the transaction
    */
   async toQuorum(orderers: readonly GatewayOrderer[]): Promise<void> {

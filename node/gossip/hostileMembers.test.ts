@@ -122,7 +122,7 @@ describe('alive messages', () => {
     network.stop();
   });
 
-  test('that name an address of the receiver do not make it talk to itself', async () => {
+  test("that name the receiver's own address do not make the receiver connect to itself", async () => {
     const { network, victim, member } = await withMember();
     const liar = new ScriptedMember('Org1', 'liar', network.links);
     member.send(victim.address, liar.alive({ endpoint: victim.address }));
@@ -206,7 +206,7 @@ describe('blocks', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('of a state transfer are taken from other peers if the first one sends wrong ones', async () => {
+  test('of a state transfer are taken from other peers if the first peer sends wrong blocks', async () => {
     const { network, victim, member } = await withMember(3, 'Org1', { ledgerHeight: 1_000_000 });
     member.onMessage = answerWithWrongBlocks;
     victim.stop();

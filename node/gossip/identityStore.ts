@@ -66,7 +66,7 @@ export class IdentityStore {
     }
     let identity: KnownIdentity;
     try {
-      // A copy, since a view would keep the whole message in memory.
+      // Copy the bytes, because a view would keep the whole message in memory.
       identity = crypto.identify(Uint8Array.from(bytes));
     } catch (error) {
       return textOfError(error);

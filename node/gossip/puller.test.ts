@@ -122,7 +122,7 @@ describe('pulling', () => {
         'one',
         blockMessage({ kind: 'update', nonce: to, pull: PULL.BLOCK, data: [Buffer.from('bad')] }),
       );
-    // Before the request.
+    // This response arrives before the request is sent.
     update('two', nonce);
     await pullers.clock.run(1020);
     update('three', nonce);

@@ -38,7 +38,7 @@ interface Round {
   expects: 'digest' | 'update' | null;
 }
 
-/** A limit that no honest peer reaches. */
+/** Maximum number of digests in one message. No honest peer reaches it. */
 const MAX_DIGESTS = 10_000;
 const MAX_DIGEST_BYTES = 64;
 /** Size limit of a response, so that it fits into a message. The other side asks again for the rest. */
@@ -111,7 +111,7 @@ export class Puller {
     const { random, candidates, clock } = this.#modules;
     this.#forgetHellos();
     if (this.#rounds.size > 0) {
-      // The responses of the previous round are still pending.
+      // Skip this round, because the responses of the previous round are still pending.
       return;
     }
     for (const peer of choose(candidates(), this.#options.peers, random)) {

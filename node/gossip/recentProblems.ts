@@ -27,7 +27,7 @@ export class RecentProblems {
   }
 }
 
-/** Each connection of a client has another port. */
+/** Removes the port from an address, because each connection of a client has a different port. */
 function withoutPort(name: string, value: unknown): unknown {
   return name === 'address' && typeof value === 'string' ? value.replace(/:\d+$/, '') : value;
 }

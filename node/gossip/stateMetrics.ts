@@ -45,7 +45,7 @@ export class StateMetrics {
   committed({ channelId: channel, number, durations }: CommittedBlock): void {
     const { verify = 0, signatures = 0, policies = 0, mvcc = 0, blockStore = 0, privateData = 0 } = durations;
     const { state = 0, history = 0 } = durations;
-    // The orderers' signatures and the transactions' signatures are checked concurrently.
+    // Count only the longer check, because the orderers' and the transactions' signatures are checked concurrently.
     const validation = (Math.max(verify, signatures) + policies) / 1e6;
     const ledger = (mvcc + blockStore + privateData + state + history) / 1e6;
     this.#height.set({ channel }, number + 1);

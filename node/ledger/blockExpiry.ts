@@ -95,7 +95,7 @@ export function expirySource({ blocks, privateData, state }: LedgerStores): Expi
     async expiring(number) {
       const privateWriteSets = await privateData.evenExpired(number);
       if (number < blocks.firstBlock) {
-        // The store drops the snapshot's hashes of data that it has received since.
+        // Add the hashes of the private data itself, because the store drops a snapshot's hash once it has received the data.
         const hashes = [...(await privateData.snapshotHashesOfBlock(number)), ...hashesOfKeys(privateWriteSets)];
         return { number, hashes, privateWriteSets };
       }

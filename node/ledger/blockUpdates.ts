@@ -37,7 +37,7 @@ export function storedCodes(block: BlockView): Uint8Array {
   return codes;
 }
 
-/** Validation refuses an endorser transaction whose ID is in the ledger. It does not look at the IDs of other types. */
+/** Whether the ID is known to be in no earlier block. Validation checks that only for endorser transactions. */
 export function hasNewTxId({ envelopes }: BlockView, codes: Uint8Array, tx: number): boolean {
   return (
     codes[tx] === peer.TxValidationCode.VALID &&

@@ -25,7 +25,7 @@ export async function lockGoDatabase(folder: string): Promise<AsyncDisposable | 
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') {
-      // A copied database may lack the lock file. Go creates it when it starts.
+      // Continue without a lock: a copied database may lack the lock file, which Go creates when it starts.
       return new AsyncDisposableStack();
     }
     if (code === 'EAGAIN' || code === 'EBUSY') {

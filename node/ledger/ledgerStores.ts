@@ -139,7 +139,7 @@ async function openState(
     );
   } catch (error) {
     if (error instanceof StateError && error.code === 'corrupt') {
-      // The block files are the source of truth, so the state is rebuilt from all of them.
+      // Start with an empty state. The block files are the source of truth, so the state is rebuilt from them.
       return new MemoryStateDatabase();
     }
     throw error;

@@ -199,7 +199,7 @@ export class PeerLedger implements AsyncDisposable {
   async #commit(prepared: PreparedBlock, runStep: RunStep): Promise<void> {
     const { block, result, privateData, missingPrivateData } = prepared;
     const { blocks, history } = this;
-    // Throws if a read has failed, which may have changed a validation code.
+    // This call throws if a state read has failed, because such a failure may have changed a validation code.
     await this.state.savepoint();
     // The block was rolled back, or the process was killed after it stored the private data. The stored private data is used.
     const ahead = this.privateData.height > block.number;

@@ -82,7 +82,7 @@ async function requireSameAsCommitted(
   }
 }
 
-/** Approving the same definition again would create a transaction that writes nothing. */
+/** Whether this approval exists already. Approving it again would create a transaction that writes nothing. */
 async function isApprovedAlready(
   name: string,
   definition: ChaincodeDefinition,

@@ -8,7 +8,7 @@ import type { QueryIndexes } from '#node/ledger/state/richQueries.ts';
 import type { LocalDefinition } from './chaincodeDefinitionCache.ts';
 
 const RETRY_MS = 10_000;
-/** While CouchDB is unreachable, an update can take any time. */
+/** Limits how long a query waits for an index update, which can take any time while CouchDB is unreachable. */
 const MAX_WAIT_MS = 10_000;
 
 /** A channel's ledger while it is open. Reopening the ledger gives a new object. */

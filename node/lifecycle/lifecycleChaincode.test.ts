@@ -188,7 +188,7 @@ describe('a chaincode definition', () => {
     expect(await infoOf(org2)).toMatchObject({ version: '2.0', packageId: null });
   });
 
-  it('committed without this organisation is not endorsed by it', async () => {
+  it("that was committed without this organisation's approval is not endorsed by its peers", async () => {
     const { org1, org2 } = network;
     await network.submit(org1, 'ApproveChaincodeDefinitionForMyOrg', approval({ name: 'alone', packageId }));
     await network.submit(org1, 'CommitChaincodeDefinition', commitment({ name: 'alone' }));

@@ -159,7 +159,7 @@ describe('an invalid definition', () => {
     }
   });
 
-  it('sequences that are not next', async () => {
+  it('sequence numbers other than the next one', async () => {
     const { org1 } = network;
     const approve = await org1.run('ApproveChaincodeDefinitionForMyOrg', approval({ sequence: 0 }));
     expect(approve.message).toMatch(/: requested sequence is 0, but first definable sequence number is 1$/);

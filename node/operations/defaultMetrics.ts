@@ -108,7 +108,7 @@ function byType(
       total.set(all.length);
     },
   });
-  // Registered after the other gauge, which does the counting.
+  // Register the total after the gauge by type, because that gauge's `collect` also sets the total.
   const total = new Gauge({ name: `${name}_total`, help: `Total number of active ${what}.`, registers });
   return [kinds, total];
 }

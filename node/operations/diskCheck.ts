@@ -5,7 +5,7 @@ import type { FailedCheck, HealthCheck } from './healthChecks.ts';
 
 /** Limits how often health requests, which need no authentication, cause a write to the disk. */
 const REMEMBERED_MS = 1000;
-/** A block of the file system, because a smaller file might fit into a block that is already allocated. */
+/** The probe fills a block of the file system, because a smaller file might fit into a block that is already allocated. */
 const PROBE = new Uint8Array(4096).fill(1);
 
 /** Checks that the ledger folder is writable. Writes, syncs and deletes a small file. */

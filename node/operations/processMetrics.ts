@@ -49,7 +49,7 @@ function freeDisk(registry: Registry, folder: string): Gauge {
         const { bavail, bsize } = await statfs(folder);
         this.set(bavail * bsize);
       } catch {
-        // `/healthz` reports a missing folder.
+        // Drop the metric's value. `/healthz` reports a missing folder.
         this.remove();
       }
     },

@@ -2,9 +2,9 @@ import type { IncomingMessage } from 'node:http';
 import { type LoggerLevels, LogSpecError } from './loggerLevels.ts';
 import { readUpTo } from '#base/readUpTo.ts';
 
-/** Far more than any specification needs. */
+/** Maximum size of a request body, which is far more than any log specification needs. */
 const MAX_BODY = 64 * 1024;
-/** Go ignores the case of keys. */
+/** Matches the key `spec` in any case, as Go does. */
 const SPEC = /^spec$/i;
 
 /**

@@ -34,7 +34,7 @@ export class ObservedRegistry extends Registry {
 
   override registerMetric<T extends string>(metric: Metric<T>): void {
     super.registerMetric(metric);
-    // Runs during the metric's constructor, before its methods exist.
+    // Defer this step, because the metric's constructor calls `registerMetric` before the metric's methods exist.
     queueMicrotask(() => {
       if (metric instanceof Histogram) {
         this.#observe(metric);
@@ -113,7 +113,7 @@ export class StatsdExporter {
     await this.#send();
   }
 
-  /** If a server takes longer than an interval, the next call sends the rest. */
+  /** Sends one batch at a time. If the server takes longer than an interval, the next call sends the rest. */
   #send(): Promise<void> {
     this.#sending ??= this.#sendNow().finally(() => {
       this.#sending = null;
@@ -176,7 +176,7 @@ export class StatsdExporter {
       return [];
     }
     const line = this.#line(bucket, value, 'g');
-    // With a sign, StatsD would interpret it as a change of the previous value.
+    // StatsD reads a signed value as a change of the gauge, so set the gauge to 0 before sending a negative value.
     return value < 0 ? [this.#line(bucket, 0, 'g'), line] : [line];
   }
 
@@ -191,7 +191,7 @@ export class StatsdExporter {
     }
     if (network === 'tcp') {
       const socket = connect({ host, port, timeout: SEND_MS });
-      // A server that has received everything may leave its own side open.
+      // A timeout after everything was sent is not an error, because the server may leave its own side open.
       socket.once('timeout', () =>
         socket.destroy(socket.writableFinished ? undefined : new Error(`no response from ${host}:${port}`)),
       );

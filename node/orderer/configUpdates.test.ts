@@ -145,7 +145,7 @@ describe('messages that were checked before a new configuration took effect', ()
 });
 
 describe('maintenance', () => {
-  it('accepts configuration updates only from orderers, and ends with such an update', async () => {
+  it('accepts only configuration updates from orderers, one of which ends maintenance mode', async () => {
     await join();
     const into = await update({ maintenance: true });
     expect(await answer(into)).toEqual({ status: 'SUCCESS', info: '' });

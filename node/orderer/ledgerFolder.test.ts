@@ -56,7 +56,7 @@ describe("an orderer's ledger folder", () => {
     expect([readdirSync(path('ledger/index')), fences()]).toEqual([[], FENCES]);
   });
 
-  it('of an earlier release is refused while that release runs, and afterwards opens completely and gets fences against Go', async () => {
+  it('of an earlier release is refused while that release runs, then opens with all its blocks and locks out Go', async () => {
     const before = await hashes();
     await orderer.close();
     makeEarlierLayout();

@@ -76,7 +76,7 @@ export class LedgerFolder {
     const folder = join(this.#walFolder, channelId);
     this.#unfenced.add(channelId);
     if (!existsSync(join(folder, RAFT_FENCE))) {
-      // Such a log belongs to a Go orderer with another ledger folder, which may still need it.
+      // Do not fence a Go log. It belongs to a Go orderer with another ledger folder, which may still need it.
       if ((await filesIn(folder, GO_RAFT_LOG)).length + (await filesIn(folder, GO_BFT_LOG)).length > 0) {
         return;
       }
@@ -109,7 +109,7 @@ async function refuseOpenIndex(folder: string): Promise<void> {
   try {
     await (await LevelBlockIndex.open(folder)).close();
   } catch (error) {
-    // Damage is reported when the store is opened.
+    // Ignore other errors, because damage is reported when the store is opened.
     if (error instanceof BlockStoreError && error.code === 'in_use') {
       throw error;
     }

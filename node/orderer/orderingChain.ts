@@ -175,7 +175,7 @@ export class OrderingChain implements Chain, Participant {
     }
   }
 
-  /** The running consenter cannot judge the metadata of another type. */
+  /** Lets the next consensus type validate a migration, because the running consenter cannot judge the metadata of another type. */
   #checkMigration(current: ChannelBundle, next: ChannelBundle): void {
     const type = consensusOf(next, this.#modules.consensusTypes);
     type.validateMigration?.(current, next);
@@ -233,7 +233,7 @@ export class OrderingChain implements Chain, Participant {
     if (this.#closing !== null || previous !== leaving) {
       return;
     }
-    // A halted consenter would count as a failure.
+    // Put a placeholder in its place meanwhile, because a halted consenter would count as a failure.
     const { relation } = previous.status;
     const reason = `this orderer is changing its role in channel ${this.channelId}`;
     this.#consenter = new InactiveConsenter(reason, { relation, status: 'active' });

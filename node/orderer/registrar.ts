@@ -176,7 +176,7 @@ export class Registrar implements Chains {
    * @throws OrdererError `channel_not_found`, `block_not_found` …
    */
   async fetchBlock(channelId: string, blockId: string): Promise<BlockView> {
-    // A Go orderer that a BFT channel has removed still serves it, so scripts ask it for the block that removed it.
+    // Serve a BFT channel even after this orderer's removal, as Go does, because scripts ask it for the block that removed it.
     const known = this.chain(channelId);
     const chain = known?.bundle.orderer?.consensusType === BFT ? known : this.#active(channelId);
     const newest = chain.height - 1;
@@ -322,7 +322,7 @@ export class Registrar implements Chains {
     if (this.#closed || this.#channels.get(channelId) !== onboarding) {
       return;
     }
-    // If the join block cannot be deleted, the next start finds nothing to pull and arrives here again.
+    // A failure to delete the join block is harmless: the next start finds nothing to pull, and tries again.
     await this.#joins
       .remove(channelId)
       .catch((error: unknown) => this.#modules.warn(`failed to delete the join block of channel ${channelId}`, error));

@@ -14,7 +14,7 @@ import type { JoinedChannel } from './joinedChannel.ts';
  * Block 1 tells the two chains apart, so it must come from the network.
  */
 const FIRST_BLOCK = 2;
-/** An object is held in memory. No block file is larger. */
+/** Limits downloads, because an object is held in memory. No block file is larger. */
 const MAX_OBJECT_BYTES = 256 * 1024 * 1024;
 /** After this many useless objects, the bucket is not worth more downloads. */
 const MAX_SKIPPED = 16;
@@ -109,7 +109,7 @@ export class CatchUpSource implements BlockSource {
       object = download;
       return endIfReady();
     });
-    // An object that was downloaded ahead needs no connection to an orderer.
+    // Wait one turn first: if the object was already downloaded, no connection to an orderer is needed.
     await Promise.race([arrived, new Promise(setImmediate)]);
     const ended = AbortSignal.any([signal, turn.signal]);
     for await (const block of ended.aborted ? [] : this.#modules.network.blocks(ended)) {

@@ -129,7 +129,7 @@ describe('a peer that follows an orderer', () => {
     await using bad = await deliveringOrderer(new MemoryChain(channelId, [...blocks.slice(0, 3), unsigned.bytes]));
     await using good = await deliveringOrderer(new MemoryChain(channelId, blocks));
     let first = true;
-    // One address in the configuration, two orderers behind it.
+    // The configuration has one address, behind which there are two orderers.
     const { peer: opening, events } = follower([bad.address], (endpoint) => {
       const address = first ? endpoint.address : good.address;
       first = false;

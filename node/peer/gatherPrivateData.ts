@@ -11,7 +11,7 @@ import { wireFields } from '#fabric/protos/wireFields.ts';
 
 /** Field of `transientstore.TxPvtReadWriteSetWithConfigInfo`. */
 const PRIVATE_WRITE_SET = 2;
-/** As in Fabric. */
+/** The pause between two requests to other peers, as in Fabric. */
 const RETRY_MS = 1000;
 
 /**

@@ -226,7 +226,7 @@ export class JoinedChannel implements PeerChannel {
   }
 
   onCommit(listener: (block: CommittedBlock) => void): () => void {
-    // Wrapped, so that a listener that is registered twice is called twice.
+    // Wrap the listener, so that a listener that is registered twice is called twice.
     const entry = (block: CommittedBlock): void => listener(block);
     this.#listeners.add(entry);
     return () => this.#listeners.delete(entry);

@@ -178,7 +178,7 @@ it('a channel whose state is lost reports the cause and the progress of the rebu
   expect(peer.channels.channel(channel)?.failure).toBeNull();
 });
 
-describe('a channel that cannot be opened at the start, as the disk is full', () => {
+describe('a channel that cannot be opened at the start because the disk is full', () => {
   it('opens the channel once disk space is free', async () => {
     const { blocks, channel } = recordedChain('v3.1.5');
     await using peer = await joinedPeer(blocks.slice(0, 5), { retryMs: 5 });

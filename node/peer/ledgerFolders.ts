@@ -134,7 +134,7 @@ export class LedgerFolders {
       ...['privateData', 'joinedFrom', PAUSED].map((name) => join(this.ledgers, name, channelId)),
       join(this.root, 'transientStore', channelId),
       this.snapshotRequests(channelId),
-      // Removed last, because until then it marks the other files as incomplete.
+      // This marker is removed last, because until then it marks the other files as incomplete.
       join(this.ledgers, UNDER_CONSTRUCTION, channelId),
     ]);
   }

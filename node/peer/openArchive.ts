@@ -17,13 +17,13 @@ import type { JoinedChannel } from './joinedChannel.ts';
 const PROBLEM = { event: 'object_storage_failed' } as const;
 
 export interface PeerArchive {
-  /** For each ledger. */
+  /** The block file options for each ledger. */
   readonly blockFiles: NonNullable<StoreOptions['blockFiles']>;
   /** Call this for each channel that is opened. */
   add(channel: JoinedChannel): void;
-  /** Only for a channel that validates the blocks of its source in full. */
+  /** Adds the bucket as a source of blocks. Use it only for a channel that fully validates the blocks of its source. */
   catchUp(channel: JoinedChannel, network: BlockSource): BlockSource;
-  /** Call this once the channels are open, so that it stops before them. */
+  /** Starts the archiver. Call this once the channels are open, so that the archiver stops before them. */
   start(): void;
 }
 
@@ -77,7 +77,7 @@ export function openArchive(
     if (error === null) {
       health.works(chunk);
     } else {
-      // The next probe clears a failure of the store. A lost or changed object is reported until it can be read.
+      // Blame an outage on the whole store, so that the next probe clears it. A lost or changed object is reported until it can be read.
       health.failed(error instanceof ArchiveError && error.code === 'unavailable' ? STORE : chunk, error);
     }
   });

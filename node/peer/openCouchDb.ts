@@ -7,7 +7,7 @@ import { textOfError } from '#base/errorText.ts';
 
 const PROBLEM = { event: 'state_database_unreachable' } as const;
 const HEALTH_CHECK = 'HealthCheck';
-/** Monitors wait 4 seconds for `/healthz`. */
+/** Shorter than the 4 seconds that monitors wait for `/healthz`. */
 const HEALTH_TIMEOUT_MS = 3000;
 const PROBE_TIMEOUT_MS = 10_000;
 
@@ -67,7 +67,7 @@ export async function openCouchDb(
     );
     return reason === null ? [] : [{ component: 'couchdb', reason }];
   });
-  // An idle peer would not notice that CouchDB has gone, or is back.
+  // Probe CouchDB regularly, because an idle peer would not notice that it has gone or is back.
   problems.watch(async () => {
     await couchDb.ping('VerifyCouchConfig', Math.min(requestTimeoutMs || Infinity, PROBE_TIMEOUT_MS));
     await couchDb.confirm();

@@ -168,7 +168,7 @@ describe('private data of a block', () => {
 });
 
 describe('blocks for clients', () => {
-  it('come with the private data that the client may read, or with less than the block', async () => {
+  it('come with only the private data that the client may read, or as filtered blocks', async () => {
     const collections = [
       { name: 'open', members: "OR('Org1MSP.member')" },
       { name: 'closed', members: "OR('Org1MSP.member')", memberOnlyRead: true },

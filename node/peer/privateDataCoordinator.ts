@@ -177,7 +177,7 @@ export class PrivateDataCoordinator implements CommitLedger {
     end();
   }
 
-  /** As in Fabric, a genesis block does not count. */
+  /** Starts to measure a step. As in Fabric, a genesis block is not measured. */
   #measure(step: 'list_missing' | 'purge', { number }: BlockView): () => void {
     return (number === 0 ? null : this.#modules.source)?.measure(step) ?? (() => {});
   }

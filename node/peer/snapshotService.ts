@@ -118,7 +118,7 @@ function failed(message: string): RpcError {
   return new RpcError('UNKNOWN', message);
 }
 
-/** Invalid certificates are left to the access control. */
+/** Whether the identity's certificate has expired. Invalid certificates are left to the access control. */
 function expired(identity: Uint8Array, at: number): boolean {
   try {
     const { certificate } = IdentityView.fromBytes(identity);

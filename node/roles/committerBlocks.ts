@@ -59,7 +59,7 @@ export class CommitterBlocks implements BlockSource {
         }
         this.#report('peer_unreachable', `no answer from the committer ${options.address}: ${reason}`);
         if (kind === 'timeout') {
-          // If the committer's machine is gone, the call for blocks would wait for its keep-alive.
+          // Abort the call for blocks too. If the committer's machine is gone, that call would wait for its keep-alive timeout.
           this.#call?.abort(new Error(reason));
         }
       },

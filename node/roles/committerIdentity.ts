@@ -53,7 +53,7 @@ export class CommitterIdentity {
   }
 }
 
-/** Other errors do not count, because the configuration of an endorser that catches up may be older than the committer's CA. */
+/** Only revocation counts as a failure: an endorser that is catching up may have a configuration from before the committer's CA. */
 function isRevoked(identity: Uint8Array, { mspManager }: ChannelBundle): boolean {
   try {
     mspManager.deserializeIdentity(identity).validate();

@@ -39,7 +39,7 @@ export function committerService(options: CommitterServiceOptions, modules: Comm
     dataType: 'block_and_pvtdata',
     authorize: (chain, signed) => denialReason(chain, signed, signer.mspId),
     respond: (block, { channelId }, signed) => signedBlock(block, runningChannel(channelId, modules), signed, signer),
-    // The address of a connection is not the one at which the endorser listens.
+    // Record only the endorser's identity, because the connection's address is not the address at which the endorser listens.
     trace: (channelId, block, { identity }) =>
       tracer.gossipSend(channelId, block, [identity === undefined ? {} : { identity }], 'committer'),
   };

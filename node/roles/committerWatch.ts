@@ -161,7 +161,7 @@ export class CommitterWatch {
     }
   }
 
-  /** Milliseconds. */
+  /** How long the committer has left a request unanswered, in milliseconds. */
   get #silence(): number {
     return this.#silentSince === null ? 0 : this.#modules.clock.now() - this.#silentSince;
   }

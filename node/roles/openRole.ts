@@ -64,13 +64,13 @@ function endorserRole(
   const { tls, localMspId } = settings;
   const identity = new CommitterIdentity(certificates, localMsp);
   const log = operations.logs.named('ftl.committer');
-  // The channel's configuration may be older than the organisation or its TLS CA.
+  // Also trust this peer's own TLS roots, because the channel's configuration may be older than the organisation or its TLS CA.
   const ownRoots = (tls?.clientRoots ?? []).map((pem) => Buffer.from(pem).toString());
   const watches = new WeakMap<PeerChannel, CommitterWatch>();
   operations.health.register('committer', () =>
     channels.list().flatMap((channelId) => {
       const channel = channels.channel(channelId) as PeerChannel;
-      // A channel that has stopped is reported with its own reason.
+      // Skip a channel that has stopped, because it is reported with its own reason.
       const problem = channel.failure === null ? (watches.get(channel)?.problem ?? null) : null;
       return problem === null ? [] : { component: 'committer', reason: `channel ${channelId}: ${problem}` };
     }),
@@ -79,7 +79,7 @@ function endorserRole(
     services: [],
     sources: (fed) => {
       const chain = channels.channel(fed.channelId) as PeerChannel;
-      // Gossip brings an endorser no blocks, but members and private data, for which it needs the configuration.
+      // An endorser joins gossip for members and private data, not for blocks, so gossip must still learn of configuration changes.
       const gossip = sources(chain);
       const connect = () =>
         connectToNode({ address, tlsRoots: [...ownRoots, tlsRootsOf(chain.bundle, localMspId)].join('\n') }, settings);

@@ -18,9 +18,9 @@ export interface ArchiveSettings {
   readonly catchUp: boolean;
 }
 
-/** A peer that catches up holds a file in memory. */
+/** Limits the size of block files, because a peer that catches up holds a whole file in memory. */
 const MAX_FILE_BYTES = 256 * 1024 * 1024;
-/** Node fires a timer with a longer delay immediately. */
+/** The longest timeout. Node fires a timer with a longer delay immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /**

@@ -34,7 +34,7 @@ export function clusterSettings(config: FabricConfig, general: TlsSettings | nul
     config.positive(`${SECTION}.${key}`, kind) as number;
   const address = listenAddress(config);
   const tls = address !== null || general !== null;
-  // Without TLS, the files need not exist.
+  // Read the files only with TLS, because otherwise they need not exist.
   const rootCas = tls ? config.readAll(`${SECTION}.RootCAs`) : [];
   const timeShiftMs =
     address === null ? (general?.timeShiftMs ?? 0) : config.value(`${SECTION}.TLSHandshakeTimeShift`, 'duration');

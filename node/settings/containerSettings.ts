@@ -65,7 +65,7 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
   }
   const endpoint = config.value('vm.endpoint', 'text');
   const address = addressOf(endpoint, config);
-  // fabric-samples mounts the socket below /host.
+  // Match only the end of the path, because fabric-samples mounts the socket below /host.
   const isSample = runAs === 'auto' && 'socketPath' in address && address.socketPath.endsWith('/var/run/docker.sock');
   return {
     endpoint,
@@ -91,7 +91,7 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
   };
 }
 
-/** No sample file sets these limits, and chaincode that runs as a process would run without them. */
+/** Whether the operator has set limits that only a container enforces. No sample file sets them. */
 function confinesChaincode(config: FabricConfig): boolean {
   return (
     config.get('vm.docker.hostConfig.ReadonlyRootfs', 'switch') === true ||

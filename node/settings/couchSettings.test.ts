@@ -18,7 +18,7 @@ function settingsOf(couchDBConfig: object, couchDB: object = {}) {
   );
 }
 
-it('CouchDB’s settings round the cache up, allow no retries, and read the password from a file', () => {
+it('CouchDB’s settings round the cache size up, accept zero retries, and read the password from a file', () => {
   const given = { cacheSize: 33, maxRetries: 0, requestTimeout: '2s', createGlobalChangesDB: true };
   expect(settingsOf(given, { passwordFile: 'password', databasePrefix: 'peer0' })).toMatchObject({
     address: '127.0.0.1:5984',

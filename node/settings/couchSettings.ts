@@ -27,7 +27,7 @@ export interface CouchSettings {
 const SECTION = 'ledger.state.couchDBConfig';
 /** Go's cache size is a multiple of this size. */
 const CACHE_STEP_MB = 32;
-/** Node fires a timer with a longer delay immediately. */
+/** The longest timeout. Node fires a timer with a longer delay immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** @throws FabricConfigError, which never shows the password */

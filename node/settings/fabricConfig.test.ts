@@ -378,7 +378,7 @@ describe('cluster settings', () => {
     );
   });
 
-  it('shifts the time of calls to other orderers by the time shift of the listener that they call', () => {
+  it('uses the time shift of the listener that other orderers call for its own calls to them', () => {
     const listener = 'ListenAddress: a, ListenPort: 7051, ServerCertificate: server, ServerPrivateKey: server';
     const general = { ...TLS, ORDERER_GENERAL_TLS_TLSHANDSHAKETIMESHIFT: '1s' };
     expect(cluster('TLSHandshakeTimeShift: 2s', general).timeShiftMs).toBe(1000);

@@ -128,15 +128,15 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
 }
 
 /**
- * Snapshots are useless without the log. An orderer that has moved only its log may be unable to write to the default folder, or lose it
- * with its container.
+ * Returns null if only the log was moved, so that the snapshots, which are useless without it, stay with it. The orderer may be unable to
+ * write to the default folder, or lose it with its container.
  */
 function snapshotPath(config: FabricConfig): string | null {
   const [wal, snapshots] = [config.value('Consensus.WALDir', 'text'), config.value('Consensus.SnapDir', 'text')];
   return snapshots === SNAP_DIR && wal !== WAL_DIR ? null : snapshots;
 }
 
-/** The file that is being written is never deleted, so a store with room for only one file would stay full. */
+/** Enforces a minimum size. The current file is never deleted, so a store with room for only one file would stay full. */
 function maxPayloadBytes(config: FabricConfig): number {
   const bytes = config.value('ftl.payloads.maxSize', 'size');
   if (bytes < MIN_PAYLOAD_BYTES) {

@@ -33,12 +33,12 @@ export const replacementOf =
     return isApplied ? [] : [`does not replace ${plugin} by ${JSON.stringify(wanted)}`];
   };
 
-/** The map is an allowlist: Fabric also disables what it omits. */
+/** Finds the system chaincodes that the settings disable. The map is an allowlist, so Fabric also disables those that it omits. */
 export const disabledSystemChaincodes: Restriction = (config, key) => {
   const listed = config.get(key, 'structure');
-  // The files of Fabric 1.4 omit `_lifecycle` and have only its predecessor.
+  // Let `lscc` stand in for `_lifecycle`, because the files of Fabric 1.4 list only that predecessor.
   const allowed = new Map<string, unknown>([['_lifecycle', fieldsOf(listed).get('lscc')], ...fieldsOf(listed)]);
-  // In the name of a variable, the underscore of `_lifecycle` reads as a dot.
+  // Restore the underscore of `_lifecycle`, which was read as a dot in the name of an environment variable.
   const single = new Map(Array.from(config.below(key), ([name, one]) => [name.toLowerCase().replace('.', '_'), one]));
   return SYSTEM_CHAINCODES.filter(
     (name) => (listed !== null && isDisabled(allowed, name)) || (single.has(name) && isDisabled(single, name)),

@@ -246,7 +246,7 @@ export function peerSettings(
       logsKeys: config.value('ledger.pvtdataStore.purgedKeyAuditLogging', 'switch'),
     },
     privateData: {
-      // The committer has already waited for private data, and sends all that it received.
+      // An endorser does not pull private data, because its committer has already waited for it and sends all that it received.
       pullRetryMs: role.name === 'endorser' ? 0 : duration('peer.gossip.pvtData.pullRetryThreshold'),
       skipInvalidTransactions: config.value('peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit', 'switch'),
       pushAckTimeoutMs: duration('peer.gossip.pvtData.pushAckTimeout'),
@@ -308,7 +308,7 @@ export function peerSettings(
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
     richQueries: config.value('ftl.state.richQueries', 'switch'),
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),
-    // A library for `vscc` can be configured here only if the operator has accepted that it is ignored.
+    // Leave out a library for `vscc`. It can be configured here only if the operator has accepted that it is ignored.
     validationPlugins: Object.fromEntries(
       Object.entries(libraries(config, 'peer.handlers.validators')).filter(([name]) => name.toLowerCase() !== 'vscc'),
     ),
@@ -355,7 +355,7 @@ function stateDatabase(config: FabricConfig): PeerSettings['state'] {
     return kind === 'memory' ? 'memory' : 'leveldb';
   }
   const settings = couchSettings(config);
-  // Without a prefix, the names are those of the Go peer's databases.
+  // Beside a Go peer, add a prefix, because otherwise the database names would be the same as that peer's.
   const needsPrefix = settings.databasePrefix === '' && isBesideGo(config.value('peer.fileSystemPath', 'path'));
   return needsPrefix ? { ...settings, databasePrefix: 'ftl+' } : settings;
 }

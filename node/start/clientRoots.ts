@@ -28,7 +28,7 @@ export class ClientRoots {
     this.#server?.updateClientRoots([...this.#all()]);
   }
 
-  /** PEM of all of them, which also sign the certificates of other peers' servers. */
+  /** The PEM of all roots. These CAs also issue the server certificates of other peers. */
   get pem(): string {
     return [...this.#all()].join('\n');
   }

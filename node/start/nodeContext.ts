@@ -93,7 +93,7 @@ export async function openNodeContext(
   });
   shutdown.add(() => tracing.close());
   operations.traces(() => tracing.writer?.statistics ?? null);
-  // A peer verifies whole blocks at once, and an orderer one message at a time.
+  // A peer needs the threads at once, because it verifies whole blocks. An orderer verifies one message at a time.
   const when = options.serviceType === 'fabric-peer' ? 'now' : 'on_demand';
   shutdown.add(startVerificationThreads(options.verificationThreads, when));
   const problems = new NodeProblems(tracing.tracer);

@@ -185,7 +185,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
   return { channels, operations, server };
 }
 
-/** Comes before anything that writes to the folder, because it may refuse the folder. */
+/** Call this before anything writes to the folder, because the takeover may refuse the folder. */
 async function prepareTakeover(
   { fileSystemPath }: PeerSettings,
   { log: sink, levels = new LoggerLevels(''), interrupted }: NodeModules,
@@ -195,7 +195,7 @@ async function prepareTakeover(
     return null;
   }
   const { Takeover } = await import('#node/peer/takeover/takeover.ts');
-  // The operations service, which counts log entries, has not started yet.
+  // Use a throwaway registry, because the operations service, which counts log entries, has not started yet.
   const log = new NodeLogs({ sink, levels, metrics: new LogMetrics(new Registry()) }).named('kvledger');
   const takeover = await Takeover.prepare(fileSystemPath, log, interrupted);
   shutdown.add(() => takeover[Symbol.asyncDispose]());

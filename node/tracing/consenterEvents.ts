@@ -4,7 +4,7 @@ import { NodeProblems } from './nodeProblems.ts';
 import { type ConsenterAddress, OtherConsenters } from './otherConsenters.ts';
 import type { NodeProblem, Tracer } from './tracer.ts';
 
-/** Without a leader, consenters call each other only once in one or two election timeouts. */
+/** Election timeouts of silence to tolerate without a leader. Consenters then call each other only once in one or two timeouts. */
 const LEADERLESS_TIMEOUTS = 3;
 const REPEAT_MS = 60_000;
 
@@ -45,7 +45,7 @@ export class ConsenterEvents {
     const wasCluster = this.#others.byId.size > 0;
     this.#electionTimeoutMs = electionTimeoutMs;
     this.#others.configure(consenters);
-    // The records of blocks differ between one orderer and a cluster.
+    // Record the leader again if the channel became or ceased to be a cluster, because the records of blocks depend on that.
     if (this.#leader !== 0 && wasCluster !== this.#others.byId.size > 0) {
       this.#recordLeader();
     }
@@ -61,7 +61,7 @@ export class ConsenterEvents {
     this.#leader = leader;
     this.#term = term;
     this.#changedAt = now;
-    // A consenter that votes for another candidate abandons its leader shortly before its own timeout.
+    // Half a timeout counts as silence: a consenter that votes for another candidate abandons its leader before its own timeout.
     const wasSilent = silenceMs >= this.#electionTimeoutMs / 2;
     this.#recordLeader(wasSilent ? Math.round(silenceMs * 1000) : undefined);
     if (wasSilent) {
@@ -167,7 +167,7 @@ export class ConsenterEvents {
     }
     const limit = this.#electionTimeoutMs * (this.#leader === 0 ? LEADERLESS_TIMEOUTS : 1);
     for (const [id, other] of this.#others.byId) {
-      // Followers do not talk to each other.
+      // Skip other followers, because followers do not talk to each other.
       if (this.#isFollower && id !== this.#leader) {
         continue;
       }

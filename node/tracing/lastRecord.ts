@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import type { StreamEnd } from '#trace/record/recordChain.ts';
 
-/** Records of large blocks are long, but a longer line is not a record of FTL. */
+/** How far back to search. Records of large blocks are long, but a longer line is not a record of FTL. */
 const MAX_TAIL = 16 * 1024 * 1024;
 const FIRST_TAIL = 64 * 1024;
 const LINE_FEED = 10;

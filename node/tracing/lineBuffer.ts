@@ -131,7 +131,7 @@ export class LineBuffer {
     this.#closed = true;
     process.off('exit', this.#onExit);
     if (this.#writing) {
-      // A write that hangs blocks the file, so another one would hang as well.
+      // Give up the remaining lines: a write that hangs blocks the file, so another write would hang as well.
       return this.#given - this.#done;
     }
     const lost = this.#writeRest();
@@ -244,7 +244,7 @@ export class LineBuffer {
     if (left.length === 0) {
       return 0;
     }
-    // A failed write is no longer in flight.
+    // After a failed write nothing is in flight, so its bytes are written again with the rest.
     const written = this.#writing ? this.#sink.writeSync(inFlight, rest) : this.#sink.writeSync(NOTHING, left);
     let lost = 0;
     for (let at = left.indexOf(10, written); at >= 0; at = left.indexOf(10, at + 1)) {

@@ -2,7 +2,7 @@ import { NO_LONGER_ATTEMPTED } from '#trace/record/nodeEvents.ts';
 import type { NodeProblem, Tracer } from './tracer.ts';
 
 const TICK_MS = 1000;
-/** A shorter failure is a reconnect, or a network that is stopping. */
+/** How long a failure must last to be recorded. A shorter failure is a reconnect, or a network that is stopping. */
 const CONFIRM_MS = 3000;
 /** The delay for a connection that has not worked since the node started, because the other node may be starting too. */
 const FIRST_CONFIRM_MS = 15_000;

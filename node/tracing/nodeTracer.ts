@@ -179,7 +179,7 @@ export class NodeTracer implements Tracer {
       return fields;
     });
     const { type, error, channelId } = step;
-    // An update has no transaction ID, so no trace would show why a member of the channel could not make it.
+    // Record a refused configuration update as an event. It has no transaction ID, so no trace would show why it was refused.
     if (type === 'CONFIG_UPDATE' && error?.includes('error authorizing update') === true) {
       this.#record(() => ({
         point: 'node.event',
@@ -203,7 +203,7 @@ export class NodeTracer implements Tracer {
 
   orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written' | 'cut', durationUs: number): void {
     const { consensus, isCluster = false } = this.#leaders.get(channelId) ?? {};
-    // The next leader may replace a created block, and stores would place its transactions in a block that does not have them.
+    // A created block is not final in a cluster: the next leader may replace it, and stores would link transactions to the wrong block.
     const isFinal = !isCluster || stage === 'written';
     // With Raft, only one orderer's record lists the transactions. With Kafka, no orderer is the leader, and none proposes the block.
     const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage !== 'written';
@@ -256,7 +256,7 @@ export class NodeTracer implements Tracer {
       const from = block.sender === null || isArchived ? {} : { sender: this.#parties.of(block.sender) };
       // The writer adds version and time.
       const { version: _, ...fields } = commitRecord(block, { at: '', self: this.#self, ...from }).ftl;
-      // No peer validates a genesis block, whatever its role.
+      // Omit the role for a genesis block, because no peer validates it, whatever its role.
       const role = block.number === 0 ? {} : this.#role;
       return { ...fields, ...role, ...(isArchived && { stage: FROM_OBJECT_STORAGE }) };
     });
@@ -353,7 +353,7 @@ export class NodeTracer implements Tracer {
   }
 
   bftRecord(channelId: string, { point, ...fields }: ConsensusFields): void {
-    // Raft's last leader and term do not apply to a channel that was migrated.
+    // Forget Raft's last leader and term, which do not apply to a channel that has migrated to BFT.
     this.#leaders.delete(channelId);
     const txId = fields.tx_id ?? '';
     this.#transaction({ channelId, txId }, () => ({ point, channel: channelId, sender: this.#self, ...fields }));

@@ -17,7 +17,7 @@ export class PartyRecords {
   readonly #identities = new WeakMap<IdentityView, PartialIdentity>();
   /** The last party of each identity at each address, because callers keep their connections. */
   readonly #parties = new WeakMap<IdentityView, Map<string | undefined, KnownParty>>();
-  /** Clients can send any number of names without a chaincode. */
+  /** This cache is bounded, because clients can send any number of names that belong to no chaincode. */
   readonly #chaincodes = new BoundedMap<string, PartialIdentity>(MAX_CHAINCODES);
 
   of(like: Party): PartialIdentity {

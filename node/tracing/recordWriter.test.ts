@@ -140,7 +140,7 @@ describe('a stream of records', () => {
     expect(checkStream(records).broken).toEqual([first]);
   });
 
-  it('names the end of the stream before it', async () => {
+  it('names the end of the previous stream', async () => {
     const first = RecordWriter.open(options(), { signer });
     seen(first, 0, 3);
     await first.close();
@@ -244,7 +244,7 @@ describe('a destination that does not accept writes', () => {
     expect(writer.statistics.failing).toBe(false);
   });
 
-  it('because it cannot be opened yet also loses no records', async () => {
+  it('loses no records if the reason is that its file cannot be opened yet', async () => {
     const first = RecordWriter.open(options(), { signer });
     seen(first, 0, 1);
     await first.close();
@@ -279,7 +279,7 @@ describe('a destination that does not accept writes', () => {
     expect(readRecords(path, 1)).toHaveLength(40);
   });
 
-  it('permanently does not keep the node from stopping', async () => {
+  it('does not keep the node from stopping, even if it never recovers', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options({ closeTimeoutMs: 1 }), { signer, sink });
     sink.broken = true;
@@ -293,7 +293,7 @@ describe('a destination that does not accept writes', () => {
 });
 
 describe('seals', () => {
-  it('sign the stream so far, and can be checked with the certificate that the first one carries', async () => {
+  it('sign the stream so far, and can be checked with the certificate in the first seal', async () => {
     const writer = RecordWriter.open(options({ seal: { everyRecords: 10 } }), { signer });
     for (let from = 0; from < 40; from += 5) {
       seen(writer, from, 5);

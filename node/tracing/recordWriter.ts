@@ -318,7 +318,7 @@ export class RecordWriter implements AsyncDisposable {
       this.#tellCertificate = false;
       const seal = { seq, chain, signature: Buffer.from(signature).toString('base64'), ...certificate };
       this.#tellDropped();
-      // A seal alone does not need another seal.
+      // Count the seal itself as sealed if no other record came in between, so that a seal alone does not cause another seal.
       this.#sealedUpTo = this.#chain.next === end.seq + 1 ? this.#chain.next : end.seq;
       this.#line({ point: 'seal', stage: 'signed', sender: this.self, seal }, null, this.#clock.now());
     } catch {
@@ -333,7 +333,7 @@ export class RecordWriter implements AsyncDisposable {
       try {
         writeFileSync(destination.stateFile, `${JSON.stringify(end)}\n`);
       } catch {
-        // The next stream then starts without a reference to this one.
+        // Ignore the error. The next stream then starts without a reference to this one.
       }
     }
   }

@@ -107,11 +107,11 @@ export class RotatingFile implements LineSink {
     return descriptor;
   }
 
-  /** Synchronous, so that there is always a current file. It takes only a few file system calls per hundred megabytes. */
+  /** Rotates synchronously, so that there is always a current file. That takes only a few system calls per hundred megabytes. */
   #rotate(): void {
     let replaced: number | null = null;
     try {
-      // Opened first, so that the existing files stay if there is no space for another one.
+      // Open the next file first, so that the existing files stay if there is no space for it.
       replaced = openSync(`${this.#path}.next`, 'w', 0o640);
       rmSync(`${this.#path}.${this.#maxFiles - 1}`, { force: true });
       for (let age = this.#maxFiles - 2; age >= 1; age--) {
@@ -134,7 +134,7 @@ export class RotatingFile implements LineSink {
 }
 
 function openForWriting(path: string): number {
-  // Not in append mode, because Linux would ignore the positions and append.
+  // Do not open the file in append mode, because Linux would then ignore the positions of writes.
   try {
     return openSync(path, 'r+', 0o640);
   } catch (error) {

@@ -11,7 +11,7 @@ export function printJson(json: Json): string {
   return `${print(json, '')}\n`;
 }
 
-/** Not `JSON.stringify`, which moves keys that look like numbers to the front. */
+/** Avoids `JSON.stringify`, which moves keys that look like numbers to the front. */
 function print(value: Json, indent: string): string {
   const inner = `${indent}\t`;
   if (Array.isArray(value)) {

@@ -105,7 +105,7 @@ const OPAQUE: Readonly<Record<string, string | ((message: DynamicMessage, key: s
     byNumber(message, 'type', { 0: 'msp.FabricMSPConfig', 1: 'msp.IdemixMSPConfig' }),
   'orderer.ConsensusType.metadata': (message) => {
     const type = message.fields.get('type');
-    // Go's configtxlator drops the consenters of a channel on Kafka.
+    // Decode Kafka's metadata like Raft's, because it lists the consenters. Go's configtxlator drops them.
     return type === 'etcdraft' || type === 'kafka'
       ? 'etcdraft.ConfigMetadata'
       : type === 'BFT'
@@ -137,7 +137,7 @@ export function nestedField(shape: Shape, field: string): Nested | null {
       return typeof place === 'string' && place in VALUES ? valuesIn(place as keyof typeof VALUES) : null;
     case 'common.ConfigValue.value':
       return typeof place === 'object' ? { kind: 'opaque', typeOf: () => valueType(place.of, place.value) } : null;
-    // The only data model, 0, is key and value.
+    // Assume the key-value data model (0), which is the only one.
     case 'rwset.TxReadWriteSet.ns_rwset':
       return { kind: 'placed', shapeOf: () => ({ type: 'rwset.NsReadWriteSet', place: 'kv namespace' }) };
     case 'rwset.NsReadWriteSet.rwset':

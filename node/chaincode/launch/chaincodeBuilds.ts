@@ -108,7 +108,7 @@ export class ChaincodeBuilds {
       if (made !== builder || !isComplete) {
         log.info({ chaincode: packageId, type }, 'building chaincode');
         await buildInto(folder, builder, async (scratch) => {
-          // Otherwise the build tool would fail to start, and seem to be missing.
+          // Check the permissions first. Without access to the folder, the build tool would fail to start and seem to be missing.
           await checkReachable(scratch, user);
           return make(scratch);
         });

@@ -12,7 +12,7 @@ import type { ServerTls } from '#fabric/grpc/tlsMaterial.ts';
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
 const YEAR_MS = 365 * 24 * 3600 * 1000;
-/** Clocks of chaincode on other machines may be slow. */
+/** How far certificates are backdated, because the clocks of chaincode on other machines may be slow. */
 const BACKDATED_MS = 24 * 3600 * 1000;
 
 /** A name that the listener's certificate always includes. */
@@ -65,7 +65,7 @@ export class ChaincodeCertificates {
 
   /** Issues the certificate of one launch. */
   client(packageId: string): LaunchCertificate {
-    // A common name has at most 64 characters; only the hash matters.
+    // Truncate the ID, because a common name has at most 64 characters. Only the certificate's hash identifies the launch.
     const { pair, fingerprint } = this.#issue(packageId.slice(0, 64), [extendedKeyUsageExtension([CLIENT_AUTH])]);
     this.#packageIds.set(fingerprint, packageId);
     return { pair, revoke: () => void this.#packageIds.delete(fingerprint) };

@@ -34,7 +34,7 @@ export interface ChaincodeLaunch {
   readonly isService: boolean;
   /** Resolves with the reason when the launch ends. The reason matters only until the chaincode has registered. */
   readonly over: Promise<string>;
-  /** Stops it, and resolves when it has ended. */
+  /** Stops the chaincode, and resolves when it has ended. */
   end(): Promise<void>;
   /** Call it after the chaincode's stream has broken. Waits briefly for the exit that caused the break; null if no exit follows. */
   lastExit(waitMs: number): Promise<ChaincodeExit | null>;

@@ -32,7 +32,7 @@ const GUARD = 'read -r _; kill -s KILL -- "-$0"';
 
 /** A program that the peer started, with its child processes. They end together, and also when the peer is killed. */
 export class ChildSession implements RunningChaincode {
-  /** Resolves when it has ended, with the exit code or the signal's name. */
+  /** Resolves when the program has ended, with the exit code or the signal's name. */
   readonly exited: Promise<number | string>;
   readonly #child: ChildProcess;
   readonly #output: OutputTail;
@@ -68,7 +68,7 @@ export class ChildSession implements RunningChaincode {
         cwd: options.cwd,
         env: options.environment,
         stdio: ['ignore', 'pipe', 'pipe'],
-        // Its own process group, so that one signal reaches all its child processes.
+        // The program gets its own process group, so that one signal reaches all its child processes.
         detached: true,
         ...options.user,
       });
@@ -117,7 +117,7 @@ export class ChildSession implements RunningChaincode {
     try {
       process.kill(-this.pid, name);
     } catch {
-      // The process has already ended.
+      // Ignore the error: the process has already ended.
     }
   }
 }

@@ -20,7 +20,7 @@ interface Tool {
   readonly advice: string;
 }
 
-/** In Fabric's order. */
+/** The build tools, in the order in which Fabric tries them. */
 const TOOLS: readonly Tool[] = [
   {
     name: 'Gradle',
@@ -115,7 +115,7 @@ async function runTool(tool: Tool, folder: string, scratch: string, options: Pro
   };
   let missing = await run(tool.command);
   if (missing !== null && (await exists(join(folder, tool.wrapper)))) {
-    // Files in packages are not executable.
+    // Run the wrapper through a shell, because files in packages are not executable.
     missing = await run('/bin/sh', tool.wrapper);
   }
   if (missing !== null) {
@@ -126,7 +126,7 @@ async function runTool(tool: Tool, folder: string, scratch: string, options: Pro
   }
 }
 
-/** Java ignores `HOME`, so the tools would use the settings, and the passwords, in the user's real home folder. */
+/** Points the tools to the build's home. Java ignores `HOME`, and would use the settings and passwords in the user's real home folder. */
 function javaVariables(inherited: Environment, home: string): Readonly<Record<string, string>> {
   return {
     MAVEN_OPTS: `-Duser.home=${home} ${UTF_8} ${inherited['MAVEN_OPTS'] ?? ''}`,
@@ -136,7 +136,7 @@ function javaVariables(inherited: Environment, home: string): Readonly<Record<st
   };
 }
 
-/** Only Maven's wrapper knows `MAVEN_USER_HOME`. */
+/** Maven's arguments. They name the repository and settings in `MAVEN_USER_HOME`, because only Maven's wrapper reads that variable. */
 async function mavenArguments({ MAVEN_USER_HOME: home }: Environment): Promise<readonly string[]> {
   const args = ['--batch-mode', '--quiet', '-Dstyle.color=never', '-Dmaven.test.skip=true', 'package'];
   if (home === undefined) {

@@ -14,7 +14,7 @@ export interface PeerConnection {
 
 /** The process or the container of a chaincode. */
 export interface RunningChaincode {
-  /** Fields that name it in the log. */
+  /** Fields that identify the process or container in the log. */
   readonly identity: object;
   /** Resolves with its exit status. */
   readonly exited: Promise<number | string>;

@@ -106,7 +106,7 @@ async function startCommand(script: string, project: string, environment: Enviro
   return { command: 'npm', args: ['start', '--'], cwd: project, variables };
 }
 
-/** `src/`, where Fabric packs it, or the top of the archive for packages from other tools. */
+/** Finds the project in `src/`, where Fabric packs it, or at the top of the archive for packages from other tools. */
 async function projectIn(folder: string): Promise<string> {
   for (const project of [join(folder, 'code', 'src'), join(folder, 'code')]) {
     if (await exists(join(project, 'package.json'))) {

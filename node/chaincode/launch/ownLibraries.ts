@@ -7,7 +7,7 @@ import { exists } from './buildFolder.ts';
 const LIBRARIES = ['fabric-shim', 'fabric-contract-api', 'fabric-shim-api'];
 const require = createRequire(import.meta.url);
 
-/** In npm's order: the first one that exists counts. */
+/** The lock files in npm's order of precedence. The first one that exists is used. */
 const LOCK_FILES = ['npm-shrinkwrap.json', 'package-lock.json'];
 
 /**
@@ -97,7 +97,7 @@ export function satisfies(version: string, range: string): boolean {
     return havePatch === least[2];
   }
   if (haveMinor !== (least[1] ?? 0)) {
-    // For a caret range below 1.0.0 the minor version matters, but none of the libraries is that old.
+    // Accept a higher minor version. A caret range below 1.0.0 would not, but none of the libraries is that old.
     return haveMinor > (least[1] ?? 0);
   }
   return havePatch >= (least[2] ?? 0);

@@ -94,7 +94,7 @@ async function filesOf(type: string, folder: string): Promise<{ path: string; fi
     throw new ChaincodeError('bad_package', `no package.json found in ${folder}`);
   }
   if (language !== 'golang') {
-    // A path on the packing machine would change the package ID although the files are the same.
+    // Leave the path empty: a path on the packing machine would change the package ID although the files are the same.
     return { path: '', files };
   }
   const module = /^module\s+(?<path>\S+)/m.exec(Buffer.from(has('src/go.mod')?.bytes ?? '').toString('utf8'));

@@ -31,7 +31,7 @@ export class DiskPackageStore implements PackageStore {
   static async open(options: PackageStoreOptions): Promise<DiskPackageStore> {
     await mkdir(options.folder, { recursive: true, mode: 0o750 });
     for (const name of await readdir(options.folder)) {
-      // Left by a process that died while it saved a package.
+      // Delete the temporary file of a process that died while it saved a package.
       if (name.startsWith('.ccpackage.')) {
         await rm(join(options.folder, name), { force: true });
       }

@@ -188,8 +188,7 @@ export class ShimStream {
         settled();
         reject(new ChaincodeError('timeout', 'error sending: timeout expired while executing transaction'));
         if (this.#lastReceived < startedAt) {
-          // The chaincode has sent nothing during the whole timeout, for any transaction, so it will not answer the next transaction
-          // either.
+          // Close the stream: the chaincode has sent nothing for any transaction during the whole timeout, so it will not answer the next.
           this.close(
             new ChaincodeError(
               'stream_ended',
@@ -345,7 +344,7 @@ export class ShimStream {
   }
 }
 
-/** Channel IDs never contain a NUL character. */
+/** Joins the IDs with a NUL character, which channel IDs never contain. */
 function contextId(channelId: string, txId: string): string {
   return `${channelId}\0${txId}`;
 }

@@ -249,7 +249,7 @@ export class GossipChannel {
       if (
         block.number === number &&
         (await this.#modules.crypto.whyNotBlock(this.channelId, block)) === null &&
-        // A pulled block shares its buffer with the other blocks of the response.
+        // Copy a pulled block, because it shares its buffer with the other blocks of the response.
         this.#blocks.add(number, way === 'pull' ? Uint8Array.from(envelope) : envelope)
       ) {
         this.#modules.onBlock(block, sender, way);

@@ -116,7 +116,7 @@ export class StateInfos {
     const payload = encodeGossip({ nonce: 0n, channel: '', tag: TAG.CHAN_OR_ORG, content });
     const envelope = encodeEnvelope({ payload, signature: await crypto.sign(payload), secret: null });
     const info = { pkiId, properties, timestamp: content.timestamp, envelope: Uint8Array.from(envelope) };
-    // Signatures are made in parallel, so a later message may be ready already.
+    // Keep the message only if it is the newest: signatures are made in parallel, so a later message may be ready already.
     if (this.#isNews(content)) {
       this.#infos.set(pkiId, info);
     }

@@ -16,7 +16,7 @@ export interface ConnectionOrigin {
   readonly openedAt: number;
 }
 
-/** Blocks are large: a peer that reads nothing must not fill the memory. A single message may be larger. */
+/** Limits the send buffer, so that a peer that reads no blocks cannot fill the memory. A single message may be larger. */
 const MAX_BUFFER_BYTES = 64 * 1024 * 1024;
 
 /** A connection to an authenticated peer, with a bounded send buffer. */

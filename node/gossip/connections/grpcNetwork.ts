@@ -93,7 +93,7 @@ export function gossipService(hasTls: boolean, accept: (link: GossipLink) => Pro
     context: CallContext,
   ): AsyncGenerator<Uint8Array, void> {
     const sent = new SentMessages();
-    // As in Go's peers, the handshake authenticates the peer, and this peer may not know the CA of its TLS certificate yet.
+    // Accept any TLS certificate, as Go's peers do: the handshake authenticates the peer, and this peer may not know its CA yet.
     const remote = context.shownCertificate?.hash ?? null;
     const link: GossipLink = {
       address: context.address,

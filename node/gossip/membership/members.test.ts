@@ -73,7 +73,7 @@ describe('members', () => {
     expect(first.others).toContain(pkiId);
     await network.clock.run(5000);
     expect(first.others).not.toContain(pkiId);
-    // A peer asks dead members whether they are back, and this one does not answer.
+    // A peer asks dead members whether they are back, but this member does not answer.
     expect(idsOf((await ask(network, observer, first)).dead)).toEqual([pkiId]);
     await network.clock.run(480_000);
     expect((await ask(network, observer, first)).dead).toEqual([]);

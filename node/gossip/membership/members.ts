@@ -256,7 +256,7 @@ export class Members {
     const alive = [bytesFor(own, isOwnOrganization)];
     const dead: Uint8Array[] = [];
     for (const entry of this.#entries.values()) {
-      // If peers passed on second-hand reports of dead members, they would never forget any member.
+      // Leave out second-hand reports of dead members. If peers passed them on, they would never forget any member.
       const isTold = !entry.isHearsay && entry.member.pkiId !== sender.pkiId;
       if (isTold && mayLearnOf(entry.member, asker, crypto.self.mspId)) {
         (entry.isAlive ? alive : dead).push(bytesFor(entry.member.message, isOwnOrganization));

@@ -168,7 +168,7 @@ export function decodeGossip(payload: Uint8Array): GossipMessage {
     throw new ProtoError('wrong_type', WHAT, 'no content of a known kind');
   }
   if (given.length > 1) {
-    // Go uses the last content if there are several, but no marshaller writes more than one.
+    // Refuse a message with several contents. Go uses the last one, but no marshaller writes more than one.
     throw new ProtoError('malformed', WHAT, 'more than one content');
   }
   const reader = CONTENTS[field] as ContentReader;

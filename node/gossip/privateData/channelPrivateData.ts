@@ -145,7 +145,7 @@ function is<Kind extends ContentKind>(
   return received.message.content.kind === kind;
 }
 
-/** Endorsers are asked first. */
+/** Lists the data to request from other peers. The endorsers of each transaction are asked first. */
 function wantedOf(block: BlockView, expected: readonly ExpectedPrivateData[]): readonly WantedData[] {
   const endorsers = new Map<number, ReadonlySet<string>>();
   return expected.map(({ tx, txId, namespace, collection, hash }) => {

@@ -16,7 +16,7 @@ export function otherPeers(known: KnownPeers, channelId: string, access: Collect
   const [, ...others] = known.channelPeers(channelId);
   const peers = others.flatMap((peer): readonly IdentifiedPeer[] => {
     const endpoint = endpointOf(peer);
-    // Gossip has verified the signature.
+    // No signature check is needed here, because gossip has verified the peer's signature.
     const identity = endpoint === '' ? null : access.identityOf(peer.identity);
     return identity === null ? [] : [{ peer, identity, recipient: { pkiId: peer.pkiId, endpoint } }];
   });

@@ -8,7 +8,7 @@ import {
 import type { GossipMessenger, ReceivedGossip, Recipient } from '../messenger.ts';
 import { nonce } from './distributePrivateData.ts';
 
-/** As in Fabric. */
+/** How long to wait for a response, as in Fabric. */
 const RESPONSE_MS = 5000;
 
 interface Waiting {

@@ -86,7 +86,7 @@ afterEach(() => {
 });
 
 describe('missing private data', () => {
-  it('is asked of endorsers first, in one request, and then of each other member once', async () => {
+  it('is requested from endorsers first, in one request, and then once from each other member', async () => {
     const peer = new Pulling();
     peer.add(having('b'));
     const endorser = peer.add(having('a'));
@@ -141,7 +141,7 @@ describe('missing private data', () => {
     expect(asked(peer.others)[0]).toBe(0);
   });
 
-  it('is given up if all members have committed the block without it, or sent something else', async () => {
+  it('is given up on if all members have committed the block without it, or sent a wrong write set', async () => {
     const peer = new Pulling();
     expect(await peer.pull(['a'])).toEqual(['no peers']);
     peer.add(having(), 11);

@@ -106,7 +106,7 @@ export class PrivateDataPuller {
       }
     }
     for (const search of searches) {
-      // A response has a maximum size, so the peer may have more.
+      // Record `none` only if the peer sent nothing. A response has a maximum size, so a peer that sent some data may have more.
       if (search.result === null && !search.answers.has(peer) && found === 0) {
         search.answers.set(peer, 'none');
       }
@@ -136,8 +136,8 @@ function assign(searches: readonly Search[], silent: ReadonlySet<IdentifiedPeer>
 }
 
 /**
- * A peer that has committed the block does not receive its data later, except by reconciliation. A wrong write set is most likely one
- * without purged keys, which reconciliation can check.
+ * Decides whether to ask again. A peer that has committed the block gets its data later only by reconciliation, so its answer is final. So
+ * is a wrong write set, which most likely lacks purged keys. Reconciliation can check such a set.
  */
 function outcome({ want, eligible, expires, answers }: Search): PullResult {
   const isFinal = (one: IdentifiedPeer): boolean => {

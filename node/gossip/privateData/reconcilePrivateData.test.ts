@@ -122,7 +122,7 @@ describe('private data of older blocks', () => {
     await peer.stop();
   });
 
-  it('continues with other blocks when one cannot be read from object storage, and keeps that one for the next run', async () => {
+  it('continues with other blocks when a block cannot be read from object storage, and retries that block in the next run', async () => {
     const peer = new Reconciling();
     peer.missing.prioritized = [1, 2, 101];
     peer.answers = { 1: { rwset: rwsetOf('1') }, 2: { rwset: rwsetOf('2') } };

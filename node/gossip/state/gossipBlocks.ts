@@ -84,7 +84,7 @@ export class GossipBlocks implements BlockSource {
 
   reject(number: number, reason: string): void {
     const isFromOrderer = this.#fromOrderer.has(number);
-    // The blocks after an invalid block may come from the same sender.
+    // Drop all buffered blocks, because the blocks after an invalid block may come from the same sender.
     this.#fromOrderer.clear();
     this.#modules.onRejected(number, this.buffer.clear());
     if (isFromOrderer) {
@@ -145,7 +145,7 @@ export class GossipBlocks implements BlockSource {
     try {
       if (!signal.aborted && (await this.#modules.whyNotBlock(block)) === null) {
         this.#modules.publish(block);
-        // The connections write in the next turn of the event loop.
+        // Yield, because the connections send the block only in the next turn of the event loop.
         await sleep(0, signal, this.#modules.clock);
       }
     } catch (error) {

@@ -1,6 +1,6 @@
 import type { Clock } from '#base/clock.ts';
 
-/** Long enough for several pull rounds at Fabric's default intervals. */
+/** How long to wait before reporting a stall: several pull rounds at Fabric's default intervals. */
 const STALL_MS = 30_000;
 
 export interface Stall {

@@ -121,7 +121,7 @@ describe('the archiver of block files', () => {
     expect([await pass(), health.reason, own.local()]).toEqual([true, null, [3]]);
   });
 
-  it('uploads a lost object again before it drops the file, and keeps both if the object has other bytes', async () => {
+  it('uploads a lost object again before it drops the file, and keeps both file and object if their bytes differ', async () => {
     await using own = await generated();
     await testArchiver(own.ledger, own.archive, { localBytes: Infinity }).pass();
     const [changed = '', lost = ''] = own.store.objects.keys();
@@ -197,7 +197,7 @@ describe('a ledger with dropped block files', () => {
     expect(own.local()).toEqual([11]);
   });
 
-  it('gets its files back by a restore, and is refused if its last file is gone', async () => {
+  it('gets its files back through a restore, and does not open if its last file is gone', async () => {
     await using own = await generated();
     const before = readFileSync(join(own.files, 'blockfile_000001'));
     await testArchiver(own.ledger, own.archive).pass();

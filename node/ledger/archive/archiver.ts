@@ -75,7 +75,7 @@ export class Archiver {
         }
       });
     }
-    // An operator may remove a snapshot that cannot be uploaded.
+    // Forget the retries of files that are gone, because an operator may remove a snapshot that cannot be uploaded.
     for (const path of this.#retries.keys().filter((one) => !present.has(one))) {
       this.#retries.delete(path);
       health.works(path);

@@ -84,7 +84,7 @@ async function hashFile(files: BlockFiles, file: number, size: number) {
 /** @throws BlockStoreError `corrupt` */
 async function blocksIn(ledger: PeerLedger, file: number) {
   const { files } = ledger.blocks;
-  // A collection is defined before it is written to, and its `blockToLive` never changes.
+  // The current definitions fit old blocks too: a collection is defined before it is written to, and its `blockToLive` never changes.
   const lives = await BlocksToLive.of(ledger);
   const expiring: ArchivedFile['expiring'] = {};
   let first: number | undefined;

@@ -6,7 +6,7 @@ export interface Holding {
   readonly isStored: boolean;
   /** False while the peer needs it on the disk. */
   readonly mayDrop: boolean;
-  /** Uploads it unless the store has it, and reads it back. */
+  /** Uploads the file or snapshot unless the store has it, and reads the copy back. */
   store(): Promise<void>;
   drop(): Promise<void>;
 }

@@ -65,7 +65,7 @@ export class S3Store implements ObjectStore {
       useDualstackEndpoint: false,
       disableS3ExpressSessionAuth: true,
       retryMode: 'standard',
-      // The SDK repeats neither an upload from a stream nor a download that has begun.
+      // Disable the SDK's retries, which repeat neither an upload from a stream nor a download that has begun.
       maxAttempts: 1,
       requestChecksumCalculation: 'WHEN_REQUIRED',
       responseChecksumValidation: 'WHEN_REQUIRED',
@@ -97,7 +97,7 @@ export class S3Store implements ObjectStore {
     for (let attempts = 1; ; attempts++) {
       using request = this.#request();
       try {
-        // No object is ever replaced, so a broken download can continue.
+        // Resume a broken download at its offset. That is safe because no object is ever replaced.
         const Range = range === undefined && offset === 0 ? undefined : `bytes=${offset}-${last}`;
         const command = new GetObjectCommand({ Bucket: this.#settings.bucket, Key: key, Range });
         const { Body } = await this.#client.send(command, request.options);
@@ -213,7 +213,7 @@ export class S3Store implements ObjectStore {
   }
 }
 
-/** The SDK also gives a status to its error about a page that it cannot parse, such as a proxy's. */
+/** Whether a retry may help. The status also covers pages that the SDK cannot parse, such as a proxy's error page. */
 function isTransient(error: unknown): boolean {
   const { name = '', code = '', $metadata } = error as Partial<S3ServiceException> & { readonly code?: string };
   return (

@@ -88,7 +88,7 @@ export async function recover(
     if (cut !== null) {
       await files.truncate(end);
     } else {
-      // A crash may have left blocks that were written but not synced. From here on, they count as unsynced.
+      // Sync the files, because a crash may have left blocks that were written but not synced, and they now count as durable.
       await files.sync();
     }
     await index.setDurableHeight(tip.height);

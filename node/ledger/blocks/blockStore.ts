@@ -178,7 +178,7 @@ export class BlockStore extends StoredBlocks {
   /** Removes a closed file from the disk. Its copy must have been verified. */
   async dropFile(file: number): Promise<void> {
     this.#usable();
-    // After a power cut, the store must open without this file.
+    // Sync the index first, so that the store opens without this file after a power cut.
     await this.#index.setDurableHeight(this.#durableHeight, { sync: true });
     await this.files.drop(file);
   }
@@ -233,7 +233,7 @@ export class BlockStore extends StoredBlocks {
         `the previous hash of block ${view.number} is ${given || '(none)'}, expected ${expected || '(none)'}`,
       );
     }
-    // This costs nothing, because the view caches the hash that the verifier computed.
+    // This check costs nothing, because the view caches the hash that the verifier computed.
     if (!view.dataHashMatches) {
       throw new BlockStoreError('wrong_data_hash', `the data of block ${view.number} does not match its header`);
     }
@@ -313,7 +313,7 @@ function viewOf(block: BlockView | Uint8Array): BlockView {
   }
 }
 
-/** FTL must not write to the folder of a Go peer. @throws BlockStoreError `foreign_folder` */
+/** Refuses the folder of a Go peer, which FTL must not write to. @throws BlockStoreError `foreign_folder` */
 export function refuseForeign(folder: string): void {
   if (hasGoIndex(folder)) {
     throw new BlockStoreError('foreign_folder', `${folder} belongs to a Go peer and is read-only`);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Go keeps one index for all channels, whereas FTL keeps a folder for each. @param folder has the block files in `chains` */
+/** Detects Go's index by its layout: one database for all channels, not a folder for each. @param folder has the block files in `chains` */
 export function hasGoIndex(folder: string): boolean {
   return existsSync(join(folder, 'index', 'CURRENT'));
 }

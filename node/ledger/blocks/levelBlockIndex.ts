@@ -31,7 +31,7 @@ export interface Savepoint {
   readonly place: RecordPlace;
 }
 
-/** What may be kept of the index while block files grow without it. */
+/** The index entry of one block. */
 interface BlockEntry {
   readonly place: RecordPlace;
   readonly hash: Uint8Array;

@@ -100,7 +100,7 @@ export function applyWrites(
 }
 
 export function hasRepeated<T>(list: readonly T[], nameOf: (one: T) => string): boolean {
-  // Most transactions have two namespaces, their chaincode's and `_lifecycle`.
+  // Avoid a Set for short lists: most transactions have two namespaces, their chaincode's and `_lifecycle`.
   if (list.length <= 2) {
     return list.length === 2 && nameOf(list[0] as T) === nameOf(list[1] as T);
   }

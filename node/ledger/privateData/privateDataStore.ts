@@ -108,7 +108,7 @@ export class PrivateDataStore {
         `the private data store has block ${this.#height - 1}, but the block store ends before block ${blockHeight}`,
       );
     }
-    // A write with private data is synced before its block is appended, and blocks without any are not recorded.
+    // Skip ahead. Private data is synced before its block is appended, so the blocks that the store has not recorded had none.
     this.#height = Math.max(this.#height, blockHeight);
   }
 

@@ -40,7 +40,7 @@ export async function recommitOperations(
   );
   const operations = [...removals, ...(await missingOperations(blockToLive, block.number, missing))];
   for (const marker of purgeOperations(block.number, purges)) {
-    // A marker that a later block wrote must not be replaced.
+    // Keep a marker that a later block wrote.
     const known = await db.get(marker.key);
     if (known === undefined || !purgedBy(known, { block: block.number + 1, tx: 0 })) {
       operations.push(marker);

@@ -25,7 +25,7 @@ async function stored(store: TransientStore, txId: string): Promise<string[]> {
 }
 
 describe('the transient store', () => {
-  it('keeps the data of each endorser until its transaction is committed, or is purged as never committed', async () => {
+  it('keeps the data of each endorser until its transaction is committed, or until the data is purged as too old', async () => {
     let store = await TransientStore.open(folder, 'mychannel');
     expect(await store.lowestHeight()).toBeNull();
     await store.persist('tx', 5, bytes('one'));

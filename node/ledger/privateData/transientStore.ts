@@ -17,7 +17,7 @@ export interface TransientStoreOptions {
   readonly maxBytesPerSender?: number;
 }
 
-/** More than an endorsement can carry over gRPC. */
+/** Maximum size of one entry, which is more than an endorsement can carry over gRPC. */
 const MAX_ENTRY_BYTES = 100 * 1024 * 1024;
 /** The fraction of a sender's limit that remains after an eviction, so that not every new entry causes another eviction. */
 const KEPT = 0.9;

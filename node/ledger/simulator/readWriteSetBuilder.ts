@@ -103,7 +103,7 @@ export class ReadWriteSetBuilder {
     metadata: ReadonlyMap<string, Uint8Array>,
   ): void {
     const { privateMetadataWrites, metadataWrites } = this.#collection(namespace, collection);
-    // The private write set contains only the key. Committing peers then also raise the version of the private value.
+    // The private write set gets only the key, so that committing peers also raise the version of the private value.
     privateMetadataWrites.add(key);
     metadataWrites.set(key, { keyHash: sha256(Buffer.from(key)), entries: entries(metadata) });
   }

@@ -45,7 +45,7 @@ const setOf = (one: TxSimulator) => ReadWriteSetView.fromBytes(one.results().pub
 const ALL = ['k0', 'k2', 'k4', 'k6', 'k8'];
 
 describe('a rich query in a simulation', () => {
-  it('ignores its own limit, and fetches all results in pages of the internal limit', async () => {
+  it("ignores the query's own limit, and fetches all results in pages of the internal limit", async () => {
     const { one, requests } = await simulator();
     expect(await keysOf(one.executeQuery('cc', ZOES))).toEqual(ALL);
     expect(requests).toEqual([2, 2, 2]);

@@ -182,7 +182,7 @@ export class TxSimulator extends QueryExecutor {
 
   /** Reads the key without recording it in the read set, because the chaincode may not have read it. */
   async #noteKey(namespace: string, collection: string | null, key: string): Promise<void> {
-    // Names of chaincodes and collections cannot contain this character.
+    // NUL separates the parts, because names of chaincodes and collections cannot contain it.
     const id = collection === null ? `public ${namespace}\0${key}` : `private ${namespace}\0${collection}\0${key}`;
     if (this.#writtenKeys.has(id)) {
       return;

@@ -125,7 +125,7 @@ export async function loadSnapshot(
   // As in Fabric, the savepoint has the highest transaction number, because no transaction of that block is applied again.
   await modules.state.load(content.state, { block: content.stateBlock, tx: Number.MAX_SAFE_INTEGER });
   await rememberJoin(folders.privateData, content);
-  // Written last, because the channel does not exist without it.
+  // The block store is created last, because the channel does not exist without it.
   await BlockStore.createFromSnapshot(folders.blocks, channelId, boot, content.txIds);
 }
 

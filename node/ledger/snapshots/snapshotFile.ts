@@ -7,7 +7,7 @@ import { SnapshotError } from './snapshotError.ts';
 /** First byte of every file (common/ledger/snapshot). */
 const FORMAT = 1;
 const BUFFER_BYTES = 256 * 1024;
-/** More than any value that fits into a transaction. */
+/** Maximum size of one field, which is more than any value that fits into a transaction. */
 const MAX_BYTES = 128 * 1024 * 1024;
 
 /** Writes a file of a snapshot: the format byte, then numbers as varints and bytes preceded by their length. */

@@ -74,7 +74,7 @@ export class CheckpointSchedule {
     this.changed();
     return this.#changeLateFile(async () => {
       await using handle = await open(this.#lateFile, 'a');
-      // The first line break ends a line that a crash has torn.
+      // Start with a line break, which ends a line that a crash may have left incomplete.
       await handle.writeFile(`\n${blocks.join('\n')}\n`);
       await handle.sync();
       await syncFolder(dirname(this.#lateFile));

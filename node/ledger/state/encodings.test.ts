@@ -46,7 +46,7 @@ it('stored values round-trip', () => {
   );
 });
 
-it('metadata is the message that Go keeps', () => {
+it('metadata is encoded as the same message that Go stores', () => {
   const entry = fc.record({ name: fc.string({ minLength: 1 }), value: bytes });
   fc.assert(
     fc.property(fc.uniqueArray(entry, { selector: ({ name }) => name }), (entries) => {

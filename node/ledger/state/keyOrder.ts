@@ -25,6 +25,6 @@ function weight(unit: number): number {
 /** A sorted copy. */
 export function sortedKeys(keys: Iterable<string>): string[] {
   const all = [...keys];
-  // V8 has a high setup cost for every sort, and most transactions have at most one key of each kind.
+  // Skip sorting short lists: V8 has a high setup cost for every sort, and most transactions have at most one key of each kind.
   return all.length < 2 ? all : all.toSorted(compareKeys);
 }

@@ -122,7 +122,7 @@ export class MemoryStateDatabase implements StateDatabase {
     this.#snapshots.add(snapshot);
     try {
       for (const { namespace, values, size } of tables) {
-        // A map keeps the order of insertion, so keys that were added since come last.
+        // Take only the first `size` keys. A map keeps the order of insertion, so this skips the keys that were added since.
         for (const [key, found] of values.entries().take(size)) {
           if (snapshot.undo.get(namespace)?.has(key) !== true) {
             yield { namespace, key, ...found };

@@ -19,7 +19,7 @@ const MAGIC = Buffer.from('FTLSTATE1\n');
 const END = 0xffff_ffff;
 const HASH_BYTES = 32;
 const READ_BYTES = 1024 * 1024;
-/** Encoding this much takes about a millisecond. Commits continue during each write. */
+/** The size of one write. Encoding this much takes about a millisecond, and commits continue during each write. */
 const WRITE_BYTES = 64 * 1024;
 /** Longer than any field in a block can be. */
 const MAX_FIELD = 256 * 1024 * 1024;

@@ -65,7 +65,7 @@ export function stateDatabaseCompliance(
     modelRuns = 60,
   }: StateTraits = {},
 ): void {
-  /** For a write while a snapshot is open. */
+  /** Waits for a write that was made while a snapshot is open, unless the database holds back such writes. */
   const visible = async (write: Promise<void>): Promise<void> =>
     writesWaitForSnapshots ? void write.catch(() => {}) : write;
 

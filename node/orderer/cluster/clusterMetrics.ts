@@ -53,7 +53,7 @@ export class ClusterMetrics {
     };
     ofQueues('egress_queue_length', 'Length of the egress queue.', 'length');
     ofQueues('egress_queue_capacity', 'Capacity of the egress queue.', 'capacity');
-    // Fabric has one worker for each stream.
+    // Report the number of streams as workers, because Fabric has one worker for each stream.
     gauge('egress_queue_workers', 'Count of egress queue workers.', ['channel'], countStreams);
     gauge('egress_stream_count', 'Count of streams to other nodes.', ['channel'], countStreams);
     gauge('egress_tls_connection_count', 'Count of TLS connections to other nodes.', [], (one) =>

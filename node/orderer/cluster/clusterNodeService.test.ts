@@ -148,7 +148,7 @@ describe('messages between BFT consenters', () => {
     expect(receiver.received).toEqual(['one 1 submits a', 'one 1 says c', 'one 1 submits b']);
   });
 
-  it('reach a chain that has restarted on the stream that was open before', async () => {
+  it('reach a restarted chain over the stream that was open before the restart', async () => {
     const { sender, receiver, both } = await twoMembers();
     const stream = await introduced(await dial(receiver), sender.signer);
     await say(stream, 'a');
@@ -210,7 +210,7 @@ describe("the first message of a BFT consenter's stream", () => {
     expect(receiver.received).toEqual([]);
   });
 
-  it('is refused on another connection, also with the binding of that connection', async () => {
+  it("is refused on another connection, even if it carries that connection's session binding", async () => {
     const { sender, receiver } = await twoMembers();
     const [own, other] = [await dial(receiver), await dial(receiver)];
     const [original, replay, rebound] = [own.stream(STEP), other.stream(STEP), other.stream(STEP)];

@@ -69,7 +69,7 @@ class Receiver {
       streams.delete(oldest as AbortController);
       oldest?.abort(new RpcError('RESOURCE_EXHAUSTED', `node ${sender.id} has opened ${MAX_STREAMS} newer streams`));
     }
-    // Also ends a call whose handler waits for room.
+    // This signal also ends a call whose handler is waiting for room.
     const signal = AbortSignal.any([own.signal, context.signal]);
     try {
       await orAborted(this.#deliver(iterator, sender, context, signal), signal);

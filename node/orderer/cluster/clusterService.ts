@@ -50,10 +50,10 @@ async function receive(
   { channels, log }: ClusterServiceModules,
 ): Promise<void> {
   const shown = context.shownCertificate ?? null;
-  // Without the port, which differs for each connection.
+  // Leave out the port, which differs for each connection.
   const endpoint = hostOf(context.address);
   if (shown === null) {
-    // A Go orderer presents its certificate only if the handshake names its CA, which this orderer learns only by joining the channel.
+    // Force a new handshake: a Go orderer presents its certificate only if we name its CA, which we learn only by joining the channel.
     context.retireConnection?.();
     log.warn({ channel: '', endpoint }, 'refused a cluster stream: no TLS certificate sent');
     throw new OrdererError('permission_denied', 'no TLS certificate sent');
@@ -62,7 +62,7 @@ async function receive(
   const key = keyOf(certificate);
   const isGo = context.userAgent?.includes('grpc-go/') === true;
   for await (const bytes of requests) {
-    // The sender treats the rest of a broken stream as lost, and may have sent those messages again.
+    // Discard the rest of a broken stream, because the sender treats those messages as lost and may have sent them again.
     context.signal.throwIfAborted();
     const request = decodeStepRequest(bytes);
     if (request === null) {

@@ -176,10 +176,10 @@ export class EgressStream implements EgressQueue {
     if (this.kind === 'consensus') {
       queueMicrotask(flush);
     } else if (waitMs >= 1 && this.#queue.length === 1) {
-      // The connection keeps the process running.
+      // This timer need not keep the process running, because the connection does.
       setTimeout(flush, waitMs).unref();
     } else {
-      // Envelopes arrive from many clients during a turn of the event loop.
+      // Flush at the end of this turn of the event loop, so that the envelopes of many clients share a write.
       setImmediate(flush);
     }
   }

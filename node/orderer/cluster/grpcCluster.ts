@@ -18,7 +18,7 @@ import { EgressStream } from './egressStream.ts';
 import { keyOf, type Link, MemberChannel } from './memberChannel.ts';
 import { MemberConnection, type OpenedStream } from './memberConnection.ts';
 
-/** Longer than the minute that Fabric's servers demand between two pings. They disconnect clients whose timers fire a moment early. */
+/** Ping less often than the minute that Fabric's servers demand, because they disconnect clients whose timers fire a moment early. */
 const KEEPALIVE = { intervalMs: 65_000, timeoutMs: 20_000 };
 const STEP = '/orderer.Cluster/Step';
 const NODE_STEP = '/orderer.ClusterNodeService/Step';
@@ -127,7 +127,7 @@ export class GrpcCluster implements Cluster {
       handler,
       signer,
       now: this.#now,
-      // The protocol's timers deal with lost messages.
+      // Ignore stream failures, because the protocol's timers deal with lost messages.
       link: (member, introduce) => this.#link(channelId, this.#signedRoute(member, introduce), () => {}),
       onClose: () => this.#bftChannels.delete(channelId),
     });

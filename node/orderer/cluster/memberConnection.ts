@@ -4,7 +4,7 @@ import type { ConnectOptions } from '#fabric/grpc/client.ts';
 import { connectForStreams, type FrameClient, type FrameStream } from '#fabric/grpc/streamConnection.ts';
 import type { ClusterLog } from './clusterLog.ts';
 
-/** Short, because a consenter that has restarted gets no blocks until the leader reaches it. */
+/** The retry delays are short, because a consenter that has restarted gets no blocks until the leader reaches it. */
 const RETRY = { firstMs: 50, maxMs: 1000 };
 
 export interface OpenedStream {

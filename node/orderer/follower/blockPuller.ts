@@ -201,7 +201,7 @@ export class BlockPuller {
       if (source === null) {
         return false;
       }
-      // Best effort, because an orderer without a leader may be waiting for this one to catch up.
+      // Ask for best-effort delivery, because an orderer without a leader may be waiting for this orderer to catch up.
       const seek = { from: this.#height, to: Math.min(last, source.newest.number), bestEffort: true };
       try {
         yield* this.#verified(source.endpoint, seek, signal);
@@ -319,7 +319,7 @@ export class BlockPuller {
   }
 }
 
-/** A BFT consenter sends its last block's signatures in a view change. Go's orderers refuse the block if one signature is invalid. */
+/** With BFT, every signature must be valid: a consenter repeats them in a view change, and Go's orderers refuse an invalid one. */
 async function verifyPulledSignatures(block: BlockView, bundle: ChannelBundle): Promise<void> {
   const consenters = bundle.orderer?.consensusType === 'BFT' ? bundle.orderer.consenters : null;
   const unsigned = new Set(consenters?.map(({ id }) => id));

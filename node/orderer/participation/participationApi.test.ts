@@ -370,7 +370,7 @@ it('is served without TLS too', async () => {
 const ledger = (...parts: readonly string[]): string => join(folder.path, 'ledger', ...parts);
 
 describe('an operation that a crash interrupted', () => {
-  it('is finished at the next start: a channel that was being joined', async () => {
+  it('that was joining a channel is finished at the next start', async () => {
     mkdirSync(ledger('pendingops', 'join'), { recursive: true });
     writeFileSync(ledger('pendingops', 'join', 'mychannel.join'), network.genesis().bytes);
     await open();
@@ -378,7 +378,7 @@ describe('an operation that a crash interrupted', () => {
     expect(readdirSync(ledger('pendingops', 'join'))).toEqual([]);
   });
 
-  it('is finished at the next start: a channel that was being removed', async () => {
+  it('that was removing a channel is finished at the next start', async () => {
     await open();
     await joinBy(network.genesis().bytes);
     await orderer.close();
@@ -389,7 +389,7 @@ describe('an operation that a crash interrupted', () => {
     expect(readdirSync(ledger('pendingops', 'remove'))).toEqual([]);
   });
 
-  it('leaves no channel without a block', async () => {
+  it('leaves no channel behind that has no blocks', async () => {
     mkdirSync(ledger('chains', 'mychannel'), { recursive: true });
     await open();
     expect(orderer.registrar.list()).toEqual([]);

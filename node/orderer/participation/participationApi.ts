@@ -298,7 +298,7 @@ function send(request: IncomingMessage, response: ServerResponse, { status, head
   for (const [name, value] of Object.entries(headers ?? {})) {
     response.setHeader(name, value);
   }
-  // The next request would otherwise start with the unread rest of the body.
+  // Close the connection, because the next request would otherwise start with the unread rest of the body.
   if (!request.complete) {
     response.setHeader('Connection', 'close');
   }

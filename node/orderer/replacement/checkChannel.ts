@@ -78,7 +78,7 @@ export async function checkChannel(
   if (!existsSync(channelFolder(options.folder, channelId))) {
     return unchanged;
   }
-  // A Go tool has indexed FTL's own ledger. The block store checks any blocks that the tool appended.
+  // Nothing to convert: a Go tool has only indexed FTL's own ledger. The block store checks any blocks that the tool appended.
   if (existsSync(ownIndexFolder(options.folder, channelId)) && (await handOver.isDone())) {
     return unchanged;
   }

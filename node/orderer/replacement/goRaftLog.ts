@@ -30,7 +30,7 @@ const SNAPSHOT_MARKER = 5;
 /** Seven bytes of length and one of padding, little-endian. */
 const HEAD_BYTES = 8;
 const SECTOR_BYTES = 512;
-/** Protobuf's limit. */
+/** The maximum size of a protobuf message. */
 const MAX_RECORD_BYTES = 2 ** 31;
 /** Term and index, so the newest sorts last. */
 const SNAPSHOT_NAME = /^[\da-f]{16}-[\da-f]{16}\.snap$/u;
@@ -71,14 +71,14 @@ export async function readGoRaftLog(walFolder: string, snapshotFolder: string): 
       entries.push(...(entry.index > base ? [entry] : []));
     }
   }
-  // The log names a snapshot before its file is written.
+  // Go's log names a snapshot before its file is written, so a snapshot that the log does not name means that records are lost.
   if (!namesSnapshot) {
     throw new OrdererError(
       'corrupt',
       `the write-ahead log in ${walFolder} ends before the snapshot of entry ${base} in ${snapshotFolder}`,
     );
   }
-  // A snapshot from the leader has replaced these entries, but etcd's log does not say so.
+  // Drop entries that a snapshot from the leader has replaced. etcd's log does not mark them, so compare the terms.
   entries = (entries[0]?.term ?? 0) < (snapshot?.term ?? 0) ? [] : entries;
   if (hardState !== null && hardState.commit > base + entries.length) {
     throw lacks(hardState.commit);
@@ -120,7 +120,7 @@ async function* recordsOf(folder: string, names: readonly string[]): AsyncGenera
       offset = end;
       yield record;
     }
-    // A file gets its name only after its first records are synced.
+    // A file without records is corrupt, because Go names a file only after its first records are synced.
     if (offset === 0) {
       throw corruptAt(path, 0);
     }
@@ -145,7 +145,7 @@ function continues({ type, crc, data }: WalRecord, previous: number | null): boo
   return previous !== null && type >= METADATA && type <= SNAPSHOT_MARKER && crc === crc32c(data, previous);
 }
 
-/** A disk writes whole sectors, and an unwritten sector still holds the preallocated zeros. A full file grows instead. */
+/** Whether a write was interrupted: an unwritten sector still holds the preallocated zeros, or a file that had to grow ends early. */
 function isTorn(file: Buffer, start: number, end: number): boolean {
   if (end > file.length) {
     return end - start < MAX_RECORD_BYTES;

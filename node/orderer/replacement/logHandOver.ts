@@ -46,7 +46,7 @@ export class LogHandOver {
     return [...(await filesIn(this.folder, GO_RAFT_LOG)), ...(await filesIn(this.folder, GO_BFT_LOG))];
   }
 
-  /** Go can still start afterwards. */
+  /** Writes our log into a staging folder. Go's orderer can still start afterwards. */
   async prepare(write: WriteLog): Promise<void> {
     const staging = join(this.folder, STAGING);
     await rm(staging, { recursive: true, force: true });

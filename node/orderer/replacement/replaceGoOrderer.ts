@@ -79,7 +79,7 @@ async function checkChannels(options: ReplacementOptions, modules: ReplacementMo
   return channels;
 }
 
-/** `LOCK` stays, because Go refuses an index folder that is not empty and has no database. */
+/** Deletes Go's index except for `LOCK`, because Go refuses an index folder that is not empty and has no database. */
 async function deleteGoIndex(index: string): Promise<void> {
   for (const name of await filesIn(index, /^(?!LOCK$|CURRENT$)/u)) {
     await rm(join(index, name));

@@ -158,7 +158,7 @@ describe('after a rollback', () => {
   });
 });
 
-it('a paused channel is not opened, cannot be joined, and does not close the gate until it is resumed', async () => {
+it('a paused channel is not opened, cannot be joined, and does not close the rebuild gate until it is resumed', async () => {
   await using own = await fullPeer();
   await own.run({ name: 'pause', channelId: CHANNEL });
   await own.run(ROLLBACK);

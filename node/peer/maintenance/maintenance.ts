@@ -76,7 +76,7 @@ async function change(
       return run(await Array.fromAsync(channels, (channelId) => rebuild(channelId, isReset, modules)));
     }
     case 'upgrade-dbs':
-      // Each release opens the databases of the earlier ones.
+      // No upgrade is ever needed, because each release opens the databases of earlier releases.
       throw new MaintenanceError('up_to_date', 'the data format is already up to date. No upgrade is required');
   }
 }
@@ -110,7 +110,7 @@ async function rebuildStep(
   return { action: 'rebuild', channelId, cut };
 }
 
-/** The state of such a channel cannot be rebuilt from its blocks. */
+/** Refuses channels that were joined from a snapshot, because their state cannot be rebuilt from their blocks. */
 async function refuseSnapshots(refusal: string, channels: readonly string[], folders: LedgerFolders): Promise<void> {
   const boots = await Promise.all(channels.map((channelId) => readBootstrapInfo(folders.blockFiles(channelId))));
   const found = channels.filter((_, index) => boots[index] !== null);

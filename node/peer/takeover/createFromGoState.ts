@@ -94,7 +94,7 @@ async function storeBlocks(
   const collections = keep(await CollectionHistory.open(folders.ledgers, channelId));
   const privateData = keep(await PrivateDataStore.open(folders.ledgers, channelId, blockToLiveBy(collections)));
   const isEligible = eligibleBy(collections, mspId);
-  // The purges of a block do not depend on the state.
+  // An empty state is enough for the replay, because the purges of a block do not depend on the state.
   const noState = keep(new MemoryStateDatabase());
   const reached = progressOf(modules, "copying the Go peer's blocks", { channel: channelId, from, height });
   for (let number = from; number < height; number++) {

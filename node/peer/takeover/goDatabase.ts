@@ -79,7 +79,8 @@ async function makeView(folder: string, scratch: string): Promise<void> {
   await mkdir(scratch, { recursive: true, mode: 0o700 });
   const names = await readdir(folder);
   const journals = names.filter((name) => JOURNAL.test(name)).map((name) => numberIn(JOURNAL, name));
-  // A kill can leave tables that the manifest does not know. LevelDB may reuse their numbers, and would write through a link.
+  // Copy recent tables instead of linking them: after a kill the manifest may lack some, and LevelDB could reuse their numbers and write
+  // through the link.
   const oldestJournal = journals.length === 0 ? 0 : Math.min(...journals);
   for (const name of names) {
     const [from, to] = [resolve(folder, name), join(scratch, name)];

@@ -42,7 +42,7 @@ export class GoLedgers implements AsyncDisposable {
 
   private constructor(folder: GoFolder) {
     this.folder = folder;
-    // Not in the system's temporary folder, because it contains private data.
+    // The scratch folder is not in the system's temporary folder, because it contains private data.
     this.#scratch = join(folder.root, 'ftlTakeover.tmp');
   }
 
@@ -126,7 +126,7 @@ export class GoLedgers implements AsyncDisposable {
   /** The blocks after which a snapshot is to be created. */
   async *snapshotRequests(channelId: string): AsyncGenerator<number> {
     for await (const [key] of this.#entries('bookkeeping', goKey(`${channelId}/${SNAPSHOT_REQUESTS}`, 's'))) {
-      // Go accepts numbers that no channel reaches, and that are not safe integers.
+      // Skip numbers of seven bytes or more. Go accepts them, but no channel reaches them and they may not be safe integers.
       if ((key[0] ?? 0) < 7) {
         yield readOrderedNumber(key, 0).value;
       }

@@ -64,7 +64,7 @@ export async function planTakeover(
   return plans;
 }
 
-/** Go's peer does not see FTL's channels, and taking over its folder would hide them. */
+/** Refuses FTL's ledgers on which a Go peer was started. That peer does not see FTL's channels, so a takeover would hide them. */
 function refuseOwnLedgers({ folder }: GoLedgers): void {
   if (existsSync(join(folder.path('ledgers'), 'privateData'))) {
     throw new TakeoverError(
@@ -83,7 +83,7 @@ async function checkFormats(go: GoLedgers): Promise<void> {
       `${root} has the data format of Fabric 1.x. Run peer node upgrade-dbs of Go Fabric 2.5, and start that peer once`,
     );
   }
-  // Fabric 2.5 only added an index to the private data store.
+  // Both formats of the private data store are readable, because Fabric 2.5 only added an index to it.
   if (channels !== '2.0' || !['', '2.5'].includes(privateData ?? '')) {
     throw new TakeoverError(
       'format',
@@ -123,7 +123,7 @@ async function planChannel(
     height: blocks.height,
   });
   const damage = await findDamage(blocks, { from, reached, read: storedCodes });
-  // A power cut can leave a last block with the right length and wrong bytes. The orderers deliver it again.
+  // Tolerate a damaged last block: a power cut can leave it with the right length and wrong bytes, and orderers deliver it again.
   if (damage !== null && damage.block < blocks.height - 1) {
     throw damaged(damage.reason);
   }
@@ -136,7 +136,7 @@ async function planChannel(
   } else if (blocks.firstBlock > 0) {
     await checkSnapshotState(channel, go, blocks.firstBlock, height);
   }
-  // Go stores a block's private data before the block. That data is also in its transient store.
+  // Allow private data to be one block ahead, because Go stores it before the block. That data is also in Go's transient store.
   const formerHeight = Math.max((await go.privateDataHeight(channelId)) - 1, await readFormerHeight(folder));
   if (formerHeight > Math.max(height, from)) {
     throw new TakeoverError(
@@ -148,7 +148,7 @@ async function planChannel(
   return { ...channel, isNew: own === null, from, height, bytes: share * (await folderBytes(folder)) };
 }
 
-/** Hash and commit hash of the last common block cover all blocks before it, with their validation codes. */
+/** Compares the last common block, whose hash and commit hash cover all blocks before it, with their validation codes. */
 async function checkSameChain(
   go: ReadOnlyBlockStore,
   goHeight: number,
@@ -170,7 +170,7 @@ async function checkSameChain(
   if (last < Math.max(go.firstBlock, own.firstBlock)) {
     return;
   }
-  // A block that is only in object storage cannot be read here. The next block's previous hash is checked when it is committed.
+  // Skip a block that is only in object storage. The next block's previous hash is still checked when it is committed.
   const ours = await own
     .byNumber(last)
     .catch((error: unknown) => (own.files.hasArchived ? null : Promise.reject(error)));
@@ -182,7 +182,7 @@ async function checkSameChain(
   }
 }
 
-/** Without the first blocks, the state can only come from Go's database. */
+/** Checks Go's state of a channel that began with a snapshot. Without the first blocks, the state can only come from that database. */
 async function checkSnapshotState(
   { channelId, snapshot }: GoChannel,
   go: GoLedgers,

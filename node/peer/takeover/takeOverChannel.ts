@@ -156,7 +156,7 @@ async function addMissingData(list: MissingList, { ledger, go }: Channel, module
   }
 }
 
-/** Transactions that Go endorsed may be committed after the takeover, and no other peer may have their data. */
+/** Copies Go's transient store: transactions that Go endorsed may commit after the takeover, and other peers may lack their data. */
 async function addTransientData({ ledger, transientStore, go }: Channel, modules: TakeoverModules): Promise<void> {
   const { channelId } = ledger;
   const entries = counted(modules, "copying the Go peer's transient store", channelId, go.transientData(channelId));

@@ -79,7 +79,7 @@ export class Takeover implements AsyncDisposable {
     const channels = plans.map(({ channelId }) => channelId);
     const before = (await readTakeoverRecord(root))?.channels ?? [];
     for (const channel of await folders.channels()) {
-      // It is not removed, because FTL's ledger may have the only copy of some private data.
+      // Pause a channel that Go has left instead of removing it, because FTL's ledger may have the only copy of some private data.
       if (before.includes(channel) && !channels.includes(channel)) {
         await folders.setPaused(channel, true);
         log.warn({ channel }, 'paused a channel that the Go peer has left. Use ftl peer node unjoin or resume');

@@ -253,7 +253,7 @@ export class ChaincodeContainers {
   }
 }
 
-/** Chaincode exits when its peer is gone. A Go peer sets no label, and also leaves containers that never started. */
+/** Whether a container is left over: it is ours, has exited (as chaincode does without its peer), or is a Go peer's that never started. */
 function isLeftover({ labels, status }: FoundContainer, owner: string): boolean {
   const holder = labels[OWNER_LABEL];
   return holder === owner || status === 'exited' || (holder === undefined && status === 'created');
@@ -263,7 +263,7 @@ function statusText({ status, outOfMemory }: ContainerExit): string {
   return `${status}${outOfMemory ? ' (out of memory)' : ''}`;
 }
 
-/** Not compressed, because the output may have hundreds of megabytes. */
+/** Creates the image's build context. It is not compressed, because the builder's output may have hundreds of megabytes. */
 function buildContext(
   { metadata }: ChaincodePackage,
   platform: Platform,

@@ -86,7 +86,7 @@ export class Engine {
   async create({ name, variables, hostConfig, ...rest }: ContainerOptions, signal: AbortSignal): Promise<string> {
     const Env = Object.entries(variables).map(([key, value]) => `${key}=${value}`);
     const body = { ...rest, Env, HostConfig: hostConfig, AttachStdout: true, AttachStderr: true };
-    // Otherwise the client also writes the whole body into the URL.
+    // Pass the query and the body separately. Otherwise Docker's client also writes the whole body into the URL.
     const options = { _query: name === undefined ? {} : { name }, _body: body };
     return (await this.#call(signal, (abortSignal) => this.#docker.createContainer({ ...options, abortSignal }))).id;
   }
@@ -213,7 +213,7 @@ export class Engine {
       modem.version ??= await unlessAborted(this.#askVersion(signal), signal);
       return await unlessAborted(call(signal), signal);
     } catch (cause) {
-      // The engine may have been replaced by one with another version.
+      // Ask for the API version again at the next call, because the engine may have been replaced by another version.
       modem.version = undefined;
       if (signal.aborted) {
         throw new ChaincodeError('launch_failed', `Docker endpoint ${this.#endpoint} did not finish in time`);

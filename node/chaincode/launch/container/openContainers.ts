@@ -13,7 +13,7 @@ export interface OpenContainersOptions {
   readonly buildsFolder: string;
   readonly mspId: string;
   readonly environment: Environment;
-  /** Limits the removal of a container. */
+  /** Time limit for the removal of a container. */
   readonly removeMs?: number;
 }
 

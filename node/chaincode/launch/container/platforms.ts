@@ -28,9 +28,9 @@ export interface Platform {
   readonly command: (connection: PeerConnection) => string[];
 }
 
-/** The Node of an older image would refuse to start with the flag. */
+/** Sets the flag only if the image's Node accepts it, because the Node of an older image would refuse to start. */
 const NODE_GUARD = `node ${NO_DEBUGGER_SIGNAL} --version >/dev/null 2>&1 && export NODE_OPTIONS="$NODE_OPTIONS ${NO_DEBUGGER_SIGNAL}"`;
-/** Images from before Fabric 2.0 have no scripts of their own. */
+/** Runs the image's build script, or else npm, because images from before Fabric 2.0 have no scripts of their own. */
 const NODE_BUILD = `set -e
 ${NODE_GUARD}
 test -x /chaincode/build.sh && exec /chaincode/build.sh
@@ -99,7 +99,7 @@ export function platformOf(
   }
 }
 
-/** The name becomes a part of URLs and of a Dockerfile. */
+/** Validates an image name, because the name becomes a part of URLs and of a Dockerfile. */
 function checkedImage(name: string, key: string): ConfiguredImage {
   if (!name.split('/').every((part) => /^[a-z0-9][\w.:@-]*$/i.test(part))) {
     throw new ChaincodeError(

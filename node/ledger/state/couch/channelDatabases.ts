@@ -206,7 +206,7 @@ export class ChannelDatabases {
     return done;
   }
 
-  /** A database is listed after it is created and before it is written to. So an unlisted database is a leftover. */
+  /** Creates a database and then lists it. Only listed databases are written to, so an unlisted one is a leftover and is replaced. */
   async #create(namespace: string): Promise<void> {
     if (this.has(namespace)) {
       return;

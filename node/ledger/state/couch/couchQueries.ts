@@ -17,7 +17,7 @@ interface FindAnswer {
   readonly execution_stats?: { readonly total_docs_examined: number; readonly total_quorum_docs_examined: number };
 }
 
-/** Only `_explain` names the index, so its answer is kept for queries of the same shape. Operators may add indexes at any time. */
+/** Caches the index that `_explain` names for each query shape. Entries expire, because operators may add indexes at any time. */
 const EXPLAINED = new WeakMap<CouchClient, LRUCache<string, string>>();
 const EXPLAINED_MS = 60_000;
 
@@ -80,7 +80,7 @@ async function indexOf(
   EXPLAINED.set(client, known);
   const shape = queryShape(body);
   const key = `${database} ${shape} ${writeGoJson(request['use_index'] ?? null).slice(0, 500)}`;
-  // The choice of index also depends on the values of `$exists`, and may depend on any value of a query whose shape is unknown.
+  // Skip the cache for `$exists` and for queries of unknown shape, because their values can affect the choice of index.
   const isReusable = shape !== '?' && !shape.includes('"$exists"');
   const before = isReusable ? known.get(key) : undefined;
   if (before !== undefined) {

@@ -28,7 +28,7 @@ export interface ChannelParts {
 type Known = Omit<KeyState, 'revision'>;
 
 const absent = (): KeyState => ({ version: null, revision: null, value: null, isInGoCache: false });
-/** Most range queries stop early, so their pages start small. */
+/** The size of a range query's first page. It is small, because most range queries stop early. */
 const FIRST_PAGE = 100;
 
 /** Reads the batches that are not written yet, then the cache, then CouchDB. */

@@ -166,7 +166,7 @@ export class CouchStateDatabase extends CouchReader implements StateDatabase {
         }
       });
     } catch (error) {
-      // A caller may turn the error into a validation code. Such a block must not be committed.
+      // Fail the database for good: a caller may turn this error into a validation code, and that block must not be committed.
       this.#failure ??= error;
       throw error;
     }

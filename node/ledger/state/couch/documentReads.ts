@@ -4,7 +4,7 @@ import { type ChannelDatabases, isOwnDocument } from './channelDatabases.ts';
 import { ANSWER_TOO_LARGE, CouchError } from './couchError.ts';
 import type { CouchDocument } from './documents.ts';
 
-/** A thousand large values exceed V8's maximum string length. Documents that do not fit into one answer are read again in smaller parts. */
+/** Limits an answer, as a thousand large values exceed V8's maximum string length. Documents beyond it are read again in parts. */
 const MAX_ANSWER_BYTES = 32 * 1024 * 1024;
 const PARTS = 8;
 

@@ -31,7 +31,7 @@ export async function writeDocuments(
   await settleAll(chunks, (chunk) => writeChunk(databases, namespace, chunk));
 }
 
-/** A conflict occurs when a request is retried although CouchDB had already carried it out. */
+/** Writes one bulk request, and retries after conflicts. They occur when a request is repeated that CouchDB had already carried out. */
 async function writeChunk(
   databases: ChannelDatabases,
   namespace: string,

@@ -40,7 +40,7 @@ export function keyRefusal(key: string): string | null {
 /** Like `keyRefusal`, but checks both a key and its value. */
 export function writeRefusal(key: string, value: Uint8Array | null): string | null {
   const refusal = keyRefusal(key);
-  // A reserved field name needs one of these characters, even if it is written as an escape.
+  // Skip parsing unless the value contains `_`, `~` or a backslash. A reserved field name needs one of them, even if it is escaped.
   if (refusal !== null || value === null || !(value.includes(0x5f) || value.includes(0x7e) || value.includes(0x5c))) {
     return refusal;
   }
@@ -94,7 +94,7 @@ export function entryOfDocument(namespace: string, document: CouchDocument): Ver
   return {
     namespace,
     key: isHashedNamespace(namespace) ? Buffer.from(id, 'base64').toString('hex') : id,
-    // A copy, because a small Buffer in the cache would keep Node's whole pool alive.
+    // Copy the bytes, because a small Buffer in the cache would keep Node's whole pool alive.
     value: new Uint8Array(bytes),
     ...versionOfDocument(document),
   };

@@ -11,7 +11,7 @@ export function findRequest({ query, pageSize, bookmark }: QueryRequest): JsonOb
   }
   return {
     ...request,
-    // Every result needs its key and its version.
+    // Add the key and the version to the requested fields, because every result needs them.
     ...(fields !== undefined && { fields: [...(fields as unknown[]), '_id', VERSION_FIELD] }),
     limit: pageSize,
     ...(bookmark !== '' && { bookmark }),
@@ -50,7 +50,7 @@ function readObject(query: string): JsonObject {
   try {
     return parseKeepingNumbers(json) as JsonObject;
   } catch (error) {
-    // The parser's own message quotes the query, and the peer's log must not show its values.
+    // Report only the position, because the parser's message quotes the query, and the peer's log must not show its values.
     const position = / at position \d+/.exec((error as Error).message)?.[0] ?? '';
     throw new QueryError('invalid', `invalid character${position} in the JSON of the query`);
   }

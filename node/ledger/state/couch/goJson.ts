@@ -33,13 +33,13 @@ export function readGoObject(bytes: Uint8Array): ReadObject | null {
   }
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const isBroken = !isUtf8(buffer);
-  // Repairing UTF-8 is slow, and one binary value in 256 begins with a brace.
+  // Check the JSON syntax before the slow UTF-8 repair, because one binary value in 256 begins with a brace.
   if (isBroken && parseObject(buffer.toString('latin1')) === null) {
     return null;
   }
   let text = (isBroken ? mendUtf8(buffer) : buffer).toString();
   if (text.includes('\\')) {
-    // `\U` is not an escape, and must stay an error.
+    // Replace lone surrogates only after a lower-case `\u`, because `\U` is not an escape and must stay an error.
     text = text.replaceAll(ESCAPE, (all, lone?: string) => (lone?.[1] === 'u' ? '\ufffd' : all));
   }
   const fields = parseObject(text);
@@ -77,7 +77,7 @@ function mendUtf8(bytes: Buffer): Buffer {
   return mended;
 }
 
-/** Reads the text, because Go also fails on a value that a later field of the same name replaces. */
+/** Scans the text instead of the parsed object, because Go also fails on a value that a later field of the same name replaces. */
 function measure(json: string): { readonly depth: number; readonly overflows: boolean } {
   let [open, depth, overflows] = [0, 0, false];
   for (let at = 0; at < json.length; at++) {
@@ -111,7 +111,7 @@ export function parseKeepingNumbers(text: string): unknown {
           : value,
       );
     } catch (error) {
-      // Only a reviver is limited by the stack, at some thousand levels.
+      // Parse again without the reviver, which overflows the stack at a few thousand levels of nesting.
       if (!(error instanceof RangeError)) {
         throw error;
       }

@@ -2,7 +2,7 @@ import { Waiters } from '#base/waiters.ts';
 import { CouchError } from './couchError.ts';
 
 const FIRST_PAUSE_MS = 10_000;
-/** At most three failures in five minutes, which leaves room for a restart with another wrong password. */
+/** The pause after a refused password. It allows three failures in five minutes, which leaves room for a restart with another one. */
 const PAUSE_MS = 150_000;
 
 /**

@@ -78,7 +78,7 @@ export function parseIndex(definition: string): MangoIndex {
   checkKeys(index, 'fields', 'fields partial_filter_selector');
   const fields = parseSort(index['fields']).sort;
   fields.forEach(pathOf);
-  // CouchDB makes up names from a hash of the definition.
+  // Derive missing names from the fields. CouchDB derives them from a hash of the definition.
   const { ddoc = fields.join('-'), name = fields.join('-') } = json;
   if (typeof ddoc !== 'string' || typeof name !== 'string' || ddoc === '' || name === '') {
     throw badRequest('invalid_string', 'Index name and ddoc must be strings that are not empty');

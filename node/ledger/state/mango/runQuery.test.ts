@@ -24,7 +24,7 @@ async function peerWith(values: Readonly<Record<string, unknown>>) {
 const nested = (levels: number): object => (levels === 0 ? { a: 1 } : { $not: nested(levels - 1) });
 
 describe('rich queries in the peer', () => {
-  it('sorts only while the chaincode has an index, and in the order of ICU', async () => {
+  it('sorts only while the chaincode has an index, and uses the collation of ICU', async () => {
     const { peer, find } = await peerWith({ k1: { n: 'B' }, k2: { n: 'a' }, k3: { n: null }, k4: {} });
     const query = { selector: {}, sort: ['n'] };
     await peer.create('cc', '{"index":{"fields":["n"]}}');
@@ -33,7 +33,7 @@ describe('rich queries in the peer', () => {
     await expect(find(query)).rejects.toThrow(/Error:no_usable_index, {2}Status Code:400/);
   });
 
-  it('answers a regular expression that would take a backtracking engine for ever', async () => {
+  it('answers a regular expression on which a backtracking engine would never finish', async () => {
     const { find } = await peerWith({ k: { a: `${'a'.repeat(5000)}!` } });
     expect(await find({ selector: { a: { $regex: '^(a+)+$' } } })).toEqual([]);
   });

@@ -12,7 +12,7 @@ import { badRequest, collate, isValue, pathOf, unsupported, valueAt } from './va
 
 export { parseIndex } from './parseQuery.ts';
 
-/** Without stored indexes, all documents in the range of an index are sorted for each page. */
+/** Limits the documents to sort. Without stored indexes, all documents in the range of an index are sorted for each page. */
 const MAX_SORTED = 100_000;
 /** Other work of the peer runs at least this often. */
 const SLICE_MS = 10;
@@ -157,7 +157,7 @@ function project(document: JsonObject, paths: readonly (readonly string[])[]): J
     let parent = isValue(value) ? result : null;
     for (const name of path.slice(0, -1)) {
       const next = parent === null ? null : (parent[name] ??= make());
-      // Any other object belongs to the document itself, and already contains the value.
+      // Descend only into objects created here. Any other object is part of the document, and already contains the value.
       parent = made.has(next) ? (next as JsonObject) : null;
     }
     if (parent !== null) {

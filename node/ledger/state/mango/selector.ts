@@ -59,7 +59,7 @@ const OPPOSITES: Readonly<Record<string, string>> = {
 /** `$text` needs a search index, and `$beginsWith` is newer than the CouchDB that this is tested against. */
 const ONLY_IN_COUCHDB = new Set(['$text', '$default', '$beginsWith']);
 
-/** Compiling blocks the peer, and `a{1000}` is short but has 1,000 instructions. */
+/** Limits for regular expressions, because compiling blocks the peer, and even the short `a{1000}` has 1,000 instructions. */
 const MAX_PATTERN_LENGTH = 1000;
 const MAX_INSTRUCTIONS = 20_000;
 

@@ -117,7 +117,7 @@ export class BftChain {
     }
   }
 
-  /** Abort the context's signal first. */
+  /** The caller must abort the context's signal first. */
   async close(): Promise<void> {
     this.#timer?.cancel();
     this.intake.close();
@@ -134,7 +134,7 @@ export class BftChain {
     const message = decodeMessage(payload);
     this.#context.records.heard(from, message.type);
     logMessage(this.#context, from, message);
-    // While nothing can be saved, nothing is sent, and answers would pile up.
+    // Drop messages while the log cannot be saved, because nothing is sent then and the answers would pile up.
     if (this.#saves.failure === null) {
       if (message.type === 'prePrepare') {
         this.#encoded.set(message, payload);
@@ -152,7 +152,7 @@ export class BftChain {
     try {
       const time = clock.now();
       if (time !== this.#clockTime) {
-        // The clock may be set back, but the state machine's time must not.
+        // Never let the state machine's time go backwards, even if the clock is set back.
         this.#now += Math.max(time - this.#clockTime, 0);
         this.#clockTime = time;
         this.#node.tick(this.#now);
@@ -168,7 +168,7 @@ export class BftChain {
   async #drain(): Promise<void> {
     const { signal, fail, changed } = this.#context;
     try {
-      // Inputs of the same turn share one save.
+      // Wait a moment, so that the inputs of the same turn share one save.
       await Promise.resolve();
       for (let ready = this.#nextReady(); ready !== null; ready = this.#nextReady()) {
         const { save, supersedes } = ready;
@@ -213,7 +213,7 @@ export class BftChain {
     }
   }
 
-  /** If a forwarded request is lost, this node complains about the leader, and the next leader then gets the request. */
+  /** Forwards a request. If it is lost, this node complains about the leader, and the next leader then gets the request. */
   #forward(to: number, { bytes }: BftRequest): Promise<void> {
     return this.#link.submit(to, bytes).catch(() => {});
   }

@@ -10,7 +10,7 @@ import { until } from '#test/kit/until.ts';
 const idOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
 
 describe('four BFT orderers', () => {
-  it('order a request that only a stopping follower has, an update sent to all (once), and a censored request', async () => {
+  it('order a request that only a stopping follower has, a censored request, and exactly once an update that was sent to all', async () => {
     const censored = new Set<string>();
     await using cluster = await OrdererCluster.start({
       size: 4,
@@ -44,7 +44,7 @@ describe('four BFT orderers', () => {
     expect(await orderedUpTo(orderer, idOf(lonely))).toEqual([idOf(unwanted), idOf(lonely)]);
   });
 
-  it('let an orderer catch up with the replication policy simple, and serve the block that removes it', async () => {
+  it('let an orderer catch up with the replication policy `simple`, and serve the block that removes it', async () => {
     const bftLog = chainLines();
     await using cluster = await OrdererCluster.start({
       size: 4,

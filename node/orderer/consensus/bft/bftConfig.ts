@@ -13,7 +13,7 @@ import type { BftConfig, BftOptions } from './core/nodeTypes.ts';
 
 export const BFT = 'BFT';
 
-/** Leaves room for the parts of a block other than its envelopes. */
+/** The maximum size of a batch, which leaves room for the parts of a block other than its envelopes. */
 const MAX_BATCH_BYTES = MAX_BLOCK_BYTES - 8 * 1024 * 1024;
 /** Go's orderers compare the size of a batch with this default of `RequestMaxBytes`, whatever the channel sets. */
 const MIN_BATCH_BYTES = 10 * 1024;
@@ -26,7 +26,7 @@ const NO_CONSENTERS = 'bft consenters are missing. List them in consenter_mappin
 export function checkedBftConfig(bundle: ChannelBundle): BftConfig {
   const section = bundle.orderer as OrdererSection;
   if (!bundle.isBft) {
-    // Go accepts this. But without the capability nobody verifies a BFT signature, not even on the block that would enable it.
+    // Go accepts BFT without the capability. But then nobody verifies a BFT signature, not even on the block that would enable it.
     throw rejected(
       'consensus type BFT needs the channel capability V3_0. Enable it first, or peers could verify no later block',
     );
@@ -80,7 +80,7 @@ export function validateMigration(current: ChannelBundle, next: ChannelBundle): 
       `${context}: No suitable BFT consenter for Raft consenter: ${missing.getHost()}:${missing.getPort()}. Host, port and both TLS certificates must stay the same`,
     );
   }
-  // Go's orderers accept a migration without the policy, and then refuse the update that ends maintenance mode.
+  // Check the policy now. Go's orderers accept a migration without it, and then refuse the update that ends maintenance mode.
   validateBftUpdate(next);
 }
 

@@ -80,7 +80,7 @@ export class BftLedger {
         `a quorum has signed block ${block.number}, which does not follow this ledger at height ${support.height}. Remove the channel from this orderer and join it again with the latest configuration block`,
       );
     }
-    // Retrying would not help against a configuration that this release cannot use.
+    // Check the configuration before the retried write, because retries cannot help if this release cannot use it.
     support.bundleOf(block);
     if (log.isDebug) {
       const signers = decision.signatures.map(({ signer }) => signer).join(' ');
@@ -109,7 +109,7 @@ export class BftLedger {
         this.#listener.onPulled(block.envelopes.map(requestIdOf));
         this.#appended(block, started);
       } catch (error) {
-        // The block is in the ledger, so a retry would continue without its configuration.
+        // Stop the channel: the block is already in the ledger, so a retry would continue without applying its configuration.
         fail(error);
       }
       started = performance.now();

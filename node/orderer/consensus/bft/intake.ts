@@ -79,7 +79,7 @@ export class Intake {
     const verified = this.#verify(from, bytes, forwards);
     forwards.last = forwards.last
       .then(() => verified)
-      // The sender keeps its copy, and the protocol has no answer.
+      // Ignore a refusal, because the sender keeps its copy and the protocol has no way to answer.
       .then((request) => (request === null ? undefined : this.submit(request, from).catch(() => {})))
       .finally(() => {
         forwards.count--;

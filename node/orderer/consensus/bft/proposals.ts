@@ -24,10 +24,10 @@ import type { Decision, Proposal, Signature } from './core/messages.ts';
 const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
 const NOTHING = new Uint8Array(0);
 const NONCE_BYTES = 24;
-/** A block's metadata without signatures has about 100 bytes. Decoding takes many times the size. */
+/** Limits a proposal's metadata, because decoding takes many times its size. Without signatures it has about 100 bytes. */
 const MAX_METADATA_BYTES = 64 * 1024;
 
-/** A proposal is decoded once for its verification, its signatures and its delivery. */
+/** Caches each proposal's block, so that it is decoded once for its verification, its signatures and its delivery. */
 const blocks = new WeakMap<Proposal, BlockView>();
 
 /**
@@ -156,7 +156,7 @@ function sizeOfList(items: readonly Uint8Array[]): number {
 }
 
 function encodeList(items: readonly Uint8Array[]): Uint8Array {
-  // The writer reserves ten bytes for each number.
+  // Allow 20 extra bytes, because the writer reserves ten bytes for each number.
   const writer = new WireWriter(sizeOfList(items) + 20);
   for (const item of items) {
     writer.element(1, item);

@@ -82,7 +82,7 @@ type Declared = ReturnType<typeof declare>;
 /** Registers the metrics of Go's SmartBFT library, with its names and labels. @returns a function that gives the metrics of a channel */
 export function smartBftMetrics(registry: Registry): (channel: string) => SmartBftMetrics {
   const declared = declare(registry);
-  // A held series must be created only once, also if the channel is opened again.
+  // Keep each channel's metrics, because a held series must be created only once, even if the channel is opened again.
   const channels = new Map<string, SmartBftMetrics>();
   return (channel) => {
     const metrics = channels.get(channel) ?? new SmartBftMetrics(declared, channel);

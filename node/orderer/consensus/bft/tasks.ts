@@ -32,7 +32,7 @@ export class Tasks {
     this.#running.add(running);
   }
 
-  /** Abort the context's signal first. */
+  /** The caller must abort the context's signal first. */
   async close(): Promise<void> {
     await Promise.all(this.#running);
   }

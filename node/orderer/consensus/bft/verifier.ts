@@ -87,7 +87,7 @@ export class Verifier {
       ) {
         return false;
       }
-      // The signature covers the transactions only through the hash in the header.
+      // Check the data hash too, because the signature covers the transactions only through the hash in the header.
       if (!this.#intact.has(block)) {
         verifyChain(block, { height: block.number, hash: null }, this.#support.channelId);
         this.#intact.add(block);
@@ -156,7 +156,7 @@ export class Verifier {
   }
 
   async #checkConfig(envelope: EnvelopeView): Promise<void> {
-    // Two concatenated envelopes decode as the second envelope, but have the same data hash as a block that contains both.
+    // Check the encoding: two concatenated envelopes decode as the second one, but have the same data hash as a block with both.
     const malformed = envelopeNotWellFormed(envelope);
     if (malformed !== null) {
       throw invalid(`the configuration ${malformed}`);

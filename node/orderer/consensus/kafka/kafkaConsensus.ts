@@ -40,7 +40,7 @@ export interface KafkaConsensusModules {
 /** The consensus type `kafka`. Its consenters are listed like those of Raft. It has no leader, and no files except the ledger and payloads. */
 export class KafkaConsensus implements ConsensusType {
   readonly name = KAFKA;
-  /** Go's orderers panic on such an update, and Go's peers of release 3 pull no blocks of this type. */
+  /** No channel may migrate to Kafka: Go's orderers panic on such an update, and Go's peers of release 3 pull no blocks of this type. */
   readonly isMigrationTarget = false;
   readonly #options: KafkaConsensusOptions;
   readonly #modules: KafkaConsensusModules;
@@ -107,11 +107,11 @@ export class KafkaConsensus implements ConsensusType {
 
   #validateTransition(current: ChannelBundle, next: ChannelBundle): void {
     const { membership } = readBlockMetadata(new Uint8Array(0), consentersOf(current) ?? []);
-    // Kafka needs no quorum of consenters.
+    // Treat all consenters as active, because Kafka needs no quorum of consenters.
     const activeNodes = membership.members.map(({ id }) => id);
     validateConsenters(next, { membership, activeNodes, cluster: this.#modules.cluster });
     const brokers = brokersOf(current);
-    // An update that repairs a wrong broker list would have to be ordered through those wrong brokers.
+    // Require one current broker to stay, because an update that repairs a wrong list would have to pass through the wrong brokers.
     if (!brokersOf(next).some((broker) => brokers.includes(broker))) {
       throw rejected(`KafkaBrokers must keep one of ${brokers.join(', ')}. Replace the brokers in two updates`);
     }
@@ -124,7 +124,7 @@ export function brokersOf({ orderer }: ChannelBundle): readonly string[] {
   if (brokers.length === 0) {
     throw rejected('a channel of consensus type kafka needs the addresses of its brokers in KafkaBrokers');
   }
-  // Go's peers of release 2 refuse a configuration with any other form.
+  // Require HOST:PORT, because Go's peers of release 2 refuse a configuration with any other form.
   const invalid = brokers.find((broker) => {
     const port = Number(/^[a-z\d](?:[a-z\d.-]*[a-z\d])?:(\d{1,5})$/iu.exec(broker)?.[1]);
     return !(port > 0 && port < 65_536);

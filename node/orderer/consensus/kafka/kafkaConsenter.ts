@@ -206,7 +206,7 @@ export class KafkaConsenter implements Consenter {
     }
   }
 
-  /** Each session reads up to the same error again, so only a new block shows that an obstacle is gone. */
+  /** Keeps an earlier obstacle until a new block shows that it is gone, because each session reads up to the same error again. */
   #catchingUp(): void {
     const { channelId, height } = this.#context.support;
     if (this.#obstacle === null || height > this.#obstacleHeight) {
@@ -295,7 +295,7 @@ export class KafkaConsenter implements Consenter {
   }
 }
 
-/** If a topic is gone or an offset is out of range in the middle of a session, the next session finds out why. */
+/** A lost topic or an offset out of range also counts as transient, because the next session finds out the cause. */
 function isTransient(error: unknown): boolean {
   return error instanceof PartitionError
     ? error.code !== 'refused' && error.code !== 'unsafe_topic'

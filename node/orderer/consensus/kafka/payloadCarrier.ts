@@ -52,7 +52,7 @@ export class PayloadCarrier {
     this.#modules = modules;
     this.#link = modules.cluster.open(modules.support.channelId, {
       onConsensus: nothing,
-      // Such a message comes from an orderer that has already migrated to Raft. That orderer will hand the message over again.
+      // Ignore forwarded envelopes. They come from an orderer that has already migrated to Raft, and it will send them again.
       onSubmit: () => undefined,
       onPayloads: (from, message) => this.#payloads.receive(from, message),
       onStreamFailure: (to) => this.#payloads.streamFailed(to),
@@ -78,7 +78,7 @@ export class PayloadCarrier {
     count(1);
     const post = this.#payloads
       .replicate(kind === 'normal' ? envelope : null)
-      // The envelope of a reference is never checked again. If it was checked under an earlier configuration, it is treated as stale.
+      // An envelope that is ordered by ID is never checked again. So post it in full if it was checked under another configuration.
       .then((reference) => (reference?.sequence === sequence ? this.#postById(reference, produce) : produce(null)))
       .finally(() => {
         count(-1);
@@ -123,7 +123,7 @@ export class PayloadCarrier {
         this.#forget(own).resolve(true);
       }
     }
-    // No later block can hold these references, and this orderer may never read them.
+    // Give up references whose lease has ended. No later block can hold them, and this orderer may never read them back.
     for (const own of this.#allPosted().filter(({ reference }) => !covers(reference, height, bundle.sequence))) {
       this.#forget(own).resolve(false);
     }
@@ -154,7 +154,7 @@ export class PayloadCarrier {
     const expire = (): void => this.#forget(own).reject(undecided('this orderer is behind with reading from Kafka'));
     const own: Posted = { reference, wasOrdered: Promise.withResolvers(), timer: clock.after(READ_BACK_MS, expire) };
     this.#posted.set(reference.hash, (this.#posted.get(reference.hash) ?? new Set<Posted>()).add(own));
-    // The record can be read before its acknowledgement arrives.
+    // Do not wait for the acknowledgement, because the record can be read back before it arrives.
     produce(encodeReference(reference)).catch((error: unknown) => this.#forget(own).reject(error));
     return (await own.wasOrdered.promise) ? undefined : produce(null);
   }

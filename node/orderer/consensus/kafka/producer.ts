@@ -8,7 +8,7 @@ interface Batch {
   readonly acknowledged: PromiseWithResolvers<void>;
 }
 
-/** A larger batch gains nothing, and delays its first message. */
+/** Limits a batch, because a larger batch gains nothing and delays its first message. */
 const MAX_BATCH_BYTES = 1024 * 1024;
 
 /**

@@ -1,6 +1,6 @@
 import type { Fetched, Partition, PartitionRecord, PartitionState } from './partition.ts';
 
-/** Further records are fetched again after a failure. */
+/** Limits the records that are kept between sessions. Further records are fetched again after a failure. */
 const MAX_BYTES = 64 * 1024 * 1024;
 /** The memory that a record takes in addition to its value. */
 const RECORD_BYTES = 256;

@@ -160,7 +160,7 @@ export class RecordCutter {
       if (message.originalOffset <= this.#lastOriginalOffset) {
         return null;
       }
-      // This also applies if the copy is stale again. Otherwise each orderer's copy would be posted once more, and be ordered.
+      // Advance even if the copy is stale again. Otherwise each orderer's copy would be posted once more, and be ordered.
       this.#lastOriginalOffset = message.originalOffset;
     }
     if (message.sequence > sequence) {
@@ -180,7 +180,7 @@ export class RecordCutter {
 
   async #reference({ body }: RegularMessage, record: PartitionRecord): Promise<void> {
     const { carrier, support } = this.#context;
-    // The height alone is not enough, because an orderer that restarts from the previous block must come to the same result.
+    // Count an overflowing batch too: an orderer that restarts from the previous block must compute the same block number.
     const blockFor = (size: number): number => support.height + (this.#cutter.overflows(size) ? 1 : 0);
     const envelope = await carrier.resolve(body, blockFor, this.#modules.signal);
     if (envelope !== null) {
@@ -213,7 +213,7 @@ export class RecordCutter {
       await this.#writeBatch(this.#cutter.cut(), this.#previous as Position);
     }
     const started = performance.now();
-    // Skipping a configuration that only this orderer cannot use would fork the chain.
+    // Stop at a configuration that this orderer cannot use. Skipping it would fork the chain if other orderers can use it.
     const block = await support.createConfigBlock(EnvelopeView.fromBytes(body)).catch((cause: unknown) => {
       const message = `cannot use the configuration at offset ${record.offset} of Kafka topic ${support.channelId}: ${textOfError(cause)}. Upgrade this orderer`;
       throw new OrdererError('config_rejected', message, { cause });
@@ -225,7 +225,7 @@ export class RecordCutter {
 
   async #write(block: BlockView, { record, lastOriginalOffset }: Position, started: number): Promise<void> {
     const { support, tracer, metrics, carrier } = this.#context;
-    // An orderer that starts from this block never reads the stale messages before it.
+    // Post the stale messages again first, because an orderer that starts from this block never reads them.
     await this.#postStale();
     const metadata = encodeOffsets({
       lastOffsetPersisted: record.offset,

@@ -110,7 +110,7 @@ export class Session {
     try {
       return await this.#read(partition, producer, cutter, topic);
     } catch (error) {
-      // No consenter gave a payload. A failed write would have ended the session.
+      // Here `unavailable` means that no consenter gave a payload, because a failed write would have ended the session.
       if (error instanceof OrdererError && error.code === 'unavailable' && !this.#end.signal.aborted) {
         cutter.close();
         await this.#modules.memory.laterOrderers.search(this.#context.support, partition, topic, cutter.nextOffset);
@@ -160,7 +160,7 @@ export class Session {
     let hasConnected = false;
     for (let isFirst = true; ; isFirst = false) {
       const { opening, nextOffset } = cutter;
-      // The records that are still unread may have removed this orderer.
+      // Do not report readiness before the end of the topic, because the unread records may remove this orderer.
       if (nextOffset < topic.endOffset) {
         if (!isFirst) {
           onCatchingUp();

@@ -49,7 +49,7 @@ export class TopicOpening {
   connected({ consenter, genesisHash, blockNumber, blockHash }: ConnectMessage): void {
     if (sameBytes(genesisHash, this.#own.genesisHash)) {
       this.#isClaimed = true;
-      // The consenters of an old block could otherwise open the topic a second time, among themselves.
+      // Refuse if this ledger is behind. The consenters of an old block could otherwise open the topic a second time, among themselves.
       if (blockNumber > this.#own.blockNumber) {
         throw blocksMissing(this.#context.support.channelId, blockNumber);
       }

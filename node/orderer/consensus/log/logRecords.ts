@@ -48,7 +48,7 @@ export function encodeRecords(records: readonly LogRecord[]): Uint8Array[] {
     const checksum = crc32(header.subarray(4));
     parts.push(header);
     if (data.length === 0) {
-      // zlib restarts the checksum if it is given an empty array that has no backing memory.
+      // Skip empty data, because zlib restarts the checksum if it is given an empty array that has no backing memory.
       header.writeUInt32BE(checksum, 0);
     } else {
       header.writeUInt32BE(crc32(data, checksum), 0);

@@ -87,7 +87,7 @@ export class SegmentedLog {
         await log.#startSegment(options.firstNumber);
       }
       if (durable) {
-        // The caller relies on what was read, but a process that was killed may have left it in the page cache.
+        // Sync the records that were read, because the caller relies on them and a killed process may have left them in the page cache.
         await log.#sync();
         await syncFolder(folder);
         await syncFolder(dirname(folder));

@@ -13,7 +13,7 @@ interface Question {
   readonly end: () => void;
 }
 
-/** A message that Kafka has just delivered is in the next block, or starts the one after it. */
+/** The number of blocks to search. A message that Kafka has just delivered is in the next block, or starts the one after it. */
 const CANDIDATE_BLOCKS = 2;
 /** An orderer that was offline also gets later blocks up to this size, so that it needs no round trip for each block. */
 const READ_AHEAD_BYTES = 4 * 1024 * 1024;
@@ -163,7 +163,7 @@ async function* find(
     }
     return;
   }
-  // The requesting orderer was offline, and lacks whole blocks.
+  // Send whole blocks, because the requesting orderer was offline and lacks them.
   for (
     let number = height, bytes = 0;
     number < end || (number < support.height && bytes < READ_AHEAD_BYTES);

@@ -26,7 +26,7 @@ describe('the payload store', () => {
     temporary.remove();
   });
 
-  it('has no folder before its first payload, and gives payloads back at once, when written and after a restart', async () => {
+  it('has no folder before its first payload, and returns a payload before it is written, afterwards and after a restart', async () => {
     await store.release(1);
     expect(existsSync(folder)).toBe(false);
     const writing = Promise.all([store.put([payload(1), payload(2)], 9), store.put([payload(3)], 9)]);

@@ -89,7 +89,7 @@ export class Payloads {
   receive(from: number, bytes: Uint8Array): void {
     const message = decodePayloadMessage(bytes);
     const { kind, request } = message;
-    // The sender's timeout covers an answer that fails.
+    // Errors in answering are ignored, because the sender's timeout covers a missing answer.
     if (kind === 'store') {
       const payloads = message.items.map(payloadOf);
       this.#keep(payloads, message.position)

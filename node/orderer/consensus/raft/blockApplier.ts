@@ -133,7 +133,7 @@ export class BlockApplier {
       if (block.number === this.height) {
         await this.#write(block, snapshot.index);
       } else if (isBehind && snapshot.voters.every((id) => id === this.#context.id)) {
-        // The only voter took this snapshot from its own ledger, so no other orderer may have the blocks.
+        // Fail instead of pulling: the only voter took this snapshot from its own ledger, so other orderers may not have the blocks.
         throw this.#mismatch(block);
       } else {
         await this.#pull(block);

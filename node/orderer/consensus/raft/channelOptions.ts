@@ -14,7 +14,7 @@ export interface ChannelOptions {
   readonly batchTimeoutMs: number;
 }
 
-/** Leaves room for the parts of a block other than payloads and signatures. */
+/** The maximum preferred size of a batch, which leaves room for the parts of a block other than payloads and signatures. */
 const MAX_PREFERRED_BYTES = MAX_BLOCK_BYTES - 8 * 1024 * 1024;
 const DEFAULT_SNAPSHOT_INTERVAL_BYTES = 16 * 1024 * 1024;
 

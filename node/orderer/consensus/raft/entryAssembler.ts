@@ -66,7 +66,7 @@ export class EntryAssembler {
     }
   }
 
-  /** The consenters ignore an orderer that was removed meanwhile, but they deliver blocks to it. */
+  /** Pulls the block for a limited time. If this orderer was removed, consenters ignore its payload requests but still deliver blocks. */
   async #pullFor(number: number, ms: number): Promise<void> {
     const { clock, signal } = this.#context;
     const done = new AbortController();

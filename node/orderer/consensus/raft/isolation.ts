@@ -31,7 +31,7 @@ export class Isolation {
   constructor(context: ChainContext, modules: IsolationModules, evictionSuspicionMs: number) {
     this.#context = context;
     this.#modules = modules;
-    // An election is the cheaper way to find a leader, so it is tried first.
+    // Wait at least the election timeouts before suspecting an eviction, because an election is the cheaper way to find a leader.
     this.#suspicionTicks = Math.max(this.#refusalTicks, Math.ceil(evictionSuspicionMs / context.timing.tickMs));
   }
 
@@ -94,7 +94,7 @@ export class Isolation {
     return REFUSAL_TIMEOUTS * this.#context.timing.electionTick;
   }
 
-  /** The others leave Raft soon after the block that changes the consensus type, which only maintenance mode allows. */
+  /** Whether to check for a missed migration. One needs maintenance mode, and the other consenters leave Raft soon after its block. */
   get #mayHaveMissedMigration(): boolean {
     const { support, timing } = this.#context;
     const isDue = this.#ticks >= this.#refusalTicks && this.#ticks % timing.electionTick === 0;

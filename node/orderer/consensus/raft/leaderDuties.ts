@@ -59,7 +59,7 @@ export class LeaderDuties {
     this.#proposer.resume();
   }
 
-  /** A leader that cannot write its ledger would stop the whole channel. */
+  /** Transfers the leadership if this leader cannot write its ledger, because it would otherwise stop the whole channel. */
   tick(): void {
     if (this.#proposer !== null && this.#modules.applier.failure !== null && !this.#isTransferring) {
       void this.transfer();
@@ -109,7 +109,7 @@ export class LeaderDuties {
     this.#term = term;
     const proposer = new BlockProposer(this.#context, {
       ledger: applier,
-      // A leader's first entry follows all entries of earlier terms.
+      // Once an entry of this term is applied, so are all entries of earlier terms.
       isSettled: () => applier.term === term && pendingConfChange(applier.membership, applier.voters) === null,
       propose: (block, ids) => {
         const isProposed = node.term === term && node.propose(applier.propose(block, ids)) !== null;
@@ -119,7 +119,7 @@ export class LeaderDuties {
       beforeConfig: (block, proposal) => this.#beforeConfig(block, proposal),
       onRejected,
     });
-    // The proposer of an earlier term may still be creating a block, which moves the tip.
+    // Wait for the proposer of an earlier term, which may still be creating a block and so move the tip.
     this.#running = this.#running.then(() => proposer.run());
     return proposer;
   }
@@ -142,7 +142,7 @@ export class LeaderDuties {
     if (!isAlone || node.role === 'candidate' || node.leader !== NO_NODE || applier.index < node.status.commit) {
       return;
     }
-    // The only other consenter left between the two steps of its removal. Every commit needed this node, so it has missed no entry.
+    // Finish the removal alone if the only other consenter left between its two steps. Every commit needed this node, so it missed none.
     if (node.voters.length === 2 && node.voters.includes(id)) {
       node.applyConfChange({ type: 'remove', nodeId: node.voters.find((voter) => voter !== id) as number });
     }
@@ -164,7 +164,7 @@ export class LeaderDuties {
     }
   }
 
-  /** The others stop listening to a leader that is removed or gets a new key, so its successor orders that update. */
+  /** Hands over before an update that removes this leader or changes its key, because the others would stop listening to it. */
   async #beforeConfig(block: BlockView, { from, envelope, configSequence }: Proposal): Promise<void> {
     const { id, log, support } = this.#context;
     const { node, applier, link } = this.#modules;
@@ -175,7 +175,7 @@ export class LeaderDuties {
     log.info(
       `A configuration update ${step.type === 'remove' ? 'removes' : 'renews'} the leader, which steps down first`,
     );
-    // A Go orderer does not send its message again. A second copy of an update does no harm, because only one can apply.
+    // Pass the update on, because a Go orderer does not send it again. A second copy does no harm, because only one can apply.
     if ((await this.transfer()) && from !== undefined) {
       link.submit(node.leader, envelope.bytes, configSequence).catch(() => {});
     }

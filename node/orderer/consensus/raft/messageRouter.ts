@@ -62,7 +62,7 @@ export class MessageRouter {
     if (!payloads.isActive || this.#isFinishing) {
       return this.#give(message, leader, null);
     }
-    // The leader may have dropped the last copy for lack of its payload.
+    // Send a retry in full, because the leader may have dropped the last copy for lack of its payload.
     const isRetry = message.attempt > 1 && message.late?.reason === 'retry';
     const epoch = this.#epoch;
     const replication = payloads.replicate(message.kind === 'config' || isRetry ? null : message.envelope);

@@ -79,7 +79,7 @@ export class RaftChain {
       onPayloads: (from, message) => this.#payloads.receive(from, message),
       onStreamFailure: (to, kind, error) => this.#streamFailed(to, kind, error),
     });
-    // The leader cuts blocks from its store, so it must have the payloads.
+    // The leader must be among the consenters that store a payload, because it cuts blocks from its store.
     const payloads = new Payloads(
       { ...context, store: modules.payloadStore, link },
       { waiting: accepted, required: () => this.#leader },
@@ -143,7 +143,7 @@ export class RaftChain {
 
   /** A failure that needs an operator. It clears by itself when the cause is gone. */
   get failure(): string | null {
-    // The other consenters decide whether a certificate is wrong, because this ledger may lack the update that renewed it.
+    // Report a wrong certificate only if the other consenters ignore this one, because this ledger may lack the update that renewed it.
     const isIgnored = !this.#hasReadyLeader || this.#isolation.isCutOff;
     return this.#applier.failure ?? this.#replica.failure ?? (isIgnored ? this.#certificateProblem : null);
   }
@@ -247,7 +247,7 @@ export class RaftChain {
     await this.router.forwarded(HAND_OVER_MS);
   }
 
-  /** Abort the context's signal first. */
+  /** The caller must abort the context's signal first. */
   async close(): Promise<void> {
     const { metrics } = this.#context;
     this.#modules.accepted.leaderLost();
@@ -272,7 +272,7 @@ export class RaftChain {
     }
     if (term !== this.#term) {
       log.info(`${id} became ${node.role} at term ${term}`);
-      // The next leader gets these messages again. A deposed Go leader would pass on its copies too.
+      // Cancel the unread forwards, because the next leader gets them again and a deposed Go leader would pass on its copies too.
       this.#link.cancelSubmits();
     }
     this.#leader = leader;
@@ -308,7 +308,7 @@ export class RaftChain {
       this.#context.log.warn(`Broadcast refuses messages: ${this.refusal}. ${accepted.size} accepted messages wait`);
     }
     this.#duties.tick();
-    // Under load some entries are always new, so this compares with the end of the log when this node last kept up.
+    // Under load some entries are always new, so compare with the log's end at the last tick on which this node was not behind.
     const isBehind = this.#applier.index < Math.min(this.#dueIndex, node.lastIndex);
     if (!isBehind) {
       this.#dueIndex = node.lastIndex;

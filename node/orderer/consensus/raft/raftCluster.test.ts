@@ -47,7 +47,7 @@ async function elected(nodes: readonly ClusterNode[]): Promise<ClusterNode> {
 const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).map(({ hash }) => Buffer.from(hash));
 
 describe('a Raft cluster of three', () => {
-  it('orders through a follower, numbers consenters and entries as Go does, and hands over at a stop without a tick', async () => {
+  it('orders through a follower, numbers consenters and entries as Go does, and hands over at once when it stops', async () => {
     await using ticked = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -257,7 +257,7 @@ describe('a Raft consenter with a problem of its own', () => {
 });
 
 describe('the consenters of a Raft channel', () => {
-  it('grow from one to three and shrink to one again, each time without the leader, and never reuse an ID', async () => {
+  it('grow from one to three and shrink to one by removing the leader each time, and never reuse an ID', async () => {
     await using ticked = await TickedCluster.start(3);
     const { cluster } = ticked;
     const [a, b, c] = cluster.nodes as unknown as Three;

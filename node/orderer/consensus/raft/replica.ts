@@ -134,7 +134,7 @@ export class Replica {
       onWrongId(message.to);
       return;
     }
-    // The TLS key identifies the sender. The leader sends dropped entries again.
+    // Drop a message whose sender differs from its TLS key's owner. Drop entries while the ledger is behind; the leader resends them.
     if (
       (message.from !== from && message.type !== 'transferLeader') ||
       (message.entries.length > 0 && applier.isFull)

@@ -29,7 +29,7 @@ export class Assistance<R extends Request> {
     if (commit === null || isAnswer || vote.seq !== commit.seq || vote.digest !== commit.digest) {
       return;
     }
-    // A Go follower complains when its leader sends it a message of another view.
+    // Send nothing as the leader of a later view, because a Go follower complains when its leader sends a message of another view.
     if (commit.view !== state.view && state.leader === state.id) {
       return;
     }

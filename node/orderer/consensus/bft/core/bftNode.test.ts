@@ -158,7 +158,7 @@ describe('the request pool of a BFT node', () => {
     expect([node.submit(requestOf('d'), 3), node.submit(requestOf('e'))]).toEqual(['accepted', 'accepted']);
   });
 
-  it('drops a request after the remove timeout, and its node keeps voting after the lone complaint', () => {
+  it('drops a request after the remove timeout, and its node keeps voting although it was the only one to complain', () => {
     const cluster = new ScriptedCluster(4, { requestAutoRemoveTimeout: 3000 });
     cluster.loses = ({ message }) => message.type === 'forward';
     cluster.submit('a', [3]);

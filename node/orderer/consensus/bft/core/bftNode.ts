@@ -216,7 +216,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     if (vote.type !== 'prePrepare') {
       this.#assistance.receive(from, vote);
     }
-    // Commits for a proposal that this node lacks mean that the other consenters will decide it without this node.
+    // Count a commit for a proposal that this node lacks as a decision, because the other consenters will decide it without this node.
     const lacking = vote.type === 'commit' && this.#lacks(vote.view, vote.seq, vote.digest);
     this.#sync.claimed(from, lacking ? vote.seq : vote.seq - 1);
   }
@@ -289,7 +289,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
       };
       state.out.start({ kind: 'deliver', decision, done });
     };
-    // A proposal from the log or from view data is known to be valid. Only the IDs of its requests are missing.
+    // A proposal from the log or from view data is known to be valid, so it is verified only to get the IDs of its requests.
     if (requestIds !== null) {
       append(requestIds);
     } else {

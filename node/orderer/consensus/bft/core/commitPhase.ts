@@ -67,7 +67,7 @@ export class CommitPhase<R extends Request> {
     const own = this.commit?.signature;
     const checks = [...this.#checks.values()];
     const signatures = [...(own === undefined ? [] : [own]), ...checks.filter((check) => typeof check !== 'string')];
-    // Slower consenters may need this node's commit, so it is sent first.
+    // Decide only after this node has signed and sent its own commit, because slower consenters may need that commit.
     if (signatures.length >= quorum && !this.#signing) {
       return { proposal, signatures: signatures.slice(0, quorum).toSorted((a, b) => a.signer - b.signer) };
     }
@@ -122,7 +122,7 @@ export class CommitPhase<R extends Request> {
     state.out.start({ kind: 'signProposal', proposal, done });
   }
 
-  /** Go's consenters have finished the proposal alone, and would complain about a commit of an old view from their new leader. */
+  /** Whether Go's consenters have finished the proposal alone. They would complain about their new leader's commit of an old view. */
   #isTooLateForGo(): boolean {
     const state = this.#state;
     const { id, others, target, quorum } = state;

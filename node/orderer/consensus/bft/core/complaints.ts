@@ -60,7 +60,7 @@ export class Complaints<R extends Request> {
       }
       this.#count();
     }
-    // Go's consenters count only complaints that name the view after their own.
+    // Repeat the complaint with the sender's view, because Go's consenters count only complaints that name the view after their own.
     if (nextView < this.nextView && nextView >= before && this.#help.allows(from, state.now)) {
       state.out.send([from], { type: 'viewChange', nextView, reason: '' });
     }
@@ -129,7 +129,8 @@ export class Complaints<R extends Request> {
   }
 
   /**
-   * Without `speedUpViewChange`, a node that does not complete the quorum waits. It joins later, or the complaining nodes could be stuck.
+   * Joins others' complaints. Without `speedUpViewChange`, it waits unless it completes the quorum, but not for ever, or they could be
+   * stuck.
    */
   #join(): void {
     const { now, options, quorum } = this.#state;

@@ -27,10 +27,10 @@ export function complaintEvent<R extends Request>(evidence: Evidence<R>, reason:
   const { state, pool, leaderWatch, round } = evidence;
   const { target: view, seq, now } = state;
   const overdue = reason === 'requestTimeout' ? pool.overdue : undefined;
-  // A leader whose proposal lacks a quorum cannot propose the next requests.
+  // The leader is not free to propose the next requests while its current proposal lacks a quorum.
   const free = reason !== 'heartbeatTimeout' && !state.changingView && !round.stuck;
   const since = overdue?.forwardedAt ?? now;
-  // The configuration may allow a leader to wait for a full batch for longer than its followers do.
+  // Do not blame a leader that may still be waiting for a full batch. The configuration can allow it longer than its followers wait.
   const mayWait = overdue !== undefined && now - since <= state.options.requestBatchMaxInterval;
   return {
     type: 'complained',

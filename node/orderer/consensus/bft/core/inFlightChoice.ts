@@ -51,7 +51,7 @@ export function chooseInFlight(testimonies: readonly Testimony[], quorum: number
     : { kind: 'open' };
 }
 
-/** An honest consenter voted for another proposal in a later view. It had seen that no quorum shares this lock. */
+/** Whether an honest consenter voted for another proposal in a later view, which shows that no quorum shares this lock. */
 function isOutvoted(lock: NonNullable<Testimony>, testimonies: readonly Testimony[], witnesses: number): boolean {
   const dissents = testimonies.map(
     (one) => one?.history?.[one.digest === lock.digest ? 'dissentedIn' : 'votedIn'] ?? 0,

@@ -5,7 +5,7 @@ import type { BftOptions } from './nodeTypes.ts';
 export const MAX_VOTES_PER_SENDER = 64;
 export const MAX_DIGEST_LENGTH = 64;
 export const MAX_SIGNATURE_BYTES = 8 * 1024;
-/** A commit signature repeats the metadata. */
+/** Limits the view metadata, because a commit signature repeats it. */
 export const MAX_METADATA_BYTES = MAX_SIGNATURE_BYTES / 2;
 export const MAX_REASON_LENGTH = 200;
 /** How many IDs of ordered requests are remembered to refuse duplicates. At most twice as many are in memory. */

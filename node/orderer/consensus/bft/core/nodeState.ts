@@ -151,7 +151,7 @@ export class NodeState<R extends Request> {
     this.#config = config;
     this.#nodes = config.nodes.toSorted((a, b) => a - b);
     this.#others = this.#nodes.filter((node) => node !== this.id);
-    // A view has ended if a proposal of an earlier view is decided after its start. This node must then no longer vouch for it.
+    // Return to the proposal's view if it was decided after a later view began. That later view has ended, so do not vouch for it.
     const { viewId, latestSequence } = this.#metadata;
     const view = latestSequence >= this.#viewSeq ? viewId : Math.max(this.#view, viewId);
     // View data for the target view is sent next. The promise to leave earlier views must be saved, even if only a block revealed the view.

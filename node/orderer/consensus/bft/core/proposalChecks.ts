@@ -39,7 +39,7 @@ export function checkPrePrepare<R extends Request>(
     done({ refusal });
     return;
   }
-  // The consenters that signed a configuration block may be unknown to the configuration in it.
+  // Skip the signatures of a configuration block, because the new configuration may not list the consenters that signed it.
   const attached = followsConfiguration(state) ? [] : prePrepare.prevCommitSignatures;
   const unknown = attached.filter(
     (signature) => !state.last.signatures.some((known) => sameSignature(known, signature)),
@@ -90,7 +90,7 @@ export function checkInFlight<R extends Request>(
   const last = state.metadata;
   const isPlausible =
     decisionsInView <= last.decisionsInView + 1 &&
-    // The first block after a configuration keeps the list, also if the channel has shrunk.
+    // Accept an unchanged blacklist of any length: the first block after a configuration keeps it, even if the channel has shrunk.
     (blackList.length < state.witnesses || blackList.join() === last.blackList.join());
   const refusal = isPlausible ? sizeRefusal(state, proposal) : 'no leader writes such view metadata';
   if (refusal === null) {
@@ -141,7 +141,7 @@ export function validSignatures<R extends Request>(
   }
 }
 
-/** Commits and view data that repeat a larger proposal would be dropped, so it could neither be decided nor given up. */
+/** Refuses an oversized proposal. Commits and view data that repeat it would be dropped, so it could be neither decided nor given up. */
 function sizeRefusal<R extends Request>({ options }: NodeState<R>, proposal: Proposal): string | null {
   const fits = proposal.metadata.length <= MAX_METADATA_BYTES && proposalBytes(proposal) <= maxProposalBytes(options);
   return fits ? null : 'the proposal or its view metadata is too large';

@@ -31,7 +31,7 @@ export class ReportChecks<R extends Request> {
   usable(reports: readonly ViewReport[]): ViewReport[] {
     const state = this.#state;
     for (const report of reports) {
-      // A configuration may give the signer's ID to another identity.
+      // Verify the report again after a new configuration, which may give the signer's ID to another identity.
       const sequence = state.config.verificationSequence;
       const isStale = report.status === 'valid' && (this.#verifiedUnder.get(report) ?? sequence) !== sequence;
       if (report.status === 'unchecked' || isStale) {

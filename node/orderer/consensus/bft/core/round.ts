@@ -42,7 +42,7 @@ export class Round<R extends Request> {
     this.#proposedAt = state.now;
     this.#resend = new ResendTimer(state.now);
     const { inFlight } = state;
-    // The view number in a proposal from a view change is only a claim. This round's leader may never have made the proposal.
+    // Resume only a proposal that this node voted for in its own view. After a view change, a proposal's view number is only a claim.
     if (inFlight?.prePrepare.view === this.view && inFlight.votedIn === this.view) {
       this.commitPhase = new CommitPhase(state, votes, inFlight.prePrepare, inFlight.digest);
     }
@@ -96,12 +96,12 @@ export class Round<R extends Request> {
     }
     const supporters = phase.supporters(this.view);
     const silent = state.others.filter((node) => !supporters.includes(node));
-    // A large proposal takes time to verify, and sending it again would add to the load. But with rotation, a Go
-    // follower drops the first proposal of a turn if it is still writing the block before.
+    // Resend the proposal only if the round is stuck or leaders rotate. Resending adds load while a large proposal is verified, but with
+    // rotation a Go follower drops the first proposal of a turn if it is still writing the block before.
     if (this.leader === state.id && (this.stuck || state.options.decisionsPerLeader > 0)) {
       state.out.send(silent, phase.prePrepare);
     }
-    // Go's consenters do not count a commit as a prepare.
+    // Repeat the prepare even after signing, because Go's consenters do not count a commit as a prepare.
     if (phase.commit !== null && state.inFlight?.votedIn === this.view) {
       state.broadcast(voteOf(state.inFlight));
     }

@@ -81,7 +81,7 @@ describe('a BFT node that a member floods', () => {
     ].map(({ id, flooder, complainers }) => {
       const node = new BftNode({ channel: 'trade', id, config, last: GENESIS, saved: [], now: 0 });
       complainers.forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
-      // Verification is slower than the flood: no task ends.
+      // No verification task ever ends, which simulates a flood that is faster than verification.
       return { node, flooder, tasks: [] as Task[] };
     });
     const flood = (messages: number) => {
@@ -100,7 +100,7 @@ describe('a BFT node that a member floods', () => {
     expect(liveBytes() - before).toBeLessThan((MESSAGES / 10) * 2 * FLOOD_BYTES);
     for (const { node, tasks } of victims) {
       expect(tasks.length).toBeLessThan(20);
-      // Votes, view data and a new view, with two texts in each proposal.
+      // The bound covers the votes, view data and a new view. Each of their proposals contains two texts of the flood's size.
       expect(node.status().heldBytes).toBeLessThan((MAX_VOTES_PER_SENDER + 8) * 2 * FLOOD_BYTES);
       expect(node.status().poolCount).toBe(OPTIONS.requestPoolSize);
     }

@@ -213,7 +213,7 @@ export class ViewChange<R extends Request> {
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
-    // Liars could otherwise fail each view with a proposal that nobody can adopt.
+    // Leave out view data with an invalid locked proposal. Liars could otherwise fail each view with a proposal that nobody can adopt.
     const isUnvouched = usable.length >= state.quorum && this.#choose(usable).kind === 'unvouched';
     const reports = isUnvouched ? usable.filter((one) => one === own || this.#checks.hasValidLock(one)) : usable;
     if (reports.length < state.quorum) {
@@ -224,7 +224,7 @@ export class ViewChange<R extends Request> {
       return;
     }
     this.#quorumSince ??= state.now;
-    // More view data may allow a choice that Go's consenters accept too.
+    // Wait a while for more view data, which may allow a choice that Go's consenters accept too.
     const isWorthWaiting = choice.kind === 'unvouched' && reports.length < state.nodes.length;
     if (isWorthWaiting && state.now - this.#quorumSince < state.options.collectTimeout) {
       return;
@@ -239,7 +239,7 @@ export class ViewChange<R extends Request> {
   #judge(from: number, view: number, received: readonly ViewReport[]): boolean {
     const state = this.#state;
     const reports = this.#checks.usable(received);
-    // All consenters must choose from the same view data.
+    // Wait until every report is checked, because all consenters must choose from the same view data.
     if (received.some((report) => report.status === 'checking')) {
       return false;
     }

@@ -52,7 +52,7 @@ export class VoteBuffer<R extends Request> {
     const votes = this.#bySender.get(from) ?? [];
     this.#bySender.set(from, votes);
     votes.push(vote);
-    // A node that is behind needs the next decision and, after a sync, the newest ones.
+    // Keep the votes for the next decision and drop the oldest others, because a node that is behind needs the newest after a sync.
     const maxBytes = 3 * maxProposalBytes(this.#state.options);
     while (votes.length > MAX_VOTES_PER_SENDER || totalBytes(votes) > maxBytes) {
       const dispensable = votes.findIndex((held) => held.seq !== this.#state.seq);

@@ -125,7 +125,7 @@ export function encodeMessage(message: Message): Uint8Array {
 
 function toWire(message: Message): WireMessage {
   if (message.type === 'lock') {
-    // Without `assist`, a Go consenter that has decided would answer it.
+    // Set `assist`, because otherwise a Go consenter that has decided would answer the lock.
     return { ...message, type: 'prepare', assist: true, locked: true };
   }
   return message.type === 'prepare' ? { ...message, locked: false } : message;

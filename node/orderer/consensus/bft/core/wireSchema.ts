@@ -3,9 +3,9 @@ import { textIn } from '#fabric/protos/text.ts';
 import { lengthTag, varintTag, WireScanner } from '#fabric/protos/wireScanner.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 
-/** Lists have one entry for each consenter. An entry may take two bytes on the wire, and far more in memory. */
+/** Limits lists, which have one entry per consenter. An entry may take two bytes on the wire, and far more in memory. */
 export const MAX_LIST_LENGTH = 1000;
-/** Texts are digests and reasons. */
+/** Limits texts, which are only digests and reasons. */
 export const MAX_TEXT_BYTES = 1024;
 
 const EMPTY = new Uint8Array(0);

@@ -11,7 +11,7 @@ import { RecordBudget } from './recordBudget.ts';
 import { type EventOf, type RecordContext, toMicros } from './recordContext.ts';
 import { SilentConsenters } from './silentConsenters.ts';
 
-/** The limit applies to each stage of `order.forward`. A leader that does nothing makes every request in the pool overdue. */
+/** Limits the records of each stage of `order.forward`, because an inactive leader makes every request in the pool overdue. */
 const LATE_REQUESTS_PER_MINUTE = 3000;
 const MAX_ERROR = 1000;
 
@@ -175,7 +175,7 @@ export class BftRecords {
     }
   }
 
-  /** A configuration update has no trace before its block. */
+  /** Records a late request. Configuration updates are skipped, because they have no trace before their block. */
   #late({ id, isolated }: Request, { leader, view }: { leader: number; view: number }, fields: LateFields): void {
     if (!isolated) {
       this.#forward(id, { ...fields, consensus: { node: this.#context.node, leader, view } });

@@ -32,7 +32,7 @@ export class BlockRecords {
   }
 
   proposed({ view, seq, leader, proposal, requestIds }: EventOf<'proposed'>): void {
-    // A proposal that a view change carries over still belongs to the former leader.
+    // Skip a proposal that a view change carried over, because it still belongs to the former leader.
     if (readViewMetadata(proposal.metadata).view !== view) {
       return;
     }

@@ -14,7 +14,7 @@ const REASONS: Readonly<Record<ComplaintReason, RecordedReason>> = {
   joined: 'joined',
 };
 
-/** The limit applies to each reason. A leader can provoke a single orderer again and again, without being replaced. */
+/** Limits the records for each reason, because a leader can provoke one orderer again and again without being replaced. */
 const COMPLAINTS_PER_MINUTE = 20;
 
 interface Leadership {
@@ -65,9 +65,9 @@ export class LeaderRecords {
     this.#blacklist = blacklist;
   }
 
-  /** A record for each turn would grow with the ledger, and every reader of the network holds these records in memory. */
+  /** Tracks the leader without a record per rotation. Such records would grow with the ledger, and every reader holds them in memory. */
   leaderChanged(event: EventOf<'leaderChanged'>): void {
-    // The end of a view change has a record of its own.
+    // Skip the end of a view change, which has a record of its own.
     if (event.cause !== 'viewChange' && (this.#change === null || event.view === this.#change.from)) {
       this.#follow(event);
     }

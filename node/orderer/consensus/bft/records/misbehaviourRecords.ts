@@ -5,7 +5,7 @@ import type { Signature } from '../core/messages.ts';
 import { RecordBudget } from './recordBudget.ts';
 import { type EventOf, type RecordContext, toMicros } from './recordContext.ts';
 
-/** The limit applies to each kind and cause, so that a flood of one kind does not crowd out the proof of another. */
+/** Limits the records of each kind and cause, so that a flood of one kind does not crowd out the proof of another. */
 const REPORTS_PER_MINUTE = 20;
 const MAX_REASON = 1000;
 const DIGEST = /^[0-9a-f]{64}$/;

@@ -39,7 +39,7 @@ export class BrokerConnection {
     { dialTimeoutMs, requestTimeoutMs, tls, sasl }: KafkaSettings,
     onThrottle?: (ms: number) => void,
   ) {
-    // With DEBUG=*, the library would print the first bytes of each request, and so the password of SASL PLAIN.
+    // Disable the library's logger. With DEBUG=* it would print the start of each request, including the SASL PLAIN password.
     Object.assign(loggers['protocol'] ?? {}, { enabled: false });
     this.address = address;
     this.maxThrottleMs = THROTTLE_TIMEOUTS * requestTimeoutMs;
@@ -49,7 +49,7 @@ export class BrokerConnection {
     this.#onThrottle = onThrottle;
     this.#connection = new Connection(CLIENT_ID, {
       connectTimeout: dialTimeoutMs,
-      // The library's own timeout would include the time spent throttled.
+      // Disable the library's own timeout, which would include the time spent throttled.
       requestTimeout: NO_TIMEOUT_MS,
       ...(tls !== null && {
         tls: {

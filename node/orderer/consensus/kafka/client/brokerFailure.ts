@@ -97,7 +97,7 @@ function classify(error: unknown): readonly [PartitionErrorCode, string] {
   if (text === 'Broker requires TLS') {
     return ['refused', 'it requires TLS. Set Kafka.TLS.Enabled'];
   }
-  // This is all that a client sees of a listener with another security protocol.
+  // A closed connection is all that a client sees if the listener uses another security protocol.
   if (text === 'Connection closed' || innermost?.code === 'ECONNRESET' || innermost?.code === 'EPIPE') {
     return [
       'unreachable',

@@ -2,7 +2,7 @@ import { BATCH_HEAD, crc32c, createAPI, fetchV15, IS_CONTROL, Reader, type Recor
 import { type Fetched, PartitionError, type PartitionRecord } from '../partition.ts';
 import type { Leader } from './topicLocator.ts';
 
-/** A broker also returns a larger batch if it is the first. */
+/** The size limit of a fetch. A broker still returns a larger batch if it is the first. */
 const MAX_BYTES = 4 * 1024 * 1024;
 const READ_UNCOMMITTED = 0;
 const NO_SESSION = [0, -1] as const;
@@ -46,7 +46,7 @@ export async function fetchRecords(leader: Leader, topic: string, offset: number
     const fetched = responses[0]?.partitions[0];
     if (fetched !== undefined) {
       const records = verifiedRecords(leader, topic, fetched.records ?? [], bytes);
-      // The first batch may start earlier.
+      // Drop the records before the offset, because the first batch may start earlier.
       return { records: records.filter((record) => record.offset >= offset), endOffset: Number(fetched.highWatermark) };
     }
     if (throttleTimeMs <= 0) {

@@ -62,7 +62,7 @@ export class IdempotentProducer {
         ) as Promise<produceV11.ProduceResponse>,
     );
     const confirmed = confirm();
-    // The batch's own error is more informative.
+    // If the write fails too, report its error, which is more informative than the confirmation's.
     confirmed.catch(() => {});
     try {
       await written;
@@ -77,7 +77,7 @@ export class IdempotentProducer {
     this.#sequence += values.length;
   }
 
-  /** A broker cannot assign producer IDs until the controller has answered its first request for a block of IDs. */
+  /** Gets a producer ID, with retries, because a broker cannot assign any until the controller has given it a block of IDs. */
   async #newId(broker: BrokerConnection): Promise<initProducerIdV4.InitProducerIdResponse> {
     const deadline = performance.now() + this.#timeoutMs;
     for (;;) {

@@ -65,12 +65,12 @@ export class KafkaPartition implements Partition {
     if (values.length === 0) {
       return;
     }
-    // Brokers close idle connections.
+    // Reconnect if necessary, because brokers close idle connections.
     if (this.#leaders.get('produce')?.connection.isOpen === false) {
       this.#disconnect('produce');
     }
     await this.#withLeader('produce', ({ connection, uuid }, producer) =>
-      // The request names the topic. If the name still has the same ID afterwards, the records are in the right topic.
+      // The request names the topic, not its ID. If the name still has the same ID afterwards, the records are in the right topic.
       producer.send(connection, values, async () => this.#requireTopic(uuid, await this.#locator.metadata(connection))),
     );
   }

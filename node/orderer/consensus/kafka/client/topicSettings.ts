@@ -37,7 +37,7 @@ export function unsafeSettings({ partitions, replicas, configs }: TopicSettings)
   const problems = REQUIRED.filter(([key, value]) => configs[key] !== value).map(([key, value, risk]) =>
     problem(key, value, risk),
   );
-  // Kafka acknowledges records before they are on a disk. It relies on a second replica instead.
+  // Require a flush for a single replica, because Kafka normally acknowledges records before they are on disk and relies on replicas.
   if (replicas === 1 && configs['flush.messages'] !== '1') {
     problems.push(problem('flush.messages', '1', 'its only replica loses records in a power failure'));
   }

@@ -140,7 +140,7 @@ describe('the accepted messages', () => {
     expect(accepted.size).toBe(1);
   });
 
-  it('keep an envelope through a crash that was in a block before it was accepted', async () => {
+  it('survive a crash even if an identical envelope was in a block before they were accepted', async () => {
     write(tx('a'));
     await accept('a');
     await open();

@@ -104,7 +104,7 @@ export class AcceptedMessages {
     if (this.#size < MAX_MESSAGES && this.#bytes < MAX_BYTES) {
       return false;
     }
-    // A queue that cannot fill a batch would make each block wait for the batch timeout.
+    // Leave room for two batches, because a queue that cannot fill a batch would make each block wait for the batch timeout.
     const { maxMessageCount, preferredMaxBytes } = this.#section.batchSize;
     return this.#size >= 2 * maxMessageCount || this.#bytes >= 2 * preferredMaxBytes;
   }
@@ -366,7 +366,7 @@ export class AcceptedMessages {
   }
 
   #lookThrough(block: BlockView): void {
-    // A ledger that lost its last blocks in a power failure gets them again.
+    // Skip blocks that were already searched. A ledger that lost its last blocks in a power failure gets them again.
     if (block.number < this.#height) {
       return;
     }

@@ -99,7 +99,7 @@ describe('the hand-over tracker', () => {
     expect(tracker.isIdle).toBe(true);
   });
 
-  it('settles one of two identical messages with each copy in a block', () => {
+  it('settles only one of two identical messages for each copy in a block', () => {
     const tracker = handed(7, 7);
     expect([1, 2, 3].map(() => tracker.ordered(contentOf(7)))).toMatchObject([{ sequence: 1 }, { sequence: 2 }, null]);
   });

@@ -188,7 +188,8 @@ export class HandOverTracker<M extends Trackable> {
       return;
     }
     this.#oldest.waitedMs += elapsedMs;
-    // A message on the next stream is a better probe: it costs no duplicate, and no earlier copy can be mistaken for it.
+    // Suspect a loss only if nothing was sent on the next stream. Such a message is a better probe: it costs no duplicate, and no earlier
+    // copy can be mistaken for it.
     const isSuspected = isOvertaken || this.#suspectedOrdinal === this.#lastOrdinal;
     if (this.#oldest.waitedMs < batchTimeoutMs + (isSuspected ? SUSPECTED_LOSS_MS : SILENT_LOSS_MS)) {
       return;

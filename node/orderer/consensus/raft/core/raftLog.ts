@@ -63,7 +63,7 @@ export class RaftLog {
       this.#base = { index: first.index, term: first.term };
       this.#entries = entries.slice(1);
     }
-    // Otherwise the snapshot came from a leader and replaced these entries.
+    // In all other cases the saved entries are dropped, because the snapshot came from a leader and replaced them.
   }
 
   get firstIndex(): number {

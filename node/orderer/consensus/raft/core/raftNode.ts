@@ -267,7 +267,7 @@ export class RaftNode {
   #agreeOnTerm({ type, from, term, reject, context }: Message): boolean {
     if (term < this.#term) {
       if (type === 'append' || type === 'heartbeat') {
-        // The leader ignores this node's votes, so only an answer can tell it of the later term.
+        // Answer the outdated leader. It ignores this node's vote requests, so only an answer can tell it of the later term.
         this.#send({ type: 'appendResponse', to: from });
       } else if (type === 'preVote') {
         this.#send({ type: 'preVoteResponse', to: from, reject: true });

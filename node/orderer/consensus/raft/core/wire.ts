@@ -103,7 +103,7 @@ export function encodeMessage(message: Message): Uint8Array {
   writeNumber(writer, 5, message.logTerm);
   writeNumber(writer, 6, message.index);
   for (const entry of message.entries) {
-    // `WireWriter.message` would move the data to make room for the length.
+    // Write the length first, because `WireWriter.message` would move the data to make room for it.
     writer.varint(lengthTag(7)).varint(entrySize(entry));
     writeEntry(writer, entry);
   }

@@ -50,7 +50,7 @@ export async function openChannelStorage(
   }
 }
 
-/** Blocks that came without a log were pulled. Their signature proves nothing then, because orderers may share an identity. */
+/** Whether this orderer signed the last block. That does not count for pulled blocks, because orderers may share an identity. */
 function hasWrittenLastBlock({ lastBlock, identity, hasGrown }: LastWritten): boolean {
   return (
     !hasGrown && lastBlock.signatures.some(({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0)
@@ -58,8 +58,8 @@ function hasWrittenLastBlock({ lastBlock, identity, hasGrown }: LastWritten): bo
 }
 
 /**
- * An entry is synced before its block is written. An orderer that has forgotten it could elect a leader that lacks the entry, which forks
- * the chain.
+ * Checks that the log has the entry of the last block, which was synced before the block. An orderer without it could elect a leader that
+ * lacks the entry, which forks the chain.
  */
 export function checkReachesLedger({ entries, snapshot }: Restored, folder: string, ledger: LastWritten): void {
   const last = entries.at(-1)?.index ?? snapshot?.index;
@@ -110,7 +110,7 @@ async function startLog(
   if (lastBlock.number === 0) {
     return null;
   }
-  // Go's consenters skip entries up to the `raft_index` of their last block, so the indexes continue above it, whatever it counted.
+  // Continue above the last block's `raft_index`, whatever it counted, because Go's consenters skip entries up to that index.
   const index = Math.max(raftIndex, 1);
   const snapshot = { index, term: 1, voters: consenterIds, data: lastBlock.bytes };
   const restored = { hardState: { term: 1, vote: NO_NODE, commit: index }, snapshot, entries: [] };

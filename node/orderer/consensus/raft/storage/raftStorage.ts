@@ -62,7 +62,7 @@ export class RaftStorage {
         }
         return opened;
       } catch (error) {
-        // The log still has the entries since each kept snapshot, and at first all entries.
+        // Retry from an earlier snapshot. The log still has the entries since each kept snapshot, and at first all entries.
         if (!(error instanceof LostSnapshotError) || error.index >= before) {
           throw lost ?? error;
         }
@@ -95,7 +95,7 @@ export class RaftStorage {
       const { marker } = replay;
       const snapshot = marker === null ? null : await snapshots.read(marker.index, marker.term, REMEDY);
       const restored = replay.finish(snapshot, walFolder);
-      // A snapshot below the lost one would follow it in the log, and leave a gap.
+      // Keep the lost snapshot's index, because a new snapshot below it would follow it in the log and leave a gap.
       const snapshotIndex = lost?.index ?? snapshot?.index ?? 0;
       return { storage: new RaftStorage(log, snapshots, restored, snapshotIndex), restored };
     } catch (error) {
@@ -170,7 +170,7 @@ export class RaftStorage {
   async #prune(index: number, kind: number): Promise<void> {
     // An earlier snapshot is useless after a snapshot from the leader, because the entries between them are missing.
     const oldest = await this.#snapshots.keepLast(kind === OWN_SNAPSHOT ? KEPT_SNAPSHOTS : 1, index);
-    // The record that names an earlier snapshot follows its entry, so that entry's file stays.
+    // Keep the file with the oldest snapshot's entry, because the record that names this snapshot comes after that entry.
     await this.#log.deleteUpTo(oldest < index ? oldest - 1 : index);
   }
 }
