@@ -82,7 +82,7 @@ export async function startNetwork(
   const registry = new Registry();
   registry.setDefaultLabels(name === null ? {} : { network: name });
   if (!roles.serve) {
-    // With a server, the server creates these metrics for each network.
+    // These metrics are needed here only without a server, because a server creates them for each network.
     createBacklogMetrics(registry, store);
   }
   let written = 0;
@@ -117,7 +117,7 @@ export async function startNetwork(
     incidents.start();
   }
   const masks = watchMasks(options, store, logger);
-  // Moving an earlier network out of the store restarts the collector, which cannot resume reading standard input.
+  // Networks are not separated when reading standard input, because separation restarts the collector, which cannot resume that input.
   const canSeparate = collects && hasSources(options) && isFile && !options.logs.includes('-') && !staysMixed;
   const recreation = new RecreationWatch(store, logger, canSeparate);
   const rules = { ...retention, mayDelete, masks: options.contentsMask };

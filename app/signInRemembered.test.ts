@@ -75,7 +75,7 @@ it('ignores forgetSignIn as long as there is an account', async () => {
   await expect(serve()).rejects.toMatchObject(REFUSAL);
 });
 
-it('exits with 1 when `signIn: required` is dropped, and stays open after one --forget-sign-in', async () => {
+it('exits with 1 when `signIn: required` is dropped, and serves without sign-in after one run with --forget-sign-in', async () => {
   expect(await serve({ signIn: 'required' })).toBe(401);
   const { status, stderr } = await runFtl(['serve', '--store', store, '--port', '0', '--no-open']);
   expect([status, stderr]).toEqual([1, expect.stringContaining(`there is no account in ${accounts}`)]);

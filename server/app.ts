@@ -29,7 +29,7 @@ const TEXTS = defineTexts('app', {
 });
 
 const A_YEAR = 365 * 24 * 60 * 60;
-/** Express ignores the case of the first path segment. */
+/** The pattern ignores case, because Express ignores the case of the first path segment. */
 const LIVE = /^(\/networks\/[^/]+)?\/api\/v1\/live\/?$/i;
 
 /** Paths of the API that answer without sign-in, for all their methods. */
@@ -49,7 +49,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   const { access, limits, logger, metrics, networks, openId, options } = context;
   const app = express();
   app.disable('x-powered-by');
-  // Cacheable responses set their own ETag.
+  // Automatic ETags are off, because cacheable responses set their own.
   app.disable('etag');
   app.set('query parser', 'simple');
   app.set('trust proxy', [...(options.trustedProxies ?? [])]);
@@ -79,7 +79,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
 
   const limited = Router().use(clientConcurrencyLimit(limits, metrics), concurrencyLimit(limits, metrics));
   app.use(['/api', '/networks/:network/api'], (request, response, next) => {
-    // Live streams stay open and have their own limit.
+    // Live streams bypass these limits, because they stay open and have their own limit.
     if (LIVE.test(request.baseUrl + request.path)) {
       next();
     } else {
@@ -89,7 +89,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   const operations = OPERATIONS.map((operation) => (operation === healthz ? healthzOfNetworks : operation));
   app.use(
     operationsRouter(operations, ({ scope, coversEverything = false, isPublic = false }, principal, request) => {
-      // Public operations tell visitors nothing about the network.
+      // A visitor's public operation needs no filter, because it reveals nothing about the network.
       const isWhole = coversEverything || (isPublic && principal === VISITOR);
       const seen = isWhole ? networks : networks.seenBy(principal);
       // Handlers of server-wide operations use no other part of the context.

@@ -64,7 +64,7 @@ export async function sampleTraces(
   if (thin && thin.items.length > 0) {
     return { ...sliced(thin, bounds), isEstimated: true };
   }
-  // The outer slices reach beyond the time range of the query.
+  // The outer slices keep the query's own bounds, because their rounded bounds reach beyond its time range.
   const queries = bounds.map(({ from, to }, n) => ({
     ...query,
     ...(n > 0 && { from: iso(from) }),
@@ -87,7 +87,7 @@ export async function sampleTraces(
 function sliced({ items, oneIn }: ThinSample<TraceSummary>, bounds: ReturnType<typeof sliceBounds>): Sample {
   const bySlice = Map.groupBy(items, (trace) => {
     const start = startOf(trace);
-    // A transaction may have arrived in the meantime.
+    // A transaction that arrived after the bounds were computed goes into the last slice.
     return bounds.find(({ to }) => start < to) ?? bounds.at(-1);
   });
   const slices = bounds.map((slice) => {

@@ -180,7 +180,7 @@ export class SummaryLoop implements Summaries {
     }
     // A trace that cannot be assembled is not retried, so continue with the other traces at once.
     const isOfOneTrace = error instanceof StoreError && error.code === 'not_assembled';
-    // Retries usually fail for the same reason.
+    // Retries are logged at debug level, because they usually fail for the same reason.
     const level = isOfOneTrace || this.#failures++ === 0 ? 'warn' : 'debug';
     this.#modules.logger[level]({ err: error }, 'failed to update summaries, retrying');
     this.#modules.onFailure?.();

@@ -34,12 +34,12 @@ export function addOptions(command: Command, keys: readonly OptionKey[]): Comman
     const value = isSwitch ? '' : Array.isArray(spec.fallback) ? spec.fallback.join(',') : String(spec.fallback);
     const shown = value === '' ? '' : `, default ${value}`;
     const option = new Option(flag, `${meaning} (${environmentName(key)}${shown})`);
-    // Only for help and completion. Values are validated with all other options, whatever their source.
+    // The choices serve only help and completion. Values are validated later, together with those from the file and the environment.
     const choices = choicesOf(spec.type);
     if (choices.length > 0) {
       option.argChoices = choices;
     }
-    // A flag with several arguments would take the files that follow it.
+    // A list flag takes one argument and can be repeated. A variadic flag would swallow the file names that follow it.
     if (spec.list !== undefined && !option.variadic) {
       option.argParser((text, earlier: string[] | undefined) => [...(earlier ?? []), text]);
     }
@@ -63,7 +63,7 @@ function choicesOf(type: z.core.$ZodType): string[] {
 
 /**
  * Returns the options of a parsed command.
- * @param keys the options that the command has as flags, if other flags of it have the same names
+ * @param keys the flags to read as options. Pass it if the command has flags of its own that are named like options
  * @throws ConfigError
  */
 export function optionsOf(

@@ -4,7 +4,7 @@ import { openStoreToRead } from '#app/store/configuredStore.ts';
 import { terminalText } from '#base/terminalText.ts';
 import type { Check } from './check.ts';
 
-/** The installation checks should not wait for logs of several gigabytes. */
+/** Time limit for reading the sources, so that the installation checks do not wait for logs of several gigabytes. */
 const READ_MS = 30_000;
 
 /** The verdict that is printed before the checks, and the data that it is based on. Without a verdict, `source` gives the reason. */

@@ -3,7 +3,7 @@ import { heapFlags } from '#bin/startFlags.js';
 
 const filling = new Set<object>();
 
-/** Allows the same heap growth as in an import while any network is backfilling. Live collection gains little from more memory. */
+/** Lets the heap grow as in an import while any network is backfilling. Live collection gains little from more memory. */
 export function adaptHeapGrowth(network: object, isFilling: boolean): void {
   if (filling.has(network) === isFilling) {
     return;

@@ -54,7 +54,7 @@ export const helpGroupOf = (key: OptionKey): string =>
 const INDENT = ' '.repeat(6);
 
 export const GROUPED_HELP: Pick<Help, 'formatItem' | 'groupItems'> = {
-  /** Where long flags leave little room, commander would not wrap at all. The description then goes below its flag. */
+  /** Puts the description below a long flag, because commander does not wrap at all if little room is left. */
   formatItem(term, termWidth, description, help) {
     const { helpWidth = 80, minWidthToWrap } = help;
     if (helpWidth - termWidth - 4 >= minWidthToWrap) {
@@ -62,7 +62,7 @@ export const GROUPED_HELP: Pick<Help, 'formatItem' | 'groupItems'> = {
     }
     return `  ${term}\n${help.boxWrap(description, helpWidth - INDENT.length).replaceAll(/^/gm, INDENT)}`;
   },
-  /** Commander would show groups in the order in which their options were added. */
+  /** Sorts the groups, because commander would show them in the order in which their options were added. */
   groupItems<Item extends Command | Option>(_all: Item[], visible: Item[], groupOf: (item: Item) => string) {
     const groups = Map.groupBy(visible, groupOf);
     if (groups.has(UNGROUPED) && visible.length <= MAX_UNGROUPED) {

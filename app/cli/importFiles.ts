@@ -48,7 +48,10 @@ export function reportUnchecked({ blockReports }: ImportResult): void {
   }
 }
 
-/** Lists on standard error the files that could not be read. @param isExplained their errors are shown anyway */
+/**
+ * Lists on standard error the files that could not be read.
+ * @param isExplained true if the caller explains the errors in these files
+ */
 export function reportUnread(result: ImportResult, isExplained = false): void {
   const errors = result.errors.map(({ file, reason }) => terminalText(`${file}: ${reason}`));
   for (const line of [...linesOfReports(result.reports).unread, ...errors]) {

@@ -24,7 +24,7 @@ Ended incidents:
 `);
 });
 
-test('points from a delayed transaction to its incident, with cause and remedy', () => {
+test('shows the incident that delayed a transaction, with its cause and remedy', () => {
   const drawn = drawTrace({ ...TRACE_EXAMPLE, incidents: [INCIDENT_OF_TRACE_EXAMPLE] }, { ...PLAIN, width: 120 });
   expect(drawn.split('\n').slice(2, 6)).toEqual([
     'Delayed by an incident that is still open: peer0.org2.example.com is down',
@@ -48,7 +48,7 @@ test('escapes control characters from logs', () => {
   }
 });
 
-test('calls an undecided cause a suspicion', () => {
+test('labels a suspected cause as a suspicion', () => {
   const drawn = drawIncident({ ...INCIDENT_EXAMPLE, certainty: 'suspected' }, null, PLAIN);
   expect(drawn).toContain(`Suspicion     ${INCIDENT_EXAMPLE.cause}`);
 });

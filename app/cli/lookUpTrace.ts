@@ -40,7 +40,7 @@ export async function lookUpTrace(store: TraceStore, txId: string, channel: stri
     }
     return store.trace(only);
   }
-  // A store may only contain shortened IDs, from info-level logs of a transaction that was never ordered.
+  // Fall back to a lookup in each channel, because info-level logs give only a shortened ID for a transaction that was never ordered.
   for (const { channel: name } of await store.channels()) {
     if (channel !== undefined && channel !== name) {
       continue;

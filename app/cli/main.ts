@@ -36,10 +36,10 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   completion: async () => (await import('./commands/completion.ts')).completionCommand(),
 };
 
-/** The advice of these commands refers to the running FTL's settings. Other commands' advice refers to their own flags. */
+/** These commands give advice about the settings of the running FTL. Other commands give advice about their own flags. */
 const ABOUT_THE_SERVICE = new Set(['start', 'status', 'inbox', 'incidents', 'report', 'trace', 'traces', 'key']);
 
-/** Loading all commands takes longer than running most of them. Help, suggestions and completion need them all. */
+/** Loads only the named command, because loading all takes longer than most commands run. Help and completion load all. */
 function loadCommands(name = ''): Promise<Command[]> {
   if (name === '--version' || name === '-V') {
     return Promise.resolve([]);

@@ -30,7 +30,7 @@ function checkOut(folder: string, script: string): void {
   }
 }
 
-/** Returns what it printed. */
+/** Builds the page, and returns the text that the builder printed. */
 async function build(checkout: string): Promise<string> {
   const printed: string[] = [];
   const builder = PageBuilder.of((line) => printed.push(line), checkout)!;

@@ -30,7 +30,7 @@ export class PageBuilder implements PageBuild {
     if (this.#child === undefined) {
       this.#child = execFile(process.execPath, [this.#script, '--if-stale', '--background'], (error, _, stderr) => {
         this.#hasEnded = true;
-        // Ctrl-C also reaches the build.
+        // A build that ended with SIGINT is not reported as failed, because Ctrl-C also reaches the child process.
         if (error !== null && !error.killed && error.signal !== 'SIGINT') {
           this.#print(`FTL could not build the web page. The API works without it.\n${stderr.trim() || error.message}`);
         }

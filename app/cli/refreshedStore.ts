@@ -72,9 +72,12 @@ async function waitForSeparation(options: Options): Promise<boolean> {
   return true;
 }
 
-/** A read-only Elasticsearch store fails only at the first write. A refresh may write without new records, because summaries age. */
+/**
+ * Turns a refused write into a note. A read-only Elasticsearch store fails only at its first write, and a refresh may write even without
+ * new records, because summaries change with time.
+ */
 function noteRefusal(error: unknown): void {
-  // A full disk is a fault, which `ftl status` must not hide.
+  // The error of a full disk is rethrown, because `ftl status` must not hide that fault.
   if (!isWriteRefused(error) || error.code === 'disk_full') {
     throw error;
   }

@@ -36,7 +36,7 @@ export class SearchCommand extends Command {
     return this.optionsGroup('');
   }
 
-  /** `-code:VALID` is a filter, not an option. Commander treats it and all following arguments as unknown. */
+  /** Recovers filters such as `-code:VALID`, because commander treats them and all following arguments as unknown options. */
   override parseOptions(args: string[]): ParseOptionsResult {
     const { operands, unknown } = super.parseOptions(args);
     const end = unknown.includes('--') ? unknown.indexOf('--') : unknown.length;
@@ -119,7 +119,7 @@ function optionOf(name: string, { value, list }: Field, [placeholder, help]: rea
 }
 
 function optionParameters(options: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  // Scripts pass empty values, which the API refuses. An empty text means no filter, and an empty channel selects calls without one.
+  // Translate the empty values that scripts pass and the API refuses. Empty text means no filter, and an empty channel means `-` (none).
   const read: typeof options = {
     ...options,
     text: options['text'] || undefined,

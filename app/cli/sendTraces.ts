@@ -53,7 +53,7 @@ export async function sendTraces(
         }
         for (const { txId, error } of rejected.values()) {
           if (!isAnyAccepted) {
-            // The destination is at fault, not this transaction.
+            // The destination has accepted nothing, so it is at fault rather than this transaction.
             throw error;
           }
           warn(`error: transaction ${txId} was rejected. ${error.message}`);

@@ -78,7 +78,7 @@ async function change(
   try {
     await withAccounts(command, ({ file, trail, actor }) =>
       withStore(options, async (store) => {
-        // The store of a named network is not beside the accounts file.
+        // Refuse the change if the audit trail is missing. That happens with a named network, whose store is not beside the accounts file.
         if (file.read(() => true) === null && (await isServedWithSignIn(store))) {
           throw new ConfigError(
             `The server of this store requires sign-in, but its audit trail is not in ${accountsFileOf(options)}. Name the server's accounts file with --accounts.`,

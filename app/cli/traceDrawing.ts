@@ -172,7 +172,7 @@ function edgeLines(trace: Trace, names: ReadonlyMap<string, string>, options: Dr
   return lines;
 }
 
-/** A committer sends its blocks on a separate stream. */
+/** Labels a block from a committer as `validated`, because a committer sends its blocks on a separate stream. */
 function stepOf({ point, method }: Edge): string {
   return method === 'committer' ? 'validated' : point;
 }
@@ -201,7 +201,7 @@ const HELD_WORDS: Readonly<Record<ForwardReason, (duration: string) => string>> 
   overdue: (duration) => `after ${duration} in the pool`,
 };
 
-/** For a follower, the leader is shown in the line of the forwarded request. */
+/** Returns nothing for a follower, because the line of the forwarded request shows the leader. */
 function consensusDetail({ to, consensus, held }: Edge): string {
   const late = held === undefined ? '' : ` ${HELD_WORDS[held.reason](formatDuration(held.durationUs))}`;
   if (consensus === undefined) {

@@ -32,7 +32,7 @@ export function waitForInterrupt(): Promise<void> {
  * the signal. The new parent process ID is the only sign of it.
  */
 function onNpmGone(tell: () => void): void {
-  // Other scripts may start a server in the background on purpose.
+  // Only `npm start` and `npx` are watched, because other npm scripts may leave a server in the background on purpose.
   if (!['start', 'npx'].includes(process.env['npm_lifecycle_event'] ?? '')) {
     return;
   }

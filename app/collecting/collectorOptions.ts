@@ -93,7 +93,7 @@ export function collectorPlan(
   options: CollectorSettings & StoreSettings,
   store: Pick<TraceStore, 'inbox'>,
 ): CollectorPlan {
-  // The option of a source reaches the collector as it is, unless it is parsed here.
+  // Source options that are not parsed here are passed to the collector unchanged.
   const { beats: _beats, otlp: _otlp, inbox: _inbox, logs = [], ...unparsed } = pick(options, SOURCES);
   const collectorOptions = {
     ...commonCollectorOptions(options),

@@ -53,7 +53,7 @@ export async function startRun(
     collector,
     metrics: () => valuesOf(registry),
     async finish(patienceMs) {
-      // A collector removes its metrics from its registry when it stops.
+      // Copy the registry first, because a collector removes its metrics from its registry when it stops.
       const kept = Registry.merge([registry]);
       const signal = patienceMs === null ? null : AbortSignal.timeout(patienceMs);
       await collector.stop(signal === null ? {} : { signal }).catch((error: unknown) => {

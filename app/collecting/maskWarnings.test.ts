@@ -54,7 +54,7 @@ it('reports no unmatched mask before any contents are collected', async () => {
   expect((await imported('Colour', { paths: blocks.slice(0, 1) })).unmatchedMasks).toEqual([]);
 });
 
-it('notes a mask in the store although no contents are collected', async () => {
+it('records a mask in the store even if no contents are collected', async () => {
   const store = new MemoryRecords();
   await importAll(
     { ...commonCollectorOptions({ ...optionsWith('Owner'), contents: [] }), paths: blocks },
@@ -69,7 +69,7 @@ it('does not report a mask that matched in an earlier run', async () => {
   expect((await imported('Rare', { store })).unmatchedMasks).toEqual([]);
 });
 
-it("logs an unmatched mask once, and keeps a warning that omits the mask's name until the mask matches", async () => {
+it('logs an unmatched mask once, and shows a warning without its name until it matches', async () => {
   const [store, options] = [new MemoryRecords(), optionsWith('Owner, Colour')];
   const running = await startCollector(
     { ...commonCollectorOptions(options), logs: [], blocks, batchMs: 1 },

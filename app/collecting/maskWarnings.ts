@@ -31,7 +31,7 @@ export function watchMasks(
       );
     }
     reported = unmatched;
-    // Marks are never removed.
+    // Stop polling once every mask has matched, because the store never removes the mark of a match.
     if (contentsMask.every((mask) => marks.has(maskMark('matched', mask)))) {
       clearInterval(timer);
     }

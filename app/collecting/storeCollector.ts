@@ -46,11 +46,11 @@ export class StoreCollector implements RunningCollector {
     for (const [name, value] of await positionsIn(modules.store)) {
       collector.#checkpoints.set(name, value);
     }
-    // A file that the previous collector has not seen is new, and must not be skipped to its end.
+    // A successor reads unknown files from the beginning, because a file that the previous collector did not see is new.
     const running = await collector.#begin(modules.followedSince === undefined ? {} : { start: 'beginning' });
     collector.#running = running;
     collector.#unmatched = running.unmatched;
-    // Stopping for a restart is not the end of the collector.
+    // Only the end of standard input ends the collector. Other collectors also stop for a restart, which must not count.
     if (readsStdin(options)) {
       collector.#ended.resolve(running.ended);
     }
@@ -99,7 +99,7 @@ export class StoreCollector implements RunningCollector {
 
   async #exchange(): Promise<void> {
     const { logger, store } = this.#modules;
-    // Records that are not written yet are read again.
+    // Stop without waiting for pending writes, because the next collector reads those records again.
     await this.#running?.stop({ signal: AbortSignal.abort() }).catch(() => {});
     this.#running = null;
     this.#report(null);

@@ -88,7 +88,7 @@ function mayHoldSecret(key: string): boolean {
   return spec?.secret === true || spec?.mayHoldToken === true || spec?.entry !== undefined;
 }
 
-/** The value of `networks` contains other options. */
+/** Hides the whole value of an option that may hold a secret, such as `networks`, which contains other options. */
 function maskPasswords(key: string, value: unknown): unknown {
   if (mayHoldSecret(key)) {
     return '***';
@@ -96,7 +96,7 @@ function maskPasswords(key: string, value: unknown): unknown {
   return typeof value === 'string' ? withoutUrlPassword(value) : value;
 }
 
-/** JSON, YAML, PEM or Base64. */
+/** Matches text that looks like the content of a file (JSON, YAML, PEM or Base64) rather than a path. */
 const CONTENT = /["']\s*:|\w\w:(?:\s|$)|^\{\w+:|-----BEGIN|[A-Za-z\d+]{70}/;
 
 const isFileContent = (value: unknown): boolean =>

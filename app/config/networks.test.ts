@@ -47,7 +47,7 @@ networks:
   });
 });
 
-test('gives each network a prefix in the top-level Elasticsearch cluster, whose credentials no other cluster receives', () => {
+test('gives each network a prefix in the top-level Elasticsearch cluster, and sends the credentials to no other cluster', () => {
   const { named } = read(`
 store: elasticsearch:https://127.0.0.1:1/audit
 elasticsearchUser: ftl

@@ -70,7 +70,7 @@ const CREDENTIALS: ReadonlySet<OptionKey> = new Set([
   'elasticsearchPasswordFile',
   'elasticsearchCa',
 ]);
-/** A network inherits these options unless it names its own destination, which must not receive the top-level credentials. */
+/** A network inherits these options unless it names its own destination, because the credentials must not go elsewhere. */
 const ALERT_PUSH: ReadonlySet<OptionKey> = new Set([
   'alertPush',
   'alertPushFormat',
@@ -92,7 +92,7 @@ const LONGEST_TITLE = 80;
 export function networksOf({ options, defaulted, fromFile, configFile }: LoadedOptions): ConfiguredNetworks {
   const { networks } = options;
   const isList = Array.isArray(networks);
-  // A file that happens to be in the working directory must not delete records from stores that a flag names.
+  // The retention in a configuration file does not apply to networks from flags, because the file may be there by chance.
   const isApart = (key: 'retention' | 'contentsRetention') => !fromFile.has('networks') && fromFile.has(key);
   const top = {
     ...options,
@@ -107,7 +107,7 @@ export function networksOf({ options, defaulted, fromFile, configFile }: LoadedO
   if (repeated !== undefined) {
     throw new ConfigError(`${where}: the name \`${repeated.name}\` appears twice.`);
   }
-  // Records that were collected before the networks got names must not disappear.
+  // The unnamed network stays if its store exists, so that records from before the networks got names remain visible.
   const hasRecords = exists(options.store) && !named.some((one) => isSameStore(one.options.store, options.store));
   const hasUnnamed = named.length === 0 || hasRecords || SOURCES.some((key) => !defaulted.has(key));
   if (!hasUnnamed && options.alertHeartbeat !== '') {

@@ -38,7 +38,7 @@ export function readEntries<T extends z.ZodType>(option: ListOption, entry: T, e
   );
 }
 
-/** The file may also have the form of the configuration file. */
+/** The list may also be under the option's key, as in the configuration file. */
 function readList(key: OptionKey, file: string): unknown {
   try {
     const content: unknown = parseSettings(readText(file));

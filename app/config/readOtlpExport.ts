@@ -33,7 +33,7 @@ export function readOtlpExport(options: OtlpExportSettings): OtlpExport | null {
       `--${flagName('otlpExport')} must not contain a user or password. Set an Authorization header with ${environmentName('otlpExportHeaders')}.`,
     );
   }
-  // The gRPC library sends the host as the TLS server name, which cannot be an IP address.
+  // Refuse an IP address, because the gRPC library sends the host as the TLS server name, which must be a host name.
   if (protocol === 'grpc' && url.protocol === 'https:' && isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0) {
     throw new ConfigError(
       `--${flagName('otlpExport')}: gRPC with TLS needs a host name instead of ${url.hostname}. With an IP address, use the protocol http/protobuf.`,

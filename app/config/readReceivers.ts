@@ -62,7 +62,7 @@ function valueOrFile(entry: Entry, key: 'url' | 'secret', { where, folder }: Pla
   try {
     value = (file === undefined ? entry[key] : readText(resolve(folder, file)))?.trim();
   } catch (cause) {
-    // The user may have given the secret itself instead of a path.
+    // The message omits the path, because the user may have given the secret itself instead of a path.
     const { code } = cause as NodeJS.ErrnoException;
     throw new ConfigError(`${where}: cannot read ${key}File (${code}). The base folder is ${resolve(folder)}.`, {
       cause,

@@ -52,7 +52,7 @@ export class LogDestination {
     const before = this.#rest.length;
     const bytes = before === 0 ? Buffer.from(text) : Buffer.concat([this.#rest, Buffer.from(text)]);
     let done = 0;
-    // Do not wait again for a reader that was too slow the last time.
+    // Skip the retries if the previous write failed, so that a slow reader does not delay every line.
     for (let tries = this.#reason === null ? 0 : TRIES; done < bytes.length; ) {
       try {
         done += this.#write(this.#descriptor, bytes, done, bytes.length - done);

@@ -11,7 +11,7 @@ const Entry = z.looseObject({
   msg: z.string().default(''),
   logger: z.string().optional(),
   'log.logger': z.string().optional(),
-  // Anything can be thrown.
+  // Other values are accepted too, because JavaScript can throw values that are not errors.
   err: z.union([z.object({ message: z.string() }).transform(({ message }) => message), z.unknown()]).optional(),
 });
 

@@ -6,7 +6,7 @@ import type { ExportFigures } from './exportFigures.ts';
 import { type ExportLog, TraceExporter } from './traceExporter.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-/** Spans link to the page, and wait for validation codes if blocks are collected. */
+/** `publicUrl` gives the links in spans. `blocks` and `deliver` say whether the export waits for validation codes. */
 export type ExportSettings = OtlpExportSettings & Pick<Options, 'publicUrl' | 'blocks' | 'deliver'>;
 
 export interface OpenTraceExporter {

@@ -51,7 +51,7 @@ const someSpans = (count: number) =>
     }
   });
 
-test('an error masks a port and a path that might be a password, also where the response repeats them', async () => {
+test('an error masks a port and a path that might be a password, even if the response repeats them', async () => {
   const { origin } = new URL(await openDestinationOn(server, 'http/protobuf'));
   await destination.close();
   await open(`${origin}/x@host`, 'http/protobuf');

@@ -35,14 +35,14 @@ export interface SpanDestination {
 
 const ignored = (): void => {};
 const bytesOf = (text: string | undefined) => (text === undefined ? null : Buffer.from(text));
-/** Statuses that certain spans can cause. HTTP: Bad Request, Unprocessable Content, Internal Server Error. */
+/** Statuses that may be caused by particular spans. For HTTP: Bad Request, Unprocessable Content, Internal Server Error. */
 const REJECTED: Readonly<Record<OtlpOptions['protocol'], ReadonlySet<unknown>>> = {
   'http/protobuf': new Set([400, 422, 500]),
   grpc: new Set([status.INVALID_ARGUMENT, status.FAILED_PRECONDITION, status.INTERNAL]),
 };
 const CONTENT_TOO_LARGE = 413;
 const TOO_LARGE_GRPC: ReadonlySet<unknown> = new Set([status.RESOURCE_EXHAUSTED, status.OUT_OF_RANGE]);
-/** RESOURCE_EXHAUSTED is also the status for rate limits, where splitting into more messages would make things worse. */
+/** The error text must match too, because RESOURCE_EXHAUSTED also signals rate limits, which more messages would make worse. */
 const TOO_LARGE_TEXT = /larger than|too large|exceeds (the )?max/i;
 const MAX_RESPONSE_TEXT = 200;
 
@@ -147,7 +147,7 @@ function codeOf({ code, message }: ExporterError, protocol: OtlpOptions['protoco
   return REJECTED[protocol].has(code) ? 'rejected' : 'failed';
 }
 
-/** HTTP errors contain only the status text. The error for a host with several addresses has no message. */
+/** Adds details, because HTTP errors have only the status text, and the error for a host with several addresses has no message. */
 function describe({ code, message, data, errors = [] }: ExporterError): string {
   const text = message === '' ? errors.map((one) => one.message).join('; ') : message;
   const protocol = otherProtocol(text);

@@ -86,7 +86,7 @@ export class PendingTraces {
 
   /** @param revision up to which the changes have been read */
   position(revision: number): ReadPosition {
-    // In the order of their first unsent changes.
+    // The map holds the traces in the order of their first unsent changes.
     const pending = [...this.#traces.values()];
     return {
       revision: pending[MAX_LISTED]?.revision ?? revision,

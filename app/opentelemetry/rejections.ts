@@ -1,6 +1,6 @@
 import type { Rejection } from './sendInParts.ts';
 
-/** A destination that fails at random, such as a load balancer with a broken backend, rarely rejects one trace this many times. */
+/** A trace is dropped after this many rejections. A destination that fails at random rarely rejects one trace so often. */
 export const MAX_REJECTIONS = 10;
 
 /**

@@ -68,7 +68,7 @@ export function createSpan(content: SpanContent): ReadableSpan {
   const { traceId, key, parentId, name, kind = SpanKind.INTERNAL, time, resource, attributes, error } = content;
   const context = { traceId, spanId: spanIdOf(traceId, key), traceFlags: SAMPLED };
   const [endSeconds, endNanos] = hrTime(time.end);
-  // Jaeger reports spans that end when they start as faulty.
+  // An empty span gets one nanosecond, because Jaeger reports a span without a duration as faulty.
   const endTime: HrTime = time.end > time.start ? [endSeconds, endNanos] : [endSeconds, endNanos + 1];
   const status: SpanStatus =
     error === undefined ? { code: SpanStatusCode.UNSET } : { code: SpanStatusCode.ERROR, message: error };

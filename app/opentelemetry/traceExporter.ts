@@ -112,7 +112,7 @@ export class TraceExporter {
   async step(): Promise<boolean> {
     try {
       const isMore = await this.#sendDue();
-      // A step that sent no request gives no information about the destination's health.
+      // Clear a destination's failure only if nothing is pending, because a step that sent no request says nothing about its health.
       if (this.figures.failure === 'store' || this.#pending.size === 0) {
         this.#recover();
       }
@@ -152,7 +152,7 @@ export class TraceExporter {
       if (read === null) {
         this.#forget(key.traceId);
       } else if (!this.#pending.isReady(read.trace, this.#now())) {
-        // For example, new records arrived since the change was read.
+        // The trace is no longer ready, for example because new records have arrived, so it is queued again.
         this.#pending.add(read.trace, key.revision, this.#now());
       } else {
         batch.push({ ...read, spans: this.#sent.unsent(key.traceId, read.spans) });
@@ -169,12 +169,12 @@ export class TraceExporter {
   async #readChanges(): Promise<void> {
     const { store } = this.#modules;
     if ((await store.revision()) < this.#revision!) {
-      // The store was replaced.
+      // A lower revision means that the store was replaced, so start again from its saved position.
       this.#pending.clear();
       this.#rejections.clear();
       await this.#readPosition();
     }
-    // A rejected trace is dropped only if other traces are accepted, so rejected traces must not fill the queue.
+    // Rejected traces do not count towards the limit, because they are dropped only after other traces were accepted.
     while (this.#pending.size - this.#rejections.suspects < MAX_PENDING) {
       const before = this.#revision!;
       const { revision, traces } = await store.changes(before, { limit: READ });
@@ -250,7 +250,7 @@ export class TraceExporter {
       );
     }
     if (position !== null) {
-      // A revision that the store has not reached must come from another store, so it does not show which traces were sent.
+      // Start from 0 if the store has not reached the saved revision, because that revision must come from another store.
       this.#revision = position.revision > newest ? 0 : position.revision;
       this.#pending.restore(position, this.#now());
       this.#sent.restore(position.sent);
@@ -258,7 +258,7 @@ export class TraceExporter {
       this.#revision = newest;
       await this.#storePosition();
     } else {
-      // A store that replaces an earlier one receives the traces again. The collector must write to it first.
+      // Send all traces of a replacement store. The position is not saved yet, because the collector must write first.
       this.#revision = 0;
       this.#storedText = this.#positionText();
     }

@@ -23,7 +23,7 @@ export function earlierStorePath(file: string, until: number): string {
   return format({ dir, name: `${name}-until-${time}`, ext });
 }
 
-/** NaN for the path of another file. */
+/** Returns the end time in the file name of an earlier store, or NaN for any other file. */
 const untilOf = (path: string): number =>
   Date.parse(/^.*-until-(\d{8}T\d{6}Z)/.exec(path)?.[1]?.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:') ?? '');
 
@@ -89,7 +89,7 @@ async function applyTo(archive: string, rules: DataRules, logger: Logger, signal
       await endIncidents(store, untilOf(archive));
     }
     if (rules.keepSumsMs != null) {
-      // Retention then waits for summaries, and nothing else computes them here.
+      // Refresh first, because retention that keeps sums waits for summaries, and nothing else computes them for this store.
       await store.refresh();
     }
     await dropExpired(rules, { store, logger });
@@ -114,7 +114,7 @@ async function endIncidents(store: TraceStore, at: number): Promise<void> {
   }
 }
 
-/** The marks hide raw lines and the values of differing endorsements. Masking contents needs the blocks, which are gone. */
+/** Records new masks, which hide raw lines and differing endorsed values. Contents cannot be masked without the blocks. */
 async function markMasks(store: TraceStore, masks: readonly string[], logger: Logger): Promise<void> {
   const known = await store.checkpoints(MASK_MARK_PREFIX);
   const added = masks.filter((mask) => !known.has(maskMark('set', mask)));

@@ -23,7 +23,7 @@ export interface Recreation {
   readonly since: number;
 }
 
-/** An orderer logs its configuration before it logs its start. */
+/** A margin before a node's start, because an orderer logs its configuration before it logs its start. */
 const STARTUP_MS = 5000;
 
 const writerOf = (record: TraceRecord): string => record['service.node.name'] ?? '';
@@ -57,7 +57,7 @@ export async function recreationSigns(store: WholeReader): Promise<number> {
   return signs;
 }
 
-/** Each join appears both in a node's log and in its own records. */
+/** Takes the highest count of any source, because each join appears both in a node's log and in its own records. */
 const countJoins = (own: readonly TraceRecord[]): number =>
   Math.max(
     ...Map.groupBy(own, ({ ftl }) => ftl.source)
@@ -130,7 +130,7 @@ async function aroundLast(
     if (last !== undefined) {
       return ledgerRecords(store, channel, last - BLOCKS_AT_ONCE / 2);
     }
-    // A log line can claim any block height, so there may be no records at that height.
+    // Stop if there are no records at this height, which happens because a log line can claim any block height.
     if (records.length === 0) {
       break;
     }
@@ -138,14 +138,14 @@ async function aroundLast(
   return ledgerRecords(store, channel, 0);
 }
 
-/** Without logs, the ledgers that FTL follows stand in for the peers. */
+/** Whether the followed ledgers are mostly on the new chain. Without logs, these ledgers represent the peers. */
 async function haveLedgersMoved(store: WholeReader, from: Set<string>, to: Set<string>): Promise<boolean> {
   const positions = ledgerPositions(await store.checkpoints());
   const count = (chain: Set<string>) => positions.filter(([, hash]) => chain.has(hash)).length;
   return count(from) === 0 || count(from) < count(to);
 }
 
-/** The new nodes usually start before their genesis block is created. Earlier starts of a node are restarts of the old network. */
+/** Returns the time between the two networks. A node's last start before the new genesis block counts as part of the new network. */
 function boundaryOf(startsAndExits: readonly TraceRecord[], endedAt: number, createdAt: number): number {
   const lastOfEach = [...new Map(startsAndExits.map((record) => [writerOf(record), record])).values()];
   const startedAt = Math.min(createdAt, ...lastOfEach.filter(isStart).map(timeOf));
@@ -153,7 +153,7 @@ function boundaryOf(startsAndExits: readonly TraceRecord[], endedAt: number, cre
   return Math.max(startedAt - STARTUP_MS, Math.ceil((stoppedAt + startedAt) / 2));
 }
 
-/** If the CAs are the same and another channel has no new genesis block, only one channel may have been created again. */
+/** False if a channel has no new genesis block and the CAs are the same, because then only one channel may have been recreated. */
 async function concernsAllChannels(store: WholeReader, all: readonly Genesis[], since: number): Promise<boolean> {
   const renewed = new Set(all.filter(({ at }) => at >= since).map(({ channel }) => channel));
   if (all.every(({ channel }) => renewed.has(channel))) {

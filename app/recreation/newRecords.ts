@@ -5,7 +5,7 @@ import { timeOf } from './chains.ts';
 export class NewRecords {
   readonly #since: number;
   readonly #hashes: ReadonlySet<string>;
-  /** Transactions in new blocks whose client's clock is behind. */
+  /** Transactions that are in new blocks but dated before the recreation, because their client's clock is behind. */
   readonly #backdated = new Set<string>();
   readonly #mentioned = new Set<string | undefined>();
   readonly #restated = new Set<string>();
@@ -34,7 +34,7 @@ export class NewRecords {
     return false;
   }
 
-  /** Returns the facts that both networks need. A store has each identity from blocks once, and a log states its identity only once. */
+  /** Returns the old facts that the new network needs too, because an identity from blocks or from a log is stored only once. */
   sharedFacts(): StoredRecord[] {
     return this.#earlierFacts.filter(({ record }) => {
       const { source, sender = {}, certificate } = record.ftl;

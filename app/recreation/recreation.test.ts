@@ -106,17 +106,20 @@ test.each([
   ['in a container', (id: string) => `${LEDGER_KEY_PREFIX}Docker peer ${id.split('/')[1]} trade`],
   ['pulled by name', (id: string) => `deliver:trade@${id}`],
   ['pulled by address', (id: string) => `deliver:trade@${id.split('/')[1]}:7051`],
-])('counts a peer without log lines once its own ledger, %s, is on the new chain', async (_, keyOf) => {
-  const { store, strayId, silentId } = await withStrayPeer();
-  const findWith = async (id: string, network: string) => {
-    const { record } = (await recordsOf(network)).findLast((one) => one.record.ftl.point === 'block.header')!;
-    await store.append([], new Map([[keyOf(id), JSON.stringify({ hash: record.ftl.block!.hash })]]));
-    return findRecreation(store);
-  };
-  expect(await findWith(strayId, SECOND)).toBeNull();
-  expect(await findWith(silentId, FIRST)).toBeNull();
-  expect(await findWith(silentId, SECOND)).toMatchObject({ genesis: { channel: 'trade' } });
-});
+])(
+  'counts a peer without log lines as moved to the new network once its ledger, %s, is on the new chain',
+  async (_, keyOf) => {
+    const { store, strayId, silentId } = await withStrayPeer();
+    const findWith = async (id: string, network: string) => {
+      const { record } = (await recordsOf(network)).findLast((one) => one.record.ftl.point === 'block.header')!;
+      await store.append([], new Map([[keyOf(id), JSON.stringify({ hash: record.ftl.block!.hash })]]));
+      return findRecreation(store);
+    };
+    expect(await findWith(strayId, SECOND)).toBeNull();
+    expect(await findWith(silentId, FIRST)).toBeNull();
+    expect(await findWith(silentId, SECOND)).toMatchObject({ genesis: { channel: 'trade' } });
+  },
+);
 
 test('counts a peer without a logged stop as gone while its own container has exited', async () => {
   const { store, silentId: node } = await withStrayPeer();
@@ -144,7 +147,7 @@ test('does not mistake conflicting blocks for a new network if there is no new g
   expect(await find(await recordsOf(FIRST), fork)).toBeNull();
 });
 
-test('suspects a new network from the joins of its peers, before its genesis block is read', async () => {
+test('suspects a recreated network when its peers join the channel again, before the new genesis block is read', async () => {
   const store = await open(':memory:', await recordsOf(FIRST));
   expect(await recreationSigns(store)).toBe(0);
   await store.append((await recordsOf(SECOND)).filter((one) => !isBlock(one)));
@@ -194,7 +197,7 @@ test.each([
   expect(incidents.some(({ kind }) => kind === 'ledgers_diverge')).toBe(severity === 'critical');
 });
 
-test('recognises a new network from blocks alone, unless a followed ledger keeps the earlier chain', async () => {
+test('recognises a new network from blocks alone, unless a followed ledger is still on the earlier chain', async () => {
   const blocks = [...(await recordsOf(FIRST)), ...(await recordsOf(SECOND))].filter(isBlock);
   const store = await open(':memory:', blocks);
   expect(await findRecreation(store)).toMatchObject({ genesis: { channel: 'trade' } });
@@ -230,7 +233,7 @@ test('separates the records of three networks and preserves the journal and sign
   expect(existsSync(`${file}.unfinished`)).toBe(false);
 });
 
-test('applies retention and masks to the earlier stores, despite a damaged one, and to no other file', async () => {
+test('applies retention and masks only to the stores of earlier networks, and continues after a damaged store', async () => {
   const folder = newFolder();
   const records = await recordsOf(FIRST);
   writeFileSync(join(folder, 'ftl-until-20200101T000000Z.db'), 'damaged');
@@ -248,7 +251,7 @@ test('applies retention and masks to the earlier stores, despite a damaged one, 
   expect(await recordsIn(other)).toHaveLength(records.length);
 });
 
-test('answers a command from the new store if it is asked during the separation', async () => {
+test('answers a command from the new store if the command runs while the networks are being separated', async () => {
   const file = join(newFolder(), 'ftl.db');
   await (await open(file)).close();
   writeFileSync(`${file}.unfinished`, 'left by a crash');

@@ -20,7 +20,7 @@ const MAX_PAUSE_PER_LOOK = 100;
 const DECISION_MS = 60_000;
 /** Alerts are held back at most this often, so that a peer that keeps rejoining a channel cannot silence them. */
 const REARM_MS = 2 * DECISION_MS;
-/** A new incident is checked at once, so these periodic checks only record when the signs appeared. */
+/** The interval of periodic checks for a new network. It can be long, because a new incident triggers a check at once. */
 const SIGNS_LOOK_MS = 15_000;
 const NOTICE_MS = 3_600_000;
 

@@ -78,7 +78,7 @@ async function distribute(
   await current.append(newRecords.sharedFacts(), resumedFrom(checkpoints, hashes, since));
   await copyJournal(mixed, earlier);
   await copyJournal(mixed, current);
-  // Incidents found later may mix both networks, whatever their start time. Each store derives them again.
+  // Copy only incidents found before the recreation. Later ones may mix both networks, so each store derives them again.
   await copyIncidents(mixed, earlier, ({ json }) => {
     const stored = decodeIncident(json);
     return stored === null || Math.max(stored.createdAt, Date.parse(stored.incident.from)) < since;

@@ -28,12 +28,12 @@ const STREAM = { ...CHAINCODE_DEFAULTS, useWriteBatch: false, useGetMultipleKeys
 /** How long a chaincode service that has exited may take to come back. */
 const SERVICE_RETURN_MS = 10_000;
 const REGISTER_MS = { service: 5000, program: 120_000 };
-/** Each debugger prints the port that it has chosen. */
+/** Port 0 lets each debugger choose a free port, which it prints. */
 const DEBUG_PORTS = {
   NODE_OPTIONS: '--inspect=127.0.0.1:0',
   JAVA_TOOL_OPTIONS: '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0',
 };
-/** At the default log level, the shims log each call. */
+/** Lowers the verbosity of the shims, which log each call at the default level. */
 const QUIET = { CORE_CHAINCODE_LOGGING_LEVEL: 'WARNING' };
 /** The lines that Node's shim logs at each start and each call. */
 const SHIM_INFO = /^\S+ info \[c-api:(?:lib|contracts-spi)\//;
@@ -69,7 +69,7 @@ export class ChaincodeHost implements AsyncDisposable {
   constructor(given: readonly GivenChaincode[], options: HostOptions) {
     this.#given = new Map(given.map((one) => [one.name, one]));
     this.#options = options;
-    // Chaincode does not run as root, and must be able to read its build.
+    // Make the folders readable, because chaincode does not run as root and must be able to read its build.
     keepFoldersPassable(CHAINCODE_DEFAULTS.user);
     if (CHAINCODE_DEFAULTS.user !== null) {
       chmodSync(this.#folder, 0o755);
@@ -84,7 +84,7 @@ export class ChaincodeHost implements AsyncDisposable {
 
   /**
    * The running chaincode. Chaincode can ask for its peer's organisation, so the process is given an endorser's MSP ID.
-   * @param isSecond another process than for the first run, and if possible another endorser
+   * @param isSecond whether to use a different process than the first run did, and if possible a different endorser
    * @throws NotInBlocks, ReplayError
    */
   async instance(name: string, endorsers: readonly string[], isSecond: boolean): Promise<Instance> {

@@ -53,7 +53,7 @@ async function idOfPackage(path: string, bytes: Uint8Array): Promise<string> {
       `${path} is compressed, but cannot be read as a chaincode package (${textOfError(cause)}). If it contains the source, unpack it and specify the folder`,
     );
   });
-  // Such a package has the address of the network's own service, which a replay could crash.
+  // Packages without code are refused, because they point to the network's own chaincode service, which a replay could crash.
   if (!LANGUAGES.test(metadata.type)) {
     throw new Error(
       `${path} is a package of type ${metadata.type}, which FTL cannot build. Specify the source folder, or start the chaincode yourself and use --address HOST:PORT`,

@@ -60,7 +60,7 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
       ? null
       : runWith(input, run, (more) => queue.run(past, { ...variant, ...more }));
 
-  // Blocks do not say which state database the endorsers had. It affects the spelling of values, and the bookmarks of pages.
+  // Retry as CouchDB, which changes the JSON of values and page bookmarks, because blocks do not name the endorsers' state database.
   const onCouchDb =
     changes.length > 0 && run.crash === null && (run.guess !== null || run.state.differsOnCouchDb)
       ? await changedBy({ isCouchDb: true })

@@ -107,7 +107,7 @@ export class KeyVersions implements Disposable {
     for (const { key, entries } of metadataUpdates) {
       const value = this.value(namespace, key, position + 1);
       const isKnown = (value?.position ?? 0) >= this.#completeFrom;
-      // Fabric ignores metadata for a key that does not exist.
+      // Skip metadata for a key that is known not to exist, because Fabric ignores it too.
       if (!isKnown || (value?.bytes ?? null) !== null) {
         this.#sql.addMetadata.run(
           keyOf(namespace, key),

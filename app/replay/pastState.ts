@@ -119,7 +119,7 @@ export class PastState implements SimulatedState {
     yield* this.#past.versions.history(namespace, key, version ? positionOf(version) + 1 : this.#before);
   }
 
-  /** Only an endorsement plan needs the metadata of written keys, and a replay makes none. */
+  /** Always false, because only an endorsement plan needs the metadata of written keys, and a replay makes no such plan. */
   mayHaveMetadata(): boolean {
     return false;
   }

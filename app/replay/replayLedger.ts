@@ -94,11 +94,11 @@ export async function* replayLedger(
 
   for await (const block of ledger.blocks(signal)) {
     versions.begin(block);
-    // A configuration block may come from an orderer, and then has no validation code.
+    // Skip configuration blocks, which have no validation code if they come from an orderer.
     const codes = block.envelopes.every(isConfiguration) ? [] : storedCodes(block);
     for (const [tx, code] of codes.entries()) {
       const envelope = block.envelopes[tx]!;
-      // An invalid transaction may be impossible to decode.
+      // Skip a transaction that cannot be decoded, which is possible if it is invalid.
       const called = decodedOrNull(() => calledBy(envelope));
       if (called === null) {
         continue;

@@ -25,7 +25,7 @@ export interface Step {
   error?: string;
 }
 
-/** A chaincode in an endless loop must not fill the memory. */
+/** Limits the recorded steps, so that a chaincode in an endless loop does not fill the memory. */
 const MAX_STEPS = 10_000;
 
 export function addStep(steps: Step[] | null, step: Step): void {
@@ -127,7 +127,7 @@ function requestOf(type: number, { name, read, returns, answer = REQUESTS.get(ty
     const invocation = context.invocation as ReplayedInvocation;
     const { run } = invocation;
     const { collection = '', guess, ...asked } = read(payload, invocation);
-    // The key and the value of private data are secret.
+    // The step omits the key and the value of private data, because they are secret.
     const step: Step = { chaincode: invocation.name, call: name, ...(collection === '' && asked) };
     addStep(run.steps, step);
     run.guess ??= guess ?? null;

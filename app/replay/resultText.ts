@@ -3,7 +3,7 @@ import type { Difference } from './differences.ts';
 import type { Part } from './outcome.ts';
 import type { ReplayResult, ShownStep } from './result.ts';
 
-/** The callers escape all lines for the terminal. */
+/** The lines in this file are not escaped, because the callers escape them for the terminal. */
 
 const PARTS: Readonly<Record<Part, string>> = {
   failure: 'a failure',
@@ -19,7 +19,7 @@ const PARTS: Readonly<Record<Part, string>> = {
 const MAX_LISTED_KEYS = 5;
 export const VARIES = 'is not deterministic';
 
-/** `Owner` is now lower case. The items of a list count as one field. */
+/** Returns a text such as "`Owner` is now lower case". The items of a list count as one field. */
 export function headline({ part, field, change }: Difference): string {
   if (part === 'failure' && change !== VARIES) {
     return 'it now fails';

@@ -4,7 +4,7 @@ import type { PastTransaction } from './pastTransaction.ts';
 import { type Run, type RunLimits, runTransaction, type Variant } from './runTransaction.ts';
 
 const MAX_RUNNING = 32;
-/** After this time, a transaction runs again in a new process, with the whole timeout. */
+/** The timeout in a shared process. A transaction that exceeds it runs again in a new process, with the whole timeout. */
 const SHARED_TIMEOUT_MS = 5000;
 const MAX_FUNCTIONS = 1000;
 
@@ -36,7 +36,7 @@ export class RunQueue {
   }
 
   run(past: PastTransaction, variant: Variant = {}): Promise<Run> {
-    // A service may not come back after a crash. Most crashes occur at a function's first call, so that call runs alone.
+    // A function's first call runs alone, because most crashes occur there and a chaincode service may not come back afterwards.
     const name = past.envelope.transaction.action.functionName;
     const isAlone = !this.#functions.has(name) || variant.hasSteps === true;
     dropOldest(this.#functions.add(name), MAX_FUNCTIONS);

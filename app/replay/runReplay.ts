@@ -102,7 +102,7 @@ async function* results(
     hasSteps: txId !== undefined,
     transient: await TransientProbe.of(given),
   };
-  /** Null until values have been shown. */
+  /** The masks that have matched no value so far; null until values have been shown. */
   let unmatched = null as readonly string[] | null;
   const settings = new ContentsSettings(
     {

@@ -19,7 +19,7 @@ interface OfFunction {
   readonly skips: Map<string, number>;
 }
 
-/** Clients choose the names of functions, and JSON may have a field for each asset. */
+/** These limits bound the memory, because clients choose the names of functions, and JSON may have a field for each asset. */
 const MAX_FUNCTIONS = 1000;
 const MAX_GROUPS = 200;
 const MAX_SHOWN_GROUPS = 10;
@@ -88,7 +88,7 @@ export class Summary {
 const row = (calls: number, text: string): string => `${String(calls).padStart(7)}  ${text}`;
 const verb = (count: number): string => (count === 1 ? 'differs' : 'differ');
 
-/** For a whole value, an added value and a missing value belong to different groups. */
+/** Returns the key of a difference's group. Added and missing values get groups of their own, but fields of JSON do not. */
 function groupOf(one: Difference): string {
   const isKind = one.change === VARIES || (one.field === undefined && ['is new', 'is missing'].includes(one.change));
   return `${one.part} ${headline({ ...one, change: isKind ? one.change : '' })}`;

@@ -13,7 +13,7 @@ const DEFINITION = /\b(\w+)\s*(?:[:=]\s*(?:async\s*)?(?:function\s*)?)?\([^(){};
 const QUOTED = /(?<=["'`])[\w.:-]{1,64}(?=["'`])/g;
 const WORD = /[\w-]{1,64}/g;
 const MAX_NAMES = 5000;
-/** The value is valid JSON, and has the length of an AES key. */
+/** The made-up transient value. It is valid JSON and has the length of an AES key, so that most chaincodes accept it. */
 const VALUE = Buffer.from('{"replay":"transient data here"}');
 
 /**

@@ -21,7 +21,7 @@ const TEXTS = defineTexts('namesInSettings', {
 
 export type Networks = readonly { readonly name: string | null; readonly options: Options }[];
 
-/** Returns nothing for a pipe, which only its consumer may read, or for an unreadable file, which its consumer reports. */
+/** Returns nothing for a pipe, which can be read only once, or an unreadable file, which the code that uses it reports. */
 function listIn<T>(value: string | readonly unknown[], read: () => readonly T[]): readonly T[] {
   try {
     return typeof value !== 'string' || statSync(value).isFile() ? read() : [];
@@ -35,7 +35,7 @@ const entriesOf = <T extends z.ZodType>(options: Options, key: 'receivers' | 'op
 
 export const receiversOf = (options: Options) => entriesOf(options, 'receivers', ReceiverEntry);
 
-/** A limit may also be a claim. */
+/** Returns the names in a limit, or undefined if the limit refers to a claim instead of listing names. */
 const listOf = (limit: unknown) => (Array.isArray(limit) ? (limit as string[]) : undefined);
 
 const limitUse = (setting: Text, limits: Readonly<Record<string, unknown>> | Account): NameUse => ({
@@ -58,7 +58,7 @@ export function nameUses(options: Options, networks: Networks): NameUse[] {
     { network, setting: TEXTS.contents(), names: { chaincode: own.contents.filter((name) => name !== '*') } },
   ]);
   const used = uses.filter(({ names }) => Object.values(names).flat().some(Boolean));
-  // Networks that inherit a setting may each have only some of the names in it.
+  // Check an inherited setting against all its networks together, because each may have only some of the names in it.
   const shared = Map.groupBy(used, ({ setting, names }) => JSON.stringify([setting, names])).values();
   return [
     ...Array.from(shared, (same) => ({ ...same[0]!, networks: same.map(({ network }) => network) })),

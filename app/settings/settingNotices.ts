@@ -25,7 +25,7 @@ const TEXTS = defineTexts('settingNotices', {
   inNetwork: ['in the network {name}, {text}', '在网络 {name} 中，{text}'],
 });
 
-/** The settings for which months make sense. */
+/** Matches the settings in which a user may have meant `m` as months rather than minutes. */
 const LONG_DURATION = /[rR]etention$|RolloverAge$|^since$|^hsts$/;
 const EVERY_MS = 30_000;
 

@@ -28,7 +28,7 @@ export interface NameUse extends Pick<SettingNotice, 'isFor'> {
 export async function unknownSettingNames(uses: readonly NameUse[], stores: Stores): Promise<SettingNotice[]> {
   const ready = new Map<string | null, TraceStore>();
   for (const [name, store] of uses.length === 0 ? [] : stores) {
-    // A store that is empty, or is still backfilling its ledgers, may simply not have reached a name yet.
+    // Skip a store that is empty or still backfilling its ledgers, because it may simply not have reached a name yet.
     if (store !== null && (await store.channels()).length > 0 && !(await readCompleteness(store))?.reading) {
       ready.set(name, store);
     }
@@ -44,7 +44,7 @@ export async function unknownSettingNames(uses: readonly NameUse[], stores: Stor
     const search = own.length < networks.length ? {} : typeof names === 'function' ? await names(own[0]!) : names;
     for (const { path, message: en, translations } of await unknownNames(namesOfAll(own), search)) {
       const text = TEXTS.unknown({ setting, what: { en, zh: translations?.['zh-CN'] ?? en } });
-      // Many rules watch for a function that should never be called, so its name is unknown. This is only logged, not shown on pages.
+      // An unknown function is only logged, not shown on pages, because many rules watch for a function that is never called.
       notices.push({ component: 'configuration', text, isFor: path.endsWith('function') ? () => false : isFor });
     }
   }

@@ -5,7 +5,7 @@ import { dropLinesBefore, pinIncidents } from '#store/lines/expiry.ts';
 import { withLinesFile } from '#store/lines/linesFile.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-/** Nobody has seen these incidents, so there is no hurry. Once a minute would cost several percent of FTL's CPU. */
+/** The interval is long, because nobody waits for these incidents, and once a minute would cost several percent of CPU. */
 export const KEEP_EVERY_MS = 10 * 60_000;
 
 /** Stores incidents even if nobody asks for them, before retention or read limits remove their evidence. Logs failed checks. */
@@ -34,14 +34,14 @@ export class IncidentKeeper {
 
   /**
    * Never rejects, so that retention still frees the disk.
-   * @param expiredBefore the time before which only the log lines of incidents stay
+   * @param expiredBefore log lines before this time are deleted, except those of incidents
    */
   async keep(expiredBefore?: string): Promise<void> {
     let incidents: readonly Incident[] | undefined;
     try {
       ({ incidents } = await readIncidents(this.#store));
     } catch (error) {
-      // The health check and the collector report a store that fails.
+      // The debug level is enough, because the health check and the collector report store failures.
       this.#logger.debug({ err: error }, 'failed to derive incidents, retrying later');
     }
     if (this.#linesPath === null) {

@@ -7,7 +7,7 @@ import { sqliteFileOf, storeFolder } from './configuredStore.ts';
 export const linesPath = (options: StorePlace): string =>
   linesFileOf(sqliteFileOf(options) ?? join(storeFolder(options), 'elasticsearch'));
 
-/** Masks do not apply to raw log lines. With Elasticsearch, the server usually runs on another machine and cannot read their file. */
+/** `auto` keeps no lines with masks, which do not cover them, or with Elasticsearch, whose server usually runs on another machine. */
 export function keepsLines(options: Pick<CollectorSettings, 'rawLogs' | 'contentsMask'> & StorePlace): boolean {
   const file = sqliteFileOf(options);
   const isUsual = file !== null && options.contentsMask.length === 0;

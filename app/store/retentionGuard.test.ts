@@ -104,20 +104,20 @@ it.each(['600mo', '99999y', ''])('withdraws the warning after a restart with the
   expect([await traces(), await announced()]).toEqual([all, []]);
 });
 
-it('deletes no transactions that it could not count yet', async () => {
+it('deletes nothing while the transactions are not summarised and so cannot be counted', async () => {
   const { added } = await store.append(exampleRecords());
   await start({ retention: '6m' })();
   expect((await store.info()).records).toBe(added);
 });
 
-it('does not wait in an empty store, unless there is the store of an earlier network', async () => {
+it('does not delay retention in an empty store, unless the store of an earlier network exists', async () => {
   await start({ retention: '6m' })();
   expect(warnings).toEqual([]);
   await start({ retention: '6m' }, true)();
   expect(warnings).toHaveLength(1);
 });
 
-it('holds back the retention of contents', async () => {
+it('delays the first deletion by an hour if contentsRetention may mean months', async () => {
   await store.append([storedContents(exampleContents('aa', { Owner: 'Zoe' }))]);
   await fill();
   const after = start({ contentsRetention: '6m' });
@@ -127,7 +127,7 @@ it('holds back the retention of contents', async () => {
   expect(await store.hasContents()).toBe(false);
 });
 
-it('holds back the retention of sums', async () => {
+it('delays the first deletion by an hour if sumsRetention may mean months', async () => {
   await fill();
   const { states } = await store.statistics({});
   await start({ retention: '1min', sumsRetention: '100y' })();

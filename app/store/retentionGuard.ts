@@ -41,10 +41,10 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
       const uncounted = (await store.backlog()).transactions;
       const total = await count(store, setting, {});
       const expired = await count(store, setting, { to: ago(minutes * MINUTE_MS) });
-      // The logs of an idle network yield incidents and raw lines, but no transactions.
+      // The guard also protects an idle network, whose logs yield incidents and raw lines but no transactions.
       const isIdle = total + uncounted === 0 && (await store.nodes()).length > 0;
       if (2 * expired <= total && !isIdle && !hasEarlierStores) {
-        // Transactions without summaries may be old too. The next run counts them.
+        // Delete nothing yet if the unsummarised transactions could tip the majority. The next run counts them.
         return 2 * expired + uncounted <= total;
       }
       wait = { setting, minutes, expired, total, until: Date.now() + HOUR_MS };
@@ -59,7 +59,7 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
   return async (): Promise<boolean> => (await Promise.all(SETTINGS.map(allows))).every(Boolean);
 }
 
-/** Only the statistics include deleted transactions that are still counted in the stored sums. */
+/** For `sumsRetention`, counts from the statistics, because only they include the deleted transactions in the stored sums. */
 const count = async (store: TraceStore, setting: string, range: { readonly to?: string }): Promise<number> =>
   setting === 'sumsRetention'
     ? Object.values((await store.statistics(range)).states).reduce((sum, one) => sum + one, 0)

@@ -20,8 +20,8 @@ interface Modules {
 }
 
 /**
- * Reading a file takes many turns of the event loop. If each turn waited for a step, sources would drift apart, and traces would be
- * summarised repeatedly from incomplete records.
+ * The pause after a refresh step, as a share of the step's duration. Reading a file takes many turns of the event loop. Without the pause,
+ * sources would drift apart, and traces would be summarised repeatedly from incomplete records.
  */
 const PAUSE_PER_STEP = 1 / 3;
 
@@ -58,7 +58,7 @@ export class StoreUpkeep {
         const began = performance.now();
         const result = await store.refresh(how);
         onWritten(result.refreshed);
-        // A shared store is queried over the network, which does not block this thread.
+        // A shared store needs no pause, because its requests go over the network and do not block this thread.
         if (result.remaining > 0 && options.pollMs === undefined) {
           await sleep((performance.now() - began) * PAUSE_PER_STEP);
         }

@@ -11,9 +11,9 @@ export interface Usage {
 }
 
 /**
- * Requests queue noticeably above the share `busy` of a core. Time spent waiting for a core does not count, because further threads would
- * find none either. `written` excludes a thread that is only busy with requests. Threads cost more CPU and memory, so the bursts of a
- * network with some hundred transactions a second must not start them.
+ * The thresholds for starting threads. Requests queue noticeably once the main thread uses more than the share `busy` of a core. Waiting
+ * for a core does not count, because further threads would wait too. The minimum `written` rules out a main thread that only serves
+ * requests. Threads cost CPU and memory, so short bursts at some hundred transactions a second must not start them.
  */
 const HIGH = { samples: 10, busy: 0.7, written: 50_000 } as const;
 /** CPU usage in cores. It is far below `HIGH`, so that work does not move back and forth between threads. */

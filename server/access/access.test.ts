@@ -242,7 +242,7 @@ it('refuses to delete or demote the last administrator, or to limit an administr
   await expectProblem(await ann.send('PUT', 'accounts/ben', bound), 400, 'invalid_request');
 });
 
-it('returns 404 for traces and a bare health status to an account without access to the network', async () => {
+it('gives an account without access to the network 404 for traces, and a health status without details', async () => {
   await expectAnswer(await ann.send('PUT', 'accounts/ben', { ...READER, networks: ['trade'] }), Account);
   const ben = await signedIn('ben', OTHER_PASSWORD);
   await expectProblem(await ben.get(TRACES), 404, 'network_not_found');

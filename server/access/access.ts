@@ -68,7 +68,7 @@ export interface AccessOptions {
   readonly metricsTokenFile?: string;
   /** Milliseconds after which entries of the audit trail are deleted. By default, all entries are kept. */
   readonly trailKeptMs?: number;
-  /** The value may have been meant as months, so each process warns and waits an hour before it first deletes most entries. */
+  /** `trailKeptMs` may have been meant as months, so each process warns and waits an hour before it first deletes most entries. */
   readonly isTrailKeptInDoubt?: boolean;
   /** Milliseconds between checks that the client of an open stream is still signed in with the same rights (2,000). */
   readonly streamCheckMs?: number;
@@ -313,7 +313,7 @@ export class Access {
     if (scope !== 'metrics') {
       checkMetricsReader(rights);
     } else if (account !== null) {
-      // The account may have lost rights since the token was created.
+      // Check the account too, because it may have lost rights since the token was created.
       checkMetricsReader(this.accounts.get(account));
     }
   }

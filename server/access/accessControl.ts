@@ -52,7 +52,7 @@ function principalOf(access: Access, request: Request, isPublic: boolean): Princ
   try {
     signedIn = access.identify(request);
   } catch (error) {
-    // `/healthz` has to answer while the accounts file cannot be read.
+    // Public reads continue without a user if the accounts file is unreadable, because `/healthz` must still answer.
     const isUnreadable = error instanceof AccountsFileError && READING.has(request.method);
     if (isPublic && (error instanceof ApiProblem || isUnreadable)) {
       return null;

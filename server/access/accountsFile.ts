@@ -79,12 +79,12 @@ export class AccountsFile {
    */
   write<T>(work: (db: Database) => T): T {
     return this.#guarded(() => {
-      // A connection to a read-only file stays read-only when the permissions are corrected.
+      // Reconnect after a failure, because a connection to a read-only file stays read-only when the permissions are corrected.
       if (this.#failure !== null && existsSync(this.path)) {
         this.#disconnect();
       }
       const db = this.#database(true);
-      // Writes to a deleted file would be lost.
+      // Refuse to write to a deleted file, because the data would be lost.
       if (db === null || !existsSync(this.path)) {
         throw new StoreError(
           'gone',
@@ -205,7 +205,7 @@ export class AccountsFile {
   }
 }
 
-/** A temporary copy must follow every change of the file, so that a revoked token stops working. */
+/** Whether the file must be reopened. A temporary copy is outdated by every change, so that a revoked token stops working. */
 const isOutdated = (open: { readonly db: Database; readonly file: Stats }, file: Stats): boolean =>
   file.ino !== open.file.ino || (open.db.isCopy && file.mtimeMs !== open.file.mtimeMs);
 

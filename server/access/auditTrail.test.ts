@@ -22,7 +22,7 @@ const EVENT: AuditEvent = {
 function trailOf(name: string, entries: number): { readonly file: AccountsFile; readonly trail: AuditTrail } {
   const file = new AccountsFile(join(folder.path, name));
   const trail = new AuditTrail(file);
-  // The trail begins with the first account.
+  // Create the file, as the first account would, because nothing is recorded without it.
   file.write(() => {});
   for (let at = 1; at <= entries; at++) {
     trail.record(at * 1000, EVENT);

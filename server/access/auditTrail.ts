@@ -148,7 +148,7 @@ export class AuditTrail {
       if (found === null) {
         return null;
       }
-      // This applies at the beginning, and again if the oldest entries were deleted in the meantime.
+      // Begin at the trail's start in the first round, and again if the oldest entries were deleted in the meantime.
       if (found.start.seq > last.seq) {
         last = found.start;
         check = { entries: 0, first: null, brokenAt: null };
@@ -225,7 +225,7 @@ function plainJson(value: object): string {
   return JSON.stringify(value).replace(INVISIBLE, escaped);
 }
 
-/** Some characters have two code units. */
+/** Escapes each UTF-16 code unit separately, because some characters consist of two. */
 function escaped(text: string): string {
   const units = Array.from({ length: text.length }, (_, at) => text.charCodeAt(at).toString(16).padStart(4, '0'));
   return units.map((unit) => `\\u${unit}`).join('');

@@ -33,7 +33,7 @@ export async function isPassword(password: string, stored: string | null): Promi
 }
 
 function derive(password: string, parameters: Omit<Argon2Parameters, 'message'>): Promise<Buffer> {
-  // The same characters may arrive in different encodings from different keyboards.
+  // The password is normalised, because different keyboards may encode the same characters differently.
   return turns(() => deriveKey('argon2id', { ...parameters, message: password.normalize('NFKC') }));
 }
 

@@ -29,7 +29,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
         recordContents(access, request, 'contents_exported');
       }
     });
-    // A download already adds as many listeners as Node allows without a warning.
+    // Raise the limit for one more listener, because a download already adds as many as Node allows without a warning.
     response.setMaxListeners(response.getMaxListeners() + 1);
     response.once('close', () => {
       const action = actionOf(request, response, selfRecorded);
@@ -49,7 +49,7 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
  * the audit trail, and cannot forget it. If `record` throws, the handler fails while a problem document can still be sent.
  */
 function beforeDownload(response: Response, record: () => void): void {
-  // `attachment`, `set`, `append` and the headers of `writeHead` all end here.
+  // Wrapping `setHeader` is enough, because `attachment`, `set`, `append` and `writeHead` all call it.
   const setHeader = response.setHeader.bind(response);
   response.setHeader = (name, value) => {
     if (name.toLowerCase() === 'content-disposition' && !response.hasHeader(name)) {

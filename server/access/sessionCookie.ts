@@ -6,7 +6,7 @@ import type { Request, Response } from 'express';
  */
 export function sessionCookies(request: Request, id: string): string[] {
   const cookies = (request.headers.cookie ?? '').split(';').map((pair) => pair.trim().split('='));
-  // Browsers accept the first name only from a secure response of this exact host.
+  // Over TLS only the secure cookie name counts, because browsers accept it only from a secure response of this exact host.
   const names = request.secure ? [secureName(id)] : [secureName(id), plainName(id)];
   return names.flatMap((name) => cookies.filter(([given]) => given === name).map(([, value = '']) => value));
 }

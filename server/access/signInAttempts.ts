@@ -43,7 +43,7 @@ export class SignInAttempts {
   begin(limits: readonly AttemptLimit[]): void {
     const now = this.#now();
     const waits = limits.map(({ key }) => (this.#buckets.get(key)?.until ?? 0) - now);
-    // A longer wait means that the clock was set back.
+    // A wait above the maximum is ignored, because it means that the clock was set back.
     const wait = Math.max(...waits.filter((one) => one <= LONGEST_WAIT_MS));
     if (wait > 0) {
       const seconds = Math.ceil(wait / 1000);
@@ -56,7 +56,7 @@ export class SignInAttempts {
       const known = this.#buckets.get(key);
       const failures = 1 + (known === undefined || now - known.last > FORGET_MS ? 0 : known.failures);
       const pause = failures < free ? 0 : backoffDelay(failures - free, { firstMs: 1000, maxMs: LONGEST_WAIT_MS });
-      // The oldest are at the beginning of the map.
+      // Delete and insert again, so that the map stays ordered from the oldest bucket to the newest.
       this.#buckets.delete(key);
       this.#buckets.set(key, { failures, until: now + pause, last: now });
     }

@@ -5,7 +5,7 @@ import type { KeyReader } from '#trace/keys/keyReader.ts';
 import { DIRECTIONS } from '#trace/keys/provenance.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 
-/** Following a transaction takes two store queries. */
+/** The number of followed transactions is limited, because each takes two store queries. */
 export const MAX_FOLLOWED = 40;
 const AT_ONCE = 5;
 
@@ -30,7 +30,7 @@ export async function counterpartsOf(
       some.flatMap((key) => DIRECTIONS.map((direction) => store.provenance(key, direction))),
     );
     for (const { direction, links } of steps.filter((step) => step !== null)) {
-      // Reading a chaincode definition is not an interaction between clients.
+      // Links through `_lifecycle` are left out, because reading a chaincode definition is not an interaction between clients.
       const others = links.filter(({ namespace }) => namespace !== '_lifecycle').flatMap((link) => link.transactions);
       for (const identity of new Set(others.map(({ creator }) => creator))) {
         if (identity !== null && !isOwn(identity)) {

@@ -79,7 +79,7 @@ it('says where the history ends if the store holds more than its limit', async (
   expect(kindsOf(profiled)).toEqual([]);
 });
 
-it('reads more transactions than its limit until the history covers enough days to judge', async () => {
+it('reads beyond its limit of transactions until the history has enough days to detect unusual behaviour', async () => {
   await add(ALL);
   expect(await new Profiles({ ...SMALL, transactions: 20 }).read(source)).toEqual(await anew());
 });

@@ -88,7 +88,7 @@ export class Profiles {
       }
       const { revision, traces } = await store.changes(this.#revision, { limit });
       const spans = traces.map(({ startedAt, durationUs }) => {
-        // A late record moves the start time, so the transaction may have been counted in a neighbouring slice.
+        // Add a margin, because a late record can move the start time of a transaction that a neighbouring slice has counted.
         const at = Date.parse(startedAt ?? '');
         return { begin: at - MINUTE_MS, end: at + (durationUs ?? 0) / 1000 + MINUTE_MS };
       });
@@ -121,7 +121,7 @@ export class Profiles {
     for (const slice of this.#slices.values()) {
       if (isOutdated(slice)) {
         this.#slices.delete(slice.to);
-        // Otherwise each new transaction would leave a tiny slice behind.
+        // Drop a small preceding slice too, because otherwise each new transaction would leave a tiny slice behind.
         if ((this.#slices.get(slice.from)?.transactions ?? Infinity) < this.#limits.slice / 2) {
           this.#slices.delete(slice.from);
         }
@@ -187,7 +187,7 @@ export class Profiles {
       slices.flatMap(({ hours }) => hours),
       ({ identity }) => identity,
     );
-    // The latest come first, regardless of slice boundaries, because only a limited number of a function's callers are compared.
+    // Sort the most recently active identities first, across slices, because only a limited number of a function's callers are compared.
     const histories = (await mapInTurns([...parts.values()], inOrder)).toSorted(
       (a, b) => b.at(-1)!.lastAt - a.at(-1)!.lastAt,
     );

@@ -50,7 +50,7 @@ describe('GET /api/v1/unusual', () => {
     expect(await unusual('org1')).toMatchObject({ total: 3, identities: { compared: 1, tooNew: 0 } });
   });
 
-  it('selects by organisation and time without shortening the history', async () => {
+  it('filters the results by organisation and time, but still compares them with the whole history', async () => {
     const list = await unusual('auditor', 'organization=Org1MSP&from=2026-05-20T00:00:00Z&limit=1');
     expect(list).toMatchObject({ total: 2, outside: 1, items: [{ history: { transactions: 37 } }] });
   });

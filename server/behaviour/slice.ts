@@ -40,7 +40,7 @@ interface Probe {
 const startOf = ({ startedAt }: TraceSummary): number => Date.parse(startedAt!);
 const keyOf = ({ channel, txId }: TraceKey): TraceKey => ({ channel, txId });
 
-/** Reads the newest transactions of [from, to), about `size` of them. The slice ends at `to`, and begins at `from` if there are no more. */
+/** Reads about `size` of the newest transactions in [from, to). The slice begins at `from` only if no older ones are left. */
 export async function readSlice(source: Source, from: number, to: number, size: number): Promise<Slice> {
   const range = { from: new Date(from).toISOString(), ...(to < Infinity && { to: new Date(to).toISOString() }) };
   let summaries: TraceSummary[] = [];
@@ -123,7 +123,7 @@ function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Pro
   );
 }
 
-/** Retention deletes the oldest contents first, and rereading blocks reaches both ends of the slice. Both work per chaincode. */
+/** Picks each chaincode's newest and oldest probes, because retention and rereading blocks change the ends of a slice. */
 function outermost(newestFirst: readonly Probe[]): Probe[] {
   const chosen = new Set(
     [...Map.groupBy(newestFirst, ({ group }) => group).values()].flatMap((same) => {

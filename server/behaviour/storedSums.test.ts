@@ -74,7 +74,7 @@ async function read(store: TraceReader, { profiles = new Profiles(), withValues 
   return { kinds: kindsOf(profiled), loaded };
 }
 
-/** The first days are in a period with too few transactions for sums. */
+/** The number of transactions in the first days, whose period has too few transactions for sums. */
 const UNSUMMED = 24;
 
 it('reads the stored sums of a period instead of its transactions, and shows each account only its visible part', async () => {

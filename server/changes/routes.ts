@@ -111,7 +111,7 @@ function entriesOf(store: UserStore, channel: string, history: ChannelHistory): 
     ),
     ...history.definitions.map((one) => entry(one, one.value.name, () => definitionItem(store, channel, history, one))),
   ];
-  // Copies of a block can yield the same fact twice.
+  // Remove duplicates, because copies of a block can yield the same fact twice.
   return [...new Map(entries.map((one) => [one.key, one])).values()];
 }
 

@@ -22,7 +22,7 @@ export async function transactionContents(
   if (block === null) {
     return { channel, txId, contents: null, missing: 'not_in_block' };
   }
-  // A transaction ID can be in the ledger twice. The trace describes only one of the two transactions.
+  // Match the position too, because a transaction ID can be in the ledger twice, and the trace describes only one of the two.
   const own = (await read([{ channel, txId }])).find(
     (one) => one.block === block.number && one.txIndex === (block.index ?? one.txIndex),
   );
@@ -58,7 +58,7 @@ export async function transactionContents(
 /** The value before a write is the value that the transaction read. For a blind write, it is the ledger's value at that position. */
 function previousWrites(store: Pick<KeyReader, 'keyState'>, trace: Trace, own: Contents): Promise<Previous[]> {
   const reads = readsOf(trace.readWriteSets);
-  // Other transactions may lack endorsements, so they could claim to have read a version that never existed.
+  // Only these codes prove an endorsement. With any other, a transaction could claim to have read a version that never existed.
   const isEndorsed = trace.code === 'VALID' || trace.code === 'MVCC_READ_CONFLICT';
   const position = { block: own.block, index: own.txIndex };
   return Promise.all(
@@ -85,7 +85,7 @@ function positionAfter(version: string): Position | null {
 /** @param read the version that the transaction read, as `block:position`. It is certain even if the history has gaps */
 function previousIn({ version, gaps }: KeyState, read: string | undefined, isEndorsed: boolean): Previous {
   const isProven = version !== null && read === `${version.block}:${version.index}`;
-  // A change of the key's endorsement policy also creates a version, which keeps the previous value.
+  // The last write counts even if a later version was read, because a policy change creates a version with the same value.
   const isLast = gaps.length === 0 && (read === undefined || (isEndorsed && version !== null));
   if (isProven || isLast) {
     return version;

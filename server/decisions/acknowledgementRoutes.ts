@@ -157,7 +157,7 @@ export const addAcknowledgement = jsonOperation({
   },
 });
 
-/** Not later than the last transaction in the store, but rounded to the end of its millisecond, which is the precision of searches. */
+/** Returns `until`, capped at the finding's last transaction and rounded up to the end of its millisecond, as searches require. */
 async function lastCovered(
   store: UserStore,
   finding: Extract<FindingSubject, { type: 'finding_kind' }>['code'],

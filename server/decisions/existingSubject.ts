@@ -33,7 +33,7 @@ export async function requireShown(
   subject: Subject,
 ): Promise<void> {
   if (subject.type === 'rule_finding') {
-    // The ID is a hash of the transaction ID, so it would tell administrators without the right which transaction has matched.
+    // Keep the finding's ID out of the trail. It is a hash of the transaction ID, and would reveal the match to users without contents.
     const usesContents = !(await rules.shownSubjects({ contents: false }))(subject);
     omitFromTrail(request, 'note', ...(usesContents ? ['subject'] : []));
   }
@@ -71,7 +71,7 @@ export async function requireSubject(
     }
     case 'identity': {
       const nodes = await store.nodes();
-      // Most clients only appear as creators of transactions.
+      // The transactions are searched too, because most clients appear only as their creators.
       const isKnown = nodes.some(({ id }) => id === subject.id);
       if (!isKnown && (await store.countTraces({ participant: subject.id }, 1)) === 0) {
         throw new ApiProblem('node_not_found', {

@@ -110,7 +110,7 @@ export const addFollowUp = jsonOperation({
     const text = textOfSubject(subject);
     const known = (await journal.state(FOLLOW_UPS)).get(text);
     requireSeen(known?.history, seen);
-    // Retention may have deleted a subject that is already on the list.
+    // Only a new subject is checked, because retention may have deleted a subject that is already on the list.
     if (known === undefined) {
       await requireSubject(context, principal, subject);
     }

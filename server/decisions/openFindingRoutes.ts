@@ -176,7 +176,7 @@ function searchWithout(excluded: readonly OneFinding[], finding: FindingCode, ra
       ([channel, own]) => `NOT (${searchOf('total', { channel: named(channel), tx: own.map(({ txId }) => txId) })})`,
     ),
   ].join(' ');
-  // `tx:` matches prefixes, so a shorter ID could exclude other transactions too.
+  // Only full IDs can be excluded, because `tx:` matches prefixes, so a shorter ID could exclude other transactions too.
   const hasWholeIds = excluded.every(({ txId }) => txId.length === ID_LENGTH);
   return hasWholeIds && parseSearch(search, { timeZone: 'UTC' }).problems.length === 0 ? search : null;
 }

@@ -10,7 +10,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 /** Returns the transactions with their values in all dimensions, as far as the user may see them. */
 export async function withValues(store: IncidentSource, traces: readonly TraceSummary[]): Promise<Compared[]> {
   const [nodes, { affected }] = await Promise.all([store.nodes(), shownIncidents(store)]);
-  // If no facts describe an orderer, the node list has only its name.
+  // Orderers are also matched without their MSP ID, because the node list has only the name of an orderer that no facts describe.
   const orderers = new Set(nodes.filter(({ kind }) => kind === 'orderer').map(({ id }) => id));
   const isOrderer = (id: string) => orderers.has(id) || orderers.has(id.slice(id.indexOf('/') + 1));
   const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [nameOfTrace(key), id] as const)));
@@ -49,7 +49,7 @@ function ofKeys(set: KeySet | undefined): Compared['values'] {
   if (set === undefined) {
     return {};
   }
-  // Hashes of private keys have no prefix.
+  // Private keys are left out, because their hashes have no meaningful prefix.
   const keys = [...set.reads, ...set.writes].filter(({ collection }) => collection === undefined);
   return {
     keyPrefix: keys.map(({ namespace, key }) => `${namespace}/${keyPrefix(key)}`),

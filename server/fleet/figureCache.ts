@@ -13,7 +13,7 @@ interface Cached {
 
 /** Figures older than this are read again. */
 const FRESH_MS = 5000;
-/** Figures of a slow store are read less often, so that it has time for other requests. */
+/** The pause between readings is this multiple of a reading's duration, so that a slow store has time for other requests. */
 const EASE = 20;
 const LONGEST_PAUSE_MS = 60_000;
 /** Older figures are not shown. */

@@ -95,7 +95,7 @@ export async function readFigures(
   };
 }
 
-/** A node may be silent while clients still send transactions, and the reverse. */
+/** Checks both nodes and transactions, because nodes may be silent while clients still send transactions, and vice versa. */
 async function newestTime(store: UserStore): Promise<string | null> {
   const [nodes, { items }] = await Promise.all([
     store.nodes(),

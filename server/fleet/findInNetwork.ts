@@ -34,7 +34,7 @@ export async function findInNetwork(store: UserStore, text: string): Promise<Net
   return {
     transactions,
     organizations: matching(organizations, (msp) => msp),
-    // The MSP ID would match all identities of the organisation.
+    // The MSP ID is searched only if the text has a slash. Otherwise it would match all identities of the organisation.
     identities: matching(identities, (id) => (wanted.includes('/') ? id : id.slice(id.indexOf('/') + 1))),
   };
 }

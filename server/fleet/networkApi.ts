@@ -104,7 +104,7 @@ export class NetworkApi implements SeenNetwork {
     return { store, figures: new FigureCache(read, this.#turns, this.context.logger) };
   }
 
-  /** The journal is read again for each request, because other decisions become visible with new transactions. */
+  /** Each request gets a new `Journal`, because new transactions can make further decisions visible to the user. */
   #contextWith(store: VisibleStore): ApiContext {
     return {
       ...this.context,

@@ -56,7 +56,7 @@ export interface FleetContext extends ServerContext {
 
 /** The networks of this server, each with its own store. A network can start later than the server. */
 export class ServedNetworks {
-  /** A network that does not respond must not stop the others. */
+  /** Several networks are read at once, so that an unresponsive network does not hold up the others. */
   readonly figureTurns = pLimit(4);
   readonly #networks: Map<string | null, ServedNetwork<NetworkApi>>;
   #isStarted = false;

@@ -4,7 +4,7 @@ import { orTimeout } from '#base/race.ts';
 import { waitedMs, waitingOfPresent } from '#trace/lag.ts';
 import { type HistoryReader, readCompleteness } from '#trace/history/readCompleteness.ts';
 
-/** A hanging store must not keep the scrape from returning the other metrics. */
+/** A timeout for the store, so that a hanging store does not keep the scrape from returning the other metrics. */
 const TIMEOUT_MS = 1000;
 
 /** Returns a function that declares gauges which share one answer of the store. */
@@ -13,7 +13,7 @@ function gaugesOf<T>(registry: Registry, ask: () => Promise<T>) {
   const read = (): Promise<T | null> =>
     (pending ??= orTimeout(ask(), TIMEOUT_MS, () => null, BACKGROUND_CLOCK).then(
       (answer) => {
-        // After a timeout, the other gauges and the next scrape must not wait again at once.
+        // A timeout is cached briefly, so that the other gauges and the next scrape do not wait for the store again.
         setTimeout(() => (pending = null), answer === null ? TIMEOUT_MS : 0).unref();
         return answer;
       },

@@ -8,7 +8,7 @@ async function serve(backlog: () => Promise<Backlog>) {
   return server;
 }
 
-it('reports the summary lag in the status and the metrics, and no ok state while it lags', async () => {
+it('reports the summary lag in the status and the metrics, and does not report ok during the lag', async () => {
   const server = await serve(async () => ({
     transactions: 1234,
     oldestAt: new Date(Date.now() - 90_000).toISOString(),

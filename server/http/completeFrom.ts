@@ -30,7 +30,7 @@ export async function completenessFor(
   return known.result;
 }
 
-/** An item that was not found may be in a block that was not read. */
+/** Adds a note about unread blocks to a not-found error, because the missing item may be in one of them. */
 export function withCompleteness(error: unknown, completeness: Completeness | null): unknown {
   const isNotFound = error instanceof ApiProblem && ['trace_not_found', 'block_not_found'].includes(error.code);
   if (!isNotFound || completeness === null || completeness.unread.length === 0) {

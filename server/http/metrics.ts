@@ -111,7 +111,7 @@ export async function exposition(accept: string | undefined, registries: readonl
     for (const { name } of registry.getMetricsAsArray()) {
       const lines = (await registry.getSingleMetricAsString(name)).split('\n');
       const known = families.get(name);
-      // The first two lines describe the metric.
+      // Skip the HELP and TYPE lines of a metric that another registry has already described.
       families.set(name, known === undefined ? lines : [...known, ...lines.slice(2)]);
     }
   }

@@ -59,7 +59,7 @@ function refuseMethods(possible: string): RequestHandler {
 export const readOnly: RequestHandler = refuseMethods('GET, HEAD');
 
 function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf: ContextOf<C>): RequestHandler {
-  // Queries about transactions may cover the whole history.
+  // Queries about transactions run at low priority, because they may cover the whole history.
   const withPriority = operation.tag === 'traces' ? withLowPriority : withNormalPriority;
   return async (request, response) => {
     response.locals['route'] = ((response.locals['routePrefix'] as string | undefined) ?? '') + operation.path;

@@ -33,7 +33,7 @@ export function parseInput<S extends z.ZodType>(
   given: object,
 ): { readonly data: z.output<S> } | { readonly issues: readonly InputIssue[] } {
   const input = withLists(schema, given);
-  // `block=` would be read as block 0.
+  // Empty values are refused, because `block=` would be read as block 0.
   const empty = Object.entries(input).filter(([, text]) => text === '' || (Array.isArray(text) && text.includes('')));
   const issues: InputIssue[] = empty.map(([path]) => ({
     path,

@@ -87,7 +87,7 @@ export function requireContents({ contents }: Principal): void {
   }
 }
 
-/** Raw lines cannot be divided by organisation or channel. */
+/** Raw logs require an account without limits, because their lines cannot be divided by organisation or channel. */
 export const mayReadRawLogs = ({ rawLogs, visibility, networks }: Principal): boolean =>
   rawLogs === true && visibility === undefined && networks === undefined;
 

@@ -22,7 +22,7 @@ export async function readJson(request: Request, maxBytes = MAX_BYTES): Promise<
       detail: TEXTS.sendJson(),
     });
   }
-  // The connection is still needed for the response.
+  // The stream is not destroyed when reading stops, because the connection is still needed for the response.
   const body = await readUpTo(request.iterator({ destroyOnReturn: false }), maxBytes);
   if (body === null) {
     request.resume();

@@ -75,11 +75,11 @@ function reportsOfSources(sources: InboxSources): Report[] {
       const { code, severity, open } = kind;
       const subject = { type: 'finding_kind', code } as const;
       const acknowledgement = currentAcknowledgement(acknowledgements, subject);
-      // Single transactions fail in every network. If many fail, there is an incident.
+      // Only critical findings need attention, because single transactions fail in every network, and many failures raise an incident.
       const group = open === 0 ? 'over' : severity === 'critical' ? 'needed' : 'review';
       return { id: code, group, severity, kind, subject, acknowledgement };
     }),
-    // A rule itself never needs attention. While it has new findings, its alert does.
+    // A rule is never in the group `needed`. Its alert is, while the rule has new findings.
     ...rules.flatMap((rule): Report[] => {
       const { id, severity, outcome, hasFailed } = rule;
       const group = outcome?.open === 0 && !hasFailed ? 'over' : 'review';
@@ -109,7 +109,7 @@ function isRepeat({ alert, finding, kind, rule }: Report, cause: Report): boolea
   if (equal.includes('node')) {
     return (incident ?? cause.alert)!.nodes.some((id) => finding.subject === id || finding.identities.includes(id));
   }
-  // Only the text of a configuration check names its channel and its chaincode.
+  // The names are taken from the text, because a configuration check names its channel and its chaincode only there.
   const names = finding.text === undefined ? [] : valuesIn(finding.text);
   const { channel, place } = incident!;
   const isSameChaincode = finding.subject === channel || place.chaincode === null || names.includes(place.chaincode);

@@ -54,7 +54,7 @@ export async function readInbox(context: InboxContext, principal: Principal, que
     orNull(listedAlerts(context, principal)),
     orNull(listedNetworkFindings(context)),
     orNull(readKinds(context, query)),
-    // Each page asks for the view `needed`, and the audit trail would record each reading of a rule on contents.
+    // The view `needed` skips rules, because every page requests it and the audit trail would record each read of a contents rule.
     view === 'needed' ? null : orNull(shownRuleStates(context, principal)),
     orNull(listedFollowUps(context, principal)),
     orNull(journal.state(ACKNOWLEDGEMENTS)),

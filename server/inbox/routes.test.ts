@@ -76,7 +76,7 @@ test.each([
   expect(await rowsOf(query)).toEqual(expected);
 });
 
-test('counts the findings of transactions in their own time range', async () => {
+test('filters the findings of transactions by findingsFrom', async () => {
   expect((await inbox('view=findings')).items).toContainEqual(
     expect.objectContaining({ group: 'review', kind: expect.objectContaining({ code: 'outcome_unknown', open: 4 }) }),
   );

@@ -53,7 +53,7 @@ export async function readStatus(sources: StatusSources): Promise<StatusJson> {
   const { store, journal = new Journal(store), monitoring, options } = sources;
   const isProbing = (monitoring?.targets().length ?? 0) > 0;
   const source = monitoring?.source;
-  // A target also has the address by which Prometheus may know the node.
+  // Prefer the node's target, because it also has the address by which Prometheus may know the node.
   const refOf = (node: NodeRef) => monitoring?.targets().find(({ id }) => id === node.id) ?? node;
   const countProposals: CountProposals | undefined =
     source && ((peers, since) => source.proposals(nodeRefsOf(peers).map(refOf), since));
@@ -69,7 +69,7 @@ export async function readStatus(sources: StatusSources): Promise<StatusJson> {
   };
 }
 
-/** While the demonstration starts, advice about missing logs would mislead, and records of an earlier run are outdated. */
+/** Replaces the verdict while the demonstration starts, because advice about missing logs and old records would mislead. */
 function whileStarting(verdict: Verdict): Verdict {
   return {
     ...verdict,

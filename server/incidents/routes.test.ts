@@ -223,7 +223,7 @@ describe('merged and withdrawn incidents', () => {
     report = { ...exampleReport([HEIR], { heir: [{ channel, txId: OF_ORG1, effect: 'lost' }] }), retired };
   };
 
-  it('resolves a merged ID to its successor and its transactions, if the user could see the merged incident', async () => {
+  it('resolves the ID of a merged incident to its successor, but only for a user who could see the merged incident', async () => {
     retire('heir');
     expect([(await byId('own', 'org1')).id, await affected('own', 'org1')]).toEqual(['heir', [OF_ORG1]]);
     expect((await get('/incidents/foreign', 'org1')).status).toBe(404);

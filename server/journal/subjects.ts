@@ -8,7 +8,7 @@ const TEXTS = defineTexts('subjects', {
 });
 
 const LONGEST_NAME = 512;
-/** Half of a surrogate pair cannot be encoded. */
+/** Rejects unpaired surrogates, because they cannot be encoded. */
 const isWellFormed = (text: string) => text.isWellFormed();
 const UNICODE = issueMessage(TEXTS.unicode());
 const Name = z.string().min(1).max(LONGEST_NAME).refine(isWellFormed, UNICODE);

@@ -47,7 +47,7 @@ async function chooseName(store: TraceReader, names: readonly KeyName[]): Promis
   let gap: KeyGap | undefined;
   for (const name of names) {
     const { items, gaps } = await store.keyHistory({ ...name, limit: 1 });
-    // Other kinds of gaps could reveal hidden transactions to a limited account.
+    // A limited account learns only of indexing gaps, because other kinds of gaps could reveal hidden transactions.
     gap ??= gaps.find(({ kind }) => kind === 'indexing') ?? (isBound(store.visibility) ? undefined : gaps[0]);
     if (items.length > 0) {
       found.push(name);
@@ -70,7 +70,7 @@ async function possibleNames(store: TraceReader, query: KeyQuery): Promise<KeyNa
   return Array.from(channels, (channel) => ({ channel, namespace, ...given({ collection }), key }));
 }
 
-/** Returns the channels in which the key was written. If there are none, failed attempts to write it may be in any channel. */
+/** Returns the channels in which the key was written. If there are none, returns all, because failed writes may be in any. */
 async function channelsFor(store: TraceReader, { chaincode, collection, key }: KeyQuery): Promise<Set<string>> {
   const { items } = await store.keys({ namespace: chaincode, prefix: key, isWhole: true, limit: 1000 });
   const written = items.filter((one) => one.collection === collection);
@@ -124,7 +124,7 @@ export async function keyHistoryPage(
 ): Promise<z.output<typeof KeyHistoryPage>> {
   const { block, only, limit, cursor } = query;
   const names = await possibleNames(store, query);
-  // The page itself usually shows that the key exists, and its state. Each further query takes several round trips to Elasticsearch.
+  // With one candidate, skip the existence check: the page usually proves it, and each query costs round trips to Elasticsearch.
   const name = names.length === 1 ? names[0]! : await chooseName(store, names);
   const [page, counted] = await Promise.all([
     store.keyHistory({ ...name, before: endOf(block), only, limit, cursor }),
@@ -136,7 +136,7 @@ export async function keyHistoryPage(
   const seen = stateIn(page);
   const state = cursor === undefined && seen.version !== null ? seen : await store.keyState(name, endOf(block));
   const { head, items } = await withState(read, name, state, page.items);
-  // Peers ignore a policy for a key that does not exist.
+  // Report no versions for a key that never existed, because peers ignore a policy that is set on such a key.
   const neverExisted = block === undefined && head.version === null && head.isCertain;
   const counts = counted && neverExisted ? { ...counted, versions: 0 } : counted;
   return { ...head, ...given({ counts }), items, gaps: page.gaps.map(describeGap), next: page.next };

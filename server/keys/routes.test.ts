@@ -95,7 +95,7 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
     expect(csv).toMatch(/,gap,+"Block 1 was not collected/);
   });
 
-  it('for a key without records, names the transaction that has more writes than its record lists', async () => {
+  it('names a transaction with a truncated write set when a key is not found', async () => {
     const answer = await server.get('/api/v1/keys/history?chaincode=load&key=m120&channel=batch');
     expect(await answer.json()).toMatchObject({
       code: 'key_not_found',

@@ -115,7 +115,7 @@ export const exportKeyHistory = rawOperation({
     const name = await resolveKeyName(context.store, query);
     const pageAfter = (cursor?: string) =>
       keyEntries(context.store, readerOf(context), name, { ...query, limit: CSV_PAGE, cursor });
-    // Errors of the first page can still be reported as a problem document.
+    // The first page is read before the headers are sent, so that its errors can still be reported as a problem document.
     const first = await pageAfter();
     response
       .status(200)
@@ -132,7 +132,7 @@ export const exportKeyHistory = rawOperation({
     }
     await pipeline(Readable.from(request.method === 'HEAD' ? [] : parts()), response).catch(
       (error: NodeJS.ErrnoException) => {
-        // The client has cancelled the download.
+        // A premature close is not an error, because it only means that the client has cancelled the download.
         if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
           throw error;
         }

@@ -22,7 +22,7 @@ export type Known = 'told' | 'anything' | 'nothing';
 
 /** Maximum number of traces that are remembered as already sent. */
 const MAX_SENT_TRACES = 10_000;
-/** The clocks of the network's nodes may be ahead of this one. */
+/** A margin for the clocks of the network's nodes, which may be ahead of this machine's clock. */
 const SKEW_US = 5_000_000;
 
 /** All listeners with the same subscription. Their events are selected and serialised once. */

@@ -273,7 +273,7 @@ describe('GET /api/v1/live', () => {
 describe('a stream with a query', () => {
   it('sends matching traces, and an unmatched event when one stops matching', async () => {
     const server = await running();
-    // In the sample's channel, a new block also changes the transactions that were never ordered.
+    // The test uses a new channel, because in the sample's channel a new block also changes the transactions that were never ordered.
     const channel = 'newchannel';
     const reader = await listen(server, {}, `?channel=${channel}&code=NONE&events=trace`);
     await reader.nextBlock();

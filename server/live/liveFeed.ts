@@ -112,7 +112,7 @@ export class LiveFeed {
     const audience = this.#addToAudience(listener, subject, response);
     this.#modules.changes.follow(this.#follower, newest);
     if (listener.revision > newest) {
-      // The store was recreated, or never had this revision, so the client's data may be wrong.
+      // Send a gap event, because the store was recreated or never had this revision, so the client's data may be wrong.
       listener.skipTo(newest, 'unknown_revision');
     } else {
       await this.#catchUp(listener, audience, after === 0 ? 'nothing' : 'anything');

@@ -66,7 +66,7 @@ export class LiveListener {
     this.revision = revision;
   }
 
-  /** A slow client gets a `gap` event anyway, which makes it reload everything. */
+  /** Skips a slow client, because it gets a `gap` event anyway, which makes it reload everything. */
   notify(notice: Notice): void {
     if (this.open && !this.#waiting) {
       this.#response.write(noticeEvent(notice));

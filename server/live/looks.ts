@@ -21,7 +21,7 @@ interface Looked {
   readonly limits: ServerLimits;
 }
 
-/** Fields with the time of the last read or sighting. They advance even if nothing has changed. */
+/** These time fields are ignored when responses are compared, because they advance even if nothing has changed. */
 const TIMES: ReadonlySet<string> = new Set(['at', 'checkedAt', 'lastSeenAt', 'lastRecordAt']);
 const withoutTimes = (key: string, value: unknown): unknown => (TIMES.has(key) ? undefined : value);
 
@@ -42,7 +42,7 @@ export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
       const ofRules = await modules.rules.alerts({ contents: true });
       return JSON.stringify([await activeAlerts(modules), ofRules, monitoring.push?.states()]);
     },
-    /** New data points arrive all the time, as long as there is a node to scrape. */
+    /** Reports a change at every poll, because new data points keep arriving as long as there is a node to scrape. */
     async metrics() {
       const isRead = monitoring.source.kind === 'prometheus' || monitoring.targets().length > 0;
       return isRead ? String(Date.now()) : '';

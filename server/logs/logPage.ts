@@ -7,7 +7,7 @@ import type { Network } from '#trace/topology/network.ts';
 import type { Trace } from '#trace/trace.ts';
 import type { LogPage, LogQuery } from './schemas.ts';
 
-/** A container's output gets its timestamp when the container engine reads it. */
+/** A margin for a container's output, which gets its timestamp only when the container engine reads it. */
 const OUTPUT_MARGIN_MS = 100;
 /** Fabric's default limit for a call of a chaincode. */
 const EXECUTE_TIMEOUT_MS = 30_000;
@@ -21,7 +21,7 @@ function chaincodeOf({ kind, chaincode, name }: LineWriter, text: string): strin
   return kind === 'chaincode' ? (chaincode ?? name) : passed?.[1];
 }
 
-/** Fabric and chaincode libraries log the first 8 characters of an ID. Far from the transaction's time, they mean another ID. */
+/** Logs may have only the first 8 characters of an ID. These count only near the transaction's time, as IDs can share them. */
 function namesTransaction(text: string, time: number, { txId, startedAt, endedAt, edges }: Trace): boolean {
   const short = txId.slice(0, 8);
   if (!text.includes(short)) {
@@ -56,7 +56,7 @@ function startOf({ cursor, at }: LogQuery, trace: Trace | null): Position {
   if (cursor !== undefined) {
     return cursor.split('_').map(Number) as [number, number, number];
   }
-  // The client's clock may differ from the nodes'.
+  // Prefer a time that a node logged, because the client's clock may differ from the nodes' clocks.
   const logged = trace?.edges.find((edge) => edge.source === 'record' && edge.at !== null);
   return [millis([at, logged?.rawAt, logged?.at, trace?.startedAt, trace?.endedAt])[0] ?? END_OF_TIME, 0, 0];
 }
@@ -73,7 +73,7 @@ export function logPage(
   const writers = readWriters(db);
   const idOf = (name: string) => network.resolve({ name }).id;
   const nodes = new Map([...writers].map(([id, { kind, name }]) => [id, kind === 'node' ? idOf(name) : name]));
-  // Lines written before a node logs its name carry the name of its log file.
+  // Lines from before a node logs its name carry the name of its log file, so assign them to the node that continues the log.
   for (const [id, { kind }] of writers) {
     if (kind === 'node' && !known.has(nodes.get(id)!)) {
       nodes.set(id, nodes.get(nextWriter(db, id) ?? id)!);

@@ -99,7 +99,7 @@ export const sendTestAlert = jsonOperation({
         detail: TEXTS.onlyOperators(),
       });
     }
-    // A test alert must also be sent while the store is failing.
+    // Store errors are ignored, because a test alert must also be sent while the store is failing.
     const known = (await store.channels().catch(() => [])).flatMap(({ channel }) => channel || []);
     return { body: { destinations: (await monitoring.push?.test(principal.name, known)) ?? [] } };
   },
@@ -123,7 +123,7 @@ async function unknownNode(id: string, { monitoring, store }: MonitoringContext)
     return [];
   }
   const stored = (await store.nodes().catch(() => [])).map((node) => node.id);
-  // Some records do not contain the node's MSP.
+  // A stored ID may also match without the MSP ID, because some records do not contain the node's MSP.
   if (stored.length === 0 || stored.some((one) => one === id || id.endsWith(`/${one}`))) {
     return [];
   }

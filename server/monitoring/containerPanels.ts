@@ -24,7 +24,7 @@ export const withContainerPanels = (source: MetricsSource, store: Store): Metric
   proposals: (nodes, since) => source.proposals(nodes, since),
   close: () => source.close(),
   async range(node, query) {
-    // Metrics are also served while the store is down.
+    // Store errors are ignored, so that metrics are also served while the store is down.
     const series = await usageOf(store, node).catch(() => []);
     const panels = CONTAINER_PANELS.flatMap(({ used, limit, ...panel }): PanelLines | [] => {
       const lines = series

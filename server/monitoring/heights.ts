@@ -6,7 +6,7 @@ export const HEIGHT = 'ledger_blockchain_height';
 export const LAG_MS = 60_000;
 /** How long the last known height of an unreachable node is used. The rules in grafana/prometheus use the same two values. */
 export const HEIGHT_COUNTS_MS = 3_600_000;
-/** Per node. */
+/** The maximum number of channels per node. */
 const MAX_CHANNELS = 250;
 
 /** Block height of a channel at the last scrape of a node. */

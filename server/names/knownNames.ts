@@ -37,9 +37,9 @@ type Names = Partial<Readonly<Record<Name, AnyOf<string> | undefined>>>;
 export type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
 
 const MAX_NAMES = 20;
-/** Each reported name costs one search of the store. */
+/** The number of reported names is limited, because each costs one search of the store. */
 const MAX_ISSUES = 20;
-/** The chaincodes and functions of the newest transactions are suggested. */
+/** Suggestions for chaincodes and functions come from this many of the newest transactions. */
 const NEWEST = 1000;
 
 /**
@@ -121,7 +121,7 @@ async function explainOrganization(store: Store, mspId: string): Promise<Text | 
     : absenceText(store, TEXTS.organization({ mspId }), mspId, few(known, mspId));
 }
 
-/** An organisation may belong to a channel without a node or a transaction. */
+/** Checks configurations and certificates, because a member organisation may have neither a node nor a transaction. */
 async function isMember(store: Store, mspId: string): Promise<boolean> {
   const histories = await Promise.all((await store.channels()).map(({ channel }) => store.channelHistory(channel)));
   const configured = histories.flatMap((history) => history?.configs ?? []).flatMap(({ value }) => value.organizations);
@@ -150,7 +150,7 @@ async function explainCalled(
   return items.length === 0 ? null : absenceText(store, what, value, few(known, value));
 }
 
-/** Returns the unknown names in a search. A misspelt name among several, or in an exclusion, does not make the result empty. */
+/** Returns the unknown names of an empty search, or of one with alternatives or exclusions, where a typo leaves matches. */
 export async function unknownNamesOfSearch(
   store: Store,
   query: Search,
@@ -196,7 +196,10 @@ function organizationsOf(nodes: readonly { readonly msp: string | null }[]): str
   return [...new Set(nodes.flatMap(({ msp }) => msp ?? []))].toSorted();
 }
 
-/** @param given the name nearest to it is included, so that it can be suggested */
+/**
+ * Shortens a list of names.
+ * @param given the name nearest to this one is always kept, so that it can be suggested
+ */
 function few(names: readonly string[], given = ''): readonly TextValue[] {
   const more = names.length - MAX_NAMES;
   const shown = () => [...new Set([nearest(given, names) ?? [], names].flat())].slice(0, MAX_NAMES);

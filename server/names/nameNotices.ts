@@ -42,7 +42,7 @@ export function noticesOf(
 }
 
 const HEADER = 'FTL-Notice';
-/** nginx accepts 4 kB of headers by default, and a character takes up to 9 bytes. */
+/** The text is cut, because nginx accepts 4 kB of headers by default, and an encoded character takes up to 9 bytes. */
 const MAX_HEADER_TEXT = 300;
 
 /** For the descriptions of files and streams, whose formats have no place for a notice. */

@@ -19,7 +19,7 @@ export function compressedAssets(root: string, headers: Readonly<Record<string, 
     response.type(type).set({ ...headers, 'Content-Encoding': 'br' });
     response.vary('Accept-Encoding');
     response.sendFile(`${path}.br`, { root, cacheControl: false }, (error) => {
-      // A browser that leaves the page no longer wants the file.
+      // An aborted request is not an error, because it only means that the browser has left the page.
       if (error && !response.headersSent && (error as NodeJS.ErrnoException).code !== 'ECONNABORTED') {
         next(error);
       }

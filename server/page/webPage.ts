@@ -58,7 +58,7 @@ export function webPage(webRoot: string | undefined, basePath: string, build?: P
     }
     if (basePath !== '') {
       const html = readFileSync(join(root, 'index.html'), 'utf8');
-      // The scripts load all other files relative to themselves, and take the base path from their own address.
+      // Only the HTML needs the base path. The scripts load other files relative to themselves, and take it from their own address.
       const moved = html.replaceAll('="/assets/', () => `="${escapeHtml(basePath)}/assets/`);
       return sendRevalidated(request, response.type('html'), moved);
     }

@@ -37,7 +37,7 @@ it('registers all seen identities, and reports a removed identity unless it was 
   const items = [{ kind: 'identity', name: USER }];
   const removal = { items, reason: 'left', by: 'Bob' };
   await expectAnswer(await post('/removals', { ...removal, wasExpected: true }), RegisterChanged);
-  // Its transactions are older than the removal.
+  // There is no finding, because the identity's transactions are older than the removal.
   expect((await findings()).items).toEqual([]);
   await post('', { items, by: 'Ann' });
   await expectAnswer(await post('/removals', removal), RegisterChanged);

@@ -24,7 +24,7 @@ const TEXTS = defineTexts('register', {
   change: ['change the register', '更改登记册'],
 });
 
-/** Allows thousands of items with notes. */
+/** The size limit of a request body. It allows thousands of items with notes. */
 const MAX_BYTES = 4 * 1024 * 1024;
 const SEEN_KINDS: readonly RegisterKind[] = ['organization', 'identity', 'chaincode'];
 

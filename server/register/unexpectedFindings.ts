@@ -42,7 +42,7 @@ export function unexpectedFindings(unregistered: readonly Unregistered[]): Netwo
     const code = CODES[kind];
     return [
       {
-        // Somebody may have acknowledged the finding before the item was registered.
+        // The removal time makes the ID new, because somebody may have acknowledged the finding before the item was registered.
         id: networkFindingId(code, name, ...(removed === null ? [] : [removed.at])),
         code,
         severity: 'warning' as const,

@@ -25,7 +25,7 @@ export interface AppendixSources {
 const MAX_LISTED = 500;
 
 const titleOf = ({ language }: ReportRequest, code: FindingCode): string =>
-  // Another release may have stored other codes.
+  // Fall back to the code itself, because another release may have stored codes that this one does not know.
   FINDINGS[code]?.title[language === 'zh' ? 1 : 0] ?? code;
 
 export async function readAppendix(

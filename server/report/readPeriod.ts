@@ -28,7 +28,7 @@ export async function readBasis(store: UserStore): Promise<Basis> {
     nodes,
     readFrom: completeness === null ? -Infinity : Date.parse(completeness.from),
     keptFrom: await (isLimited(store) ? store.retentionMark() : readRetentionMark(store)),
-    // The start of other organisations' logs is hidden. The time before it still counts as unseen, because nothing was logged then.
+    // A limited user gets no start, because other organisations' logs are hidden. Earlier time has no logs, so it still counts as unseen.
     firstLogAt: isLimited(store) || starts.length === 0 ? -Infinity : Math.min(...starts),
   };
 }

@@ -91,7 +91,7 @@ async function organizationsOf(store: UserStore, { diagnosis }: Basis, statistic
     (msp) => store.visibility?.organizations?.includes(msp) !== false,
   );
   const incidents = incidentsIn(diagnosis, request);
-  // Transactions of unknown creators may belong to the report's organisation.
+  // The row of unknown creators (null) always stays, because their transactions may belong to the report's organisation.
   return [...new Set([...groups.keys(), ...members])]
     .filter((msp) => organization === undefined || msp === organization || msp === null)
     .map((msp) =>

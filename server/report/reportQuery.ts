@@ -62,7 +62,7 @@ export type ReportRequest = Awaited<ReturnType<typeof resolveQuery>>;
 /** @throws ApiProblem `invalid_request`, also for an unknown name, because its report would look like a report without faults */
 export async function resolveQuery(store: UserStore, query: ReportQuery, now: number) {
   const { channel, organization, timeZone: named = 'UTC', language = 'en', target = DEFAULT_TARGET } = query;
-  // The report names its zone, and `CST` would not show that it is Chicago.
+  // Expand an ambiguous abbreviation, because the report names its zone, and `CST` would not show that it means Chicago.
   const timeZone = surprisingZone(named) === null ? named : timeZoneNamed(named)!;
   const period = askedPeriod(query, timeZone, now);
   const [unknown] = await unknownNames(store, { channel, startedBy: organization });

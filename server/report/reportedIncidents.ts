@@ -55,7 +55,7 @@ export async function reportedIncidents(
 
 const failedBy = ({ transactions: { lost, rejected, invalid } }: Reported) => lost + rejected + invalid;
 
-/** An incident may reach beyond the report's period, channel or organisation. */
+/** Counts the transactions again if the incident reaches beyond the report's period, channel or organisation. */
 async function costOf(store: UserStore, all: IncidentReport, incident: Incident, request: ReportRequest) {
   const { period, channel = incident.channel, organization } = request;
   const end = incident.to === null ? diagnosedUntil(all) : Date.parse(incident.to);

@@ -33,7 +33,7 @@ afterAll(() => server.stop());
 const read = (store: UserStore) =>
   readReport({ store, journal: new Journal(store), ruleStates: async () => [], version: '1' }, HALF_HOUR, START * 2);
 
-test('counts the transactions of blocks without logs, and their time as unseen', async () => {
+test('counts the transactions of blocks without logs, and reports the time without logs as unseen', async () => {
   const { period, before } = await read(server.store);
   expect(period.states).toEqual({ valid: 8 });
   expect(period.availability).toMatchObject({ result: 'unknown', unavailableMs: 0 });

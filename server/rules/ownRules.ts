@@ -16,7 +16,7 @@ import { alertOfRule } from './ruleAlert.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
 
-/** Deleted transactions and reread contents do not appear as changed summaries, so only a full search notices them. */
+/** The interval of full searches, which alone notice deleted transactions and reread contents, as these change no summary. */
 const WHOLE_SEARCH_MS = 15 * 60_000;
 /** Alerts reuse results up to this age. */
 const FRESH_MS = 5000;
@@ -95,7 +95,7 @@ export class OwnRules {
   async shownRules(viewer: RuleViewer): Promise<(id: string) => boolean> {
     const saved = await this.journal.state(SAVED_RULES);
     const ruleOf = (id: string) => saved.get(id)?.rule ?? this.#ofFile.find((rule) => rule.id === id);
-    // Nothing is known about a rule that was removed from the file.
+    // A rule that was removed from the file is unknown, so it is treated as the most restricted kind of rule.
     return (id) => maySeeRule(viewer, ruleOf(id) ?? { scope: EVERYTHING, usesContents: true });
   }
 
@@ -173,7 +173,7 @@ export class OwnRules {
   async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
     const { logger } = this.#modules;
     const earlier = this.#watches.get(rule.id);
-    // An edited rule may have the same ID.
+    // The rule objects are compared, because an edited rule may keep its ID.
     const known =
       earlier?.watch.rule === rule
         ? earlier

@@ -21,7 +21,7 @@ const isField = ({ key, value }: Token): boolean => key === null && readFieldMat
 /** Warns where punctuation probably made a rule's search parse wrongly. The rule is accepted, because values can contain it. */
 export function punctuationNotices(search: string): InputIssue[] {
   const tokens = tokenise(search.replaceAll(/["“][^"”]*["”]/g, '_'));
-  // Conditions on fields read Chinese commas in both ways. A Chinese keyboard types 《 and 》 for < and >.
+  // Chinese commas are fine in conditions on fields, which try both readings. A Chinese keyboard types 《 and 》 for < and >.
   const [sign] = tokens.flatMap((token) => token.value.match(isField(token) ? /[；;]/ : /[，、；《》]/) ?? []);
   const list = tokens
     .slice(0, -1)

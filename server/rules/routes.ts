@@ -163,7 +163,7 @@ export const addRule = jsonOperation({
       const message = others.length >= MAX_RULES ? TEXTS.tooMany({ count: others.length }) : TEXTS.sameName();
       throw invalidInput([{ path: 'name', ...messageOf(message) }], 'body');
     }
-    // Decisions and notes concern one search's findings, and only users who may see that search may read them.
+    // A changed search gets a new ID, because decisions and notes belong to one search, and only its viewers may read them.
     const isSame = edited?.search === definition.search && isDeepStrictEqual(edited.threshold, definition.threshold);
     const kept = isSame ? edited : null;
     const id = kept?.id ?? randomBytes(6).toString('hex');
@@ -229,7 +229,7 @@ async function admit(
   const parameters = readRuleSearch(rule);
   const usesContents = needsContents(parameters) || (contents.isAllowed && mayUseContents(parameters));
   if (usesContents) {
-    // Requires the right, and records a search in contents instead of the request's body.
+    // This call checks the right to see contents, and makes the audit trail record a search instead of the request's body.
     await contents.search(store, { content: rule.search });
   }
   return usesContents;
@@ -244,7 +244,7 @@ async function noticesOf(
   const query = await ruleQuery(store, rule, rule.usesContents);
   const notices = [
     ...punctuationNotices(rule.search),
-    // Earlier versions read `Owner!=Zoe` as a plain word.
+    // Warn about a rule saved by an earlier version, which read a condition such as `Owner!=Zoe` as a plain word.
     ...(!rule.usesContents && needsContents(readRuleSearch(rule))
       ? [{ path: 'search', ...messageOf(TEXTS.withoutContents()) }]
       : []),

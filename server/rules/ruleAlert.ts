@@ -2,7 +2,7 @@ import type { Rule } from '#trace/rules/rule.ts';
 import { lastOf, type RuleFinding } from '#trace/rules/ruleFindings.ts';
 import { RULE_ALERT_NAME, type RuleAlert } from '../monitoring/alerts/ruleAlerts.ts';
 
-/** Older findings are historical data and must not page anybody. */
+/** A finding fires an alert only for this long. Older findings are historical data and must not page anybody. */
 const FIRING_MS = 3_600_000;
 
 /**
@@ -19,7 +19,7 @@ export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: numbe
   const { id, name, usesContents } = rule;
   const raised = Math.floor(oldest.raised / 1000);
   return {
-    // Alerts have no severity `error`.
+    // The severity `error` becomes `critical`, because alerts have no such severity.
     labels: { alertname: RULE_ALERT_NAME, rule: id, severity: rule.severity === 'error' ? 'critical' : rule.severity },
     annotations: {
       summary: usesContents ? `Rule ${id} has new findings` : `Rule “${name}” has new findings: ${recent.length}`,
@@ -27,7 +27,7 @@ export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: numbe
       description: 'Review and acknowledge them on the Rules page.',
       description_zh: '请在“规则”页面查看并确认。',
     },
-    // The exact time would identify the transaction.
+    // For a rule on contents the time is rounded to the hour, because the exact time would identify the transaction.
     startsAt: usesContents ? Math.floor(raised / FIRING_MS) * FIRING_MS : raised,
     findings: { count: recent.length, latest: recent[0]!.raised },
     path: `/rules?rule=${id}`,

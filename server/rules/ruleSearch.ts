@@ -38,7 +38,7 @@ const TEXTS = defineTexts('ruleSearch', {
 });
 
 const [MIN_WINDOW_US, MAX_WINDOW_US] = [1e6, 31 * 86_400e6];
-/** The parser cuts longer texts. */
+/** The maximum length of a search's free text, because the parser cuts longer texts. */
 const MAX_TEXT = 255;
 
 type Searching = Pick<RuleDefinition, 'search' | 'threshold'>;

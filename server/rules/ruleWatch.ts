@@ -36,7 +36,7 @@ export class RuleWatch {
   async update(changedFrom = 0): Promise<RuleResult> {
     const { rule, result: before } = this;
     const earliest = rule.from === null ? 0 : Math.max(0, approximateTime(rule.from) - windowOf(rule.threshold));
-    // Searches have a precision of milliseconds.
+    // Round down to milliseconds, which is the precision of searches.
     const from = Math.floor(Math.max(earliest, before === null ? 0 : changedFrom) / 1000) * 1000;
     const query = await ruleQuery(this.#store, rule, rule.usesContents);
     const found: RuleMatch[] = [];

@@ -150,7 +150,7 @@ test('sends a finding of a new transaction while nobody has a page open, and res
   const { id } = (await ask('holder', 'rules', { name: 'Of Eve', search: 'client:Org1MSP/Eve', severity: 'warning' }))
     .body;
   await server.add(transfer(11, 'Org1MSP/Eve', 1, 10));
-  // Rules are evaluated again only as time passes.
+  // Keep the fake clock moving, because rules are evaluated again only as time passes.
   const clock = setInterval(() => vi.isFakeTimers() && vi.setSystemTime(Date.now() + 5000), 1000);
   onTestFinished(() => clearInterval(clock));
   await webhook.alert(({ labels, status }) => labels['rule'] === id && status === 'firing');
@@ -216,7 +216,7 @@ test.each([
   expect(JSON.stringify(server.log)).not.toMatch(/Zoe|Value/);
 });
 
-test('a preview counts no contents without the right to see them, and no contents or clients of other organisations', async () => {
+test('a preview searches no contents without the right to see them, and counts no contents or clients of other organisations', async () => {
   for (const search of ['Value>1000', 'content:5000', '-field:Value>1000']) {
     expect((await ask('administrator', `rules/preview?search=${search}`)).status).toBe(403);
     expect((await ask('administrator', 'rules', { ...LARGE, search })).status).toBe(403);

@@ -43,7 +43,7 @@ export async function currentRules(ofFile: readonly Rule[], journal: Journal): P
 export const FileRule = RuleDefinition.extend({ from: z.iso.datetime({ offset: true }).or(z.iso.date()).optional() });
 export type FileRule = z.infer<typeof FileRule>;
 
-/** A changed search or threshold makes it a different rule, whose findings nobody has acknowledged. */
+/** The ID is a hash of name, search and threshold, so a changed rule is a new rule whose findings nobody has acknowledged. */
 export function ruleOfFile({ from, ...definition }: FileRule): Rule {
   const { name, search, threshold: { moreThan, within, per } = {} } = definition;
   return {

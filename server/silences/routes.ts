@@ -116,7 +116,7 @@ export const endSilence = jsonOperation({
     }),
 });
 
-/** The receivers belong to the whole network, so a limited user must not silence the faults of their own organisation. */
+/** Limited users may not silence even their own organisation's faults, because the receivers serve the whole network. */
 const maySilence = ({ role, visibility }: Principal): boolean => hasRole(role, 'operator') && !isBound(visibility);
 
 async function change(principal: Principal, request: Request, save: () => Promise<Silence>) {
@@ -146,7 +146,7 @@ export async function listedSilences(context: DecisionContext, principal: Princi
   return silences.map((one) => Object.assign(one, coveredBy(one)));
 }
 
-/** The journal of a user with limits has no silences. */
+/** Filters only by rule, because the journal of a limited user contains no silences anyway. */
 async function shownSilences({ journal, rules }: DecisionContext, principal: Principal): Promise<Silence[]> {
   const isShown = await rules.shownRules(principal);
   return (await readSilences(journal)).filter(({ match }) => match.rule?.every(isShown) ?? true);

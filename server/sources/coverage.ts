@@ -74,6 +74,6 @@ export function metricsCoverage({ container, lacks, operations }: KnownNode, tro
   if (problem !== UNKNOWN_TARGET.problem) {
     return { state: 'lacking', step: { message: problem, ...(translations && { translations }) } };
   }
-  // A discovered address has no metrics until its first scrape.
+  // A known address is not reported as lacking, because it simply has no metrics until its first scrape.
   return operations === undefined ? lacking(TEXTS.metrics()) : NONE;
 }

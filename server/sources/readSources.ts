@@ -84,7 +84,7 @@ function knownNodes(
   targets: readonly NodeRef[],
   summaries: readonly NodeSummary[],
 ): KnownNode[] {
-  // Some logs do not contain the node's MSP, so its name is its ID there.
+  // Fall back to the name, because a node's ID is only its name in logs that do not contain its MSP.
   const withSummary = (node: FoundNode): KnownNode => ({
     ...node,
     summary: summaries.find(({ id }) => id === node.id) ?? summaries.find(({ id }) => id === node.name),

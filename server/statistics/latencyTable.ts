@@ -12,7 +12,7 @@ import type { LatencyTable } from './schemas.ts';
 type Store = Pick<TraceReader, 'traces' | 'countTraces' | 'block'>;
 
 export const MAX_TABULATED = 10_000;
-/** Summaries lack the steps of a commit, so those are read from blocks. Each block takes some milliseconds to assemble. */
+/** Limits the blocks that are read for the steps of a commit, which summaries lack. Each takes some milliseconds to assemble. */
 export const MAX_TABULATED_BLOCKS = 300;
 
 /** Mean and percentiles of each stage, by function. Unless the conditions name states, it covers the committed transactions. */
@@ -32,7 +32,7 @@ function columnOf(
   const [{ chaincode, function: name }] = traces as readonly [TraceSummary];
   const stage = (one: keyof TraceSummary['stages']) => figuresOf(traces.flatMap(({ stages }) => stages[one] ?? []));
   const split = traces.map((trace) => commits.get(blockOf(trace)) ?? []).filter(({ length }) => length > 0);
-  // A transaction waits for its whole block, and has one duration for each peer.
+  // Each transaction contributes one duration per peer: that of its whole block, for which it had to wait.
   const part = (one: keyof CommitStages) => ({ ...figuresOf(split.flat().map((us) => us[one])), count: split.length });
   return {
     chaincode,

@@ -34,7 +34,7 @@ async function speeds(channels: number) {
   return { ...seen, body };
 }
 
-test('compares peers by the latest blocks and the endorsements since the first of them', async () => {
+test('compares peers by the latest blocks, and by the endorsements in the time range of those blocks', async () => {
   const one = await speeds(1);
   expect(one.asked).toHaveLength(50);
   expect(one.from).toEqual([timeOf(0)]);

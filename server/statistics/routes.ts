@@ -34,7 +34,7 @@ export const getStatistics = jsonOperation({
       breakdown: { ...statistics.breakdown, stage: await latencyTable(store, selection) },
     };
     const notices = await channelNotices(store, query, Object.keys(statistics.outcomes).length === 0);
-    // The store types severities as text, but they come from the catalogue of findings.
+    // The cast is safe: the store types severities as text, but they come from the catalogue of findings.
     return { body: { ...statistics, ...withTable, findings: statistics.findings as Severities, ...notices } };
   },
 });

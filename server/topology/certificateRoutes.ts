@@ -121,7 +121,7 @@ export const listCertificates = jsonOperation({
   },
 });
 
-/** TLS certificates have the name of their node. */
+/** Returns the ID of a certificate's holder. A TLS certificate has no identity, but it has the name of its node. */
 function holderOf({ role, msp, name, identity }: Certificates[number]): string | null {
   return role === 'ca' || name === null ? null : (identity ?? identityId(msp, name));
 }

@@ -141,7 +141,7 @@ export const listConfigUpdates = jsonOperation({
   },
 });
 
-/** The changes and signers are part of the transaction, which is alone in its block. */
+/** Reads the changes and signers of a configuration update from its transaction, which is alone in its block. */
 export async function updateOf(
   store: UserStore,
   channel: string,

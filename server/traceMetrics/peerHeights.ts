@@ -48,7 +48,7 @@ export class PeerHeights {
       heights.set(channel, await orderedHeight(this.#store, channel, highest + 1));
     }
     const lags: PeerLag[] = [];
-    // Peers mostly lack the same block, and reading it costs more the more peers there are.
+    // Cached by block, because peers mostly lack the same block, and reading a block is expensive with many peers.
     const firstSeen = new Map<string, number | null>();
     for (const { id, msp, channels } of peers) {
       for (const { channel, height } of channels) {

@@ -6,7 +6,7 @@ const EDGES_PER_READ = 50;
 
 /**
  * Limits the reads of whole traces by their size, because a trace of 100 peers costs many times as much as one of 2. That allows about one
- * trace per second in a small network, and one in 7 seconds with 100 peers, each of which measures every peer.
+ * trace per second in a small network, and one in 7 seconds with 100 peers. Each trace measures all peers.
  */
 export class SampleBudget {
   #edges = MAX_SAVED;

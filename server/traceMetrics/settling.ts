@@ -26,7 +26,7 @@ export class Settling {
 
   add(summary: TraceSummary, now: number): void {
     const first = this.#waiting.get(summary.traceId)?.first ?? now;
-    // Moves it to the end, because the map is ordered by the last change.
+    // Delete and insert again to move the trace to the end, because the map is ordered by the last change.
     this.#waiting.delete(summary.traceId);
     this.#waiting.set(summary.traceId, { summary, first, last: now });
   }

@@ -71,7 +71,7 @@ it('counts a transaction by its state once it has settled', async () => {
   expect(await read('ftl_partially_committed')).toEqual({ [CHANNEL]: 1 });
 });
 
-it('counts an outcome that was unknown again when it becomes known', async () => {
+it('counts a transaction again when its unknown outcome becomes known', async () => {
   const { tell, read } = watched();
   await tell({ traceId: 'a', ...asked, state: 'unknown' });
   await tell({ traceId: 'a' }, { traceId: 'a' });

@@ -65,7 +65,7 @@ const MAX_WAITING = 50_000;
 const MAX_OF_LAST_DAY = 80_000;
 const MAX_OPEN = 50_000;
 const HEIGHTS_MS = 5000;
-/** One peer's records may always arrive later than other peers' records, because log shippers poll files. */
+/** A grace period for late commits, because log shippers poll files, so one peer's records may always arrive after the others'. */
 const MAX_SHIPPING_MS = 60_000;
 /** A peer that has been behind for a week is assumed to have left the channel. */
 const GONE_MS = 7 * 24 * 3_600_000;
@@ -187,7 +187,8 @@ export class TraceMetrics {
         break;
       }
       revision = changes.revision;
-      // This must not come before the first page, because it lets other work run. A trace that changes before its page is read looks new.
+      // Read the nodes only after the first page, because this lets other work run, and a trace that changes before its page is read looks
+      // new.
       await this.#readNodes();
       this.#heights.see(changes.blocks);
       for (const summary of changes.traces) {
@@ -223,7 +224,7 @@ export class TraceMetrics {
   #count(summary: TraceSummary): boolean {
     const { traceId, channel, code, state, startedAt } = summary;
     this.#setOpen(summary);
-    // The store reports the trace again when it has settled.
+    // A trace in progress is not counted yet. The store reports it again when it has settled.
     if (state === 'in_progress') {
       return false;
     }
@@ -253,7 +254,7 @@ export class TraceMetrics {
 
   #setOpen(summary: TraceSummary): void {
     const channel = this.#channels.value(summary.channel);
-    // Transactions without a channel are never ordered.
+    // The empty channel gets no gauges, because transactions without a channel are never ordered.
     if (channel !== '') {
       this.#told.add(channel);
     }
@@ -313,7 +314,7 @@ export class TraceMetrics {
     }
     for (const { channel, peer, msp, blocks, lacksSince } of this.#lags) {
       const id = this.#nodes.value(peer);
-      // Several peers under one label would overwrite each other.
+      // Skip peers beyond the label limit, because they share one label and would overwrite each other's values.
       if (id === OTHER) {
         continue;
       }

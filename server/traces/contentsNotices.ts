@@ -70,7 +70,7 @@ export async function contentsNotices(store: UserStore, query: TraceQuery, searc
 /** A misspelt filter gets no notice here, because it has its own correction. */
 async function noticesOfFields(store: UserStore, query: TraceQuery, { contents, isEmpty }: Searched) {
   const text = searchTexts(query).join(' ');
-  // Inside OR or NOT, a condition that cannot match does not make the list empty.
+  // A nested search is checked even if it has results, because inside OR or NOT an impossible condition does not empty the list.
   const isInDoubt = isEmpty ? suggestion(text) === null : query.where !== undefined;
   if (contentsParameters(query).length === 0 && !isInDoubt) {
     return [];

@@ -91,7 +91,7 @@ describe('the contents of a transaction', () => {
     expect((await contentsAt(4)).contents?.writes).toMatchObject([{ value: null, before: from(2, 'Zoe') }]);
   });
 
-  it("compares a failed attempt with the values that it read, or else with the ledger's values", async () => {
+  it('shows the value that a failed transaction read as its earlier value, or else the value in the ledger', async () => {
     const history = await expectAnswer(await ben.get('/api/v1/keys/history?chaincode=basic&key=car'), KeyHistoryPage);
     expect(history.items.find(({ block }) => block === 3)?.valueBefore).toEqual((await earlierAt(3))?.[0]?.value);
     expect(await earlierAt(15)).toEqual([from(14, 'Ben')]);

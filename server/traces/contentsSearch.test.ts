@@ -101,7 +101,7 @@ test.each([
   expect(await answer(user, text)).toEqual(['', expect.stringContaining(notice)]);
 });
 
-test('leaves a misspelt filter to its own correction, and searches no contents without the right', async () => {
+test('adds no contents notice for a misspelt filter, and searches no contents without the right', async () => {
   expect(await answer('holder', 'status:failed')).toEqual(['', '']);
   expect(await answer('other', 'Zoe')).toEqual(['', '']);
   for (const path of ['traces', 'traces.csv', 'live']) {

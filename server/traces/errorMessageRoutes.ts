@@ -10,7 +10,7 @@ import { TraceSummary } from './schemas.ts';
 const MAX_SEARCHED = 200;
 const MAX_MATCHES = 20;
 const MIN_TEXT_LENGTH = 4;
-/** Traces of a large network take long to read, and other requests wait meanwhile. */
+/** The time limit of a search, because traces of a large network take long to read, and other requests wait meanwhile. */
 const LONGEST_MS = 2000;
 
 export const ErrorMessageList = z.object({

@@ -4,7 +4,7 @@ import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { TraceSummary } from './schemas.ts';
 
-/** Proxies limit the length of an address to about 8 KiB. */
+/** The text is part of the URL, whose length proxies limit to about 8 KiB. */
 const MAX_LENGTH = 6000;
 const EXAMPLE = 'too many requests for /gateway.Gateway, exceeding concurrency limit (500)';
 

@@ -95,7 +95,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       const { timeZone = 'UTC', ...conditions } = query;
       const asked = await readTraceQuery(store, conditions, contents);
       const pages = allTraces(store, asked);
-      // Errors of the first page can still be reported as a problem document.
+      // The first page is read before the headers are sent, so that its errors can still be reported as a problem document.
       const opened = await pages.next();
       const first = opened.done === true ? [] : opened.value;
       const isEmpty = first.length === 0;
@@ -116,7 +116,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
         }
       }
       await pipeline(Readable.from(parts()), response).catch((error: NodeJS.ErrnoException) => {
-        // The client has cancelled the download.
+        // A premature close is not an error, because it only means that the client has cancelled the download.
         if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
           throw error;
         }

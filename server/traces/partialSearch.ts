@@ -4,7 +4,7 @@ import type { PartialPage, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { MAX_COUNTED } from './schemas.ts';
 
-/** Takes about 0.1 s. */
+/** A partial search stops after this many summaries, which takes about 0.1 s. */
 const MAX_EXAMINED = 100_000;
 
 export async function pageOf(store: TraceSearch, query: TraceQuery, isPartial: boolean) {

@@ -58,7 +58,7 @@ For a user with the right to see contents, the words of \`text\` are also search
     const isEmpty = found.items.length === 0 && found.next === null;
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
     const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { contents, isEmpty }) : [];
-    // A word that looks like a field may be a key, so it is not an error.
+    // A word that looks like an unknown field is not an error even with `strict`, because it may be a key.
     noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
     const page = { ...found, ...noticesOf([...unknown, ...ofContents], false) };
     if (!isCounted) {

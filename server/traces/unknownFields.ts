@@ -27,9 +27,9 @@ const TEXTS = defineTexts('unknownFields', {
   ],
 });
 
-/** Checking a field costs one search of the store. */
+/** The number of checked fields is limited, because each costs one search of the store. */
 const MAX_CHECKED = 8;
-/** The fields of the newest transactions with contents are suggested. */
+/** Suggestions come from the fields of this many of the newest transactions with contents. */
 const NEWEST = 200;
 /** The limit is needed because clients can create any number of fields. */
 const MAX_COMPARED = 5000;
@@ -56,7 +56,7 @@ export async function unknownFields(
     if (word.length === name.length + 1) {
       return isKnown ? TEXTS.noValue({ word }) : null;
     }
-    // `user:42` may be a key.
+    // A word such as `user:42` gets no notice if it occurs as text, because it may be a key.
     if (isKnown || (path === 'text' && (await occurs({ text: word })))) {
       return null;
     }

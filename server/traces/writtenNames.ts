@@ -5,7 +5,7 @@ import type { UserStore } from '#store/traceStore.ts';
 
 type Store = Pick<UserStore, 'nodes' | 'traces'>;
 
-/** No list contains all clients, so they are taken from the newest transactions. */
+/** Clients are looked up in this many of the newest transactions, because no list contains all clients. */
 const NEWEST = 1000;
 const ID_STARTS = /(?<!\S)[0-9a-f]{8,63}(?!\S)/g;
 const CALLED = /^([^.\s]+)\.([^\s]+)$/;
@@ -44,7 +44,7 @@ export const knownOrganizations = async (store: Pick<Store, 'nodes'>): Promise<s
   ...new Set((await store.nodes()).flatMap(({ msp }) => msp ?? [])),
 ];
 
-/** The text search covers chaincode and function only separately. */
+/** Turns `chaincode.function` in the text into two filters, because the text search matches the two names only separately. */
 async function withCalled(store: Store, query: TraceQuery): Promise<TraceQuery> {
   const { text, ...others } = query;
   if (query.chaincode !== undefined || query.function !== undefined) {

@@ -56,7 +56,7 @@ it('gets different responses from the two servers for a user with the right to s
   );
 });
 
-/** The user with the most routes, and one with a limited store. The others repeat the calls that revealed contents or rules. */
+/** These users make every call: one has the most routes, one a limited store. The others repeat only the calls that revealed something. */
 const IN_FULL = new Set(['administrator', 'otherOrganisation']);
 const OF_DECISIONS = new Set(['listAcknowledgements', 'listFollowUps', 'listAlerts', 'removeRule']);
 const nameOf = ({ method, path }: Call) =>
@@ -116,7 +116,7 @@ it('keeps contents, and the terms searched in them, out of metrics, alerts, logs
   };
   for (const [name, output = []] of Object.entries(outputs)) {
     expect([name, output.length > 0]).toEqual([name, true]);
-    // Durations can have any digits. Users without the right typed `plantedOwner` as free text.
+    // Search only for words, as durations can have any digits. `plantedOwner` is exempt: users without the right typed it as free text.
     expect([name, JSON.stringify(output).match(/.{0,200}planted(?!Owner).{0,40}/gi)]).toEqual([name, null]);
   }
 });

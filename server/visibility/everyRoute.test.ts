@@ -223,7 +223,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   listRegisterChanges: get(`${API}/register/changes`),
   listRules: get(`${API}/rules`),
   previewRule: get(`${API}/rules/preview?search=state:failed`, `${API}/rules/preview?moreThan=1`),
-  // Each user after the first finds the name taken, unless the rule is hidden from them.
+  // Status 400 is expected, because each user after the first finds the name taken, unless the rule is hidden from them.
   addRule: {
     calls: [
       { path: `${API}/rules`, body: { name: 'Failed', search: 'state:failed', severity: 'info', includesPast: true } },
@@ -327,7 +327,7 @@ async function ask(user: User, { path, body }: Call, method = 'get'): Promise<{ 
   let text = '';
   for await (const part of response.body!.pipeThrough(new TextDecoderStream())) {
     text += part;
-    // The newest transaction comes last.
+    // Stop reading at the newest transaction, which comes last.
     if (text.includes(OWN)) {
       break;
     }

@@ -92,7 +92,7 @@ async function everyCall(): Promise<Call[]> {
     direction: ['sources'],
     range: ['all'],
     from: ['2026-01-01T00:00:00Z'],
-    // Notices suggest the nearest names.
+    // Ask for a name close to the markers, because notices suggest the nearest known names.
     ...Object.fromEntries(['channel', 'chaincode', 'function', 'participant'].map((name) => [name, ['marked']])),
   };
   const subject = { type: 'finding', code: 'mvcc_conflict', channel: HIDDEN_CHANNEL, txId };
@@ -174,7 +174,7 @@ function placesOf(answers: readonly Answer[], markers: readonly (keyof typeof WO
 async function serve(network: typeof NETWORK): Promise<void> {
   server = await markedServer(network);
   ({ traces } = await server.store.changes(0, { limit: 10_000 }));
-  // The next scrape makes an alert of the failed health check.
+  // Trigger a scrape, which turns the failed health check into an alert.
   await get(UNLIMITED, 'monitoring');
   await until(
     () => get(UNLIMITED, 'alerts'),
@@ -235,7 +235,7 @@ it.each([
   expect(bodyOf(await get(ORG1, path))['items']).toHaveLength(0);
 });
 
-it('shows the key of differing endorsements without the right to see contents, and the values with it', async () => {
+it('shows the key of differing endorsements, but shows the values only to users with the right to see contents', async () => {
   const path = `traces/${withFinding('endorsements_differ', OPEN_CHANNEL)[0]!.txId}`;
   expect((await get(ORG1, path)).text).toContain(`has “${MARKERS.org1Value}2” for key asset`);
   const answer = await get(WITHOUT_CONTENTS, path);

@@ -146,7 +146,7 @@ class SeenSubjects {
       return content;
     }
     const [covered] = await this.#startsOf(code, { order: 'desc', to: formatTime(approximateTime(until) + 1) });
-    // Searches have a precision of milliseconds.
+    // The time is extended to the end of its millisecond, which is the precision of searches.
     const last = covered === undefined ? Date.parse(oldest) - 1 : Date.parse(covered);
     return { ...content, until: new Date(last).toISOString().replace('Z', '999Z') };
   }
@@ -157,7 +157,7 @@ class SeenSubjects {
     return items.flatMap(({ startedAt }) => startedAt ?? []);
   }
 
-  /** The change with its visible items; null if there are none. A note may be about any of the items. */
+  /** The change with its visible items, or null. The note is dropped if any item is hidden, because it may be about that item. */
   async itemsOf(content: ChangeContent): Promise<Content | null> {
     const items: ChangeContent['items'][number][] = [];
     for (const item of content.items) {
@@ -193,7 +193,7 @@ class SeenSubjects {
     return new Set([...nodes, ...participants].map(({ id }) => id));
   }
 
-  /** The right to see contents is not part of a visibility, so the routes check it. */
+  /** Assumes the right to see contents. That right is not part of a visibility, so the routes check it. */
   async #readRules(): Promise<ReadonlySet<string>> {
     const journal: UserStore['journal'] = (after, options) => this.#whole.journal(after, options);
     const saved = await new Journal({ journal, addToJournal: (entry) => this.#store.addToJournal(entry) }).state(
@@ -209,7 +209,7 @@ class SeenSubjects {
   }
 
   async #readFindings(): Promise<ReadonlySet<string>> {
-    // Findings depend on the register's entries, and on no other journal entries.
+    // Only the register's entries are passed on, because findings depend on no other journal entries.
     const journal: UserStore['journal'] = async (after, options) =>
       Promise.all(
         (await this.#whole.journal(after, options)).map(async (entry) =>

@@ -8,7 +8,7 @@ const TEXTS = defineTexts('visibleInventories', {
   hidden: ['Only an account without limits can see the reason.', '不受限制的账户可以查看原因。'],
 });
 
-/** The user's own peers and orderers. A source's texts and other containers' names can reveal any node, channel or chaincode. */
+/** Keeps only the user's own peers and orderers, without texts, which could reveal any node, channel or chaincode. */
 export function visibleInventories(inventories: readonly Inventory[], visibility: Visibility): Inventory[] {
   const limited = (node: FoundNode): FoundNode => ({
     ...node,

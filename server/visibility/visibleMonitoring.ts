@@ -43,7 +43,7 @@ export function visibleMonitoring(
     ),
     minuteAgo: new Map([...minuteAgo].filter(([channel]) => isSeen(channel))),
   });
-  /** A chaincode can be on any channel. */
+  /** Lines by chaincode are hidden from users limited to channels, because a chaincode can be on any channel. */
   const linesOf = (panel: PanelLines): PanelLines =>
     channels === null || (panel.panel.by !== 'channel' && panel.panel.by !== 'chaincode')
       ? panel
@@ -65,12 +65,12 @@ export function visibleMonitoring(
       return { ...metrics, panels: metrics.panels.map(linesOf) };
     },
     heights: async (nodes) => heightsOf(await all.source.heights(nodes.filter(isOwnNode))),
-    // The proposal metrics include calls on hidden channels and calls of other organisations.
+    // Limited users get no proposal metrics, because these include calls on hidden channels and calls of other organisations.
     proposals: async (nodes, since) => (isBound(visibility) ? new Map() : all.source.proposals(nodes, since)),
     close: () => Promise.resolve(),
   };
 
-  /** An alert that cannot be assigned to a node or an organisation may concern any of them. */
+  /** A user limited to organisations sees no alert that lacks a node and an organisation, because it may concern any of them. */
   const isSeenAlert = (alert: Alert): boolean => {
     const { nodes, organisation } = subjectOf(alert, all.targets());
     const msps = [...nodes.map(mspIdOf), ...(organisation === null ? [] : [organisation])];
@@ -79,7 +79,7 @@ export function visibleMonitoring(
     return isAboutOwn && (alert.channel === null || isSeen(alert.channel));
   };
 
-  /** An alert about a whole node can quote its health checks. */
+  /** Removes the texts of alerts that contain hidden names, because an alert about a whole node can quote its health checks. */
   const activeAlerts = async (): Promise<Alert[]> => {
     const alerts = (await all.alerts.active()).filter(isSeenAlert);
     if (alerts.length === 0) {
@@ -91,7 +91,7 @@ export function visibleMonitoring(
     );
   };
 
-  /** A node's health checks name its channels, which may be hidden. */
+  /** Replaces the failed health checks that contain hidden names, such as the name of a hidden channel. */
   const stateSeen = async (state: NodeState): Promise<NodeState> => {
     if (state.failedChecks.length === 0) {
       return state;

@@ -36,12 +36,12 @@ const block = (minute: number, channel = 'mychannel') =>
 
 export function activitySuite(newStore: NewStore): void {
   describe('activity', () => {
-    it('ends a logged period at a long pause, which blocks without logs do not fill', async () => {
+    it('splits logged periods at a long pause, even if the pause contains blocks without logs', async () => {
       const { store } = await newStore();
       const unlogged = [7, 8, 9].flatMap((n) =>
         unloggedBlock({ number: n, ms: n * 60_000, txs: { [txIdOf(`${n}`)]: 'VALID' } }),
       );
-      // The last two are around midnight.
+      // Blocks 719 and 721 lie on either side of midnight.
       await store.append([...[1, 6, 12, 719, 721].flatMap((n) => block(n)), ...unlogged, ...block(14, 'other')]);
       await refreshAll(store);
       const minutes = async (selection: Pick<LoggedQuery, 'channel' | 'from'>) =>
@@ -95,7 +95,7 @@ export function activitySuite(newStore: NewStore): void {
       expect(functions.length).toBeGreaterThan(0);
     });
 
-    it('hides an identity in a view only for the transactions that it created', async () => {
+    it('hides an identity from a view only in the transactions that the identity created', async () => {
       const { store } = await newStore();
       const asClient = { ...peer(P1), kind: 'client' } as const;
       await store.append([

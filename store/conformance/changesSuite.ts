@@ -52,7 +52,7 @@ export function changesSuite(newStore: NewStore): void {
       expect(revision).toBe(await store.revision());
     });
 
-    it('leaves the past of a channel out of the changes, but not its blocks', async () => {
+    it('leaves the backfilled transactions of a channel out of the changes, but keeps their blocks', async () => {
       const { store, again } = await newStore();
       const reader = await again();
       await store.append(exampleRecords());

@@ -64,7 +64,7 @@ function queriesFor(
     ([name, field]) => {
       const values = valuesFor(name, field);
       const wanted = values.map((value): object => ({ [name]: value }));
-      // A view changes which traces these two fields select.
+      // `text` and `participant` are generated more often, because a view changes which traces they select.
       const arbitrary =
         field.isExcludable === true
           ? fc.oneof(

@@ -44,7 +44,7 @@ export function eventSuite(newStore: NewStore): void {
       ]);
     });
 
-    it('counts a block as missing on a peer while its report of a standstill is valid and not deleted', async () => {
+    it('counts a block as missing on a peer only while the report that the peer has stalled is valid and not deleted', async () => {
       const { store } = await newStore();
       const missingAfter = async (change: Promise<unknown>) => {
         await change;

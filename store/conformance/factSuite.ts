@@ -65,7 +65,7 @@ const isFact = ({ record: one }: StoredRecord) => kindOf(one) === 'network';
 
 export function factSuite(newStore: NewStore, share: number): void {
   describe('facts after years of history', () => {
-    it('summarises only the period of an upgrade, a configuration, a certificate, a start or a new peer', async () => {
+    it('recomputes only the summaries in the period that an upgrade, a configuration, a certificate, a start or a new peer affects', async () => {
       const { store } = await newStore({ clock });
       await costOf(store, [configured(0), defined(0, 1), certified(P1, 0), ...ledger(1, 2, 3)]);
       expect({
@@ -105,7 +105,7 @@ export function factSuite(newStore: NewStore, share: number): void {
       expect(await policy()).toBe('policy 2');
     });
 
-    it('summarises a new block before a recomputation of all history ends, and lets another process continue it', async () => {
+    it('summarises a new block while all history is being recomputed, and lets another process finish the recomputation', async () => {
       const { store, again } = await newStore({ clock });
       const COUNT = 2100;
       const old = Array.from({ length: COUNT / 100 }, (_, n) => {

@@ -109,7 +109,7 @@ export function keyHistorySuite(newStore: NewStore): void {
       await expect(store.keyHistory({ ...K, cursor: 'x' })).rejects.toMatchObject({ code: 'invalid_query' });
     });
 
-    it('reports missing blocks as gaps unless a read spans them, and versions that only a read reveals', async () => {
+    it('reports a gap for missing blocks unless a read spans them, and for a version that is known only from a read', async () => {
       const store = await storeWith(
         block(3, [update('first', '2:5')]),
         block(6, [update('reader', '3:0')]),
@@ -170,7 +170,7 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect(await gapsOf(store)).toMatchObject([{ kind: 'truncated', count: 1, txId: 'below', before: null }]);
     });
 
-    it('names transactions with more reads than their records list as possible attempts and readers', async () => {
+    it('lists transactions with truncated read sets as possible readers and possible failed attempts', async () => {
       const store = await storeWith(
         block(1, [
           update('first'),

@@ -180,7 +180,7 @@ export function keySuite(newStore: NewStore): void {
       expect(await winner(store)).toEqual([]);
     });
 
-    it('names the creator of a key that was read as absent only if no block in between is missing', async () => {
+    it('names the transaction that created a key which was read as absent, but only if no block in between is missing', async () => {
       const { store } = await newStore();
       await store.append([...block(3, [{ id: A, sets: [writes('k')] }]), ...block(5, [lost(reads('k', null))])]);
       expect(await winner(store)).toEqual([]);

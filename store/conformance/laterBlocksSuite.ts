@@ -59,7 +59,7 @@ export function laterBlocksSuite(newStore: NewStore): void {
       expect(await stateAfter(blockRecords({ block: 5, at: T0 + 3700 * SECOND }))).toBe('valid');
     });
 
-    it("reports never_ordered when a collector with live blocks has read past the transaction's time", async () => {
+    it('reports never_ordered when a collector that follows blocks live has read past the time of the transaction', async () => {
       expect(await findingsOf(newStore, listed(1, -5), mark(8, true))).toMatchObject([{ code: 'never_ordered' }]);
       expect(await findingsOf(newStore, listed(1, -5), mark(8, false))).toMatchObject([{ code: 'outcome_unknown' }]);
       expect(await findingsOf(newStore, listed(1, -5), mark(5, true))).toMatchObject([{ code: 'outcome_unknown' }]);

@@ -38,7 +38,7 @@ async function linesAfter(store: TraceStore, ...batches: StoredRecord[][]): Prom
 
 export function occurrenceSuite(newStore: NewStore): void {
   describe('a shortened ID at different times', () => {
-    it('gives each transaction the lines of its own time, in either order, and deletes them with it', async () => {
+    it('assigns log lines to the transaction of their own time, in either order of arrival, and deletes them with that transaction', async () => {
       const batches = [block(1, A, MAY), [line(SEPTEMBER), line(JULY)], [line(MAY)], block(2, B, SEPTEMBER)];
       for (const order of [batches, batches.toReversed()]) {
         const { store } = await newStore();
@@ -48,7 +48,7 @@ export function occurrenceSuite(newStore: NewStore): void {
       }
     });
 
-    it('keeps queries apart by a dated ID, which still opens after the earlier one has expired', async () => {
+    it('gives a later query with the same shortened ID a dated ID, which still finds it after the earlier query has expired', async () => {
       const { store } = await newStore();
       const dated = { channel, txId: `${PREFIX}-20260901` };
       const later = [SEPTEMBER, SEPTEMBER + DAY];
@@ -77,7 +77,7 @@ export function occurrenceSuite(newStore: NewStore): void {
       expect(await linesAfter(store, [commit(P3, MAY)])).toEqual({ [A]: [], [PREFIX]: [JULY] });
     });
 
-    it('places a full ID in the channel of a line only within the window', async () => {
+    it('assigns a full ID to the channel of a matching log line only if their times are within the window', async () => {
       const { store } = await newStore();
       const seen = (ms: number) => record({ ms, node: P1, point: 'tx.seen', tx_id: A });
       const edge = JULY - SHORTENED_ID_WINDOW_MS;

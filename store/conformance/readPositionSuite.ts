@@ -52,7 +52,7 @@ export function readPositionSuite(newStore: NewStore): void {
       expect(await at(8, [], mark(7.5, true))).toMatchObject({ state: 'rejected' });
     });
 
-    it('when live blocks stop and resume, and when the read position moves back', async () => {
+    it('when live blocks stop and resume, and when the read position moves backwards', async () => {
       const at = await restarting(newStore);
       expect(await at(20, [...listed(1, -5), refused], mark(20, true))).toMatchObject({ state: 'rejected' });
       expect(await at(21, [], mark(21, false))).toMatchObject({ state: 'unknown' });
@@ -68,13 +68,13 @@ export function readPositionSuite(newStore: NewStore): void {
       expect(await at(61, [], mark(61, false))).toMatchObject({ missing: 1 });
     });
 
-    it('when the blocks after an endorsement are read after it has settled', async () => {
+    it('when later blocks are read after an endorsed transaction has settled', async () => {
       const at = await restarting(newStore);
       expect(await at(60, [...listed(1, -5), endorsed])).toMatchObject({ findings: [{ code: 'outcome_unknown' }] });
       expect(await at(61, listed(2, 10))).toMatchObject({ findings: [{ code: 'never_ordered' }] });
     });
 
-    it('when later blocks show a gap in what the read position had proved', async () => {
+    it('when a gap in later blocks undoes a rejection that the read position had proved', async () => {
       const at = await restarting(newStore);
       const records = [...listed(1, -5), ...listed(2, 1), refused];
       expect(await at(20, records, mark(20, true))).toMatchObject({ state: 'rejected' });

@@ -116,7 +116,7 @@ async function deliver(store: TraceStore, records: readonly StoredRecord[], { sa
 /** The answers by question. Omits values that depend on arrival order by design, such as revisions and the order of an export. */
 async function answersOf(store: TraceStore, asked: Questions): Promise<Map<string, unknown>> {
   await refreshAll(store);
-  // A list, because a question may occur twice, and each query must finish before the store is closed.
+  // This is a list rather than a map, because a question may occur twice, and each query must finish before the store is closed.
   const answers: (readonly [question: string, answer: Promise<unknown>])[] = [];
   const add = (question: string, answer: Promise<unknown>) => answers.push([question, answer]);
   const ask = <Name extends keyof TraceStore>(
@@ -251,6 +251,6 @@ export async function assertCases<T>(
   check: (one: T) => Promise<void>,
 ): Promise<void> {
   const property = fc.asyncProperty(fc.noBias(cases), check);
-  // Shrinking would fill hundreds of stores. The message names the question whose answers differ.
+  // Shrinking is off, because it would fill hundreds of stores. The message names the question whose answers differ.
   await fc.assert(property, { numRuns: Number(RUNS ?? numRuns), endOnFailure: true });
 }

@@ -32,7 +32,7 @@ export function writingSuite(newStore: NewStore, share: number): void {
             ].map(stored);
             await store.append(records);
             const back = byId(await store.records({ channel: 'c1', txId }));
-            // Earlier runs may have added records to the same block, because block numbers are random.
+            // Check only this run's records, because earlier runs may have added records to the same random block number.
             for (const one of records) {
               expect(back[one.id]).toEqual(one.record);
             }

@@ -13,7 +13,7 @@ export function readCursor(cursor: string): readonly unknown[] {
       return place;
     }
   } catch {
-    // Invalid cursor, see below.
+    // The cursor is invalid, which the error below reports.
   }
   throw foreignCursor();
 }

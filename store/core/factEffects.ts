@@ -78,7 +78,7 @@ function effectsOfIdentities(before: Network, after: Network): FactEffect[] {
     const [was, is] = [before.resolve(certificate), after.resolve(certificate)];
     return was.id !== is.id || (was.kind !== is.kind && before.nodes.some((one) => one === was && one.fingerprint));
   };
-  // Blocks name nodes by their certificates, so nothing else about a node changes the summaries that have no handles.
+  // Only a change to a certified node affects summaries without handles, because blocks name nodes by their certificates.
   if (after.certified.some(isOther)) {
     return [ALL_TIME];
   }

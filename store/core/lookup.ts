@@ -18,9 +18,9 @@ import { load } from './task.ts';
 import { TraceAssembler } from './traceAssembler.ts';
 
 const MIN_PREFIX = 4;
-/** A transaction has only a few OpenTelemetry traces, unless somebody sends spans to slow down its page. */
+/** Guards against spans sent to slow down a page. A transaction normally has only a few OpenTelemetry traces. */
 const MAX_SPAN_TRACES = 100;
-/** Total length of the spans that are read. A span can have 64 KiB of attributes. */
+/** The maximum total length of the spans that are read, because a span can have 64 KiB of attributes. */
 const MAX_SPAN_CHARACTERS = 16_000_000;
 
 export const LOOKUP_RULES: Rules<TraceLookup> = {

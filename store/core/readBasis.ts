@@ -2,10 +2,10 @@ import { isFollowed, type ReadMark } from '#trace/checkpoints/readMarks.ts';
 
 /**
  * Some traces depend on how far the collectors have read, which changes without a new record. Their summaries are stored with a read basis:
- * what was true of the read position when they were made. Refresh looks for those of which it is no longer true, so there is no event that a
- * crash could lose.
+ * what was true of the read position when they were made. Refresh looks for summaries whose basis is no longer true, so there is no event
+ * that a crash could lose.
  *
- * A basis is a text that ends with the position at which the trace changes. The outdated ones are therefore a few ranges of an index.
+ * A basis is a text that ends with the position at which the trace changes. The outdated bases are therefore a few ranges of an index.
  */
 
 /** The things that the read position can prove: that no block contains the transaction, or that a peer lacks its block. */

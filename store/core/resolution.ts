@@ -104,7 +104,7 @@ export class Resolution {
    * must have exactly one trace. A dated ID still finds its trace after that trace has become the earliest.
    */
   provisional(txId: string): Row[] {
-    // The full ID would be a candidate of these traces if it were near them in time.
+    // An ID whose records have no channel gets no trace here: if it were near these traces in time, it would be their candidate.
     const rows = this.hasNoChannel(txId) ? [] : this.allProvisional(txId);
     const shortened = this.#ids.shortenedOf(txId);
     return rows.filter(({ channel, occurrence }) =>
@@ -130,7 +130,7 @@ export class Resolution {
   /** Returns the other IDs whose traces can change when records of this full or shortened ID are added or deleted. */
   related(txId: string): string[] {
     const prefixes = this.#ids.shortenedOf(txId).map((shortened) => shortened.txId);
-    // The IDs that begin with the shortest prefix include those that begin with any other.
+    // One lookup is enough, because the IDs that begin with the shortest prefix include those that begin with any longer one.
     const shortest = prefixes.reduce((a, b) => (b.length < a.length ? b : a), txId);
     return [...new Set(prefixes.concat(this.#ids.fullBeginningWith(shortest)))].filter((other) => other !== txId);
   }

@@ -61,7 +61,7 @@ export class TraceAssembler {
   *#withBlocks<T>(work: NeedingBlocks<T>, { context }: Evidence): Task<T> {
     let step = work.next();
     while (step.done !== true) {
-      // Only a trace with a known network asks for later blocks.
+      // The network is not null here, because only a trace with a known network asks for later blocks.
       step = work.next(yield* this.laterBlocks(context.channel, step.value, context.network!));
     }
     return step.value;

@@ -1,7 +1,7 @@
 import type { Outline } from '#trace/assemble/outline.ts';
 import { BFT_POOL_US } from '#trace/assemble/settling.ts';
 
-/** The narrower rule that earlier releases used. They may share this store, and their summaries have no read basis. */
+/** Applies the narrower rule of earlier releases, which may share this store and whose summaries have no read basis. */
 export const isUndecided = ({ summary: { state, block }, ownEdges }: Outline): boolean =>
   state === 'unknown' &&
   block === null &&

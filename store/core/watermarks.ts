@@ -24,7 +24,7 @@ export class BatchWatermarks<Channel> {
 
   stream(record: TraceRecord): void {
     const name = record['service.node.name'];
-    // The spans of a node are not its record stream.
+    // Spans are skipped, because they are not part of a node's record stream.
     if (name === undefined || record.ftl.point === 'span') {
       return;
     }

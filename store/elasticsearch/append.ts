@@ -13,7 +13,7 @@ import { Watermarks, writtenWatermarks } from './watermarks.ts';
 const RECORD_ID = /^[0-9a-f]{16}$/;
 /** Number of concurrent requests. A shard processes each request in one thread. */
 const AT_ONCE = 4;
-/** Maximum length of a request in characters, and minimum length before a batch is split into several. Each creates a segment. */
+/** Request lengths in characters. A batch is split only above the minimum, because each request creates an index segment. */
 const LONGEST_REQUEST = 2 << 20;
 const SHORTEST_REQUEST = 512 << 10;
 const MAX_PARTIAL_WRITES = 100_000;
@@ -86,7 +86,7 @@ export class Appender {
   }
 
   #keepHalfDone(): void {
-    // A sender that gave up a failed batch will not send it again.
+    // Limit the set, because a sender that gave up a failed batch will never send it again.
     if (this.#before.size > MAX_PARTIAL_WRITES) {
       this.#before.clear();
     }
@@ -130,7 +130,7 @@ export class Appender {
           added++;
           this.#now.add(item.id);
         } else if (status === 409) {
-          // If an earlier attempt got no response, the existing document was most likely created by that attempt.
+          // A known record still counts as new if an earlier attempt got no response, because that attempt most likely created it.
           if (!this.#before.delete(item.id) && !repeated) {
             continue;
           }

@@ -21,7 +21,7 @@ import { blockLines, type Workload } from './workload.ts';
 const STEP = SHARE * SHARES_AT_ONCE;
 /** The maximum length of the growing pauses in which the leader waits for other processes. */
 const MAX_WAIT_MS = 500;
-/** Each publication creates an index segment, which the cluster must merge later. */
+/** The minimum interval between publications of revisions, because each creates an index segment that the cluster must merge. */
 const PUBLISH_EVERY_MS = 3000;
 
 /** A share of the batch that was offered to other processes and is not finished. */
@@ -116,7 +116,7 @@ export class Batch {
       const isOver = work.isDone && !this.hasShares && this.#returned.length === 0;
       const isLastOfCall = own.done.reduce((room, { count }) => room - count, limit) < SHARE;
       const isDue = isOver || (isLastOfCall && (!mayDelay || performance.now() - this.#publishedAt > PUBLISH_EVERY_MS));
-      // A revision may be published only when searches see its summaries. Its blocks are already visible.
+      // Refresh the summaries' index first, because a revision may be published only once searches see them. Blocks are already visible.
       if (isDue) {
         await cluster.show(names.traces);
         this.#publishedAt = performance.now();

@@ -8,6 +8,6 @@ export function literal(text: string): string {
 
 export const not = (clause: Clause): Clause => ({ bool: { must_not: [clause] } });
 export const all = (...clauses: readonly Clause[]): Clause => ({ bool: { filter: clauses } });
-/** Matches nothing without alternatives, unlike an empty `should`. */
+/** An empty list of clauses matches nothing, whereas an empty `should` would match everything. */
 export const anyOf = (clauses: readonly Clause[]): Clause =>
   clauses.length === 0 ? { match_none: {} } : { bool: { should: clauses } };

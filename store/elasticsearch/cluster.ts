@@ -142,7 +142,7 @@ export class Cluster {
         { meta: true, ...(accept !== undefined && { ignore: [...accept] }) },
       );
       const { statusCode, headers, body: answer } = result;
-      // The client checks only successful responses. Another server's 404 does not mean that something is missing in the store.
+      // Check the product header of a 404, as the client does only on success. A 404 from another server says nothing about the store.
       if (statusCode === 404 && headers['x-elastic-product'] === undefined) {
         throw new errors.ProductNotSupportedError('Elasticsearch', result);
       }
@@ -322,7 +322,7 @@ export class Cluster {
           path: `/${index}/_bulk`,
           querystring: {
             filter_path: options.withPlaces === true ? `${OUTCOMES},items.*._index,items.*._seq_no` : OUTCOMES,
-            // If the alias is missing, Elasticsearch would otherwise create an index with its name and without a mapping.
+            // Require the alias. If it were missing, Elasticsearch would create an index with its name and without a mapping.
             ...(options.isAlias === true && { require_alias: true }),
           },
           bulkBody: lines,
@@ -375,7 +375,7 @@ export class Cluster {
   /** Makes this process' writes to these indices visible to searches. */
   async show(...indices: readonly string[]): Promise<void> {
     const running = async () => Promise.all(indices.flatMap((index) => this.#showing.get(index) ?? []));
-    // If a running refresh fails, its indices are marked as unseen again.
+    // Wait for running refreshes first, because one that fails marks its indices as unseen again.
     await running();
     const unseen = indices.filter((index) => this.#unseen.has(index));
     await Promise.all([running(), ...(unseen.length > 0 ? [this.refresh(...unseen)] : [])]);

@@ -33,7 +33,7 @@ function queryOf(mark: OfSummaries): object {
     const started = { range: { started: { gte: mark.first, lte: mark.until } } };
     const should = [{ prefix: { readBasis: ABSENCE } }, { term: { undecided: true } }];
     const clauses = [{ term: { channel: mark.channel } }, { bool: { should } }, started];
-    // A summary with `from` is not valid yet, and is computed again when it is.
+    // Skip summaries with `from`. They are not valid yet, and are computed again when they become valid.
     return { bool: { filter: clauses, must_not: [{ exists: { field: 'from' } }] } };
   }
   if (mark.what === 'times') {

@@ -9,7 +9,7 @@ import { all, anyOf, type Clause, literal, not } from './clause.ts';
 import { ENDORSER } from './documents.ts';
 import { OLDER_ENDORSERS, olderInStates, olderWithEndorser } from './migrations/olderDocuments.ts';
 
-/** Below the default of `index.max_terms_count`. */
+/** This limit stays below the default of `index.max_terms_count`. */
 const MAX_TERMS = 50_000;
 export const WHOLE_ID = /^[0-9a-f]{64}$/;
 const CLIENT = unnamedClient('');
@@ -107,7 +107,7 @@ function match({ kind, values }: TextTest, field: string, prefixes: readonly str
   );
 }
 
-/** A full ID does not require a scan of all IDs. */
+/** Matches IDs that contain the word. A full ID uses a term query, which avoids a scan of all IDs. */
 const idsWith = (word: string): Clause =>
   anyOf(
     ['txId', 'txIdLower'].map((field) =>

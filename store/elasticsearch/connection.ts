@@ -80,7 +80,7 @@ export class Connection {
         if (this.closed) {
           throw closedError();
         }
-        // A node that rejects a request is reachable.
+        // An error response counts as an answer, because it shows that the node is reachable.
         this.#hasAnswered ||= error instanceof errors.ResponseError;
         if (!isPassing(error) || !(await this.waitToRetry(attempt, start))) {
           throw asStoreError(error, this.location, this.#secrets);
@@ -135,7 +135,7 @@ function clientOptions({ nodes, cloudId }: ElasticsearchAddress, access: Elastic
     maxResponseSize: LONGEST_ANSWER,
     maxCompressedResponseSize: LONGEST_ANSWER,
     maxRetries: 0,
-    // This header contains the versions of the client and the platform.
+    // The meta header is disabled, because it would reveal the versions of the client and the platform.
     enableMetaHeader: false,
     name: 'fabric-ftl',
     redaction: { type: 'remove' },

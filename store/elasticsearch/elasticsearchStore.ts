@@ -125,7 +125,7 @@ class ElasticsearchBackend implements Backend {
 
   async refresh(options: RefreshOptions = {}): Promise<RefreshResult> {
     const { cluster } = this.#writable();
-    // Readers call this method too, and must not get an error while all summaries are up to date.
+    // Skip the pending conversion if all summaries are up to date, because readers call this method too and must not get an error.
     if (!this.#isPrepared && (await this.#backlog.read({ isOnlyCount: true })).transactions === 0) {
       return { refreshed: 0, remaining: 0 };
     }

@@ -84,7 +84,7 @@ export class Facts {
       if (!areFewer) {
         await this.#add({ range: { _seq_no: { gt: this.#newest } } });
       }
-      // A fact may become visible after others that were written later.
+      // Read all facts again if some were deleted or missed. A fact may become visible after others that were written later.
       if (areFewer || total > this.#read) {
         const all = new Map<string, StoredRecord>();
         await this.#add({ match_all: {} }, all);

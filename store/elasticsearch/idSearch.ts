@@ -18,7 +18,7 @@ export async function withoutFutileScans(cluster: Cluster, condition: Condition)
   return total > 0 ? condition : replaceTests(condition, (test) => (needsOddId(test) ? NEVER : test));
 }
 
-/** Replaces each scan by the IDs that it would find among hits with the field `txId`. Other tests stay the same objects, which are keys of maps. */
+/** Replaces each ID scan by the matching `txId` values of the hits. Other tests keep their identity, because they are map keys. */
 export function withIdsAmong(condition: Condition, hits: readonly Hit[]): Condition {
   if ('of' in condition) {
     return { ...condition, of: condition.of.map((one) => withIdsAmong(one, hits)) };

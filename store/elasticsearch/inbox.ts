@@ -77,7 +77,7 @@ export class ElasticsearchInbox implements Inbox {
     await this.#cluster.refresh(inbox);
   }
 
-  /** Elasticsearch may have created the index at Logstash's first write, from a template of the user. */
+  /** Checks the shard count, because Elasticsearch may have created the index from a user's template at Logstash's first write. */
   async #expectOneShard(): Promise<void> {
     const { names, connection } = this.#cluster;
     const { body } = await this.#cluster.send<Readonly<Record<string, { readonly settings: Record<string, string> }>>>({

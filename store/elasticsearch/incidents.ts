@@ -5,7 +5,7 @@ import type { IncidentDocument } from './documents.ts';
 const PREFIX = 'incident-';
 const INCIDENTS = { term: { kind: 'incident' } };
 
-/** Each write raises the sequence number of its document. */
+/** Returns a text that changes with every write of an incident, because each write raises its document's sequence number. */
 export async function incidentStamp(cluster: Cluster): Promise<string> {
   const { total, aggregations } = await cluster.search(cluster.names.state, {
     size: 0,

@@ -52,7 +52,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
       return COMPLETE.has(cluster);
     },
 
-    // A block counts as collected only once it is summarised.
+    // Always false here, because a block counts as collected only once it is summarised.
     hasWaitingWrite: () => false,
 
     keyUsers: async (key, role, { after, before, order, limit }) =>
@@ -73,7 +73,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
     async keyRecords(keys) {
       const { records } = cluster.names;
       await cluster.show(records);
-      // Each peer may log a validation code for each transaction.
+      // Fetch only the validation records of invalid transactions, because each peer may log one for every transaction.
       const conflict = {
         bool: { filter: [{ term: { 'ftl.point': 'validate.tx' } }, not({ term: { 'ftl.code': 'VALID' } })] },
       };
@@ -169,7 +169,7 @@ async function keyNames(
     const { buckets = [] } = (aggregations['keys'] ?? {}) as { readonly buckets?: readonly KeyBucket[] };
     return buckets.filter(({ key }) => key.term.startsWith(start));
   };
-  // The aggregation visits every match. The last key of a page from a sample is an upper bound, which leaves few matches to visit.
+  // The aggregation visits every match, so first take a page from a sample. Its last key is an upper bound that leaves few matches.
   const lte = (await firstKeys(inSample(KEY_SAMPLE)))[limit - 1]?.key.term;
   const withPrefix = start === WRITE ? all() : { prefix: { keyUses: start } };
   const candidates = lte === undefined ? withPrefix : { range: { keyUses: { gt, lte } } };

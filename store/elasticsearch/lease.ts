@@ -28,7 +28,7 @@ export class Lease<D extends LeaseDocument> {
   #version = versionOf({});
   /** Time since which this process has seen the document unchanged. */
   #since = 0;
-  /** A renewal and the holder's own change must not overtake each other. */
+  /** Serialises writes to the lease, because a renewal and the holder's own change must not overtake each other. */
   #changing: Promise<unknown> = Promise.resolve();
 
   /** @param id of the document in `state` */
@@ -136,7 +136,7 @@ export class Lease<D extends LeaseDocument> {
           return;
         }
       } catch {
-        // The step is done, or the cluster does not respond. In the latter case, the step itself fails.
+        // Stop renewing. Either the step is done, or the cluster does not respond, in which case the step itself fails.
         return;
       }
     }

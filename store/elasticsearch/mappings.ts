@@ -62,7 +62,7 @@ export function recordMapping(): Mapping {
 /** Leaf fields for searches and filters. All others are only in the document. */
 function collect(schema: Schema, path: string, fields: Record<string, Mapping>): void {
   if (path === '@timestamp') {
-    // A record with an impossible time (30 February) is kept.
+    // `ignore_malformed` keeps a record with an impossible time, such as 30 February.
     fields[path] = { type: 'date_nanos', ignore_malformed: true };
     return;
   }
@@ -222,7 +222,7 @@ function settings(refreshInterval: string): Mapping {
  * The inbox has no template, because `<prefix>-custom` must not give it more shards. No field is mapped, so no event can be rejected.
  */
 export const INBOX_INDEX: Mapping = { settings: settings('500ms'), mappings: { enabled: false } };
-/** Its documents are only read by ID. */
+/** The index of sums needs no mapping, because its documents are only read by ID. */
 export const SUMS_INDEX: Mapping = { settings: settings('30s'), mappings: { enabled: false } };
 
 /**
@@ -236,7 +236,7 @@ export function templatesOf(names: IndexNames = indexNames()): {
 } {
   const { prefix } = names;
   const meta = { version: SCHEMA_VERSION, _meta: { description: 'Made by FTL from the schema of a record.' } };
-  // The leader of a batch refreshes the state, summaries and blocks itself.
+  // The intervals of state, summaries and blocks can be long, because the leader of a batch refreshes those indices itself.
   const kinds = [
     { name: names.records, pattern: `${names.records}-*`, mappings: recordMapping(), refresh: '5s' },
     { name: names.traces, pattern: `${names.traces}-*`, mappings: SUMMARY_MAPPING, refresh: '30s' },

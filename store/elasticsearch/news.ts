@@ -12,7 +12,7 @@ import { idTerms } from './searchPages.ts';
 import type { Range } from './unread.ts';
 import { Watermarks } from './watermarks.ts';
 
-/** Number of whole records in a response. One may list hundreds of transactions. */
+/** The number of whole records per response. It is small, because one record may list hundreds of transactions. */
 const WHOLE_PAGE = 500;
 
 interface NewBlocks {
@@ -21,7 +21,7 @@ interface NewBlocks {
   readonly ranges: (readonly [number, number])[];
 }
 
-/** Most records concern one transaction and no block. Only their IDs matter, and each writer's first and last time. */
+/** Selects records about one transaction and no block. Only their IDs and each writer's first and last time are needed. */
 const IS_PLAIN = {
   bool: {
     filter: [{ terms: { 'ftl.point': TX_POINTS } }],
@@ -49,7 +49,7 @@ type Plain = Record<'ids' | 'prefixes', { readonly buckets: readonly { readonly 
   readonly writers: { readonly buckets: readonly Record<'first' | 'last', { hits: { hits: WireHit[] } }>[] };
 };
 
-/** Another program may have written anything that the mapping accepts. */
+/** Checks the types of a hit's fields, because another program may have written anything that the mapping accepts. */
 function isRecordHit(hit: { readonly id: string; readonly source: unknown }): hit is RecordHit {
   const { ftl, '@timestamp': time, 'service.node.name': node } = hit.source as Partial<TraceRecord>;
   return (
@@ -66,7 +66,7 @@ export class News {
   records = 0;
   readonly ids = new Set<string>();
   readonly prefixes = new Set<string>();
-  /** The points of facts that are in the index of all records. */
+  /** The trace points of facts that were found in the records index, and must be moved to the index of facts. */
   readonly factPoints = new Set<string>();
   /** The watermarks of the records that other processes wrote. */
   readonly watermarks = new Watermarks();
@@ -79,7 +79,7 @@ export class News {
   async load(cluster: Cluster, shard: string, range: Range, into: BatchRecords, appended: Appended): Promise<void> {
     const [after] = range;
     let [, last] = range;
-    // Retention may have deleted some of the records that this process has appended.
+    // Count the range before using the copies in memory, because retention may have deleted some of those records.
     const { total } = await searchShard(cluster, shard, { size: 0, track_total_hits: true, query: inRange(range) });
     for (const isIntact = total === last - after; last > after && !into.isFull; last -= WHOLE_PAGE) {
       const page: Range = [Math.max(after, last - WHOLE_PAGE), last];

@@ -6,7 +6,7 @@ import type { EdgeDocument, SummaryDocument } from './documents.ts';
 // Edges are stored in two flat fields, which avoids a nested document for each edge. Elasticsearch sorts doc values and drops equal
 // keywords. Equal calls are therefore numbered, and each duration carries the position of its call in its high digits.
 
-/** Statistics do not count further edges, or those with longer names. The trace itself has them all. */
+/** Statistics ignore edges beyond this number, and edges with longer keys. The trace itself has them all. */
 const MAX_EDGES = 10_000;
 const LONGEST_KEY = 4096;
 /** Ten days in microseconds. Its product with `MAX_EDGES` is a safe integer. */

@@ -83,7 +83,7 @@ async function createParts(cluster: Cluster, { aliases, indices, optional }: Mis
 }
 
 async function createFollower(cluster: Cluster): Promise<void> {
-  // Revisions exist only if the follower document was deleted. New revisions then continue after the highest one.
+  // The store has revisions here only if its follower document was deleted. New revisions then continue after the highest one.
   const revision = await highestRevision(cluster);
   const body: FollowerDocument = {
     kind: 'follower',
@@ -132,7 +132,7 @@ async function missingParts(cluster: Cluster, positions: FollowerDocument['posit
     query: { ignore_unavailable: true },
     accept: [403, 404],
   });
-  // A user who is not allowed to read aliases is not allowed to create indices either.
+  // Report nothing as missing, because a user who may not read aliases may not create indices either.
   if (status === 403) {
     return { aliases: [], indices: [], optional: [] };
   }

@@ -9,7 +9,7 @@ import { markIfRewritten } from './migrations/olderPipelines.ts';
 export function needsWrapping({ ftl, 'service.node.name': node = '' }: TraceRecord): boolean {
   const { channel = '', tx_id: txId = '', tx_id_prefix: prefix = '', txs } = ftl;
   return (
-    // Searches for transactions must not find the ID of one of FTL's own channel polls.
+    // FTL's own channel polls are wrapped, so that searches for transactions do not find their IDs.
     isChannelPoll(ftl) ||
     !node.isWellFormed() ||
     !channel.isWellFormed() ||

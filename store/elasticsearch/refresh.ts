@@ -24,7 +24,7 @@ const BETWEEN_MS = 200;
 const PATIENCE_MS = 3000;
 /** If a batch has more IDs than this, the store is considered under load. */
 const FEW_IDS = 50;
-/** How long a process leaves the next batch to the last leader, in multiples of `quietMs`. It exceeds a leader's pause (summaryLoop.ts). */
+/** How long other processes leave the next batch to the last leader, in multiples of `quietMs`. It exceeds the pause in summaryLoop.ts. */
 const DEFERENCE = 5;
 
 /** One call of `refresh`, and what it has done so far. */
@@ -205,7 +205,7 @@ export class Refresher {
   async #leadOrHelp(call: Call): Promise<Rest | null> {
     const lease = this.#lease;
     this.#isUnclean &&= lease.isMine && !(await lease.change({ unclean: true }));
-    // Small batches in quick succession would summarise each transaction many times, and more so with each further process.
+    // Pause between batches, because small batches in quick succession would summarise each transaction many times.
     const pause = Math.ceil(this.#quiet.since + this.#quiet.times * call.quietMs - performance.now());
     if (pause > 0 && lease.document.holder === null) {
       return { remaining: 0, dueInMs: pause };
@@ -221,7 +221,7 @@ export class Refresher {
     if (call.quietMs > 0 && lease.isTaken) {
       await help();
     } else if (await lease.take(help)) {
-      // After a wait, the shard heads are stale. Another leader may even have read an index that they do not include.
+      // Read the shard heads again after a wait, because another leader may meanwhile have read an index that they do not include.
       const newest = lease.document.turn === turn + 1 ? heads : await headsOf(this.#parts.cluster);
       const work = new Workload(this.#parts, lease.document, newest, this.#pace);
       this.#batch = new Batch(this.#parts, lease, this.#worker, work);
@@ -249,7 +249,7 @@ export class Refresher {
   /** Works on the shares of another leader. The leader takes them in order, so this process starts at a random share. */
   async #help(limit: number): Promise<Summarised[]> {
     const { offer, holder } = this.#lease.document;
-    // The offer may be left over from a previous leader.
+    // Ignore an offer that is left over from a previous leader.
     if (limit < SHARE || offer?.by !== holder) {
       return [];
     }

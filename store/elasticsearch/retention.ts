@@ -49,7 +49,7 @@ export async function dropBefore(
   const before = retentionTime(time);
   const { cluster } = parts;
   const { names } = cluster;
-  // Traces without a current summary would seem to have expired, and a refresh would find copied records twice.
+  // Run alone, after a refresh: traces without a current summary would seem expired, and a parallel refresh would see copies twice.
   const dropped = await refresher.alone(async () => {
     await cluster.refresh(names.records, names.traces, names.blocks, names.network);
     const plan = await planRetention(cluster, before);

@@ -21,7 +21,7 @@ export async function rollOver(cluster: Cluster, { maxAge, maxSize, maxDocuments
     ...(maxSize !== undefined && { max_primary_shard_size: maxSize }),
     ...(maxDocuments !== undefined && { max_docs: maxDocuments }),
   };
-  // Without conditions, Elasticsearch would roll over at once.
+  // Skip the request without conditions, because Elasticsearch would then roll over at once.
   if (Object.keys(conditions).length === 0) {
     return;
   }
@@ -42,7 +42,7 @@ export async function dropDoubles(
   if (earlier.length === 0) {
     return;
   }
-  // Usually, all records are newer than those of the earlier indices.
+  // Check only records that are not newer than everything in the earlier indices. Usually there are none.
   const aggs = { newest: { max: { field: '@timestamp' } } };
   const body = { size: 0, track_total_hits: false, aggs };
   const answers = await cluster.searches(earlier.map((other) => ({ index: other, body })));

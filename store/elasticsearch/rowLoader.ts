@@ -15,7 +15,7 @@ import { listedWith } from './txLists.ts';
 
 /** Maximum number of rows to read that begin with the shortened IDs of one call. Further rows would not change the result. */
 const MAX_PREFIX_MATCHES = 20_000;
-/** Shorter prefixes match so many IDs that the cluster must not collect them all before it applies the limit. */
+/** Prefixes shorter than this match so many IDs that the cluster must apply the limit before it collects them all. */
 const SELECTIVE = 4;
 const MAX_CHANNELS = 10_000;
 /** For up to this many IDs, all searches fit into one request. */

@@ -74,7 +74,7 @@ export function rowsOf(parts: Parts): Rows {
   };
 }
 
-/** The diagnosis and the conflicts open many traces at a time, which then share their searches. */
+/** Merges concurrent loads into shared searches, because the diagnosis and the conflict analysis open many traces at a time. */
 const joinedLoads = memoised((parts: Parts) => ({
   searches: gathering(parts.cluster),
   evidence: joinedCalls(async (calls: Calls<'evidence'>) => evidenceOfAll(parts, calls), MAX_JOINED),
@@ -133,7 +133,7 @@ export function blockRows(cluster: Cluster): BlockRows {
     return hits.map(({ source }) => ({ channel: source.channel, number: source.number }));
   };
   return {
-    // Each block has a few records per node, some of which list all transactions.
+    // The batch is small, because each block has a few records per node, some of which list all its transactions.
     blocksAtOnce: 50,
     blockKeys: async (channel, after, size) =>
       search(channel, [], {

@@ -36,7 +36,7 @@ export class SearchThreads {
     const { nodes = {} } = await this.#connection.run(async ({ transport }) =>
       transport.request<Pools>(
         { method: 'GET', path: '/_nodes/_local/thread_pool', querystring },
-        // Credentials, proxies and hosted clusters may not allow this request.
+        // Refusals are ignored, because credentials, proxies and hosted clusters may not allow this request.
         { ignore: [400, 401, 403, 404, 405, 410] },
       ),
     );

@@ -24,7 +24,7 @@ import { holdsAt, SHOWN, toSummary } from './validity.ts';
 
 /** Maximum number of participants that one test can select. */
 const MAX_NAMES = 10_000;
-/** Fetching the IDs of fewer candidates is cheap at any size of the store. */
+/** With fewer candidates than this, fetching their IDs is cheap at any size of the store. */
 const FEW = 1000;
 /** Testing a summary in this process costs as much as examining this many in the cluster. */
 const PAGING_COST = 100;
@@ -216,7 +216,7 @@ async function withParticipantsNamed({ cluster }: Parts, condition: Condition): 
     const [participants, creators] = [aggregations[`participants${n}`], aggregations[`creator${n}`]] as [Terms, Terms];
     const clients = new Set(creators.buckets.map(({ key }) => key));
     const others = participants.buckets.map(({ key }) => key).filter((id) => !clients.has(id));
-    // A client that is missing in the list would be taken for a node.
+    // If the list of creators is truncated, select nobody, because a missing client would be mistaken for a node.
     return has('participants', 'is', creators.sum_other_doc_count === 0 ? others : []);
   });
 }

@@ -106,6 +106,6 @@ export async function repair(cluster: Cluster, ids: readonly string[]): Promise<
     cluster,
     ids.map((txId) => ({ what: 'trace', txId })),
   );
-  // Another process leads now.
+  // Make the marks visible at once, because another process leads now and must find them.
   await cluster.show(cluster.names.state);
 }

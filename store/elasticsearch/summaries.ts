@@ -111,7 +111,7 @@ class SummaryWriter {
     this.#step = step;
     for (const hit of there) {
       const other = this.#there.get(hit.id);
-      // A summary is in two indices only if two processes created it during a rollover.
+      // Delete the older copy of a summary that is in two indices. That happens only if two processes created it during a rollover.
       if (other !== undefined) {
         this.#delete(hit.index < other.index ? hit : other);
       }
@@ -177,7 +177,7 @@ class SummaryWriter {
 
   /** Writes whole documents, because an update cannot have an external version. */
   dropBases(hits: readonly Hit<SummaryDocument>[]): void {
-    // If a summary is in two indices, its older copy is being deleted.
+    // If a summary is in two indices, use the newer copy, because the older one is being deleted.
     const newest = new Map(hits.toSorted((a, b) => (a.index < b.index ? -1 : 1)).map((hit) => [hit.id, hit]));
     for (const { index, id, source } of newest.values()) {
       this.#add({ index: this.#action(index, id) });
@@ -185,7 +185,7 @@ class SummaryWriter {
     }
   }
 
-  /** The remaining documents do not belong to a trace. */
+  /** Returns the bulk request, which also deletes the remaining documents, because they belong to no trace. */
   finish(): string {
     for (const hit of this.#there.values()) {
       this.#delete(hit);

@@ -3,13 +3,10 @@ import type { Cluster } from './cluster.ts';
 import { idTerms } from './searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 
-/** Below the cluster's default limit for the buckets of a response. */
+/** This limit stays below the cluster's default limit for the buckets of a response. */
 const MAX_BUCKETS = 60_000;
 
-/**
- * Returns the blocks whose lists contain the IDs. Every peer writes such a list for every block, so the lists themselves would be many times
- * as long.
- */
+/** Returns the blocks whose transaction lists contain the IDs. It aggregates, because every peer writes a list for every block. */
 export async function listedWith(cluster: Cluster, ids: readonly string[], known: BatchRecords): Promise<ListedTx[]> {
   const ofTransaction = {
     bool: { filter: [{ terms: { 'ftl.point': TX_POINTS } }, { exists: { field: 'ftl.tx_id' } }] },
@@ -36,7 +33,7 @@ export async function listedWith(cluster: Cluster, ids: readonly string[], known
       }[];
     };
     for (const { key, txs } of buckets) {
-      // Records about several blocks do not tell which of them contains a transaction.
+      // Skip records about several blocks, because they do not say which block contains a transaction.
       if (key.channel !== '' && (key.last ?? key.number) <= key.number) {
         listed.push(...txs.buckets.map(({ key: txId }) => ({ txId, channel: key.channel, number: key.number })));
       }

@@ -51,7 +51,7 @@ export async function planRetention(
   if (whole.length === 0) {
     return planOverdue(cluster, before - OVERDUE_US, pickedApart);
   }
-  // Elasticsearch returns milliseconds, so this rounds up.
+  // Round up to the next millisecond, because Elasticsearch returns only milliseconds.
   const until = Math.max(...whole.map(({ newest }) => (newest ?? 0) * 1000 + 1000));
   return { ...plan, before: Math.min(before, until) };
 }

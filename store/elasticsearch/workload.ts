@@ -125,7 +125,7 @@ export class Workload {
     return this.#marks.reduce((sum, { left }) => sum + left, this.#ids.size);
   }
 
-  /** Whether some summaries were written without a lease. Readers of changes may have passed their revisions. */
+  /** Whether summaries written without a lease need repair. Readers of changes may already have passed their revisions. */
   get hasRepairs(): boolean {
     return this.#stored?.some(({ source }) => source.mark.what === 'trace') === true;
   }
@@ -261,17 +261,14 @@ export class Workload {
     return [...this.unread.gaps.keys()].filter((shard) => isWanted(indexOf(shard)));
   }
 
-  /**
-   * Usually, the writer of the records has already written these documents. They are missing if it was not FTL's collector, or if they were
-   * deleted.
-   */
+  /** Writes missing watermarks. They usually exist, unless a program other than FTL's collector wrote the records or they were deleted. */
   async #writeWatermarks(facts: readonly StoredRecord[], watermarks = new Watermarks()): Promise<void> {
     const { cluster } = this.#parts;
     const { names } = cluster;
     for (const { record } of facts) {
       watermarks.add(record);
     }
-    // All summaries depend on the heights.
+    // Make new watermarks visible at once, because all summaries depend on the heights.
     if (await watermarks.write(cluster)) {
       await cluster.show(names.state);
     }
@@ -430,7 +427,7 @@ export class Workload {
     });
   }
 
-  /** Moves facts to their own index, where the next batch finds them. Those that did not come from FTL's collector are in the index of all records. */
+  /** Moves facts to their own index for the next batch. Writers other than FTL's collector put them into the records index. */
   async #moveFacts(points: ReadonlySet<string>): Promise<void> {
     if (points.size === 0) {
       return;

@@ -39,7 +39,7 @@ export function keyRows(cluster: Cluster, together: SearchTogether): KeyRows {
       return found.find((write) => write.key === key) ?? null;
     },
     async writesSince(channel, namespace, { firstBlock, before, limit }) {
-      // A prefix query on `written` would read all keys of the namespace.
+      // Filter by the namespace's term, because a prefix query on `written` would read all keys of the namespace.
       const mayWrite = anyOf([{ term: { keyUses: namespaceTerm(namespace) } }, WITHOUT_KEY_USES]);
       const filter = [mayWrite, { range: { block: { gte: firstBlock } } }];
       return writes(channel, namespace, filter, before, limit);

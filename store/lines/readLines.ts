@@ -27,11 +27,11 @@ export interface LinePage {
   readonly next: Position | null;
 }
 
-/** A search blocks its thread, so it returns after this many characters. Opening a chunk counts too. */
+/** A search blocks its thread, so it returns after this many characters. Opening a chunk counts as `CHUNK_COST` characters. */
 const MAX_SCANNED = 24_000_000;
 const CHUNK_COST = 8000;
 
-/** The first column is the time of the chunk that is reached first. */
+/** Lists chunks in each direction. The first column is the time at which a reader in that direction enters the chunk. */
 const CHUNKS = {
   later: `SELECT first, id, writer, first FROM chunk WHERE first >= ?1 - ${MAX_SPAN_MS} AND last >= ?1 AND writer ${IN_LIST} ORDER BY first`,
   earlier: `SELECT last, id, writer, first FROM chunk WHERE last <= ?1 + ${MAX_SPAN_MS} AND first <= ?1 AND writer ${IN_LIST} ORDER BY last DESC`,
@@ -44,7 +44,7 @@ export const readWriters = (db: Database): Map<number, LineWriter> =>
     db.all('SELECT id, json FROM writer').map(([id, json]) => [id as number, JSON.parse(json as string) as LineWriter]),
   );
 
-/** A starting node logs its name within milliseconds. */
+/** The time within which a starting node logs its name. It usually takes only milliseconds. */
 const NAMING_MS = 1000;
 
 /** If this writer has only one chunk, returns the writer under which its log continues immediately afterwards. */

@@ -88,7 +88,7 @@ class Batch {
         added++;
       }
     }
-    // If only some rows of a statement are new, its other transactions get a refresh that changes nothing.
+    // If any row of a statement is new, all its transactions are marked. Those without a new row get a refresh that changes nothing.
     added += this.#records.flush((first, end) => {
       for (let n = first; n < end; n++) {
         this.#transactions.touch(this.#owners[n] as Transaction);
@@ -110,7 +110,7 @@ class Batch {
   /** Returns whether the record was new. The records of transactions are counted when they are flushed. */
   #add(id: Uint8Array, record: TraceRecord): boolean {
     const { ftl } = record;
-    // The spans of a node are not its record stream.
+    // Spans are handled separately, because they are not part of a node's record stream.
     if (ftl.point === 'span') {
       return ftl.span === undefined ? this.#addLoose(id, record) : addSpan(this.#parts.db, id, record, ftl.span);
     }

@@ -8,7 +8,10 @@ import type { Sql } from './shapeSql.ts';
 /** Blocks in a group. Changing it needs a new format. */
 const GROUP = 64;
 
-/** @param keys of new summaries, as JSON */
+/**
+ * Extends the periods of the block groups to include new summaries.
+ * @param keys of the summaries, as JSON
+ */
 export function widenBlockPeriods(db: Database, keys: string): void {
   db.run(
     `INSERT INTO block_period

@@ -60,7 +60,7 @@ export class ByteWriter {
       this.#grow(most + 8);
     }
     if (value.length < 42) {
-      // At most 126 bytes, because the length takes one byte and is known only after writing.
+      // A short text has at most 126 bytes, so its length fits into one byte, which is filled in after the text is written.
       const length = this.#bytes.write(value, this.#at + 1, 'utf8');
       this.#bytes[this.#at] = length;
       this.#at += length + 1;

@@ -89,7 +89,7 @@ export async function flush(path: string): Promise<void> {
   try {
     await file.sync();
   } catch (error) {
-    // Windows cannot flush a folder.
+    // The error is ignored on Windows, which cannot flush a folder.
     if (process.platform !== 'win32') {
       throw error;
     }

@@ -124,7 +124,7 @@ export class Database {
 
   /** Runs a statement that changes `sqlite_schema`. */
   editSchema(sql: string, ...values: SQLInputValue[]): void {
-    // Newer releases of Node forbid schema edits by default.
+    // Turn off defensive mode, in which newer releases of Node forbid schema edits by default.
     const db = this.#db as { enableDefensive?(isOn: boolean): void };
     db.enableDefensive?.(false);
     try {
@@ -176,7 +176,7 @@ export class Database {
    * This needs a write-ahead log, because only then does an idle connection hold a lock.
    */
   exclusively(work: () => void): boolean {
-    // The read opens the log in the shared mode. Otherwise, the connection could not return to that mode.
+    // Reading `user_version` first opens the log in shared mode. Otherwise, the connection could not return to that mode.
     this.exec('PRAGMA user_version; PRAGMA locking_mode = EXCLUSIVE');
     try {
       this.#lock(0);
@@ -189,7 +189,7 @@ export class Database {
       }
       return false;
     } finally {
-      // The lock is released at the next read.
+      // Reading `user_version` releases the lock, which SQLite holds until the next read.
       this.exec('PRAGMA locking_mode = NORMAL; PRAGMA user_version');
     }
   }
@@ -300,7 +300,7 @@ export class Database {
   }
 
   #rollback(): void {
-    // After some errors, such as a full disk, SQLite has already rolled back.
+    // Check for an open transaction, because after some errors, such as a full disk, SQLite has already rolled back.
     if (!this.#closed && this.#db.isTransaction) {
       this.#db.exec('ROLLBACK');
     }
@@ -309,7 +309,7 @@ export class Database {
 
 const logBytesOf = (path: string): number => statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0;
 
-/** SQLite plans with the value of `LIMIT ?`, so it compiles the statement again at each call. It does not look into an expression. */
+/** Turns the limit into an expression, because SQLite plans with the value of a plain `LIMIT ?`, and recompiles at each call. */
 const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?');
 
 /**

@@ -100,7 +100,7 @@ export class Dictionary {
       this.#keys.set(text, key as number);
       return key as number;
     }
-    // Text that UTF-8 cannot represent would be changed by a round trip.
+    // Text that UTF-8 cannot represent is never interned, because a round trip would change it.
     if (this.#seenOnce.get(hashed) === undefined || !text.isWellFormed()) {
       this.#seenOnce.set(hashed, true);
       return 0;

@@ -105,7 +105,7 @@ test('keeps cached rows when another connection appends, and reads them again af
   expect(await readEverything(store)).toEqual(before);
 });
 
-test('summarises the oldest, the failed and the newest transactions first when more are queued than the limit', async () => {
+test('summarises the oldest, the failed and the newest transactions first when the queue exceeds the limit', async () => {
   for (const n of numbers(1, 20)) {
     ms++;
     await store.append([seen(n, n === 7 ? { point: 'endorse.response', status: 500 } : {})]);
@@ -236,7 +236,7 @@ test('counts shortened IDs as a backlog, except while a running refresh postpone
   expect((await store.backlog()).oldestAt).toBe(new Date(START).toISOString());
 });
 
-test('replaces a provisional trace in one step, even beyond the limit', async () => {
+test('replaces a provisional trace in one step, even if that exceeds the refresh limit', async () => {
   await store.append([invoked(1)]);
   await store.refresh();
   await store.append([seen(1)]);

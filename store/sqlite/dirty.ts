@@ -50,7 +50,7 @@ export function markSelected(
   keys: string,
   ...values: SQLInputValue[]
 ): void {
-  // The present is not taken from the clock, because the verdict about an old recording refers to its end.
+  // The present is the newest summary's time rather than the clock's, because the verdict about an old recording refers to its end.
   const present = db.number('SELECT max(started) FROM summary WHERE started <= ?', now) - PRESENT_US;
   const raise = priority === FAILED ? `, priority = iif(priority = ${PAST}, priority, ?5)` : '';
   const sql = `WITH selected (key) AS (${keys}) INSERT OR FAIL INTO dirty (tx, since, marked, priority)
@@ -88,7 +88,7 @@ export class Dirty {
   /** Counts the dirty marks of all connections, and returns the time of the newest old transaction. Large counts are estimates. */
   waiting(now: number): { readonly present: number; readonly past: number; readonly pastUntil: number | null } {
     const [pastUntil] = this.#db.get(`SELECT max(since) FROM dirty WHERE priority = ${PAST}`) as [number | null];
-    // SQLite counts a whole table by its pages, which is much faster.
+    // Count the whole table and subtract, because SQLite counts a whole table by its pages, which is much faster.
     const all = this.#estimate('dirty', now);
     const present = pastUntil === null ? all : this.#estimate(OF_PRESENT, now);
     return { present, past: pastUntil === null ? 0 : Math.max(1, all - present), pastUntil };
@@ -135,7 +135,7 @@ export class Dirty {
           take(ofPriority, order, most);
         } else if (priority === PROVISIONAL) {
           take(`${ofPriority} AND since < ?`, order, most, now - wait);
-          // Marks can lie in the future after the clock was set back.
+          // Also take marks that lie in the future, which happens after the clock was set back.
           take(`${ofPriority} AND since > ?`, order, most, now + quiet);
         } else {
           const isFinal = priority === FAILED ? 'true' : IS_COMMITTED;

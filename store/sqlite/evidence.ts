@@ -75,7 +75,7 @@ export class EvidenceReader implements EvidenceRows, IdTimes {
     }
     const { records, blocks } = this.loaded(row.key);
     const times = records.timesOf(row);
-    // Retention deletes a block before the transactions that only its list names.
+    // Use the base time if nothing else is left, because retention deletes a block before the transactions that only its list names.
     return row.kind === FULL && times.length + blocks.length === 0 ? [row.base] : times;
   }
 
@@ -123,7 +123,7 @@ export class EvidenceReader implements EvidenceRows, IdTimes {
     return heights;
   }
 
-  /** Returns the keys of their blocks. */
+  /** Loads the records and block numbers of these rows of `tx`, and returns the keys of their blocks. */
   #load(keys: readonly number[]): number[] {
     const records = new EncodedRecords(this.#parts, 'tx', keys);
     for (const key of keys) {

@@ -46,7 +46,7 @@ export function expandStale(parts: Parts, hasRoom = true): void {
     if (what === STALE_BLOCKS) {
       markSelected(db, now, NORMAL, `SELECT member.tx ${IN_BLOCKS}`, channel, first, until);
     }
-    // Finding the times reads the records of several blocks.
+    // First check that any transaction is undecided, because finding the times reads the records of several blocks.
     if (what === STALE_UNDECIDED && db.get(`SELECT 1 ${SETTLED_WITHOUT_CODE}`, channel) !== undefined) {
       markSelected(db, now, NORMAL, UNDECIDED, channel, ...timesAround(times, channel, first, until));
     }
@@ -57,7 +57,7 @@ export function expandStale(parts: Parts, hasRoom = true): void {
   continuePeriods(db, now);
   const next =
     '(what, channel, first, until) = (SELECT what, channel, first, until FROM stale ORDER BY what DESC, until DESC LIMIT 1)';
-  // Most marks that seem large cover blocks that do not exist yet.
+  // Continue while each mark finishes in one step, because most marks that seem large cover blocks that do not exist yet.
   for (let marks = take(next); marks[0] !== undefined && step(db, now, marks[0]); ) {
     marks = take(next);
   }
@@ -71,7 +71,7 @@ function step(db: Database, now: number, [what, channel, first, until]: Mark): b
       : ['block.number', IN_BLOCKS, 'member.tx', until];
   const sql = `SELECT ${column} ${rows} ORDER BY 1 DESC LIMIT 1 OFFSET ${STALE_STEP}`;
   const end = db.get(sql, channel, first, last)?.[0] as number | undefined;
-  // A single block may have more transactions than a step.
+  // Always take at least one block, even if it has more transactions than a step.
   const rest = end === undefined ? first - 1 : Math.min(end, last - 1);
   markSelected(db, now, NORMAL, `SELECT ${selected} ${rows}`, channel, rest + 1, last);
   if (rest >= first) {

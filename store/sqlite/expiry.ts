@@ -57,7 +57,7 @@ export class Expiry {
   of(rows: readonly Transaction[]): Expired {
     const { reader } = this;
     const { resolution } = reader;
-    // Placed and dated traces have no row before their first refresh.
+    // Get provisional traces from the resolution, because placed and dated traces have no row before their first refresh.
     const provisional = rows.flatMap(({ kind, txId }) => (kind === SHORTENED ? resolution.allProvisional(txId) : []));
     const txIds = new Set([...rows, ...provisional].map(({ txId }) => txId));
     const traces = [...txIds].flatMap((txId) => resolution.rows(txId));

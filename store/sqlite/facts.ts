@@ -62,7 +62,7 @@ export class Facts {
   add(id: Uint8Array, record: TraceRecord): boolean {
     const db = this.#db;
     const isRepeated = record.ftl.stage === 'lasts';
-    // The fact may have been moved to `loose` as redundant.
+    // A repeated report is also known if it was moved to `loose` as redundant.
     if (isRepeated && db.get('SELECT 1 FROM loose WHERE id = ?', id) !== undefined) {
       return false;
     }
@@ -206,7 +206,7 @@ export class Facts {
     this.apply({ ...this.pendingChange(), ...(keepsSummaries && { effects: [] }) });
   }
 
-  /** Compares with the point of certificates, because SQLite cannot use the index for `<>`. */
+  /** Reads facts whose point sorts before, at or after the certificates' point, because SQLite cannot use the index for `<>`. */
   #read(comparison: '<' | '=' | '>'): StoredRecord[] {
     const sql = `SELECT lower(hex(id)), json FROM fact WHERE ${POINT} ${comparison} ? ORDER BY ${POINT}, time, id`;
     return this.#db.all(sql, CERTIFICATE).map(parse);

@@ -84,7 +84,7 @@ export class FollowedFile {
 
   #isInPlace(db: Database): boolean {
     const log = identityAt(`${this.path}-wal`);
-    // Another process writes to the file that was opened as immutable.
+    // A write-ahead log shows that another process now writes to the file, so it must no longer be read as immutable.
     if (db.immutable && log !== null) {
       return false;
     }
@@ -109,12 +109,12 @@ export class FollowedFile {
         db.exec('PRAGMA busy_timeout = 100; PRAGMA wal_checkpoint(TRUNCATE)');
       }
     } catch {
-      // Its disk was removed too.
+      // The error is ignored. It occurs if the file's disk was removed too.
     }
     try {
       db.close();
     } catch {
-      // No data can be lost here.
+      // The error is ignored, because no data can be lost here.
     }
   }
 

@@ -2,7 +2,7 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Database } from './database.ts';
 import type { Sql } from './shapeSql.ts';
 
-/** Fewer digits match so many IDs that a normal search fills its page quickly. A full ID is found through its index. */
+/** Matches 5 to 63 digits. Fewer match so many IDs that a normal search is fast, and a full ID is found through its index. */
 const RARE_DIGITS = /(?<!\S)[0-9a-f]{5,63}(?!\S)/;
 /** IDs per step, which takes some 10 ms. */
 const STEP = 30_000;

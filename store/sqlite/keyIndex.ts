@@ -169,7 +169,7 @@ function entriesOf({ channel }: Transaction, record: TraceRecord): readonly Entr
   return entries;
 }
 
-/** Blocks from orderers do not contain the validation code. */
+/** Returns one place for each possible outcome if the record has no validation code, as in blocks from orderers. */
 function placesOf({ ftl: { block, tx_index: index, code } }: TraceRecord, { isWrite }: Entry): number[] {
   const place = block === undefined || index === undefined ? 0 : placeOf(block.number, index);
   if (place === 0 || place >= END) {

@@ -71,7 +71,7 @@ const points = (of: string, txId: string) =>
     .map((one) => one.record.ftl.point)
     .toSorted();
 
-test("does not attach a channel's shortened ID to a transaction without a channel when another matches", () => {
+test('attaches a shortened ID to a matching transaction of its channel, not to one without a channel', () => {
   const [third] = [txIdOf('abcdef0122')];
   append(seen(ALIKE[0], { channel }), seen(third), shortened('abcdef01'));
   expect([points(channel, ALIKE[0]), points('', third)]).toEqual([['chaincode.invoke', 'tx.seen'], ['tx.seen']]);

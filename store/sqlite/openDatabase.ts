@@ -84,7 +84,7 @@ function prepare(db: Database): boolean {
     db.exec('PRAGMA journal_mode = WAL');
   }
   db.exec(`PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 10000; PRAGMA journal_size_limit = ${LOG_BYTES}`);
-  // Contents that a mask replaced or retention deleted must not stay in freed space. Inserts free space too, so it is always on.
+  // Masked or deleted contents must not stay in freed space. The setting is always on, because inserts can free space too.
   db.exec('PRAGMA secure_delete = ON');
   if (isNew) {
     migrate(db, STORE_FORMAT);

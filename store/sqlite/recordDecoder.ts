@@ -155,7 +155,7 @@ function isConstant({ kind }: TemplateItem): boolean {
   return kind === 'k' || kind === 'c';
 }
 
-/** `JSON.parse` creates an object with all fields in place, and also treats `__proto__` as an ordinary field. */
+/** The object is built with `JSON.parse`, which puts all fields in place and treats `__proto__` as an ordinary field. */
 function fieldsOf(items: readonly TemplateItem[]): Fields {
   const fields = JSON.parse(`{${items.map(({ key }) => `${JSON.stringify(key)}:null`).join()}}`) as Fields;
   for (const { key, value } of items.filter(isConstant)) {

@@ -158,7 +158,7 @@ describe('the template of a record', () => {
     const context = { txId: null, block: 7 };
     const templates = Array.from({ length: 3 }, () => templateOf(record, context));
     expect(templates[2]).toBe('10:@timestampt63:ftl{5:blockbn;5:tx_ids}8:trace.idT');
-    // The same record in the row of another block.
+    // The template does not fit the same record in the row of another block.
     expect(templateOf(record, { txId: null, block: 8 })).toBeNull();
   });
 

@@ -111,7 +111,7 @@ export function parseTemplate(text: string): readonly TemplateItem[] {
   return items;
 }
 
-/** V8 keeps one copy of each property name, and compares such strings by their address. */
+/** Interns a text as a property name, because V8 keeps one copy of each such string, and compares them by address. */
 function interned(text: string): string {
   return Object.keys({ [text]: null })[0] as string;
 }

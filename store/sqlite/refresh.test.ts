@@ -77,7 +77,7 @@ test('leaves no work pending after refreshing a transaction whose record arrived
   expect([dueInMs(parts), settleChunk(parts)]).toEqual([1, 0]);
   now += 1;
   append(record({ ...asked, ms: 510, point: 'endorse.response', status: 200 }));
-  // The new record is handled before settling, because it may change more.
+  // The trace does not settle before its new record is handled, because that record may change more than settling does.
   expect([dueInMs(parts), settleChunk(parts)]).toEqual([0, 0]);
   now += 1000;
   refreshChunk(parts, 500);

@@ -11,7 +11,7 @@ import { nextToSettle, settle } from './unsettled.ts';
 
 /** Transactions per chunk, which takes some tens of milliseconds. */
 const CHUNK = 500;
-/** A commit writes whole pages, and in an index with random keys a chunk changes only about one row per page. */
+/** Bulk mode commits many chunks at once, because a commit writes whole pages, and a chunk changes about one row per index page. */
 const BULK = 10 * CHUNK;
 
 /**
@@ -27,7 +27,7 @@ export function refreshChunk(
   isBulk = false,
 ): { readonly refreshed: number; readonly remaining: number } {
   const { db, dirty } = parts;
-  // A read-only store returns the existing summaries.
+  // A read-only store cannot refresh, so it keeps its existing summaries.
   if (db.readOnly) {
     return { refreshed: 0, remaining: dirty.count() };
   }
@@ -49,7 +49,7 @@ export function refreshChunk(
       for (const chunk of chunks) {
         chunk.write();
       }
-      // Between two steps of expanding a large stale mark, the queue must not look empty.
+      // Expand the next part of a large stale mark now, so that the queue does not look empty between two steps.
       if (isAnyStale(db) && dirty.hasRoom) {
         expandStale(parts);
       }
@@ -72,7 +72,7 @@ function assembleChunks(parts: Parts, due: readonly Mark[]): Summariser[] {
     const chunk = new Summariser(parts);
     chunk.assemble(left.values().take(CHUNK).toArray());
     chunks.push(chunk);
-    // The chunk's marks include those of related IDs.
+    // Remove all of the chunk's marks, which also include the marks of related IDs.
     for (const [key] of chunk.marks) {
       left.delete(key);
     }

@@ -10,8 +10,8 @@ import { toStoredId } from './txId.ts';
 type Wanted = Pick<Transaction, 'channel' | 'txId' | 'kind' | 'base'> & { readonly key?: number };
 
 /**
- * The rows without a mark that share a shortened ID with a dirty one. They are summarised with it, because any record about a transaction
- * or its block can bring it near an occurrence of that ID, which then leaves another trace.
+ * The unmarked rows that share a shortened ID with a dirty row. They are summarised with the dirty row, because a new record can bring a
+ * transaction near an occurrence of that ID, and so move the occurrence out of another trace.
  */
 export class RelatedTraces {
   /** `cause` is the key of the dirty row. */
@@ -61,7 +61,7 @@ function missingRows({ ids, resolution }: EvidenceReader, rows: readonly Transac
   for (const row of rows) {
     const { txId, base } = row;
     if (row.kind === SHORTENED) {
-      // Retention finds rows by their base time, so an occurrence needs one even while it is not a dated trace.
+      // Retention finds rows by their base time, so an occurrence needs its own row even while it is not a dated trace.
       for (const one of resolution.occurrences(row)) {
         if (!one.isOnly || !isNear(one, base)) {
           wanted.push({ channel: row.channel, txId: datedId(one), kind: PLACED, base: one.first });

@@ -55,7 +55,7 @@ export async function replaceStoreFile(path: string, write: (successor: string) 
   } catch (error) {
     throw asStoreError(error, path);
   } finally {
-    // Windows cannot replace an open file.
+    // Close the file before it is replaced, because Windows cannot replace an open file.
     lock.close();
   }
   BESIDE.forEach((end) => rmSync(path + end, { force: true }));

@@ -38,7 +38,7 @@ afterEach(() => {
 
 /** The rows of each table, without the values that record when they were last checked. */
 function rowsOf({ db }: Parts): Record<string, unknown> {
-  // changed_time has a row for each step.
+  // changed_time is left out, because it has a row for each step.
   const tables = db
     .all("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'changed_time'")
     .flat();
@@ -148,7 +148,7 @@ test('deletes all old rows when they exceed the batch size', () => {
   expect([rows('block'), rows('tx'), rows('record')]).toEqual([0, 0, 0]);
 });
 
-test('deletes an old transaction whose ID a recent transaction has in another channel, even in separate steps', () => {
+test('deletes an old transaction but keeps a recent one with the same ID in another channel, even in separate steps', () => {
   const seen = { point: 'tx.seen', tx_id: ALIKE[0] } as const;
   const both = filled([
     record({ ...seen, channel: 'c', ms: 1 }),

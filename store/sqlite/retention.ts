@@ -133,7 +133,7 @@ export class Retention {
       if (expiry.keepsBlock(block) || this.#awaitsSummary(WAITING_IN_BLOCK, block)) {
         return;
       }
-      // A transaction with a duplicate ID may be kept because of its other block.
+      // Summarise transactions with a duplicate ID again, because their other block may keep them.
       const duplicates = `SELECT own.tx FROM member AS own CROSS JOIN member AS other ON other.tx = own.tx
         WHERE own.block = ?1 AND other.block <> ?1`;
       markSelected(db, this.#parts.now(), NORMAL, duplicates, block);
@@ -189,7 +189,7 @@ export class Retention {
       this.#parts.keys.drop(tx, reader.loaded(tx.key).records.bytesOf(tx.key));
     }
     this.#drop(JSON.stringify(dropped.map(({ key }) => key)));
-    // IDs that shared a shortened ID with a deleted transaction may now be the only candidates for that shortened ID.
+    // Resolve the related IDs again, because after a deletion one of them may be the only candidate for a shortened ID.
     const batch = new TransactionBatch(this.#parts);
     changed.forEach((txId) => batch.reconsider(txId));
     batch.write();
@@ -200,7 +200,7 @@ export class Retention {
 
   /**
    * Returns the next rows that may be old. The base time is that of a record of the row, of its block or of one of its transactions, so a
-   * row with a recent one is kept.
+   * row with a recent base time is kept.
    */
   #candidates(table: 'block' | 'tx'): Candidate[] {
     const sql = `SELECT base, key FROM ${table} WHERE (base, key) > (?, ?) AND base < ? ORDER BY base, key LIMIT ?`;
@@ -268,7 +268,8 @@ export class Retention {
       markStale(db, STALE_BLOCKS, channel, first, last);
     }
     this.records += db.run('DELETE FROM loose WHERE time < ?', this.#before);
-    // The traces near these events expire next. If summarised without the deleted events, a lost transaction would stay unknown.
+    // With sums, keep the summaries near these events, which expire next. Without the events, a lost transaction would be counted as
+    // unknown.
     this.records += this.#parts.facts.dropEvents(this.#before, this.#sums !== null);
     db.run(`DELETE FROM shape WHERE NOT EXISTS (SELECT 1 FROM summary WHERE shape = shape.key)
       AND key NOT IN (SELECT shape FROM unsettled)`);

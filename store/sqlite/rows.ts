@@ -34,7 +34,8 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
     }),
 
     idsBeginningWith(prefix, limit) {
-      // An ID has a row in each of its channels, and `most` applies separately to IDs that are stored as bytes and as text.
+      // Read more rows until there are `limit` distinct IDs. An ID has a row per channel, and `most` applies to byte and text IDs
+      // separately.
       for (let most = limit; ; most *= 4) {
         const found = transactions.beginningWith(prefix, null, most).map(({ txId }) => txId);
         const byType = Map.groupBy(found, (txId) => typeof toStoredId(txId));
@@ -91,7 +92,7 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
 
 /** The collectors' read position; null if no collector is running. */
 export function readMarkOf({ db }: Parts): ReadMark | null {
-  // The upper bound avoids a scan of all following checkpoints. There is one for each followed file.
+  // The upper bound avoids a scan of all following checkpoints. There is a checkpoint for each followed file.
   const sql = 'SELECT value FROM checkpoint WHERE name >= ?1 AND name < ?2';
   const end = `${READ_MARK_PREFIX}\u{10ffff}`;
   return joinReadMarks(db.all(sql, READ_MARK_PREFIX, end).map(([value]) => value as string));

@@ -184,7 +184,7 @@ test('examines few traces per step in a search without matches', () => {
   expect(run({ text: 'abcdefabcdef' }, 10).steps).toBeGreaterThanOrEqual(Math.floor(traces / 10));
 });
 
-test('a search tests many shapes in several steps, and only once', () => {
+test('a search tests many shapes in several steps, and a repeated search reuses the result', () => {
   db.run(`WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < 3500)
     INSERT INTO shape (hash, channel, search, json) SELECT n, 0, '', '{}' FROM n`);
   const [first, second] = [run({ code: 'MVCC_READ_CONFLICT' }), run({ code: 'MVCC_READ_CONFLICT' })];

@@ -107,7 +107,7 @@ export class SearchRun {
     }
     const matching = (from: string, holds: Sql): Sql => {
       const { sql, values } = joinSql('all', [holds, ...wheres]);
-      // Only without a join does SQLite stop reading a shape once its summaries no longer fit the page.
+      // Join `tx` only if needed, because with a join SQLite keeps reading a shape after its summaries no longer fit the page.
       const join = /\btx\./.test(sql) ? 'CROSS JOIN tx ON tx.key = summary.tx' : '';
       return { sql: `FROM ${from} ${join} WHERE ${sql}`, values };
     };
@@ -124,7 +124,7 @@ export class SearchRun {
         : find(unsettled, limit + 1, 'until');
       wheres.push({ sql: NOT_UNSETTLED, values: [now] });
       if (isCount) {
-        // Unsettled traces may settle between two steps.
+        // Exclude the unsettled traces that were already counted, because they may settle between two steps.
         wheres.push({
           sql: `summary.tie NOT ${IN_LIST}`,
           values: [JSON.stringify(this.#unsettled.map(([, tie]) => tie))],
@@ -188,7 +188,7 @@ export class SearchRun {
   result(): PartialPage<TraceSummary> {
     const { limit, sort, order } = this.#query;
     const stop = this.#stoppedAt;
-    // Unsettled summaries beyond the stop belong to a later page.
+    // Leave out unsettled summaries beyond the position where the search stopped, because they belong to a later page.
     const rows = this.#sorted(this.#matches()).filter(
       (row) => stop === null || this.#compare(this.#placeOf(row), stop) <= 0,
     );
@@ -214,7 +214,7 @@ export class SearchRun {
   }
 
   #matches(): readonly Row[] {
-    // A trace that settled between two steps may have been found twice.
+    // Remove duplicates, because a trace that settled between two steps may have been found twice.
     const settled = new Set(this.#unsettled.length === 0 ? [] : this.#found.map((row) => row[1]));
     return [...this.#found, ...this.#unsettled.filter((row) => !settled.has(row[1]))];
   }

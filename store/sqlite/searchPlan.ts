@@ -48,7 +48,7 @@ export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Gene
   const unsorted = ranges.filter(({ attribute }) => attribute !== sorted);
   const isOnlyRange = others.length === ranges.length && unsorted.length === 0;
   const hasOnlyMatches = isOnlyRange && (shapes === null || sorted === 'started');
-  // A page from the index of shapes needs some rows of each shape, so a first step without that index may be cheaper.
+  // With shapes, only a count uses their index at once. A page needs some rows of each shape, so a first step without it may be cheaper.
   if (hasOnlyMatches && (shapes === null || search.isCount)) {
     yield* stepsOf(walkOf(sorted, shapes), Infinity);
     return;

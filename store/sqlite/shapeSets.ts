@@ -49,7 +49,7 @@ export class ShapeSets {
 
   constructor(db: Database) {
     this.#db = db;
-    // SQLite's own `lower` knows only ASCII.
+    // This function is needed because SQLite's own `lower` handles only ASCII.
     db.define('lower_case', (text) => (typeof text === 'string' ? text.toLowerCase() : null));
   }
 

@@ -148,7 +148,7 @@ class SqliteBackend implements Backend {
 
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {
     return this.#do((wasReopened) => {
-      // Writers get an error first, because they may have to send earlier records again.
+      // The first write after a replacement fails on purpose, because the writer may have to send earlier records again.
       if (wasReopened) {
         throw new StoreError('gone', 'Another store has replaced the previous one.');
       }
@@ -164,8 +164,7 @@ class SqliteBackend implements Backend {
 
   /** Refreshes in chunks of 500 traces with short transactions, so that other work can run in between. */
   async refresh({ limit = Infinity, quietMs = 0, isBulk }: RefreshOptions = {}): Promise<RefreshResult> {
-    // This comes first, because traces that settle may have to be assembled again. Their state depends on how far the network has been read
-    // since.
+    // Settle traces first, because they may have to be assembled again: their state depends on how far the network has been read since.
     if (limit > 0) {
       while (this.#do(() => settleChunk(this.#parts)) > 0) {
         await setImmediate();
@@ -210,7 +209,7 @@ class SqliteBackend implements Backend {
     const rows = {} as Rows;
     return runInSteps(rule(rows), (read) =>
       this.#read(() => {
-        // The caches of `rows` are valid for one snapshot only.
+        // Replace `rows` at each step, because its caches are valid for one snapshot only.
         Object.assign(rows, rowsOf(this.#parts));
         return read();
       }),

@@ -40,7 +40,7 @@ function refresh(): void {
 }
 
 function contents(): string {
-  // The rows of changed_time depend on how many steps retention takes.
+  // changed_time is left out, because its rows depend on how many steps retention takes.
   const tables = db.all(
     "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'changed_time' ORDER BY name",
   );

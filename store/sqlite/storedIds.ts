@@ -3,7 +3,7 @@ import type { IdIndex, Row } from '../core/resolution.ts';
 import type { Parts } from './parts.ts';
 import { FULL, PLACED, SHORTENED, type Transaction, type Transactions } from './transactions.ts';
 
-/** Go Fabric shortens IDs to 8 digits. The rows that share these are therefore all that the resolution of an ID usually needs. */
+/** Go Fabric shortens IDs to 8 digits, so resolving an ID usually needs only the rows that share its first 8 digits. */
 const HEAD = 8;
 const HEX_HEAD = /^[0-9a-f]{8}/;
 const HEX_ID = /^[0-9a-f]{64}$/;
@@ -92,7 +92,7 @@ export class StoredIds implements IdIndex {
     return this.rowsOf(id).find((row) => row.channel === channel && isShortened(row) === (kind === 'shortened'));
   }
 
-  /** Adds a row that was read or created. Replaces the row with the same key if that one is placed. */
+  /** Adds a row that was read or created. An existing row with the same key is replaced only if its kind is `PLACED`. */
   add(tx: Transaction): void {
     const { txId, key, kind } = tx;
     const rows: readonly Transaction[] = this.#rows.get(txId) ?? NONE;

@@ -61,7 +61,7 @@ export class SummaryCodec {
       this.#blocks = new WeakMap();
       this.#last = null;
     }
-    // Most traces have the same outline before and after they settle.
+    // The last result is reused, because most traces have the same outline before and after they settle.
     if (this.#last?.outline !== outline) {
       this.#last = { outline, row: this.#encode(outline) };
     }
@@ -236,7 +236,7 @@ export class SummaryCodec {
       if ((bits & BIT.prefix) !== 0) {
         reader.text();
       }
-      // committed, missing, unobserved
+      // Skip the counts `committed`, `missing` and `unobserved`.
       reader.uint();
       reader.uint();
       reader.uint();

@@ -14,7 +14,7 @@ export function copyInto(target: DatabaseSync, source: string): void {
       .all(type) as unknown as [name: string, sql: string][];
   const tables = objectsOf('table').filter(([name]) => !name.startsWith('sqlite_'));
   const create = ([, sql]: readonly [string, string]) => target.prepare(sql).run();
-  // SQLite copies the entries of an index without sorting them if both tables have the index, and the target has no trigger yet.
+  // Create indexes before the copy and triggers after it, so that SQLite copies the index entries without sorting them.
   [...tables, ...objectsOf('index')].forEach(create);
   for (const [name] of tables) {
     const quoted = `"${name.replaceAll('"', '""')}"`;

@@ -9,8 +9,8 @@ export const FULL = 0;
 /** A shortened ID, as log lines contain it. */
 export const SHORTENED = 1;
 /**
- * A full ID without a channel that a shortened ID places, or once placed, in this channel, or the dated ID of an occurrence. The row only
- * gives the summary a key (relatedTraces.ts).
+ * A row that only gives a summary its key (relatedTraces.ts). It is for a dated ID, or for a full ID without a channel that is or was
+ * assigned to this channel through a matching shortened ID.
  */
 export const PLACED = 2;
 

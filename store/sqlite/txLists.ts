@@ -20,7 +20,7 @@ interface Known {
   readonly key: number;
 }
 
-/** The lists of a block differ between writers, because an orderer knows no validation codes. */
+/** Several lists are kept per block, because they differ between writers: an orderer knows no validation codes. */
 const KNOWN_PER_BLOCK = 4;
 
 /**

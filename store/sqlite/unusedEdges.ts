@@ -1,7 +1,9 @@
 import { readCounter, writeCounter } from './counters.ts';
 import type { Database } from './database.ts';
 
-/** Unused edges only take space. Finding them may read all summaries, so it waits until this share of the records has been deleted. */
+/**
+ * Unused edges are swept only after this share of records was deleted, because they only take space, and a sweep may read all summaries.
+ */
 const SWEPT_SHARE = 0.1;
 /** Reading this many summaries takes about as long as deleting a row. */
 const READS_PER_ROW = 20;
@@ -39,7 +41,7 @@ function beginIfDue(db: Database): boolean {
   }
   db.run('INSERT INTO unseen_edges SELECT key FROM edges');
   db.run(markSeen('unsettled'));
-  // Writers then clear their caches, and look up all edges that they use from now on.
+  // Advancing this counter makes writers clear their caches, and look up all edges that they use from now on.
   db.run(`UPDATE sqlite_sequence SET seq = seq + 1 WHERE name = 'deletions'`);
   writeCounter(db, 'sweeping', db.number('SELECT max(tx) FROM summary'));
   writeCounter(db, 'unswept', 0);

@@ -13,7 +13,7 @@ export function keyRows(parts: Parts): KeyRows {
   const { db, channels } = parts;
   return {
     lastWrite(channel, namespace, key, before) {
-      // Until all keys are indexed, the last write may be missing.
+      // Name no writer until all keys are indexed, because the last write may still be missing.
       if (isBackfilling(db, 'keys')) {
         return null;
       }

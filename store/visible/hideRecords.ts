@@ -38,7 +38,7 @@ export function withoutContents({ id, record }: StoredRecord, txId: string): Sto
         ...(sender !== undefined && { sender: withoutClient(sender) }),
         ...(receiver !== undefined && { receiver: withoutClient(receiver) }),
         ...(endorsers !== undefined && { endorsers }),
-        // A reason may name keys and values.
+        // The reason is removed, because it may name keys and values.
         ...(txs !== undefined && { txs: txs.filter((tx) => tx.id === txId).map(({ reason: _reason, ...tx }) => tx) }),
       },
     },

@@ -18,7 +18,7 @@ const TEXTS = defineTexts('hideTrace', {
   ],
 });
 
-/** In Chinese, the page puts the title before the message. */
+/** The Chinese text is empty, because the Chinese page already puts the title before the message. */
 const TITLES = defineTexts(
   'findingTitle',
   Object.fromEntries(Object.entries(FINDINGS).map(([code, { title }]) => [code, [`${title[0]}.`, ''] as const])),

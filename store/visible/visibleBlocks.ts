@@ -70,7 +70,7 @@ export class VisibleBlocks {
       return null;
     }
     const [shown] = await this.#shown([block]);
-    // The peers' own counts include the transactions of other organisations.
+    // Hide the peers' outcome counts, because they include the transactions of other organisations.
     return shown?.hidden === undefined
       ? block
       : { ...shown, commits: shown.commits.map((commit) => Object.assign({}, commit, { outcomes: null })) };

@@ -87,7 +87,7 @@ export class VisibleIncidents {
       incidents,
       affected,
       retired,
-      // An error may quote anything.
+      // Only the names of failed checks are kept, because their errors may quote anything.
       ...(report.failedChecks && { failedChecks: new Map(report.failedChecks.keys().map((name) => [name, null])) }),
       ...(report.related && { related: report.related }),
     };
@@ -159,12 +159,12 @@ class Sight {
       return false;
     }
     const reported = evidence.filter((one) => this.#isOnVisibleChannel(one));
-    // The incident has no channel because it spans several, and all of them are hidden.
+    // Hide an incident that has no channel because it spans several, if all of those channels are hidden.
     if (channel === null && nodes.length === 0 && evidence.length > 0 && reported.length === 0) {
       return false;
     }
     const isShared = area === 'ordering' || severity === 'critical';
-    // Without a channel's configuration, its orderers are unknown.
+    // If no configuration names the orderers, an ordering incident is assumed to concern a visible channel.
     const knowsOrderers = this.#nodes.values().some(({ kind }) => kind === 'orderer');
     const isOnVisibleChannel =
       channel !== null || this.#visibility.channels === null || (area === 'ordering' && !knowsOrderers);
@@ -190,7 +190,7 @@ class Sight {
       place: mayBeOfHidden
         ? { ...place, chaincode: null, ...(nodes.length === 0 && place.party !== 'ordering' && NOWHERE) }
         : place,
-      // The holder of a revoked certificate is a client.
+      // The holder of a revoked certificate is a client, so only its own organisation sees the name.
       nodes: nodes.filter((id) => incident.kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(id))),
       title: limit(title),
       cause: limit(cause),
@@ -210,10 +210,10 @@ class Sight {
     };
   }
 
-  /** An incident of several channels describes the calls of one of them, which may be hidden. */
+  /** Hides the details of calls, because an incident of several channels describes the calls of one channel, which may be hidden. */
   #withoutCalls({ kind, evidence }: Incident, text: Text): Text {
     const hidesClients = !evidence.every((one) => this.#isOnVisibleChannel(one));
-    // The chaincode that is unavailable is the same on all channels of the incident.
+    // An unavailable chaincode stays visible, because it is the same on all channels of the incident.
     const withoutChaincode = (one: Text): Text =>
       'chaincode' in one.values && kind !== 'chaincode_unavailable'
         ? { ...one, values: { ...one.values, chaincode: HIDDEN_VALUE } }

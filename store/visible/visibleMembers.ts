@@ -49,12 +49,12 @@ export async function readMembers(
       : 'unseen',
   );
   const parties = new Set([...(own ?? []), ...visible.flatMap(partiesOf), ...seen.flatMap(({ msp }) => msp ?? [])]);
-  // Only a configuration shows that an orderer does not serve the visible channels.
+  // An orderer without known channels is hidden only if a configuration shows that it does not serve the visible channels.
   const strangeNodes = unseen.filter(
     ({ kind, msp, channels: joined }) =>
       joined.length > 0 || (msp !== null && !parties.has(msp) && (kind === 'peer' || members.size > 0)),
   );
-  // Nodes may share a name or a host.
+  // Names of visible nodes are never hidden, even if a hidden node shares the name or the host.
   const shown = new Set([...parties, ...seen.flatMap(namesOf)]);
   const names = hiddenChannels.length === 0 ? [] : [...hidden.flatMap(partiesOf), ...strangeNodes.flatMap(namesOf)];
   return {

@@ -47,7 +47,7 @@ export class VisibleNetwork {
     });
   }
 
-  /** Without facts about a node, lists have only its name. If it took part in a transaction, its organisation is known. */
+  /** Adds the organisation of nodes that no facts describe, if they took part in a transaction. Lists have only their names. */
   async #withOrganizations(nodes: readonly NodeSummary[]): Promise<readonly NodeSummary[]> {
     const { organizations } = this.#visibility;
     if (organizations === null || nodes.every(({ msp }) => msp !== null)) {
@@ -138,7 +138,7 @@ export class VisibleNetwork {
       const sum = (value: (edge: (typeof own)[number]) => number) => own.reduce((all, edge) => all + value(edge), 0);
       return [
         {
-          // The median for several clients cannot be computed from their individual medians.
+          // A merged edge has no median, because it cannot be computed from the medians of the individual clients.
           ...(own.length === 1 ? first : { point: first.point, to: first.to, medianUs: null }),
           from: callerOf(first.from),
           count: sum(({ count }) => count),

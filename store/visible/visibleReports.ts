@@ -31,7 +31,7 @@ export class VisibleReports {
   ): Promise<VisibleReports> {
     const nodes = known ?? (await store.nodes());
     const events = nodes.flatMap((node) => node.events);
-    // A channel that a node cannot open may be known only from its report.
+    // Events are searched for channels too, because a channel that a node cannot open may be known only from its report.
     const places = visibility.channels === null ? [] : [...(await store.channels()), ...events];
     const hiddenChannels = [...new Set(places.flatMap(({ channel }) => channel || []))].filter(
       (name) => visibility.channels?.includes(name) === false,
@@ -53,7 +53,7 @@ export class VisibleReports {
     this.hidesChannels = hiddenChannels.length > 0;
     this.#hiddenValues = new Set([...hiddenChannels, ...members.strangers]);
     const names = [
-      // The names of CouchDB's databases have `$` for each dot.
+      // Also match the spelling in CouchDB's database names, which have `$` for each dot.
       ...hiddenChannels.flatMap((name) => ['.', '$', '%24'].map((dot) => name.split('.').join(dot))),
       ...othersClients.map((name) => COMMON_NAME + name),
       ...members.strangers,
@@ -93,11 +93,11 @@ export class VisibleReports {
     if (other !== null && !this.#showsParty(event, other)) {
       return { ...event, other: null, message: HIDDEN_TEXT };
     }
-    // This event names a chaincode and a key of a transaction that may belong to any organisation and channel.
+    // `endorsements_differ` always loses its message, which names a chaincode and a key that may belong to any organisation and channel.
     return kind === 'endorsements_differ' || !this.showsWords(message) ? { ...event, message: HIDDEN_TEXT } : event;
   }
 
-  /** Without a channel, an unknown address or chaincode may belong to a hidden channel. */
+  /** Hides an unknown address or chaincode in an event without a channel, because it may belong to a hidden channel. */
   #showsParty({ kind, channel }: NodeEvent, id: string): boolean {
     const isPlaced = channel !== null || this.showsNode(id) || this.#members.parties.has(mspIdOf(id) ?? id);
     const isOthersClient = kind === 'request_refused' && this.#isOthersClient(id);

@@ -35,16 +35,16 @@ async function seenBy(organization: string, txId: string) {
   return { names: items.map(({ name }) => name), hidden };
 }
 
-it('shows the spans of own transactions only', async () => {
+it('shows spans only to the organisation that started the transaction', async () => {
   expect(await seenBy('Org1MSP', OWN)).toEqual({ names: ['span 1', 'span 2'], hidden: undefined });
-  // Org2 endorsed it.
+  // Org2 endorses the transaction, and so can see it.
   await store.append([record({ channel, point: 'endorse.request', tx_id: OWN, receiver: peer(P2) })]);
   expect(await seenBy('Org2MSP', OWN)).toEqual({ names: [], hidden: ['spans'] });
   expect(await seenBy('Org1MSP', OTHER)).toEqual({ names: [], hidden: undefined });
 });
 
 it("hides spans whose trace also belongs to another organisation's transaction", async () => {
-  // Everybody can compute the trace ID.
+  // Anybody can send a span with this trace ID, because anybody can compute the ID.
   await store.append([exampleSpan({ trace: traceIdOf(channel, OTHER), id: 4, txId: OWN })]);
   expect(await seenBy('Org1MSP', OWN)).toEqual({ names: ['span 1', 'span 2'], hidden: ['spans'] });
 });

@@ -31,7 +31,7 @@ async function firstLine(what: string): Promise<string> {
 async function ask(question: string): Promise<string> {
   const silence = new Writable({ write: (_text, _encoding, done) => done() });
   const terminal = createInterface({ input: process.stdin, output: silence, terminal: true });
-  // The terminal has stopped echoing by now.
+  // The question is printed only now, when echo is off, so that a quickly typed secret does not appear on the screen.
   process.stderr.write(question);
   const abort = new AbortController();
   terminal.once('SIGINT', () => abort.abort());

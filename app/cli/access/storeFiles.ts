@@ -14,7 +14,7 @@ export interface StoreFile {
   readonly exists: boolean;
 }
 
-/** Empty if the configuration of the networks is invalid, which the start of FTL reports. */
+/** Returns no files if the configuration of the networks is invalid. `ftl start` reports that error. */
 export function storeFiles(loaded: LoadedOptions): readonly StoreFile[] {
   return configuredNetworks(loaded).map(({ name, options }) => {
     const file = sqliteFileOf(options);

@@ -16,6 +16,6 @@ export async function unknownLimits(loaded: LoadedOptions, account: Account): Pr
     return [];
   }
   const check = withStores(loaded, (stores) => unknownSettingNames([accountUse(account)], stores));
-  // The account has been changed already, and this is only a hint.
+  // Errors are ignored, because the account has already been changed and this check only produces hints.
   return (await check.catch(() => [])).map(({ text }) => `Note: ${english(text)}.`);
 }

@@ -20,7 +20,7 @@ import { textTable } from '../textTable.ts';
 
 /** Only a running server knows the alerts on the metrics of nodes. */
 const NO_MONITORING = { alerts: { kind: 'own', active: async () => [] }, targets: () => [] } as const;
-/** No audit trail records this command, so it has no right to see contents. */
+/** The command gets no right to see contents, because the audit trail does not record its use. */
 const COMMAND_LINE = { name: 'command line', contents: false };
 
 export function inboxCommand(): Command {

@@ -98,7 +98,7 @@ message gives the reason; this block and all later ones are not committed.`,
             bar.update(height, total, {});
           },
           onBlock: (block) => {
-            // One ledger file holds many blocks, so the block number can exceed the total.
+            // The total starts as the number of files. A ledger file holds many blocks, so the total is raised as they are read.
             bar.update(block.number + 1, Math.max(total, block.number + 1), {});
             if (options.json === true) {
               printLine(blockLine(block));

@@ -9,7 +9,7 @@ import { numberFrom, secondsFrom } from '../numberArguments.ts';
 import { chaosCommand } from './chaos.ts';
 import { addUserCommand, revokeUserCommand } from './networkUsers.ts';
 
-/** Node's timers are limited to some weeks. */
+/** Keeps the timeout below the longest delay that Node's timers support, which is 24 days. */
 const MAX_TIMEOUT_S = 1_000_000;
 
 const REPEATABLE = 'Transactions continue in the meantime. After an interruption, run the command again.';

@@ -22,7 +22,7 @@ export function peerCommand(): Command {
     )
     .addHelpText('after', startHelp('core'))
     .action(async ({ peerChaincodedev }: { readonly peerChaincodedev?: boolean }) => {
-      // Registered first, so that a signal during the opening of the ledgers also stops the node gracefully.
+      // The signal handlers are registered first, so that a signal while the ledgers are opening also stops the node gracefully.
       const interrupted = waitForInterrupt();
       const { config, log, modules } = loadNode(
         'core',
@@ -44,7 +44,7 @@ export function peerCommand(): Command {
   return new Command('peer').description('Run a Fabric peer').addCommand(node).addCommand(versionCommand('peer'));
 }
 
-/** Go's switches also take a value, as in `--peer-chaincodedev=true`. */
+/** Parses the value of a boolean flag, because Go's flags accept one, as in `--peer-chaincodedev=true`. */
 function parseSwitch(value: string): boolean {
   const isOn = readSwitch(value);
   if (isOn === null) {

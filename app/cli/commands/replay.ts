@@ -126,7 +126,7 @@ A skipped transaction can hide a change, so use --strict in CI. It exits with 3 
           isQuiet: flags.quiet === true,
         };
         const loaded = optionsOf(command, OPTIONS);
-        // The blocks may belong to any configured network.
+        // The masks of all networks apply, because the blocks may belong to any configured network.
         const masks = [loaded, ...networksOf(loaded).named].flatMap((one) => one.options.contentsMask);
         const options = { ...loaded.options, contentsMask: [...new Set(masks)] };
         process.exitCode = await interruptible((signal) =>

@@ -66,7 +66,7 @@ const withDecision = (command: Command): Command =>
     .option('--note <text>', 'the reason')
     .option('--by <name>', 'name to record as the author (default: your user name on this machine)');
 
-/** Other commands read `2h` as two hours ago, which makes no sense for a silence. */
+/** Parses only absolute times. Other commands read `2h` as two hours ago, which makes no sense for a silence. */
 const time = (edge: 'start' | 'end') => (text: string) => {
   const millis = readMoment(isoSpelling(text), new Intl.DateTimeFormat().resolvedOptions().timeZone, edge);
   if (millis === null) {

@@ -165,7 +165,7 @@ async function createPlan(
   if (recording === true && network === true) {
     throw new ConfigError('--recording and --network cannot be used together.');
   }
-  // The demonstrations have nothing to hide. Contents stay off if the user's own blocks are read as well.
+  // A demonstration has no secrets, so it collects all contents by default, unless the user's own blocks are read as well.
   const isOwnData = BLOCK_SOURCES.some((key) => !loaded.defaulted.has(key));
   const shown =
     loaded.defaulted.has('contents') && !isOwnData ? { ...loaded.options, contents: ['*'] } : loaded.options;
@@ -359,7 +359,7 @@ async function untilStopped({ beside }: Plan, interrupted: Promise<void>): Promi
     print('Stopping …');
     stop.abort(new Error('interrupted'));
   };
-  // Closing the terminal must also stop the network.
+  // SIGHUP is treated as SIGTERM, so that closing the terminal also stops the network.
   process.once('SIGHUP', () => process.emit('SIGTERM'));
   const over = stopped();
   await (beside === undefined ? over : beside(stop.signal));
@@ -399,7 +399,7 @@ function announceUnmatched({ made = [] }: Plan, collector: Collector, logger: Lo
       continue;
     }
     const text = `No files at ${pattern} yet: ${reason}. FTL reads files there as soon as they appear.`;
-    // If both streams go to the same terminal, the text would appear twice.
+    // The warning is not logged if both streams go to a terminal, because the text would appear twice.
     if (!process.stdout.isTTY || !process.stderr.isTTY) {
       logger.warn({ pattern }, text);
     }

@@ -54,7 +54,7 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
         const file = sqliteFileOf(options);
         const paths = [...files, ...typedFiles.flatMap((key) => options[key])];
         const lacksStore = paths.length === 0 && file !== null && !existsSync(file);
-        // The sources in a configuration file also fill the configured store, so the store is preferred because it answers faster.
+        // The store is preferred to the sources in a configuration file, because it holds their data and answers faster.
         const isLive =
           typedSource !== undefined || (lacksStore && !isTyped('store') && hasSources(options, DISCOVERING_SOURCES));
         if (lacksStore && !isLive) {

@@ -50,7 +50,7 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
           drawSpans(spans, { color }),
         ];
         process.stdout.write(`${drawn.filter((text) => text !== '').join('\n\n')}\n`);
-        // Scripts that read the output, or take any text on standard error for a failure, get no hint.
+        // The hint is printed only on a terminal, because a script may treat any text on standard error as a failure.
         if (missing === 'not_stored' && process.stdout.isTTY && trace.chaincode?.startsWith('_') === false) {
           process.stderr.write(
             '\nNo arguments and values are stored. `ftl start` and `ftl import` collect them with --contents NAME.\n',

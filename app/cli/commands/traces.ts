@@ -179,7 +179,7 @@ async function listTraces(pages: AsyncIterable<readonly TraceSummary[]>, format:
 const columns = (start: string, id: string, state: string, block: string, ...rest: string[]): string =>
   [start.padEnd(27), id, state.padEnd(28), block.padStart(7), ...rest].join('  ').trimEnd();
 
-/** A dated ID must not be truncated. */
+/** A dated ID, such as `abcdef01-20251203`, is shown in full, because its date identifies the transaction. */
 const shownId = ({ txId, txIdPrefix }: TraceSummary) => (txIdPrefix === undefined ? txId.slice(0, 12) : txId);
 
 export const traceHeading = (first: TraceSummary): string =>

@@ -26,7 +26,7 @@ export interface CompletedCommand {
   readonly options: readonly CompletedOption[];
   /** The first argument; null if the command takes none. */
   readonly operand: Value | null;
-  /** Empty unless its arguments may be filters. */
+  /** The filters to offer. Empty unless the command's arguments may be filters. */
   readonly filters: Filters;
 }
 
@@ -88,7 +88,7 @@ function valueOf(one: Option | Argument, placeholder: string): Value {
   return /^(files?|paths?|blocks|glob|url)$/.test(placeholder) ? 'file' : 'none';
 }
 
-/** Keeps only the text before the details, to fit into a list. */
+/** Shortens a description to its first clause, so that it fits into a completion list. */
 function brief(description: string): string {
   return shortened(description.replace(/(?: \(FTL_|[;.] ).*/s, '').replace(/\.$/, ''), LONGEST_DESCRIPTION);
 }

@@ -62,7 +62,7 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
       deliver: await blockTargets(options),
       onFailure: (error) => void process.stderr.write(`${terminalText((error as Error).message)}\n`),
     });
-    // A file that was not finished must not look like evidence.
+    // The file is renamed only when it is complete, so that an unfinished file is not mistaken for evidence.
     const partial = `${file}.part`;
     try {
       const manifest = await exportEvidence(

@@ -119,13 +119,13 @@ function targetOf(
   if (name !== undefined) {
     return { id: name };
   }
-  // Only the CA that issued the caller's certificate accepts that certificate.
+  // The caller's certificate supplies the default authority key ID, because only the CA that issued it accepts the request.
   const issued = file === undefined ? caller.certificate : Certificate.fromPem(readPem('--certificate', file));
   const aki = Buffer.from(issued.extensions.authorityKeyIdentifier ?? []).toString('hex');
   return { serial: serial ?? serialText(issued.serialNumber), aki };
 }
 
-/** Basic authentication ends the name at a colon, and a common name has at most 64 bytes. */
+/** Rejects a colon, which ends the name in Basic authentication, and names longer than the 64 bytes of a common name. */
 function checkName(name: string): void {
   if (name === '' || name.includes(':') || Buffer.byteLength(name) > 64) {
     throw new CaError(

@@ -112,7 +112,7 @@ async function* newBlocks(
       }
       counts.known++;
     } else if (last?.number === view.number && Buffer.compare(last.hash, view.hash) === 0) {
-      // Two files can contain the same block, if they come from two peers or have two formats.
+      // A repeated block is skipped. Two files can contain the same block if they come from two peers or have two formats.
       counts.known++;
     } else {
       last = view;
@@ -130,7 +130,7 @@ async function* blocksIn(files: readonly string[], channelId: string): AsyncGene
         expectFabric(block, path);
         isFirst = false;
       }
-      // A node's folder has the ledger files of all its channels.
+      // The channel of each file is checked, because a node's folder has the ledger files of all its channels.
       if (offset === 0 && block.channel !== channelId) {
         throw new BlockFileError(path, `does not belong to channel ${channelId}. Specify one channel's folder`);
       }

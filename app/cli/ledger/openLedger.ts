@@ -49,7 +49,7 @@ export async function openReadOnly(folder: string, channel: string | undefined):
     await blocks.close();
     throw error;
   }
-  // `folder` may be the `fileSystemPath` of a peer, which contains the databases in a subfolder.
+  // The path is derived from `found`, because `folder` may be a peer's `fileSystemPath`, which has the databases in a subfolder.
   const databases = dirname(resolve(found.folder));
   return {
     channelId,

@@ -5,7 +5,7 @@ import { certificateDetails } from '#fabric/protos/certificateDetails.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 
 /**
- * A chain may have SM2 certificates and still hash with SHA-256. Validation would call its configuration invalid.
+ * Refuses a chain that has SM2 certificates but hashes with SHA-256, because validation would call its configuration invalid.
  * @throws LedgerError `unsupported`
  */
 export function refuseSm2(block: BlockView | null): void {

@@ -2,7 +2,7 @@
 export async function interruptible<T>(task: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const stop = new AbortController();
   const onSignal = (): void => stop.abort(new Error('interrupted'));
-  // A terminal and its shell may each send SIGHUP.
+  // The SIGHUP listener stays after the first signal, because a terminal and its shell may each send one.
   process.once('SIGINT', onSignal).once('SIGTERM', onSignal).on('SIGHUP', onSignal);
   try {
     return await task(stop.signal);

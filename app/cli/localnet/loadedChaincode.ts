@@ -4,7 +4,7 @@ type Chaincodes = Pick<Layout, 'chaincodes'>;
 
 /**
  * Returns the sample chaincode of the channel, because the load calls its functions. If there is none, returns the first chaincode, which
- * may be a copy of it.
+ * may be a copy of the sample.
  */
 export function defaultChaincode(
   channelId: string,

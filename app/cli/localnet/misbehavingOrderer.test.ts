@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 
 const ROOT = new URL('../../../', import.meta.url);
 const ENTRY_POINT = 'app/cli/localnet/misbehavingOrderer.ts';
-/** Static and dynamic imports, also of types. */
+/** Matches static and dynamic imports, including imports of types. */
 const IMPORTS = /(?:from|import)\s*\(?\s*'((?:\.{1,2}\/|#)[^']+\.[jt]s)'/g;
-/** Also the files of workers and child processes. */
+/** Matches imports, and also the URLs of files that run as workers or child processes. */
 const MENTIONS = /(?:from|import|new URL)\s*\(?\s*'((?:\.{1,2}\/|#)[^']+\.[jt]s)'/g;
 
 /** Returns the misbehaving modules among all modules that are reachable from a file. */

@@ -6,7 +6,7 @@ import { onUserSignal } from '#bin/debuggerGuard.js';
 /** The names that Go uses for the signals. */
 const DESCRIPTIONS = { SIGINT: 'interrupt', SIGTERM: 'terminated', SIGUSR1: 'user defined signal 1' } as const;
 
-/** Scripts for Go's nodes wait for this line. */
+/** Logs a signal in the words of Fabric's Go nodes, because existing scripts wait for this line. */
 function logReceived(signal: keyof typeof DESCRIPTIONS, log: NodeLog): void {
   log.info({}, `Received signal: ${constants.signals[signal]} (${DESCRIPTIONS[signal]})`);
 }

@@ -31,9 +31,9 @@ export class InventoryNews {
     const last = this.#last.get(title) ?? { nodes: [], problems: [] };
     this.#last.set(title, inventory);
     const before = (node: FoundNode) => last.nodes.find(({ name }) => name === node.name);
-    // Discovery also drops a peer whose container has only stopped.
+    // A node with a container counts as present, because discovery also drops a peer whose container has only stopped.
     const present = [...nodes, ...known.filter(({ container }) => container !== undefined)];
-    // A peer of a profile takes the name in its certificate as soon as discovery reports that name.
+    // A missing peer of a profile may only have been renamed, because it takes its certificate's name once discovery reports it.
     const mayBeRenamed = inventory.source === 'profile' && nodes.some((node) => before(node) === undefined);
     const changes = {
       found: nodes.filter((node) => before(node) === undefined),
@@ -58,7 +58,7 @@ export class InventoryNews {
     return ASPECTS.flatMap((aspect) => {
       const lacks = nodes
         .filter(isFabricNode)
-        // Files or a list of targets may cover a node outside of containers. The Sources page takes that into account.
+        // Skip nodes outside containers, because files or a list of targets may cover them. The Sources page takes that into account.
         .filter(({ container }) => aspect === 'blocks' || container !== undefined)
         .flatMap(({ name, lacks: { [aspect]: lack } }) =>
           lack === undefined ? [] : [{ name, step: english(lack), opening: openingOf(lack, inventories) }],
@@ -67,7 +67,7 @@ export class InventoryNews {
         .filter(({ name, step }) => this.#isNew(`${aspect} ${name} ${step}`));
       return Array.from(Map.groupBy(lacks, ({ opening, step }) => opening + step).values(), (same) => {
         const { name: address, opening, step } = same[0]!;
-        // A peer without a channel has no blocks that FTL could lack. Saved inventories contain texts instead of text IDs.
+        // A peer without a channel has no blocks to lack. Its text is compared, because saved inventories contain no text IDs.
         return step === english(DELIVER_TEXTS.noChannelYet({ address }))
           ? step
           : `${opening} the ${aspect} of ${listOf(same.map(({ name }) => name))}. ${step}`;
@@ -82,7 +82,7 @@ export class InventoryNews {
   }
 }
 
-/** A source that pulls blocks reports only its own gaps, because files or a platform that reports later may supply the blocks. */
+/** A source that pulls blocks says "cannot read", not "FTL lacks", because files or a platform may still supply the blocks. */
 function openingOf(lack: Text, inventories: readonly Inventory[]): string {
   const origin = inventories.find(({ nodes }) => nodes.some(({ lacks }) => lacks.blocks === lack));
   return origin?.source === 'profile' || origin?.source === 'deliver'

@@ -6,7 +6,7 @@ import { InventoryNews } from './inventoryNews.ts';
 
 const EVERY_MS = 1000;
 
-/** The process ID alone is not enough, because in a container each run has the same process ID. */
+/** Also compares the time of saving, because in a container each run has the same process ID. */
 const isOfThisProcess = ({ collector, savedAt }: SavedInventory): boolean =>
   collector.host === hostname() && collector.pid === process.pid && savedAt >= performance.timeOrigin;
 

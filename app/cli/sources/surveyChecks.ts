@@ -30,7 +30,7 @@ function sourceChecks(inventory: Inventory): Check[] {
 
 function nodeChecks(node: NodeSources): Check[] {
   const { name, blocks, container } = node;
-  // A survey keeps no raw lines, so it knows nothing about the logs of services.
+  // Only Fabric nodes are checked. A survey keeps no raw lines, so it knows nothing about the logs of other services.
   const aspects = isFabricNode(node) ? ASPECTS : [];
   const read = aspects
     .filter((aspect) => node[aspect].state === 'read')

@@ -32,7 +32,7 @@ export interface Survey {
 
 /** Reads a running network into a temporary store up to the present, and computes its verdict. */
 export async function surveyNetwork(options: Options, store: TraceStore): Promise<Survey> {
-  // The result names each problem once, so the warnings of retries would only repeat it.
+  // Warnings are not logged, because the result names each problem once, and the warnings of retries would only repeat it.
   const logger = createLogger(['info', 'warn'].includes(options.logLevel) ? 'error' : options.logLevel);
   const collector = await startCollector(readingOptions(options, store), { store, logger, registry: new Registry() });
   try {
@@ -43,7 +43,7 @@ export async function surveyNetwork(options: Options, store: TraceStore): Promis
     const troubles = new Map(contacts.map(({ target, metrics }) => [target.id, metrics]));
     const counts = new Map(contacts.flatMap(({ target, proposals }) => (proposals ? [[target.id, proposals]] : [])));
     const source = { proposals: () => Promise.resolve(counts) };
-    // Logs without new lines mean an idle network only if the nodes respond.
+    // The targets are passed only if all nodes respond, because only then do logs without new lines mean an idle network.
     const monitoring = { targets: () => (contacts.every(({ hasResponded }) => hasResponded) ? targets : []), source };
     const status = isRead ? await refreshPass(store).then(() => readStatus({ store, monitoring })) : null;
     const { nodes } = await readSources({ store, inventories, targets, metrics: () => Promise.resolve(troubles) });
@@ -69,7 +69,7 @@ async function untilRead(collector: RunningCollector, store: TraceStore): Promis
   let readAt: number | null = null;
   while (Date.now() - startedAt < READ_MS) {
     const { isRead, caughtUp, inventories, added } = collector.status();
-    // On a busy network, the queue is never empty.
+    // Wait only for the records that were read by this time, because the queue is never empty on a busy network.
     readAt ??= isRead ? Date.now() : null;
     const isEmpty = caughtUp && added === 0 && inventories.every(({ nodes }) => nodes.length === 0);
     if (readAt !== null && (isEmpty || (await isStored(store, readAt)))) {

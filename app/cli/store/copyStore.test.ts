@@ -145,7 +145,7 @@ describe('copying a store', () => {
           return;
         }
         added = true;
-        // The last page has been read.
+        // The copy has read its last page, so these records arrive late.
         void source.append(exampleRecords().slice(0, 0), new Map([['file:a', '8']]));
         void source.append(blockRecords({ number: 1, txs: { [IDS.onlyInList]: 'VALID' }, channel: 'aaa' }));
       },

@@ -74,7 +74,7 @@ export async function copyStore(
   const totals = { added: 0, known: 0 };
   const note = readNote((await target.checkpoints(noteKey)).get(noteKey));
   await copyPages(source, target, { ...options, note, noteKey, total: from.records, totals });
-  // Read before the records are compared, so that the comparison includes all records that the checkpoints cover.
+  // Read the checkpoints before the comparison, so that it includes all records that they cover.
   const checkpoints = await source.checkpoints();
   const compared = await verify(source, target, options, from.records);
   const journal = await copyJournal(source, target);

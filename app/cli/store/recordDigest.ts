@@ -11,7 +11,7 @@ export class RecordDigest {
   add({ id, record }: StoredRecord): void {
     const own = BigInt(`0x${hash('sha256', `${id} ${canonical(inOneForm(record))}`).slice(0, 32)}`);
     this.records++;
-    // A sum does not depend on the order, and unlike XOR it shows duplicates.
+    // The hashes are added, because a sum does not depend on their order, and unlike XOR it shows duplicates.
     this.#sum = (this.#sum + own) & MASK;
   }
 

@@ -47,7 +47,7 @@ export const splitUrls = (text: string): string[] =>
       (/\/\/.*[/?]/.test(entry) || /^[^/]*@/.test(rest)) && !/^(\s|\W*https?[:：])/i.test(rest),
   );
 
-/** A store can contain separators, for example between the nodes of Elasticsearch. */
+/** Splits between networks only. A store's URL can contain separators, for example between Elasticsearch nodes. */
 export const splitNetworks = (text: string): string[] =>
   splitExcept(
     text,
@@ -55,5 +55,5 @@ export const splitNetworks = (text: string): string[] =>
       entry.includes('=') && !/^\s*([^=/:]+=|[\w-]*\s*$)/.test(rest.split(SEPARATOR)[0] ?? ''),
   );
 
-/** A mask stays as it is, because names of fields can contain spaces and full-width signs. */
+/** Normalises only the `*:` prefix of a mask, because names of fields can contain spaces and full-width characters. */
 export const splitMasks = (text: string): string[] => splitList(text).map((mask) => mask.replace(/^[*＊][:：]/, '*:'));

@@ -5,7 +5,7 @@ import { timeZoneNamed } from '#base/timeZone.ts';
 const Filled = z.string().min(1);
 const Mailbox = z.string().regex(/^[^\s@<>,;]+@[^\s@<>,;]+$/, 'must be one address, such as oncall@example.com');
 const HostName = z.string().regex(/^[\w.-]+$/, 'must be a host name, such as ftl.example.com');
-/** Any other name, such as a chat's `#ops`, would silently filter out the alerts of all channels. */
+/** Accepts only Fabric channel names. A chat channel such as `#ops` would silently filter out the alerts of all channels. */
 const Channel = z.string().regex(/^[a-z][a-z\d.-]*$/, 'must be the name of a Fabric channel, such as mychannel');
 
 const COMMON = {

@@ -3,7 +3,7 @@ import { CLIENT_AUTHENTICATIONS, LIMIT_KEYS } from '#base/settings/openIdProvide
 import { ROLES } from '#base/settings/roles.ts';
 import { splitList } from '#base/settings/typedList.ts';
 
-/** YAML reads `a，channels：b` as one text, so the entry would lose its next key. */
+/** Detects a key after a full-width comma, because YAML reads `a，channels：b` as one text, and the entry would lose that key. */
 const SWALLOWED_KEY = /[，、；]\s*(claim|value|role|organizations|channels|networks|contents|rawLogs)\s*[:：]/;
 const Name = z
   .string()
@@ -16,7 +16,7 @@ const Texts = z
   .array(Name)
   .overwrite((texts) => texts.flatMap(splitList))
   .min(1);
-/** A rule with a mistyped value never matches, so a later rule may give its users more rights. YAML rounds long numbers. */
+/** Lists and long numbers, which YAML rounds, are refused: the rule would never match, and a later rule may grant more rights. */
 const ONE_VALUE = 'must be one value. Write a rule for each value, and a long number in quotes';
 const ClaimValue = z.union(
   [Name, z.number().refine((value) => Math.abs(value) <= Number.MAX_SAFE_INTEGER, ONE_VALUE), z.boolean()],

@@ -42,7 +42,8 @@ const VERB = new RegExp(`%\\{(${Object.keys(VERBS).join('|')})(?::([^}\\n]*))?\\
 export function compileFormatString(format: string): Part {
   const parts: Part[] = [];
   const verbs = [...format.matchAll(VERB)];
-  // The collector uses this name to tell FTL's entries from Go's, because request text can imitate the marker in the last field.
+  // The logger gets a prefix by which the collector tells FTL's entries from Go's, because request text can imitate the last field's
+  // marker.
   const prefix = verbs.some(({ 1: verb }) => verb === 'shortfunc') ? '' : `${LOG_MARK.value}.`;
   let done = 0;
   for (const { 0: whole, 1: verb = '', 2: option = '', index } of verbs) {
@@ -73,7 +74,7 @@ function inertText(message: string): string {
   return withoutEntries(terminalText(message));
 }
 
-/** Escapes the arrow of `[logger] function -> `, because readers accept an entry behind any prefix. */
+/** Escapes the arrow of `[logger] function -> `, because log parsers would recognise an entry even in the middle of a line. */
 function withoutEntries(line: string): string {
   return line.replaceAll(/(\] \S+ -)>/g, String.raw`$1\u003e`);
 }

@@ -66,7 +66,7 @@ function offset({ offsetMinutes }: ZonedTime, element: string): string {
   return `${offsetMinutes < 0 ? '-' : '+'}${zeros(Math.floor(minutes / 60), 2)}${rest}`;
 }
 
-/** Nines drop trailing zeros. */
+/** Formats the fraction of a second. As in Go, a layout of nines (`.999`) drops trailing zeros. */
 function fraction({ wall }: ZonedTime, element: string): string {
   const digits = `${zeros(wall.getUTCMilliseconds(), 3)}000000`.slice(0, element.length - 1);
   const written = element.endsWith('9') ? digits.replace(/0+$/, '') : digits;

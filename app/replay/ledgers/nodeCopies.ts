@@ -16,7 +16,7 @@ import { type LedgerCopy, LedgerError, type LedgerRequest } from './ledgerCopy.t
 const DELIVERED_BYTES = 2 * 2 ** 20;
 /** Containers are read in larger pieces, because the engine resends a 64 MiB file from its start for each piece. */
 const COPIED_BYTES = 16 * 2 ** 20;
-/** A frozen node accepts the connection, and must not hold up the others. */
+/** A timeout for opening, because a frozen node accepts the connection and must not hold up the others. */
 const OPEN_MS = 20_000;
 
 /** The copies behind the Deliver services of nodes. */
@@ -35,7 +35,7 @@ export function deliveredCopies(
     resources.defer(() => clearTimeout(timer));
     const connection = resources.use(new BlockConnection(target));
     const expected = request.channel === undefined ? (target.expectedChannels ?? []) : [request.channel];
-    // The identity may read blocks without the right to list channels.
+    // Fall back to the expected channels, because the identity may read blocks without the right to list channels.
     const listed = () => connection.channels(signal).catch(expected.length > 0 ? () => expected : null);
     const channels = target.channels ?? (await listed());
     const isAsked = (channel: string) => channel === request.channel || !channels.includes(request.channel ?? '');

@@ -166,7 +166,7 @@ it('has no request open while the consumer runs, and continues at another node i
   await expect(numbersOf(ledger)).rejects.toMatchObject({ code: 'unreadable', message: 'peer1 is down' });
 });
 
-it('reads running peers in containers through a half-written block, and a stopped one only if none runs', async () => {
+it('reads the ledgers of running peer containers up to a half-written block, and uses a stopped peer only if none is running', async () => {
   const platform = new MemoryPlatform();
   const path = `/var/hyperledger/production/${FILE}`;
   const numbers = async () =>

@@ -19,11 +19,11 @@ it.each([
   expect(() => auditorWithoutMsp({ ...first, ...limit }, later)).toThrow('a value in the claim “msp”');
 });
 
-it('applies a later rule with a limit of its own when the claim of a limit is missing', () => {
+it('applies a later rule that has its own limit when the user lacks the claim for the limit of the first rule', () => {
   const later = { ...everybody, organizations: ['Org1MSP'] };
   expect(auditorWithoutMsp({ ...auditors, ...limit }, later)).toMatchObject(later);
 });
 
-it("applies a group's rule that follows a rule for all users with an organisation claim", () => {
+it('applies a later rule for a group when the user lacks the organisation claim that a rule for all users needs', () => {
   expect(auditorWithoutMsp({ ...everybody, ...limit }, auditors).organizations).toBeNull();
 });

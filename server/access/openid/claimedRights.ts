@@ -45,7 +45,8 @@ export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights 
       limit === null || 'length' in limit ? limit : valuesOf(limit.claim),
     );
     const absent = LIMIT_KEYS.filter((_key, at) => limits[at]?.length === 0);
-    // A missing claim must not lift a limit. A rule without the limit applies only if it needs a claim and the skipped rule needs none.
+    // A missing claim must not lift a limit. After a rule was skipped for a missing claim, a rule without that limit applies only if it
+    // tests a claim and the skipped rule tests none.
     if (undecided.some((one) => rule[one.key] === null && (one.rule.claim !== null || rule.claim === null))) {
       continue;
     }

@@ -182,7 +182,7 @@ function browserSecret(request: Request): string | null {
 function setBrowserSecret(response: Response): string {
   const secret = newSecret();
   const secure = isSecure(response.req);
-  // With `strict`, the browser would not send the cookie after the provider's redirect.
+  // The cookie is `lax`, because the browser would not send a `strict` cookie after the provider's redirect.
   const attributes = { httpOnly: true, sameSite: 'lax', path: '/', secure } as const;
   response.cookie(secure ? `__Host-${COOKIE}` : COOKIE, secret, attributes);
   return secret;

@@ -149,7 +149,7 @@ export class OpenIdClient {
     }).href;
   }
 
-  /** A provider may list a method of sending the secret and still refuse it, for this client or encoding. The code then stays valid. */
+  /** Tries the second method of sending the secret if the provider lists but refuses the first. The code stays valid meanwhile. */
   async #redeemCode(configurations: Configurations, address: URL, { state, nonce, verifier }: Checks) {
     const expected = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
     const [first, second] = configurations;
@@ -165,7 +165,7 @@ export class OpenIdClient {
     }
   }
 
-  /** Some providers, such as AD FS, issue access tokens that their own userinfo endpoint refuses. Their ID token has all claims. */
+  /** Tolerates a refusal, because some providers (AD FS) refuse their own access tokens here. Their ID token has all claims. */
   async #userinfo(configuration: Configuration, accessToken: string, subject: string): Promise<Claims> {
     if (configuration.serverMetadata().userinfo_endpoint === undefined) {
       return {};
@@ -183,8 +183,8 @@ export class OpenIdClient {
   }
 
   /**
-   * With an address that is not registered, providers show an error and do not end their session. So FTL first asks without a session,
-   * which ends nothing.
+   * Tests whether the provider accepts the post-logout redirect URI, because with an unregistered URI it shows an error and does not end
+   * its session. The test request has no session, so it signs nobody out.
    */
   async #acceptsReturn(configuration: Configuration, returnTo: string): Promise<boolean> {
     const address = buildEndSessionUrl(configuration, { post_logout_redirect_uri: returnTo });
@@ -243,7 +243,7 @@ async function discover({
   clientAuthentication,
 }: OpenIdProvider): Promise<Configurations> {
   const address = new URL(issuer);
-  // The options allow plain HTTP only on this machine.
+  // Plain HTTP is safe to allow here, because the options accept it only for a provider on this machine.
   const execute = address.protocol === 'http:' ? [allowInsecureRequests] : [];
   const found = await discovery(address, clientId, undefined, None(), { execute, timeout: TIMEOUT_S });
   const server = found.serverMetadata();

@@ -27,7 +27,7 @@ export class PendingSignIns {
 
   /** @param browser the secret in a cookie of the browser */
   add(pending: PendingSignIn, browser: string): void {
-    // The oldest are at the beginning of the map.
+    // Drop expired and surplus sign-ins. The oldest are at the beginning of the map.
     for (const [state, { until }] of this.#kept) {
       if (until > this.#now() && this.#kept.size < MAX_PENDING) {
         break;

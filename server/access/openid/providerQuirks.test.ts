@@ -89,7 +89,7 @@ async function signIn(person: keyof typeof PEOPLE, via = 'company', query = '') 
 const refusedWith = (text: string) => ({ role: null, page: expect.stringContaining(text) });
 const warnings = (): unknown[] => server.log.filter(({ level }) => level === 40).map(({ msg }) => msg);
 
-describe('rules on the email claim', () => {
+describe('sign-in rules that test the email claim', () => {
   it('matches an email address that the provider has verified', async () => {
     expect(await signIn('boss')).toMatchObject({ name: `${BOSS} (company)`, role: 'administrator' });
   });

@@ -10,7 +10,7 @@ const VERIFIED_BY: ReadonlyMap<string, string> = new Map([
 export function mergeClaims(ofIdToken: Claims, ofUserinfo: Claims): Claims {
   const merged = { ...ofUserinfo, ...ofIdToken };
   for (const [claim, flag] of VERIFIED_BY) {
-    // A verification flag applies only to the claim value that was sent with it.
+    // If the two values differ, keep the ID token's flag, because a flag applies only to the value that was sent with it.
     if (claim in ofIdToken && claim in ofUserinfo && ofIdToken[claim] !== ofUserinfo[claim]) {
       merged[flag] = ofIdToken[flag];
     }

@@ -162,7 +162,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
         }
       }
       await pipeline(Readable.from(parts()), response).catch((error: NodeJS.ErrnoException) => {
-        // The client has cancelled the download.
+        // A premature close is not an error, because it only means that the client has cancelled the download.
         if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
           throw error;
         }

@@ -28,7 +28,7 @@ const EXAMPLE: z.infer<typeof Session> = {
 };
 const answer = { name: 'Session', schema: Session, description: 'The session', example: EXAMPLE };
 
-/** Starting a session needs the response, for its cookie. */
+/** Returns the response of a request, because starting a session must set a cookie. */
 const responseOf = (request: Request) => {
   if (request.res === undefined) {
     throw new Error('The request has no response.');

@@ -31,7 +31,7 @@ export function originCheck(allowedHosts: readonly string[], metrics: ServerMetr
 
 function isOwn(request: Request, names: ReadonlySet<string | null>): boolean {
   const site = request.get('Sec-Fetch-Site');
-  // `none`: the user's own action. `same-site` may be another port of this machine or another host of the domain.
+  // Accept `none`, which is the user's own action. Refuse `same-site`, which may be another port or another host of the domain.
   if (site !== undefined) {
     return site === 'same-origin' || site === 'none';
   }

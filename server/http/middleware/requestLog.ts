@@ -20,11 +20,11 @@ export function requestLog(logger: Logger, metrics: ServerMetrics): RequestHandl
     const id = given !== undefined && ACCEPTED_ID.test(given) ? given : randomUUID();
     response.locals['requestId'] = id;
     response.setHeader('X-Request-Id', id);
-    // The router rewrites `url`.
+    // The path is captured now, because the router rewrites `url`.
     const { method, path } = request;
     // The query is not logged for OpenID callback URLs, because they contain authorization codes.
     const query = path.startsWith('/sign-in/') ? undefined : request.originalUrl.split('?')[1];
-    // The socket may be gone when the response is closed.
+    // The address is read now, because the socket may be gone when the response is closed.
     const address = request.ip ?? null;
     response.once('close', () => {
       const nanoseconds = Number(process.hrtime.bigint() - startedAt);
@@ -36,7 +36,7 @@ export function requestLog(logger: Logger, metrics: ServerMetrics): RequestHandl
       );
       const level = status >= 500 ? 'error' : QUIET.has(path) ? 'debug' : 'info';
       const problem = response.locals['problem'] as string | undefined;
-      // The search page sends the same text to several operations, of which only some look into contents.
+      // Omit free text for all operations, because the search page sends the same text to several, and some of them search contents.
       const isTextSought = (response.locals['principal'] as Principal | undefined)?.contents === true;
       logger[level](
         {

@@ -28,7 +28,7 @@ export function clientRateLimit({ clientRequestRate }: ServerLimits, metrics: Se
   return rateLimit({
     windowMs: WINDOW_MS,
     limit: clientRequestRate,
-    // A liveness probe can share its address with other clients, and its failure kills FTL.
+    // `/livez` is exempt, because a liveness probe can share its address with other clients, and its failure kills FTL.
     skip: (request) => isLocal(request) || request.path === '/livez',
     keyGenerator: clientOf,
     standardHeaders: false,

@@ -90,7 +90,7 @@ export class Listener {
     const { server } = this;
     const closed = once(server, 'close');
     server.close();
-    // Connections with a running request become idle later, and `close` does not close them then.
+    // Close idle connections repeatedly, because `close` misses connections that become idle after their running request.
     const sweep = setInterval(() => server.closeIdleConnections(), 25);
     const deadline = setTimeout(() => {
       // This includes sockets in the TLS handshake, which `closeAllConnections` leaves open.
@@ -103,7 +103,7 @@ export class Listener {
     clearTimeout(deadline);
   }
 
-  /** The failed TLS socket cannot send a response that the client understands, but the underlying TCP connection can. */
+  /** Responds on the underlying TCP connection, because the failed TLS socket cannot send anything that the client understands. */
   #refusePlainHttp({ remoteAddress, remotePort }: Socket): void {
     const plain = [...this.#sockets].find(
       (socket) => socket.remotePort === remotePort && socket.remoteAddress === remoteAddress,

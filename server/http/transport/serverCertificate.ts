@@ -79,7 +79,7 @@ export class ServerCertificate {
       : null;
   }
 
-  /** Browsers refuse the page once the certificate has expired, so the operator must learn of it from the log. */
+  /** Logs an expired certificate, because browsers then refuse the page, so it cannot show the warning. */
   #reportExpiry(logger: Logger): void {
     if (this.#leaf.validToDate < new Date()) {
       logger.warn(`the TLS certificate expired at ${this.#leaf.validToDate.toISOString()}`);

@@ -54,7 +54,7 @@ function mergeAlerts(ofRules: readonly Alert[], open: readonly Incident[], targe
     if (incident === undefined) {
       return alert;
     }
-    // The incident's own alert may inhibit the rule's alert, and notify in its place.
+    // The rule's alert is not shown as silenced if the incident's own alert inhibits it and notifies in its place.
     const isNotified = repeated.some(({ silenced, labels }) => !silenced && labels['incident'] === incident.id);
     return Object.assign({}, alert, { incident: incident.id, silenced: alert.silenced && !isNotified });
   });

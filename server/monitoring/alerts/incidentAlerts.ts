@@ -42,7 +42,7 @@ export function incidentLabels({ id, kind, severity, channel, nodes }: LabelFiel
 }
 
 export function alertLabels(incident: LabelFields): Labels {
-  // Alerts have no severity `error`, and a failed node needs action at once.
+  // An incident of severity `error` becomes `critical`, because alerts have no such severity and a failed node needs action at once.
   const [alertname, severity] =
     incident.severity === 'warning' ? [INCIDENT_ALERT_NAMES[1], 'warning'] : [INCIDENT_ALERT_NAMES[0], 'critical'];
   return { alertname, ...incidentLabels(incident), severity };
@@ -53,7 +53,7 @@ function costOf({ transactions, to, hasUncountedHarm, kind, place }: Incident): 
     COSTS[effect]({ count: transactions[effect] }),
   );
   const uncounted = hasUncountedHarm ? COSTS.uncounted() : null;
-  // All calls of an organisation may fail at its gateway, without a noticeable drop in the channel's rate.
+  // Warn of unseen failures, because all calls of an organisation may fail at its gateway without a noticeable drop in the rate.
   const unseen = kind === 'node_down' && place.party !== 'ordering' ? COSTS.unseen() : null;
   if (parts.length === 0) {
     return uncounted ?? paragraph(COSTS.none(), unseen);

@@ -11,7 +11,7 @@ const READ_MS = 2000;
 export function createIncidentGauge(registry: Registry, read: () => Promise<ReportWithLag>): Gauge {
   let reading: Promise<void> | null = null;
   let firingIds: ReadonlySet<string> = new Set();
-  // Both gauges of a scrape show the same report.
+  // Both gauges share one read, so that a scrape shows the same report in both.
   const collect = () =>
     (reading ??= orTimeout(update(), READ_MS, () => {}, BACKGROUND_CLOCK)
       .catch(() => {})

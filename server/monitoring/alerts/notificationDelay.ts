@@ -10,7 +10,7 @@ export interface ReportWithLag extends IncidentReport {
   readonly lag?: Lag | null;
 }
 
-/** A restart or a busy machine causes these kinds of incidents for a moment. */
+/** These kinds of incidents are delayed, because a restart or a busy machine causes them for a moment. */
 export const TRANSIENT_KINDS: ReadonlySet<IncidentKind> = new Set([
   'node_down',
   'node_frozen',
@@ -21,7 +21,7 @@ export const TRANSIENT_KINDS: ReadonlySet<IncidentKind> = new Set([
   'chaincode_unavailable',
   'organization_absent',
 ]);
-/** Log shippers retry for minutes, and a blind spot harms no client meanwhile. */
+/** The delay for incidents about missing logs. It is long, because log shippers retry for minutes and no client is harmed. */
 const BLIND_SPOT_MS = 10 * 60_000;
 
 /** How long an incident must last before its alert fires, like `for` in a Prometheus rule. */
@@ -40,7 +40,7 @@ function delayOf(incident: Incident): number {
 
 /** Whether the alert of an open incident must wait, because the incident is too young or may only reflect FTL's own lag. */
 export function isPending(incident: Incident, { at, isLive, lag = null }: ReportWithLag, now: number): boolean {
-  // Without a collector, the time of the report advances only when a probe writes a record.
+  // Without a collector the clock is used, because the time of the report then advances only when a probe writes a record.
   const time = isLive && at !== null ? Date.parse(at) : now;
   return !holdsDespiteLag(incident, lag, isLive) || Math.max(0, time - Date.parse(incident.from)) < delayOf(incident);
 }

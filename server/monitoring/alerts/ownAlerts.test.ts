@@ -131,7 +131,7 @@ describe('built-in alerts', () => {
     }
   });
 
-  it('fires FtlPeerBehind when a peer is below the channel’s height of a minute ago for two minutes', async () => {
+  it('fires FtlPeerBehind when a peer stays for two minutes below the height that the channel had a minute earlier', async () => {
     const same = [3, 3, 3, 3, 3];
     const all = [
       scraped(target('ahead'), both([10, 20, 30, 40, 50], same)),
@@ -183,7 +183,7 @@ describe('built-in alerts', () => {
           { component: 'db', reason: 'slow' },
         ],
       }),
-      // The failed scrapes already report an unreachable node.
+      // An unreachable node raises no health alert, because the failed scrapes already report it.
       state(other, { health: 'unreachable' }),
     ];
     await lookAt(0);

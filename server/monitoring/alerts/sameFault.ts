@@ -14,7 +14,7 @@ type SameFault = readonly [
 ];
 
 const NODE = ['node', 'msp'];
-/** Alerts on the metrics of nodes have no label `network`. Alerts on FTL's own metrics have it. */
+/** Only alerts on FTL's own metrics can be compared by `network`, because alerts on the metrics of nodes lack that label. */
 const CHANNEL = ['channel'];
 const CHANNEL_OF_NETWORK = ['network', 'channel'];
 /** Findings of transactions are counted for the whole network, so they have no labels to compare. */

@@ -163,7 +163,7 @@ export class LogSpecs {
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.allSettled(this.#turns.values());
-    // Includes changes of earlier processes, but not those of other running processes.
+    // Restore the changes of this process and of earlier processes, but not those of other running processes.
     const all = (await this.#modules.held.all()).filter((held) => !isOfAnother(held));
     await Promise.all(all.map(({ id }) => this.#restore(id)));
     for (const timer of this.#timers.values()) {
@@ -295,7 +295,7 @@ export class LogSpecs {
     await this.#tidy(id, () => this.#modules.held.remove(id));
   }
 
-  /** A stale entry does no harm, because FTL restores only specifications that the node still has. */
+  /** Only logs a failure. A stale entry does no harm, because FTL restores only specifications that the node still has. */
   async #tidy(id: string, work: () => Promise<void>): Promise<void> {
     await work().catch((error: unknown) =>
       this.#modules.logger.warn({ node: id, reason: String(error) }, 'failed to update saved log specification'),

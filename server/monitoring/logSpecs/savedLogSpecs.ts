@@ -42,7 +42,7 @@ export interface SavedLogSpecs {
 const SELF: SavedLogSpec['owner'] = { host: hostname(), pid: process.pid };
 const SUFFIX = '.json';
 const MAX_BYTES = 256 * 1024;
-/** More than the maximum number of nodes. */
+/** This limit is higher than the maximum number of nodes, each of which has one file. */
 const MAX_FILES = 1000;
 
 /**

@@ -25,7 +25,7 @@ const TEXTS = defineTexts('discoveredTargets', {
 
 const READ_MS = 1000;
 const RETRY_MS = 3000;
-/** Shorter than the time after which a failed scrape becomes an alert. */
+/** How long a removed target is kept. It is shorter than the time after which a failed scrape becomes an alert. */
 const LINGER_MS = 30_000;
 
 interface Candidate {
@@ -80,7 +80,7 @@ export class DiscoveredTargets {
     return [...this.#candidates.values()].filter(({ isReached }) => isReached).map(({ target }) => target);
   }
 
-  /** Also returns unroutable and just vanished targets, so that their samples survive an outage or a collector's change of thread. */
+  /** Includes unreachable and recently removed targets, so that their samples survive an outage or a collector's thread change. */
   recentTargets(): NodeTarget[] {
     return [...this.#recent.values()].map(({ target }) => target);
   }
@@ -116,7 +116,7 @@ export class DiscoveredTargets {
       this.#isReading = false;
     }
     this.#updateCandidates();
-    // Only a new connection shows that a tunnel works again.
+    // Also contact nodes with a broken route, because only a new connection shows that a tunnel works again.
     const due = [...this.#candidates.values()].filter(
       ({ target, isReached, retryAt }) => retryAt <= this.#now() && (!isReached || target.route?.problem !== undefined),
     );
@@ -124,7 +124,7 @@ export class DiscoveredTargets {
     this.#updateRecent();
   }
 
-  /** Forwarded ports end with their collector. Until its inventory expires, the closed ports would look like dead nodes. */
+  /** Drops the inventories of killed collectors, because their forwarded ports are closed and would look like dead nodes. */
   #withoutKilled(all: readonly SavedInventory[]): SavedInventory[] {
     const local = all.filter(({ collector }) => collector.host === hostname());
     const pids = local.map(({ collector }) => collector.pid);

@@ -30,7 +30,7 @@ export interface FailedCheck {
 }
 
 const SHORT = 512;
-/** A node has only a few components. */
+/** This limit is generous, because a node has only a few components. */
 const MAX_CHECKS = 100;
 const Health = z.object({
   /** `OK` or `Service Unavailable`. */
@@ -42,7 +42,7 @@ const LogSpec = z.object({ spec: z.string().max(8192) });
 const Refusal = z.object({ error: z.string() });
 
 const SMALL = 256 * 1024;
-/** Ten times the metrics of a busy Go peer with many channels. */
+/** The size limit for `/metrics`: ten times the response of a busy Go peer with many channels. */
 const METRICS = 8 * 1024 * 1024;
 
 /** Client for the operations service of peers and orderers. */
@@ -55,7 +55,10 @@ export class NodeClient {
     this.#timeoutMs = options.timeoutMs;
   }
 
-  /** Resolves with any response. Not `/healthz`, which hangs while a peer's CouchDB does. @throws MonitoringError */
+  /**
+   * Resolves with any response. It requests `/version`, because `/healthz` hangs while a peer's CouchDB hangs.
+   * @throws MonitoringError
+   */
   async ping({ node, url }: NodeTarget, timeoutMs: number, signal: AbortSignal): Promise<void> {
     await ask(new URL('./version', url), node, { tls: this.#tls, name: node, timeoutMs, maxBytes: SMALL, signal });
   }
@@ -68,7 +71,7 @@ export class NodeClient {
       component: component.slice(0, SHORT),
       reason: reason.slice(0, SHORT),
     }));
-    // An unhealthy node may not give a reason.
+    // If an unhealthy node gives no reason, report its status as the failed check.
     const isHealthy = answer.status === 200 && status === 'OK';
     return failed.length > 0 || isHealthy ? failed : [{ component: 'healthz', reason: status.slice(0, SHORT) }];
   }

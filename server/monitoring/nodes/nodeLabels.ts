@@ -19,7 +19,7 @@ export function labelFit({ id, node, msp, url }: NodeRef, labels: Labels): Label
   const named = name === node || name === id;
   const sameMsp = other === '' || msp === '' || other === msp;
   const byName = named && sameMsp;
-  // Nodes behind one proxy share its address.
+  // A URL with a path is not matched by address, because all nodes behind one proxy share that address.
   const byAddress = url !== undefined && url.pathname === '/' && instance === url.host;
   const byHost = instance.replace(/:\d+$/, '') === node && sameMsp;
   return byName || byAddress || byHost ? { byName, byAddress } : null;

@@ -35,7 +35,7 @@ export interface TargetGroup {
 const METRICS = '/metrics';
 const PATH = /^(?:\/[\w.~-]+)*\/metrics$/;
 
-/** The page is not made for larger networks. */
+/** The number of monitored nodes is limited, because the page is not designed for larger networks. */
 export const MAX_TARGETS = 200;
 
 /**

@@ -16,7 +16,7 @@ const TEXTS = defineTexts('proxy', {
   ],
 });
 
-/** A server's name in error messages. */
+/** Returns a server's name for error messages, with its proxy if it has one. */
 export const withProxy = (who: string, proxy: string | undefined): TextValue =>
   proxy === undefined ? who : TEXTS.through({ who, proxy: new URL(proxy).host });
 

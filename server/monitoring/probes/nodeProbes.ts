@@ -87,7 +87,7 @@ export class NodeProbes {
 
   #once(key: string, probe: () => Promise<void>): void {
     if (!this.#running.has(key)) {
-      // A failed request proves nothing, and the pages of the node and of the alerts show its error.
+      // The error is ignored, because a failed request proves nothing, and the node and alert pages show it.
       const running = probe().catch(() => {});
       this.#running.set(
         key,
@@ -119,7 +119,7 @@ export class NodeProbes {
     const at = Date.now();
     const failed = await this.#modules.client.health(target, this.#stop.signal);
     const database = failed.find(({ component }) => component === 'couchdb');
-    // If an unhealthy node gives no reason, its state database may be the cause.
+    // Record nothing if an unhealthy node gives no reason, because its state database may or may not be the cause.
     if (!failed.some(({ component }) => component === 'healthz')) {
       await this.#records.add({
         node: target,

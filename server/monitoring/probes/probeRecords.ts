@@ -8,7 +8,7 @@ import type { NodeTarget } from '../nodes/nodeTarget.ts';
 
 /** The interval between records about an ongoing problem. */
 const REPEAT_MS = 60_000;
-/** A busy machine can cause a single failed probe, and the record of a graceful stop needs a moment to arrive. */
+/** Failed probes needed for a record. A busy machine can cause one, and the record of a graceful stop needs a moment to arrive. */
 const MIN_MISSES = 2;
 /** The time that a node gets for its first response, after FTL discovered it or another node came up. */
 const STARTING_MS = 15_000;
@@ -78,7 +78,7 @@ export class ProbeRecords {
     try {
       await (probe.error === null ? this.#works(probe, subject) : this.#fails(probe, probe.error, subject));
     } catch (error) {
-      // The store may be read-only here. The nodes' health is shown anyway.
+      // Warn only once, because the store may be read-only here. The nodes' health is shown anyway.
       if (!this.#hasComplained) {
         this.#modules.logger.warn({ err: error }, 'failed to write records about unreachable nodes');
       }
@@ -157,7 +157,7 @@ export class ProbeRecords {
   }
 }
 
-/** Some logs do not contain the node's MSP. */
+/** Finds a node by its ID, or else by its name, because some logs do not contain the node's MSP. */
 function summaryOf(stored: readonly NodeSummary[], { id, node }: NodeRef): NodeSummary | undefined {
   return stored.find((one) => one.id === id) ?? stored.find((one) => one.id === node);
 }

@@ -125,7 +125,7 @@ function heightsOf(target: Readonly<Record<string, string>> | undefined, { last,
   return { heights: orderedHeights([...found.values()]), problem: null };
 }
 
-/** Without the metric's name, which time functions remove. */
+/** Identifies a series by its labels. The metric's name is left out, because PromQL's time functions remove it. */
 export function keyOf(labels: Readonly<Record<string, string>>): string {
   return JSON.stringify(
     Object.entries(labels)

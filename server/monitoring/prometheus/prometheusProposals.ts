@@ -7,11 +7,14 @@ import { keyOf, Vector } from './prometheusHeights.ts';
 
 /** The timeout is short, because the verdict waits for this query. */
 const TIMEOUT_MS = 2000;
-/** Prometheus may not have older samples, and a missing series looks like a counter that was 0. */
+/** How far back to query. Prometheus may lack older samples, and a missing series would look like a counter at 0. */
 const MAX_AGE_MS = 3_600_000;
 const COUNTS = `sum by (${TARGET_LABELS.join(', ')}, chaincode, success) (${PROPOSALS})`;
 
-/** It does not use `increase`, which estimates, and misses the first count of a series. @throws MonitoringError */
+/**
+ * Subtracts two readings, because `increase` only estimates and misses the first count of a series.
+ * @throws MonitoringError
+ */
 export async function prometheusProposals(
   client: PrometheusClient,
   nodes: readonly NodeRef[],

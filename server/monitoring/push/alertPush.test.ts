@@ -98,7 +98,7 @@ test('fires once, for a minute, for an incident whose lost transactions were fou
   expect(await after(2)).toEqual([]);
 });
 
-test('does not fire for an ended incident that has fired before, or that ended before the start', async () => {
+test('does not fire for an ended incident that has already fired, or that ended before FTL started', async () => {
   const { state, after } = await pushing({});
   await after(0);
   state.report = reportOf([ENDED_UNSEEN, { ...ENDED, id: 'earlier', transactions: LOSSES }]);
@@ -247,7 +247,7 @@ test('checks whether the network was created again only when an incident is new'
   expect(succession.lookForSigns).toHaveBeenCalledTimes(2);
 });
 
-test.each([true, false])('resolves its alerts on closing only if the network was replaced: %s', async (isReplaced) => {
+test.each([true, false])('resolves its alerts at shutdown only if the network was replaced: %s', async (isReplaced) => {
   const { push, after, received, succession } = await pushing({});
   await after(0);
   succession.isReplaced = isReplaced;

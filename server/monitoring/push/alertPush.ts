@@ -53,7 +53,7 @@ interface AlertPushModules {
   readonly store?: RecordWriter;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;
-  /** It is also called with past times, to check whether an unsent alert ended during a silence. */
+  /** Tests whether an alert is silenced. It also gets past times, to check whether an unsent alert ended during a silence. */
   readonly isSilenced?: IsSilenced | undefined;
   /** Replaces the receivers in the options. */
   readonly receivers?: readonly Receiver[];
@@ -129,7 +129,7 @@ export class AlertPush {
   /** Sends a test alert to each destination, without retries. @param by name of the user @param known the network's channels */
   async test(by: string, known: readonly string[] = []): Promise<readonly DestinationState[]> {
     const alertWith = (unknown: string): PushedAlert => ({
-      // The labels must be new, because Alertmanager would not notify again about the same labels.
+      // The label `test` is random, because Alertmanager would not notify again about the same labels.
       labels: this.#withNetwork({ alertname: 'FtlTestAlert', severity: 'warning', test: randomUUID().slice(0, 8) }),
       annotations: {
         summary: 'Test alert from FTL',
@@ -144,7 +144,7 @@ export class AlertPush {
     const tests = this.#destinations.map(async (destination) => {
       const unknown = destination.channels.filter((one) => known.length > 0 && !known.includes(one));
       const alert = alertWith(unknown.join(', '));
-      // In Alertmanager the test alert expires by itself. Resolving it within `group_wait` would suppress its notification.
+      // The test alert is not resolved in Alertmanager, where it expires by itself. Resolving it within `group_wait` would suppress it.
       if ((await destination.send([alert])).isDelivered && destination.state.format !== 'alertmanager') {
         await destination.send([{ ...alert, endsAt: this.#now() }]);
       }
@@ -174,7 +174,7 @@ export class AlertPush {
     }
   }
 
-  /** Holds back the report while the network may have been created again. Each new incident triggers a new check for that. */
+  /** Whether to hold back the report, because the network may have been recreated. Each new incident triggers a new check. */
   async #isHeld({ incidents }: ReportWithLag): Promise<boolean> {
     if (incidents.some(({ id }) => !this.#checkedIds.has(id))) {
       await this.#modules.succession?.lookForSigns();

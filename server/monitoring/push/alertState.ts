@@ -22,7 +22,7 @@ export const NotifiedRule = z.object({ number: z.number(), at: z.number(), count
 
 /** The saved state of the alert about one subject. */
 export const AlertState = z.object({
-  /** Receivers notify again only if the labels change. */
+  /** The labels of the last notification. Receivers notify again only if they change. */
   labels: StringMap,
   phase: z.enum(['firing', 'ending', 'resolved']),
   /** When FTL first saw the end; null while no end is proven. */

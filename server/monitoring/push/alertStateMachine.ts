@@ -102,7 +102,7 @@ function advanceEnd(state: AlertState, end: AlertEnd | null, now: number, waitMs
     return [];
   }
   if (end === null) {
-    // The wait starts again when the end is proven.
+    // Reset the wait, which starts again once an evaluation proves the end.
     state.endSeenAt = null;
     return [];
   }

@@ -9,5 +9,5 @@ export interface Evaluation {
   readonly storeFailure: { readonly error: unknown; readonly since: number } | null;
 }
 
-/** Whether the report may lack incidents. A collector that cannot write to the store still counts as running for a while. */
+/** Whether the report may lack incidents. A store failure counts, because a collector that cannot write looks alive for a while. */
 export const isBehind = ({ report, storeFailure }: Evaluation): boolean => report?.lag != null || storeFailure !== null;

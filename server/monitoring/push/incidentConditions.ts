@@ -83,7 +83,7 @@ const conditionOf = (incident: Incident, notified: Pick<AlertState, 'labels' | '
 
 function wasMissed(ended: Incident, { resumedAt }: Watch): boolean {
   const { lost, rejected, invalid } = ended.transactions;
-  // A short fault is often over before its failed transactions are known, and somebody still has to submit them again.
+  // Failed calls always get an alert: a short fault often ends before they are known, and somebody has to submit them again.
   const hasFailedCalls = ended.severity !== 'warning' && lost + rejected + invalid > 0;
   return resumedAt !== null && (hasFailedCalls || (Date.parse(ended.to!) <= resumedAt && outlastedDelay(ended)));
 }
@@ -99,7 +99,7 @@ function needsNewNotification(incident: Incident, { incident: sent }: AlertState
     incident.severity === 'critical' &&
     sent.nodes.length > 0 &&
     incident.nodes.length > sent.nodes.length;
-  // An alert that a node or service is unavailable stays true when the reason is found.
+  // Finding the reason for an unavailable node or service is not a correction, because the original alert stays true.
   const isCorrected =
     sent.certainty === 'established' && !TRANSIENT_KINDS.has(sent.kind) && sent.kind !== incident.kind;
   return isMoreUrgent || hasSpread || isCorrected;

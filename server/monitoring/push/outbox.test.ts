@@ -176,7 +176,7 @@ test('lets one of two servers send, and the other take over after a kill', async
   expect(await world.run(90)).toEqual(['resolved a']);
 });
 
-test('sends only resolved messages during a silence, and the alerts that still fire afterwards', async () => {
+test('sends only resolutions during a silence, and afterwards sends the alerts that are still firing', async () => {
   const { world } = await running();
   world.set('told');
   await world.run(2);

@@ -3,7 +3,7 @@ import { AlertEnd, type Labels, StringMap, subjectKey } from './alertState.ts';
 import type { EndedAlert } from './alertStateMachine.ts';
 import { fingerprintOf, type PushedAlert, type Receiver } from './receivers/receiver.ts';
 
-/** Alertmanager sends no notification for an alert that is resolved within `group_wait`, which is 30 s by default. */
+/** Delays resolutions, because Alertmanager drops an alert that is resolved within `group_wait`, which is 30 s by default. */
 const GROUP_WAIT_MS = 60_000;
 const REFUSED_RETRY_MS = 60_000;
 const REFUSED_KEPT_MS = 86_400_000;
@@ -95,7 +95,7 @@ export class Outbox {
   trim(now: number): number {
     const ended = this.#state.entries.filter(({ end }) => end !== null);
     const dropped = new Set([
-      // If its resolution were dropped, an alert that was sent would stay open at the receiver.
+      // Only unsent alerts count towards the limit, because a sent alert would stay open at the receiver without its resolution.
       ...ended.filter(({ sent }) => sent === null).slice(0, -MAX_ENDED),
       ...ended.filter(({ refusedAt, end }) => refusedAt !== null && now - end!.seenAt > REFUSED_KEPT_MS),
     ]);

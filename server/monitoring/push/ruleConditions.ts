@@ -10,7 +10,7 @@ export function ruleConditions(states: readonly AlertState[], { alerts }: RuleAl
   return alerts.map((alert) => {
     const last = states.find(({ labels }) => labels['rule'] === alert.labels['rule'])?.rule;
     const rule = nextNotification(last, alert, now);
-    // Receivers do not notify again about the same labels.
+    // A repeat gets a numbered label, because receivers do not notify again about the same labels.
     const labels = { ...alert.labels, ...(rule.number > 1 && { notification: String(rule.number) }) };
     return { alert: { ...alert, labels }, rule };
   });

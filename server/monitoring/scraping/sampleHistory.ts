@@ -187,7 +187,7 @@ export class SampleHistory {
     return { at: this.#times[slot] as number, values };
   }
 
-  /** The counter's increase since the last scrape before that time, or since the oldest. Fabric omits a counter until it is above 0. */
+  /** The counter's increase since that time, or since the oldest scrape. An absent counter is 0, because Fabric omits it until then. */
   increaseSince(metric: string, name: string, since: number): number {
     const ring = this.#series.get(metric)?.get(name)?.values;
     let [by, later] = [0, 0];
@@ -234,7 +234,7 @@ export class SampleHistory {
     at: number,
     stepMs: number,
   ): { readonly by: number; readonly perSecond: number } | null {
-    // The window of a node that has stopped responding still holds its last scrapes.
+    // A node without a recent sample gets no rate, even though the window still holds its last scrapes.
     if (ring === undefined || this.#gauge(ring, at, stepMs) === null) {
       return null;
     }
@@ -294,7 +294,7 @@ export class SampleHistory {
       return null;
     }
     this.#count++;
-    // A copy, because a substring would keep the whole response in memory.
+    // The label is copied, because a substring would keep the whole response in memory.
     const own = Buffer.from(label).toString();
     const ring = { values: new Float64Array(this.#times.length).fill(Number.NaN), last: this.#written };
     if (rings === undefined) {

@@ -30,7 +30,7 @@ export const scrapedProposals = (history: SampleHistory, since: number): Proposa
     })),
   );
 
-/** The counters of a single scrape, which shows no increase. */
+/** Returns the counters of a single scrape. `recent` is 0, because one scrape cannot show an increase. */
 export const proposalsIn = (text: string): ProposalCount[] =>
   Array.from(parseSamples(text, new Set([PROPOSALS])), ({ labels, value }) => ({
     chaincode: labels['chaincode'] ?? '',

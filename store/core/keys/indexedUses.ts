@@ -41,7 +41,7 @@ function hasFullList(set: ReadWriteSummary, list: 'reads' | 'writes'): boolean {
   );
 }
 
-/** The block that this record proves to be collected. The records of a block are stored and deleted together. */
+/** Returns the block if this record is its first transaction. That proves the block collected, as its records are stored together. */
 export function blockOpenedBy({ ftl: { point, tx_index: index, block } }: TraceRecord): number | null {
   return point === 'block.tx' && index === 0 ? (block?.number ?? null) : null;
 }

@@ -33,7 +33,7 @@ export function* gapsOf(
   stretches: readonly Stretch[],
   readers: readonly KeyUser[],
 ): Task<KeyGap[][]> {
-  // Other invalid transactions may lack endorsements, so they could claim to have read any version.
+  // Trust only these two codes. With any other, a transaction may lack endorsements and could claim to have read any version.
   const trusted = readers.filter(
     ({ read, transaction: { code } }) => read !== undefined && (code === 'VALID' || code === 'MVCC_READ_CONFLICT'),
   );
@@ -51,7 +51,7 @@ export function* gapsOf(
     const whole = { after: open.at(-1)!.after, before: open[0]!.before };
     const isIndexed = yield* load(rows.areKeysIndexed());
     const probes = isIndexed ? probesOf(rows, key) : [];
-    // Most histories have no gap, and one query over their whole range shows that.
+    // Query the whole range first, because most histories have no gap, and one query shows that.
     const ofWhole = yield* together(probes.map((probe) => probe(whole)));
     for (const [n, probe] of probes.entries()) {
       for (let at = 0; ofWhole[n]!.length > 0 && at < open.length; at += AT_ONCE) {
@@ -96,12 +96,12 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
   return [
     (range) => missingBlocks(rows, key.name.channel, range),
     function* (range) {
-      // The write may be hidden from a limited user, who sees a gap anyway.
+      // A limited user is not told of a waiting write, which may be hidden. That user sees a gap anyway.
       return !key.isLimited && (yield* load(rows.hasWaitingWrite(key.name, range))) ? [{ kind: 'indexing' }] : [];
     },
     function* ({ after, before }) {
       const users = yield* keyUsers(rows, key, 'truncated', { after, before, limit: MAX_EXAMINED });
-      // Transactions beyond the limit were not examined.
+      // If the limit was reached, all transactions count as possible writers, because further ones were not examined.
       return counted(
         'truncated',
         users.length < MAX_EXAMINED ? users.filter((user) => mayHide(user, key.name)) : users,
@@ -113,7 +113,7 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
   ];
 }
 
-/** Block 0 has no keys. */
+/** Returns the gaps for blocks that were not collected. Block 0 is never a gap, because it has no keys. */
 function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: Between): Task<Found[]> {
   const [first, last] = [Math.floor(after / POSITIONS) + 1, Math.floor((before - 2) / POSITIONS)];
   const gaps = yield* uncollected(rows, channel, first, last);
@@ -164,6 +164,6 @@ function* uncollected(rows: KeyIndexRows, channel: string, first: number, last: 
   return time === undefined ? gaps : [...gaps.slice(0, -1), { ...oldest!, kind: 'retention', time }];
 }
 
-/** A transaction that lists the key lies inside a stretch only if it had too many keys to index them all. */
+/** Whether a transaction may have written the key unindexed. If it lists a write, it had too many keys to index them all. */
 const mayHide = ({ set, action }: KeyUser, name: KeyName): boolean =>
   action !== 'read' || mayHaveUnlistedWrite(set, name);

@@ -70,7 +70,7 @@ function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields, conflict: ReadCon
       }
     }
   }
-  // A peer's log may name a key that was read but is missing from the truncated lists.
+  // Add the conflicting key from a peer's log, because it was read but may be missing from the truncated lists.
   if (truncated && conflict?.namespace !== undefined && conflict.key !== undefined) {
     const { namespace, collection, key, read: version = null } = conflict;
     const read = { namespace, ...(collection && { collection }), key, version };

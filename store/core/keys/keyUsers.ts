@@ -85,7 +85,7 @@ export function* keyUsers(
   return inOrder([...users.values()], order).slice(0, limit);
 }
 
-/** After a fork, two transactions can have the same ledger position. */
+/** Sorts by ledger position, then by ID, because after a fork two transactions can have the same position. */
 export const inOrder = (users: readonly KeyUser[], order: 'asc' | 'desc'): KeyUser[] =>
   users.toSorted(
     (a, b) => (order === 'asc' ? 1 : -1) * (a.place - b.place) || compareTerms(a.transaction.txId, b.transaction.txId),
@@ -118,7 +118,7 @@ export class Versions {
     return isKnown ? found : ((yield* this.batchBefore(place))[0] ?? null);
   }
 
-  /** Changing a key's endorsement policy does not change its value. */
+  /** Skips versions that only change the key's endorsement policy, because they do not change its value. */
   *valueBefore(place: number): Task<KeyUser | null> {
     let version = yield* this.before(place);
     while (version?.action === 'policy') {

@@ -15,7 +15,7 @@ export const BLOCK_RULES: Rules<Pick<WholeReader, 'blocks' | 'block' | 'blockRec
     const page = keys.slice(0, limit);
     const blocks: BlockOverview[] = [];
     for (let at = 0; at < page.length && blocksOnPage(blocks) === blocks.length; at += rows.blocksAtOnce) {
-      // A large block takes some milliseconds.
+      // Let other requests run between batches, because a large block takes some milliseconds to describe.
       yield PAUSE;
       blocks.push(...(yield* describe(rows, page.slice(at, at + rows.blocksAtOnce))).map(overviewOf));
     }
@@ -32,7 +32,7 @@ export const BLOCK_RULES: Rules<Pick<WholeReader, 'blocks' | 'block' | 'blockRec
 
   *blockRecords(rows, channel, numbers) {
     const blocks = yield* load(rows.blockRecords(channel, numbers));
-    // A range may reach beyond the end of the ledger, so it does not show that a block exists.
+    // Drop blocks that have only records about ranges, because a range may reach beyond the end of the ledger.
     return new Map([...blocks].filter(([, records]) => records.some(({ record }) => kindOf(record) === 'block')));
   },
 

@@ -79,7 +79,7 @@ function signaturesOf(records: readonly StoredRecord[]): BlockSignatures | null 
   );
 }
 
-/** Collectors reject blocks with a wrong data hash, except configuration blocks in JSON, whose bytes cannot be restored. */
+/** True if a collector read the block, as it checks data hashes. Configuration blocks do not count, as JSON loses their bytes. */
 function isDataVerified(records: readonly StoredRecord[]): boolean {
   return records.some(
     (stored) =>

@@ -40,7 +40,7 @@ export function* loadDurations(
   return durationsOf(samples, size, size.every === 1 ? 1 : population.counts.traces / Math.max(1, sampled));
 }
 
-/** Traces that are known only from blocks have no durations, so years of blocks would thin out the sample of a few days with logs. */
+/** Limits the sample to periods with durations, so that years of blocks without logs do not thin out a few days with logs. */
 function* populationOf(
   traces: SelectedTraces,
   buckets: Buckets,
@@ -58,7 +58,7 @@ function* populationOf(
   for (const part of timed.parts) {
     timed.counts.addAll(yield* loadCounts(traces, part));
   }
-  // With logs in mixed time zones, calls have durations although no trace has one.
+  // Without such periods, sample all traces: with logs in mixed time zones, calls have durations although no trace has one.
   return timed.parts.length === 0 || timed.counts.traces > MAX_SHARE * counts.traces ? all : timed;
 }
 

@@ -86,7 +86,7 @@ export class TraceStatistics {
     const periods: Ends[] = [];
     // Days are examined first, so that years of blocks without logs cost only the reading of their sums.
     for (const day of all === null ? [] : yield* timedEnds(all, DAY_US)) {
-      // A pause of more than `maxPauseUs` cannot lie within one bucket of that width.
+      // Buckets of width `maxPauseUs` are fine enough, because a longer pause cannot lie within one bucket.
       for (const { first, last } of yield* timedEnds(day, query.maxPauseUs)) {
         const continues = first - (periods.at(-1)?.last ?? -Infinity) <= query.maxPauseUs;
         periods.push({ first: continues ? periods.pop()!.first : first, last });

@@ -33,7 +33,7 @@ export const nodeTerm = (id: string): string => namesTerm({ participants: [id] }
 export function activityTerms(shape: Shape): { readonly own: string[]; readonly nodes: string[] } {
   const { chaincode, creator, participants } = shape;
   const starter = starterOf(shape);
-  // The creator's ID and its displayed ID become one participant if a view hides the creator's name.
+  // Both IDs of the creator go into one term, because they become one participant if a view hides the creator's name.
   const clients = creator === null ? [] : [creator, ...shownClient(creator)];
   return {
     own: [

@@ -17,7 +17,7 @@ async function lacksReadBasis(cluster: Cluster): Promise<boolean> {
   return Object.values(body).some(({ mappings }) => !('readBasis' in mappings));
 }
 
-/** A summary without `dependence` is not found when facts change. A format 6 process may have written one after the conversion. */
+/** Finds summaries without `dependence`, which changed facts would miss. A format 6 process may write them after the conversion. */
 async function lacksDependence(cluster: Cluster): Promise<boolean> {
   const query = not({ terms: { dependence: SUMMARY_KINDS } });
   return (await cluster.search(cluster.names.traces, { size: 0, track_total_hits: 1, query })).total > 0;

@@ -15,7 +15,7 @@ const OUTER_ORDER = ['log.logger', 'ecs.version', 'service.type', 'service.node.
 export const markIfRewritten = (record: TraceRecord): TraceRecord =>
   wasRewritten(record) ? markUnchecked(record, 'rewritten') : record;
 
-/** Logstash reorders the fields of an event, because it keeps them in a hash table. A collector keeps the node's order. */
+/** Detects Logstash by the order of fields, which its hash table changes. A collector keeps the node's order. */
 function wasRewritten(record: TraceRecord): boolean {
   if (!NODE_HASH.test(record.ftl.chain ?? '') || record.ftl.unchecked !== undefined) {
     return false;

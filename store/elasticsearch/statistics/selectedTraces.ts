@@ -148,7 +148,7 @@ export class ElasticsearchSelectedTraces implements SelectedTraces<VersionedPeri
   }
 
   async ends(range: TimeRange): Promise<Ends | null> {
-    // The cluster finds the first hit of a sorted search in its index, whereas an aggregation reads the time of each trace.
+    // Use sorted searches, because the cluster finds their first hit in its index, whereas an aggregation reads the time of each trace.
     const outermost = async (order: 'asc' | 'desc') => {
       const body = { size: 1, stored_fields: '_none_', sort: [{ started: order }] };
       return ((await this.#search([startedIn(range)], body))?.hits[0]?.sort?.[0] ?? null) as number | null;

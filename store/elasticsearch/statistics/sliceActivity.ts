@@ -40,7 +40,7 @@ async function addWithoutNames(totals: ActivityTotals, traces: TraceSet, { order
       continue;
     }
     shownClient(id).forEach((client) => totals.addParticipant(client, created));
-    // The participant's name is hidden only in the transactions that it created.
+    // Count the participant's other transactions under its name, which is hidden only in the transactions that it created.
     if (created.count < tally.count) {
       const others = traces.where(not({ term: { creator: id } }));
       const filter = { term: { participants: id } };

@@ -84,7 +84,7 @@ export class SumWriter {
     const garbage = [...directory.garbage, ...check.outdated.flatMap(documentsOf)];
     const next = { roots: periods.roots, revision, contents, garbage };
     const isNeedless = isEmpty ? next.roots.length === 0 : garbage.length === 0 && isDeepStrictEqual(next, directory);
-    // If a leader was killed before it published a batch, that batch outdates its sums in every step. Further steps would not help.
+    // Stop if nothing advanced. That happens if a killed leader left an unpublished batch, which outdates the sums in every step.
     const isStuck = isDeepStrictEqual(progressOf(next), progressOf(directory));
     return !isNeedless && (await this.#commit(directory, precondition, next, periods.documents)) && hasMore && !isStuck;
   }
@@ -111,7 +111,7 @@ export class SumWriter {
     await sumIndex.write(documents);
     const saved = await sumIndex.save(next, announced);
     if (saved === null) {
-      // A retried request conflicts with its own first attempt if the response was lost. The new documents are then in use and must stay.
+      // Keep the new documents if they are in use, because a retried request conflicts with its own first attempt if the response was lost.
       const { roots } = (await sumIndex.directory()).directory;
       await sumIndex.delete(roots.flatMap(documentsOf).some((id) => documents.has(id)) ? [] : ids);
     } else if (next.garbage.length > 0) {

@@ -98,7 +98,7 @@ it('deletes the terms of replaced contents with them, and still finds their neig
   expect([indexed('Owner:李四'), indexed('ID:item7')]).toEqual([[], [8]]);
 });
 
-it.each([130, 250])('deletes the terms of %i expired contents, and finds those that are added again', (count) => {
+it.each([130, 250])('deletes the terms of %i expired contents, and finds contents that are added again', (count) => {
   dropContents(parts.db, parseTime(at(count)), 1000);
   expect(indexed('price:-200..29')).toEqual([]);
   new Appender(parts).append([storedContents(ALL[7]!)]);

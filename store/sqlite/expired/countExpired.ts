@@ -43,7 +43,7 @@ export function countExpired({ db, shapes }: Parts, keys: string, { since, nodes
       getOrMake(terms, key, () => ({ own: [JSON.stringify(expiredKindOf(shape, nodes))], shared: null })),
       NO_TIME,
     );
-    // If a log is read without the block, the transaction gets a trace under its shortened ID.
+    // Also remember the shortened ID's trace, which the transaction gets if its log is read again without the block.
     const provisional = tieOf(traceIdOf(channel, txId.slice(0, LOGGED_LENGTH)));
     db.run(
       'INSERT OR IGNORE INTO expired_trace VALUES (?1, ?2), (?1, ?3)',

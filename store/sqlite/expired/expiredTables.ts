@@ -4,7 +4,7 @@ import { type Database, IN_LIST } from '../database.ts';
 export const HOUR_US = 3_600_000_000;
 export const DAY_US = 24 * HOUR_US;
 
-/** Logs and blocks may give a transaction different start times. These differ by at most the window of shortened IDs. */
+/** Neighbouring days are searched too, because start times from logs and blocks differ by up to the window of shortened IDs. */
 const WINDOW_DAYS = Math.ceil(WINDOW_US / DAY_US);
 const NEAR_DAYS = Array.from(
   { length: 2 * WINDOW_DAYS + 1 },

@@ -7,7 +7,7 @@ import type { RecordDecoder } from '../recordDecoder.ts';
 import type { Sql } from '../shapeSql.ts';
 import { AFTER_PREFIX } from './keyTables.ts';
 
-/** Each search step looks up the transactions of its keys again. Beyond this many, reading the step's records is faster. */
+/** Above this many matching transactions, reading each step's records is faster than repeating the index lookup in every step. */
 const MAX_USERS = 50_000;
 
 /** A placeholder row. The decoded keys do not depend on it. */
@@ -50,7 +50,7 @@ export function countUsers(db: Database, test: TextTest): number {
     const rows = db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, MAX_USERS + 1);
     return rows > MAX_USERS ? Infinity : rows;
   };
-  // Each name has at least one transaction. Names are stored together, whereas their transactions are spread over the table.
+  // Count the names first: they are stored together and so are cheap to count, and each has at least one transaction.
   const { sql, values } = namesWith(test.values);
   const isBroad = test.kind !== 'is' && count({ sql: `SELECT 1 FROM key_name WHERE ${sql}`, values }) === Infinity;
   return isBroad ? Infinity : count(usersOfKeys(test));

@@ -4,7 +4,7 @@ import { textHash } from '../dictionary.ts';
 
 /**
  * `key_use.place` is the sum of one of these and the transaction's place, so each role of a key is one range of rows. A record without a
- * validation code has a row for each role that it can turn out to have. Its summary decides.
+ * validation code has a row for each role that it can turn out to have. The summary decides which role applies.
  */
 export const BANDS = {
   applied: 0,
@@ -30,5 +30,5 @@ export function scopeBits(scope: string): number {
 /** Stands for all keys of a namespace that a record does not list. */
 export const unlistedHash = (namespace: string): number => textHash(`\0${namespace}`);
 
-/** SQLite compares bytes, and the byte 0xff never occurs in UTF-8. */
+/** An upper bound for all texts with a prefix, because SQLite compares bytes, and the byte 0xff never occurs in UTF-8. */
 export const AFTER_PREFIX = "? || x'ff'";

@@ -49,7 +49,7 @@ const KEYS = newestFirst('keys', { table: 'tx', rowsPerStep: 200 }, (parts, keys
   for (const tx of parts.transactions.byKeys(keys)) {
     parts.keys.drop(tx, records.bytesOf(tx.key));
     for (const { record } of records.decode(tx)) {
-      // The index without scopes gave the place 0 to all uses except writes, so `drop` does not find those rows.
+      // Delete the old rows that `drop` misses, because the index without scopes gave the place 0 to all uses except writes.
       for (const { key } of keyUsesOf(record)) {
         parts.db.run('DELETE FROM key_use WHERE hash = ? AND place = 0 AND tx = ?', textHash(key), tx.key);
       }

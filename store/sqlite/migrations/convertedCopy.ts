@@ -16,7 +16,7 @@ const MAX_SUMMARIES = 20_000;
 /** Returns a read-only copy of an older store in the current format. @throws StoreError */
 export function openStoreCopy(path: string, formatOfFile: number, clock?: () => number): Database {
   const copy = openConvertedCopy(path, STORE_FORMAT, (db) => catchUp(new Parts(db, clock)));
-  // `ftl doctor` reports this number, and users expect the format of their file.
+  // The copy keeps the file's format number, because `ftl doctor` reports it, and users expect the format of their file.
   copy.exec(`PRAGMA user_version = ${formatOfFile}`);
   copy.refuseWrites(new StoreError('read_only', `${path} has an older format, and was opened read-only.`));
   return copy;

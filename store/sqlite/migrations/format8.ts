@@ -26,7 +26,7 @@ export function addMissingParts(db: Database): void {
   }
 }
 
-/** Until an index is finished, some statements read a whole table, with the same result. */
+/** These indexes only affect speed. Until one is finished, the statements that need it read a whole table. */
 export const HISTORY_INDEXES: readonly SteppedIndex[] = [
   // Finds the blocks of a quiet channel beside a busy channel.
   { name: 'block_channel', table: 'block', columns: 'channel, number' },

@@ -263,7 +263,7 @@ test('finds the summaries of a version 7 store when a later fact changes them', 
   await store.close();
 });
 
-test('corrects the outdated summaries of a store without read bases in a copy, and once in the file when it can write', async () => {
+test('corrects summaries that lack a read basis, in a copy when read-only and once in the file when writable', async () => {
   const written = unpackStore('sqlite-7', path);
   const reader = await openSqliteStore(path, { readOnly: true, clock });
   await refreshAll(reader);

@@ -161,7 +161,7 @@ test.each([
   'DROP TABLE behaviour_sum; ALTER TABLE summary DROP COLUMN deletions',
   'DROP TABLE arrival; DROP TABLE summary_period; DROP TABLE handle_period; DROP TABLE stale_period',
   'DROP TABLE block_period; DROP TABLE collected_count; DROP TRIGGER collected_new; DROP TRIGGER collected_old',
-])('completes a store that is marked as format 8 after: %s', async (sql) => {
+])('adds the missing parts to a store that is marked as format 8, after running: %s', async (sql) => {
   const store = await open();
   await store.append(exampleRecords());
   const expected = await answersOf(store);
@@ -191,7 +191,7 @@ function startOlderFtl(): DatabaseSync {
   unpackStore('sqlite-8', path);
   const older = new DatabaseSync(path);
   older.exec(`INSERT INTO checkpoint VALUES ('older', '1')`);
-  // The attempts to convert the store then follow each other without a pause.
+  // Remove the random pause between the attempts to convert the store.
   vi.spyOn(Math, 'random').mockReturnValue(0);
   return older;
 }

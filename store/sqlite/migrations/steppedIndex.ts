@@ -14,7 +14,7 @@ export interface SteppedIndex {
   readonly table: string;
   /** A comma-separated list of plain columns that are never null. */
   readonly columns: string;
-  /** The first column of the table's primary key (`key`), without `columns`. Any others must be in `columns`. */
+  /** The first column of the table's primary key that is not in `columns` (default `key`). All its other columns must be in `columns`. */
   readonly key?: string;
   /** The condition of a partial index. It may use only `columns`. */
   readonly where?: string;
@@ -61,7 +61,7 @@ export function indexBackfill(index: SteppedIndex): Backfill {
         return;
       }
       db.run(fillSql(index, `${key} >= ?`), from);
-      // This also makes other connections read the schema again.
+      // Dropping the triggers also makes other connections read the schema again.
       db.exec(`DROP TRIGGER ${name}_insert; DROP TRIGGER ${name}_update; DROP TRIGGER ${name}_delete`);
       const declare = `UPDATE sqlite_schema SET type = 'index', name = ?, tbl_name = ?, sql = ? WHERE name = ?`;
       db.editSchema(declare, name, table, indexSql(index), `${name}_unfinished`);

@@ -146,7 +146,7 @@ export class SqliteSelectedTraces implements SelectedTraces {
     const ends = yield* this.timedSpan(range);
     const found = [];
     for (const bucket of cutAtBuckets(rangesWithTraces({ range, ends, bucketUs }), bucketUs)) {
-      // Short periods seldom have sums, so `timedSpan` would read all their summaries.
+      // Probe the ends of short buckets first, because they seldom have sums, so `timedSpan` would read all their summaries.
       const probed = bucketUs < HOUR_MS * 1000 ? yield* this.#probeTimedEnds(bucket) : undefined;
       found.push(probed === undefined ? yield* this.timedSpan(bucket) : probed);
     }
@@ -234,7 +234,7 @@ export class SqliteSelectedTraces implements SelectedTraces {
     return sums;
   }
 
-  /** The change log shows whether traces have changed, so all versions are equal. Only ranges with unsettled traces have none. */
+  /** All intervals get the same version, because the change log tracks changes. Those with unsettled traces get null. */
   #asIntervals(ranges: readonly TimeRange[]): Interval[] {
     const hasUnsettled = this.#unsettled.currentTest();
     return ranges.map(({ from, to }) => ({ from, to, traces: 0, version: hasUnsettled({ from, to }) ? null : '' }));

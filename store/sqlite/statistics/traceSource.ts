@@ -29,7 +29,7 @@ export class SqliteTraceSource implements TraceSource {
     const { db, counts } = parts;
     const unsettled = new UnsettledTimes(db);
     const changes: ChangeLog = {
-      // The change log does not cover unsettled summaries, or summaries that are not counted yet.
+      // Returns null if the range has unsettled or uncounted summaries, because the change log does not cover them.
       position: (range) => (counts.isComplete() && !unsettled.isAnyIn(range) ? changesVersion(db) : null),
       mayHaveChanged: (since, range) => mayHaveChanged(db, since, range),
     };

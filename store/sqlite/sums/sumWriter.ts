@@ -44,7 +44,7 @@ export class SumWriter {
   /** Returns whether more steps are needed. */
   step(): boolean {
     const { db, counts } = this.#parts;
-    // A sum would not notice a change of the summaries that the backfill has not counted yet.
+    // Wait for the backfill, because a sum would not notice changes to summaries that are not counted yet.
     if (!counts.isComplete()) {
       return false;
     }

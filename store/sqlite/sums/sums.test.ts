@@ -369,7 +369,7 @@ test("reports the error of a call's median only if it comes from a sample", asyn
   expect(sampled.filter((edge) => 'rankError' in edge)).toEqual(sampled.filter(({ medianUs }) => medianUs !== null));
 });
 
-test('rereads the sample only at the ends of a moved range and where a summary has changed', async () => {
+test('rereads the sample only at the ends of a shifted time range, and in slices where a summary has changed', async () => {
   using store = setUp(LATER);
   store.append(RECORDS);
   const decoded = vi.spyOn(store.parts.summaries, 'durations');

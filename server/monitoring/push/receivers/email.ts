@@ -25,7 +25,7 @@ const TEXTS = defineTexts('email', {
   ],
 });
 
-/** Servers delay their greeting on purpose, and scan a mail before they accept it. */
+/** The timeout is long, because mail servers delay their greeting on purpose, and scan a mail before they accept it. */
 const TIMEOUT_MS = 30_000;
 const MAX_TEXT_BYTES = 16_000;
 
@@ -87,7 +87,7 @@ async function submit(alert: PushedAlert, sending: Sending, signal: AbortSignal)
   }
 }
 
-/** Large relays refuse a greeting without a public domain, and the host name of a container has none. */
+/** Picks a public name for the SMTP greeting, because large relays require one, and a container's host name is not public. */
 export function helloOf({ pageUrl, from = '' }: Pick<Sending, 'pageUrl' | 'from'>, host: string): string | undefined {
   return [host, URL.parse(pageUrl)?.hostname ?? '', from.slice(from.indexOf('@') + 1)]
     .map((name) => domainToASCII(name))
@@ -138,7 +138,7 @@ function problemOf(error: SmtpError, sending: Sending, isLate: boolean): Monitor
     return connectionFailure({ code: originalCode, message }, attempt);
   }
   const remedy = responseCode < 500 ? '' : remedyOf(sending, false);
-  // The response to a login may repeat the password in Base64.
+  // The response to a login is not quoted, because it may repeat the password in Base64.
   const reason = code === 'EAUTH' ? `${responseCode} authentication failed` : withoutSecrets(response, sending);
   return new MonitoringError(code === 'EAUTH' ? 'unauthorized' : 'refused', TEXTS.refused({ who, reason, remedy }));
 }

@@ -89,7 +89,7 @@ test('writes to WeCom in the language and time zone of the receiver', async () =
   expect(requests[0]?.body).toEqual({ msgtype: 'text', text: { content } });
 });
 
-test('marks the times in a cause as UTC for a receiver in another zone, but not quoted ones', async () => {
+test('adds UTC to the times in a cause for a receiver in another time zone, but leaves quoted times unchanged', async () => {
   const { url, requests } = await service('ok');
   const annotations = { description: 'It ended at 00:00:01.326. It logged “2026-11-21 08:00:01.300 panic”.' };
   await sendTo({ format: 'slack', url, timeZone: 'Asia/Shanghai' }, [{ ...FIRING, annotations }]);

@@ -61,7 +61,7 @@ export function codedReceipt(
   return code === 0 ? 'accepted' : { reason, isAboutMessage: aboutMessage.includes(code), pauseMs: pausesMs[code] };
 }
 
-/** Only Feishu's values of `code` are errors, because other servers report success as 1, 200 or 20000. */
+/** Only Feishu's error codes count as errors in `code`, because other servers report success as 1, 200 or 20000. */
 const FEISHU_ERROR = /^(?:9499|11232|190\d\d)$/;
 
 /** Recognises the bodies that chat services and compatible bridges return with status 200, whatever format is configured. */

@@ -51,7 +51,7 @@ export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number
   const ending = 'withdrawn' in annotations ? 'withdrawn' : 'resolved';
   const headline = line(TEXTS[endsAt === null ? severityOf(labels) : ending], said('summary'));
   const title = cut(`${source} ${headline}`, MAX_TITLE_BYTES);
-  // A description that was replaced, as for a superseded alert, no longer contains the cause and its remedy.
+  // Omit the remedy if the description no longer ends with it, as in a superseded alert, whose description was replaced.
   const remedy = said('description').endsWith(said('remedy')) ? said('remedy') : '';
   const isSuspected = remedy !== '' && annotations['certainty'] === 'suspected';
   const lines = [

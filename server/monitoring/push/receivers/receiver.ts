@@ -23,10 +23,10 @@ export interface PushedAlert {
 export const fingerprintOf = (labels: Labels): string =>
   hash('sha256', JSON.stringify(Object.entries(labels).toSorted(([a], [b]) => (a < b ? -1 : 1)))).slice(0, 16);
 
-/** No filter hides an alert of unknown severity. */
+/** An unknown severity counts as critical, so that no filter hides the alert. */
 export const severityOf = (labels: Labels) => ALERT_SEVERITIES.find((one) => one === labels['severity']) ?? 'critical';
 
-/** A node's clock may be ahead, and Alertmanager keeps an alert firing until its end. */
+/** Caps the times at now, because a node's clock may be ahead, and Alertmanager keeps an alert firing until its end time. */
 export function timesOf({ startsAt, endsAt }: PushedAlert, now: number): { startsAt: string; endsAt: string | null } {
   const end = Math.min(endsAt ?? now, now);
   return {
