@@ -147,7 +147,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     readUntil: () => earliestRead(sources, clock()),
     clock,
     write(beat) {
-      // Spans alone say nothing about the nodes.
+      // Write no heartbeat if the only sources carry spans, because spans alone say nothing about the nodes.
       if (sources.some((source) => source.carries !== 'spans')) {
         pipeline.mark(beat);
       }

@@ -41,7 +41,7 @@ const MAX_WAITING_WINDOWS = 64;
 const LEAVE_MS = 1000;
 /** Connections with an incomplete event up to this size are never closed because of the total limit. */
 const SHORT_EVENT = 1024 * 1024;
-/** The sender of a new connection may open more connections within this time. */
+/** A connection counts as new for this long. During that time, its sender may still open more connections. */
 const YOUNG_MS = 1000;
 
 /**

@@ -94,7 +94,7 @@ export class BeatsSource implements Source {
     this.#address = this.#server.address() as AddressInfo;
     const mode = tls === null ? 'none' : tls.clientCa === undefined ? 'server' : 'mutual';
     this.#modules.logger.info({ ...this.#address, tls: mode }, 'Beats input is listening');
-    // The input also starts while the store is unavailable.
+    // Do not wait for this call, so that the input also starts while the store is unavailable.
     void this.#streams.resumeHolding();
   }
 

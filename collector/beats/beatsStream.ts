@@ -132,7 +132,7 @@ export class BeatsStream {
         this.#options.onRepeated();
       } else {
         // These are lines of another file, a rewritten file, or old lines. They may be older than the previous lines. Filebeat names a file
-        // by its inode until it is long enough for a fingerprint, so the next line may have another name.
+        // by its inode until it is long enough for a fingerprint, so a new file name alone does not mean a new file.
         if (isBack || (file !== this.#file && offset !== this.#end) || (this.#end === null && offset === 0)) {
           this.#intake.newFile();
         }

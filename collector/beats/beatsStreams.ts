@@ -113,7 +113,7 @@ export class BeatsStreams {
     const { pipeline, logger, onRepeated } = this.#modules;
     const checkpoint = await this.#checkpoint(key);
     const node = line.node === undefined ? undefined : this.#nodes.get(line.node);
-    // Keep the name of the checkpoint, because record IDs depend on it.
+    // Keep the node name that the checkpoint has saved, because record IDs depend on that name.
     const name = checkpoint?.name ?? line.node ?? line.name;
     const stream = new BeatsStream({
       name,
@@ -186,7 +186,7 @@ export class BeatsStreams {
     try {
       return (await store.checkpoints(key)).get(key);
     } catch (error) {
-      // The store is unavailable. Starting without the checkpoint would lose the decoder's state.
+      // Fail if the store is unavailable, because starting without the checkpoint would lose the decoder's state.
       logger.warn({ err: error, key }, 'failed to read checkpoint');
       throw error;
     }

@@ -70,7 +70,7 @@ it("a container's line gives the same record whether Filebeat or FTL unwraps it"
   }
 
   const client = await rig.connected();
-  // Filebeat leaves the line feed of Docker's JSON where it is.
+  // Filebeat keeps the trailing line feed from Docker's JSON in the message.
   await client.send(lines.map((line, n) => shipped(n === 0 ? `${line}\n` : line, n * 1000)));
   expect([...rig.store.records.keys()]).toEqual(expected);
 });

@@ -105,7 +105,7 @@ export class LineOrder {
     if (this.#next === null) {
       return offset === 0;
     }
-    // The event does not show whether the line ended with a carriage return.
+    // Allow one extra byte, because the event does not show whether the line ended with a carriage return.
     return offset <= this.#next + 1;
   }
 

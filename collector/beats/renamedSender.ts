@@ -8,7 +8,7 @@ const CONTAINER_LOG = /[\da-f]{64}(?:-json)?\.log$|\/pods\/[^/]+_[\da-f]{8}(?:-[
 const EPHEMERAL_HOST = /^[\da-f]{12}$|-[bcdfghjklmnpqrstvwxz24-9]{5}$/;
 /** A time with milliseconds or finer, as text or as seconds since the epoch. */
 const PRECISE_TIME = /(?:\d\d:\d\d:\d\d|"ts":\d{10})\.\d{3}/;
-/** Go Fabric numbers its console entries. The first is the same on all nodes that start in the same millisecond. */
+/** Matches a node's first console entry by its number. That entry is identical on all nodes that start in the same millisecond. */
 const FIRST_ENTRY = / 0{2,3}1(?: |\p{Cc})/u;
 /** Bytes between two lines that no event accounts for: a carriage return and empty lines. */
 const MAX_GAP = 4;
@@ -25,7 +25,7 @@ export function continuesStream(line: ShippedLine, host: string, position: Strea
   if (CONTAINER_LOG.test(line.path)) {
     return true;
   }
-  // Filebeat stores its ID together with its read positions. With another ID, it has no position and begins at the start of the file.
+  // Filebeat stores its ID together with its read positions. A Filebeat with a new ID therefore begins at the start of the file.
   const isSameAgent = line.agent !== '' && line.agent === position.agent;
   const isOtherAgent = line.agent !== '' && (position.agent ?? '') !== '' && !isSameAgent;
   if (isSameAgent && EPHEMERAL_HOST.test(host)) {

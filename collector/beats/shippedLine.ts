@@ -97,7 +97,7 @@ interface Family {
 }
 
 const NO_FILE: Family = { path: '', name: 'events' };
-/** Size of the cache. Senders usually have few files. */
+/** Maximum number of paths in the cache. Senders usually have few files. */
 const MAX_FAMILIES = 4096;
 const families = new BoundedMap<string, Family>(MAX_FAMILIES);
 
@@ -151,7 +151,7 @@ function nodeOf(event: Json): string | undefined {
   return text === undefined || text === '' ? undefined : shortened(text);
 }
 
-/** Log files of containers are named by a hash, so the container's name is more useful. */
+/** Returns the container's name, which is more useful than the name of its log file, a hash. */
 function containerOf(event: Json): string | undefined {
   const pod = textOf(objectAt(objectAt(event, 'kubernetes'), 'pod')?.['name']);
   const name = pod ?? textOf(objectAt(event, 'container')?.['name']);

@@ -27,7 +27,7 @@ export function parseAlias(text: string): string | null {
   return Alias.safeParse(tryParseJson(text)).data?.continues ?? null;
 }
 
-/** The hosts that have a stream at each path. Stores find checkpoints only by the start of the key, which is the host. */
+/** An index of the hosts that have a stream at each path. Stores can look up checkpoints only by host, the start of the key. */
 export class HostsByPath {
   readonly #hosts = new Map<string, Set<string>>();
 

@@ -56,7 +56,7 @@ export function uncheckedBlockOf(bytes: Uint8Array, options: { readonly maxBytes
   }
   const raw = form === 'hex' || form === 'base64' ? printedBytes(textOf(Buffer.from(bytes)), form) : bytes;
   const block = readBlock(raw, options);
-  // Other bytes may also be valid protobuf, but then the hashes are missing.
+  // Reject bytes that merely happen to be valid protobuf. Unlike a block, they lack the hashes.
   if (!looksLikeBlock(raw) && dialectOf(block) === null) {
     throw new BlockError('not_a_block', 'not a block, because the data hash in the header does not match');
   }
@@ -74,7 +74,7 @@ function readBlock(bytes: Uint8Array, options: { readonly maxBytes?: number }): 
       throw new BlockError('too_large', cause.message, { cause });
     }
     const isBlock = looksLikeBlock(bytes);
-    // `peer chaincode query` adds a line feed, also to a block from `qscc`.
+    // Remove the line feed that `peer chaincode query` appends to its output, even to a block from `qscc`.
     if (isBlock && bytes.at(-1) === 10) {
       return readBlock(bytes.subarray(0, -1), options);
     }
@@ -101,7 +101,7 @@ function blockOfJson(text: string): BlockView {
     const reason = textOfError(cause);
     throw new BlockError('undecodable', `invalid JSON of a block (${reason.slice(0, 200)})`, { cause });
   }
-  // The transactions of Fabric-X cannot be restored either. The caller refuses them by name.
+  // Skip the hash check for Fabric-X, whose transactions cannot be restored from JSON. The caller refuses such a block as Fabric-X.
   if (dialectOf(block) === null && !holdsConfigurations(block) && !isFabricX(block, true)) {
     // JSON also loses unknown fields, and the empty fields that some SDKs encode, so a mismatch does not prove tampering.
     throw new BlockError(

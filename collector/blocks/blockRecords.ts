@@ -160,7 +160,7 @@ class Writer {
       block: {
         number: block.number,
         hash: this.#hash,
-        // The schema only allows valid hashes. Fabric never writes invalid hashes.
+        // Leave out a hash of the wrong length, which the schema would refuse. Fabric itself never writes such a hash.
         ...(block.previousHash.length === 32 || block.previousHash.length === 0
           ? { previous_hash: hex(block.previousHash) }
           : {}),
@@ -221,7 +221,7 @@ class Writer {
     }
     for (const endorser of fields.endorsers ?? []) {
       this.#identity(endorser);
-      // Orderers only verify the creator, so an invalid transaction may contain any certificate as an endorser's certificate.
+      // Record endorsers' certificates only if the transaction is valid. Orderers verify only the creator, so others may be forged.
       if (code === 'VALID') {
         this.#holder(endorser);
       }

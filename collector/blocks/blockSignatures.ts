@@ -7,7 +7,7 @@ import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
 import type { BlockSignatures } from '#trace/record/record.ts';
 import { printable } from './printable.ts';
 
-/** A configuration that has been superseded in its channel is only needed for peers that are behind. */
+/** Few superseded configurations are kept, because they are needed only for the blocks of peers that are behind. */
 const MAX_OUTDATED_CONFIGS = 64;
 const MAX_CONFIGS = 1024;
 const MAX_REASON = 300;
@@ -80,7 +80,7 @@ export class ChannelBundles {
     const named = earlier.find(({ number, configuration }) =>
       own === null ? number === namedNumber : sequenceOf(configuration) === sequenceOf(own) - 1,
     );
-    // A forged block could name an unknown configuration, or a replaced one that needs fewer signatures.
+    // Prefer the hash link, because a forged block could name an unknown configuration, or a replaced one that needs fewer signatures.
     const previousHash = hex(block.previousHash);
     const first = earlier.find(({ last }) => last.hash === previousHash) ?? named;
     return first && lastSuccessor(first, earlier);

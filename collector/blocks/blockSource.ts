@@ -60,7 +60,7 @@ export class BlockSource {
     return this.#recordsOf(block, asked);
   }
 
-  /** Decodes the blocks of one chain on which later blocks depend, oldest first. An invalid block is reported only when read in order. */
+  /** Decodes the given blocks of one chain, oldest first, as context for later blocks. Invalid blocks are skipped silently here. */
   resumeAfter(blocks: readonly BlockView[], asked: string): StoredRecord[] {
     return blocks.flatMap((block) => {
       this.#memories.link(blocks[0]!, block);

@@ -7,7 +7,7 @@ import { printable } from './printable.ts';
 /** The place in a block at which a certificate was found. */
 export interface CertificatePlace {
   readonly msp: string;
-  /** The role if the certificate itself has none. */
+  /** The role to record if the certificate does not state a role. */
   readonly role: CertificateRole;
   readonly use: SeenCertificate['use'];
 }

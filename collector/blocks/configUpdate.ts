@@ -108,7 +108,7 @@ function removed(old: ConfigGroupNode, now: ConfigGroupNode, member: (name: stri
   ];
 }
 
-/** Omits equal texts. Then the change is in a part that the text does not show, such as certificates. */
+/** Omits both texts if they are equal, which means that the change is in a part that they do not show, such as certificates. */
 function textsOf(before: string | undefined, after: string | undefined): Pick<ConfigChange, 'before' | 'after'> {
   if (before === after) {
     return {};

@@ -7,7 +7,7 @@ import { BLOCK_KEY_PREFIX } from '../sources/blockFiles.ts';
 import type { Platform } from './platform.ts';
 
 export const CONTAINER_KEY_PREFIX = 'container:';
-/** These positions are stored with the positions of other ledger files, which show whether a network was created again. */
+/** Containers' ledger positions share the prefix of other ledger files, because those positions reveal a recreated network. */
 export const LEDGER_KEY_PREFIX = BLOCK_KEY_PREFIX + CONTAINER_KEY_PREFIX;
 
 export interface ContainerOptions extends Pick<CommonOptions, 'contents' | 'history'> {

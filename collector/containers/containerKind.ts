@@ -3,7 +3,7 @@ import type { Container } from './platform.ts';
 
 export type ContainerKind = FoundNode['kind'] | 'microfab';
 
-/** Commands may be shell scripts. */
+/** The patterns that recognise a container by its command, which may be a whole shell script. */
 const COMMANDS: readonly (readonly [ContainerKind, RegExp])[] = [
   ['peer', /(?:^|[\s/;&'"])peer\s+node\s+start\b/],
   [

@@ -238,7 +238,7 @@ describe('a platform that stalls', () => {
   it.each([
     ['docker', {}, true],
     ['kubernetes', { machine: 'a' }, undefined],
-  ] as const)('on %s cuts the route to the ports only if it leads through what stalls', async (kind, where, isCut) => {
+  ] as const)('on %s reports the ports as unreachable only if their route leads through the stalled component', async (kind, where, isCut) => {
     const platform = connect(rig, kind);
     const { container } = platform.add({ ...PEER, ...where });
     await (await rig.start()).untilCaughtUp();

@@ -224,7 +224,7 @@ export class ContainerSource implements Source {
       }
     }
     const fresh = containers.flatMap((container) => {
-      // Before a container's first start, its files may not be in place.
+      // Wait for a container's first start, because its files may not be in place before that.
       const kind = this.#followed.has(container.id) || container.run === null ? null : containerKind(container);
       return kind === null ? [] : { container, kind };
     });
@@ -235,7 +235,7 @@ export class ContainerSource implements Source {
         nodes: await recogniseNodes(context.platform, container, kind),
       })),
     );
-    // Settings that were only partly read because of the stop would give wrong names.
+    // Abort if the source has stopped, because settings that were only partly read would give wrong names.
     this.#stop.signal.throwIfAborted();
     // Handle nodes first, because services are identified through their peers.
     for (const { container, nodes } of recognised.filter((one) => one.nodes.some(isFabricNode))) {

@@ -25,7 +25,7 @@ const Checkpoint = z.object({
 
 /** How long to wait for the last lines of a removed container. */
 const DRAIN_MS = 10_000;
-/** A name from a log becomes part of a path. */
+/** Channel names from a log must match this pattern, because they become part of a file path. */
 const CHANNEL = /^[a-z][a-z\d.-]{0,248}$/;
 const MAX_CHANNELS = 1000;
 

@@ -15,15 +15,15 @@ export interface LogSink {
   flush(): void;
 }
 
-/** The platform may search a long log before it sends the first line. In units of `pollMs`. */
+/** How long to wait for the first line, in units of `pollMs`. The platform may have to search a long log first. */
 const FIRST_LINE_POLLS = 20;
 /** After this many failures in a row, a log no longer holds back the diagnosis of the other nodes. */
 const MAX_FAILURES = 6;
-/** The log of a crashed run may be gone for good. */
+/** Retries for the log of a crashed run are limited, because that log may be gone for good. */
 const PREVIOUS_RETRIES = 2;
-/** Kubernetes cuts the times of runs to seconds. */
+/** Kubernetes truncates the start and exit times of runs to seconds, so comparisons allow for this error. */
 const RUN_TIME_PRECISION_MS = 1000;
-/** A log that begins later than this after its process has lost its first lines. */
+/** If a log's first line is more than this much later than the start of its process, earlier lines have been lost. */
 const FIRST_LINE_MS = 10_000;
 
 const hasExitedBefore = (run: Run | null, { time }: LogLine): boolean =>
@@ -58,7 +58,7 @@ export class LogFollower {
     this.failure = new Failure(context);
   }
 
-  /** A busy log is never silent, so it is enough to have read the lines that it held when it was requested. */
+  /** A busy log is never silent, so it also counts as caught up once the lines from before the request have been read. */
   get caughtUp(): boolean {
     return this.#isAtEnd || this.failure.count > this.#previousFailures || (this.#readUntil ?? 0) >= this.#requestedAt;
   }
@@ -125,7 +125,7 @@ export class LogFollower {
         if (run?.exit) {
           this.#drainedRun = restarts;
         }
-        // A log may end although the container counts as running. If it had no new lines, it was not cut short.
+        // A log may end while the container is still listed as running. Without new lines, it counts as read up to the time of the request.
         if (this.position === before) {
           this.#readUntil = this.#requestedAt;
         }
@@ -208,7 +208,7 @@ export class LogFollower {
     }
     const { name, restarts, run } = this.#container;
     const isOfRestart = this.#beginsRun(first, position);
-    // The watch may not have reported the next run yet.
+    // There is no gap if the preceding run was read to its end. `restarts` may lag, because the watch reports a new run late.
     if (isOfRestart && this.#drainedRun === restarts - Number(!hasExitedBefore(run, first))) {
       return;
     }
@@ -253,7 +253,7 @@ export class LogFollower {
     const confirm = () => {
       this.#isAtEnd ||= this.#silence === timer;
     };
-    // After a long computation, timers run before the sockets are read.
+    // Confirm the silence only after pending I/O, because after a long computation timers run before the sockets are read.
     const timer = setTimeout(() => setImmediate(confirm), ms).unref();
     this.#silence = timer;
   }
@@ -266,7 +266,7 @@ export class LogFollower {
     }
   }
 
-  /** Saves the values that were derived from being at the end of the log, because they still hold afterwards. */
+  /** Marks the log as no longer read to its end. First saves `blindSince` and `readUntil`, which depend on that state. */
   #leaveEnd(): void {
     this.#blindSince = this.blindSince;
     this.#readUntil = this.readUntil ?? this.#readUntil;

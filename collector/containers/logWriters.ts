@@ -32,7 +32,7 @@ export class LogWriters {
     return [...this.#writers];
   }
 
-  /** Nodes that were enrolled under one ID, as in the manual of bevel-operator-fabric, have the same common name. */
+  /** Finds the nodes that share a common name. Nodes enrolled under one ID do, as in the manual of bevel-operator-fabric. */
   compareNames(all: readonly ContainerNode[]): void {
     for (const node of this.#nodes) {
       if (
@@ -68,7 +68,7 @@ export class LogWriters {
     }
     this.#writers.set(node.name, { name, msp, fingerprint });
     const { msp: mspId } = this.identityOf(node);
-    // FTL's own nodes number their records, and write their whole identity.
+    // FTL's own nodes, whose records have a `seq`, need no identity record, because they write their whole identity themselves.
     if (mspId === null || seq !== undefined) {
       return undefined;
     }
@@ -82,7 +82,7 @@ export class LogWriters {
       },
       record['@timestamp'],
     );
-    // A network that is created again has the same names, and needs a record of its own.
+    // The ID covers the whole record with its time, because a recreated network has the same names but needs a new record.
     return { ...identity, id: contentId(name, JSON.stringify(identity.record)) };
   }
 }

@@ -24,7 +24,7 @@ export async function findOperations(
   const prefix = kind === 'peer' ? 'CORE' : 'ORDERER';
   try {
     const address = await platform.addressOf(container, port);
-    // In a pod, a proxy beside the node may pass requests on.
+    // Only in Docker is a loopback listener known to be unreachable. In a pod, a sidecar proxy may pass requests on.
     if (listensOnLoopback && platform.kind === 'docker' && !isLoopback(hostOf(address))) {
       return { lack: TEXTS.onLoopback({ prefix, port: String(port) }) };
     }

@@ -13,7 +13,7 @@ export interface Container {
   readonly labels: Readonly<Record<string, string>>;
   /** Returns an environment variable. This is a function, so that passwords in the environment cannot end up in a log or store. */
   readonly variable: (name: string) => string | undefined;
-  /** The Kubernetes node that runs it. */
+  /** The Kubernetes node that runs the container. */
   readonly machine?: string;
   readonly restarts: number;
   /** Only Docker pauses containers. */

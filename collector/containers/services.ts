@@ -16,7 +16,7 @@ export function servedPeer<T extends Peer>(service: Container, kind: string, pee
   return kind !== 'ca' && new Set(served.map(({ node }) => node.name)).size === 1 ? served.at(-1) : undefined;
 }
 
-/** Other applications use CouchDB too, and FTL must not read their logs. */
+/** Whether a container mentions Fabric. Other applications use CouchDB too, and FTL must not read their logs. */
 export const mentionsFabric = ({ name, image, labels }: Container): boolean =>
   /fabric|fablo|hlf|peer\d/i.test([name, image, ...Object.values(labels)].join(' '));
 

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { tryParseJson } from '#base/json.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 
-/** Control characters, except tabs and line breaks. Protobuf is often valid UTF-8, but rarely without such characters. */
+/** Marks a value as binary: control characters other than tabs and line breaks. Protobuf may be valid UTF-8, but usually has them. */
 const BINARY = /[^\P{Cc}\t\n\r]/u;
 const OPENS_JSON = /^\s*[[{]/;
 

@@ -106,7 +106,7 @@ export class ContentsBackfill {
         }
         logger.info({ source: source.key }, 'read all earlier blocks for their contents');
       } catch (error) {
-        // A node that starts together with FTL needs a moment.
+        // Warn only after several failures, because a node that starts together with FTL is briefly unreachable.
         if (++failures === WARN_AT_FAILURE && !signal.aborted) {
           logger.warn(
             { source: source.key, reason: textOfError(error) },

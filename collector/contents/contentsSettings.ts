@@ -69,7 +69,7 @@ export class ContentsSettings {
     if (chaincode === null) {
       return [path];
     }
-    // `ID：号码` can also be the name of a field. Unless the options name that chaincode, both readings apply.
+    // A mask with a full-width colon (`ID：号码`) may be a field name. Apply it both ways unless the options name that chaincode.
     const isAmbiguous = !mask.includes(':') && !this.chaincodes.includes(chaincode);
     return [...(chaincodes.includes(chaincode) ? [path] : []), ...(isAmbiguous ? [mask] : [])];
   }

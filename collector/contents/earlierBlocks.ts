@@ -88,7 +88,7 @@ export function earlierOfFiles(pattern: string, checkpoints: ReadonlyMap<string,
         const kind = size === 0 || byBlockNumber(path, file) < 0 ? null : await blockFileKind(path);
         for await (const result of kind === null ? [] : blocksOfFile(path, kind, blocks, path === file ? offset : 0)) {
           if ('records' in result) {
-            // A ledger file may be compressed, or have grown.
+            // Cap the progress at the listed file size, because a ledger file may be compressed or may have grown since.
             const { offset: at = size, consumed = size } = result.place ?? {};
             const read = Math.min(total - 1, before + Math.min(size, at, consumed));
             yield { records: result.records, progress: { read, total, file: path, offset: result.place?.offset ?? 0 } };

@@ -3,7 +3,7 @@ import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
 import type { MaskObserver } from './contentsSettings.ts';
 
-/** A collector under load may never catch up, so it waits for a match only for this many transactions. */
+/** Masks are reported as unmatched after this many transactions at the latest, because a collector under load may never catch up. */
 const MAX_UNSETTLED = 10_000;
 
 /** Notes in the store which masks match. A misspelt mask is valid, so only the contents can show that it hides nothing. */
@@ -37,7 +37,7 @@ export class MaskWatch implements MaskObserver {
     }
   }
 
-  /** Call it when all available blocks have been read, because the first transactions may not have the field. */
+  /** Reports the masks that never matched. Call it once all available blocks are read, because early transactions may lack the field. */
   settle(): void {
     for (const mask of this.#transactions === 0 ? [] : this.#withoutMatch()) {
       this.#mark(maskMark('missed', mask));

@@ -112,7 +112,7 @@ type Fields = Readonly<Record<'endings' | 'quoting', readonly string[]>>;
 function fieldsOf(values: Iterable<ContentValue>): Fields {
   const scalars = [...values].flatMap(({ text }) => scalarsOf(text));
   const paths = new Set<string>();
-  // The items of a list share their names.
+  // The items of a list share one array of names, so process each array only once.
   for (const names of new Set(scalars.map((scalar) => scalar.names))) {
     names.forEach((_, at) => paths.add(names.slice(0, at + 1).join('.')));
   }

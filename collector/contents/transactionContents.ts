@@ -45,7 +45,7 @@ export function transactionContents(
     settings.noteMatches(involved, (path) => masking.hasField(path));
     return masked(contents, masking, settings.maxValueBytes);
   } catch (error) {
-    // The transaction's own record names the error.
+    // No contents are stored for an undecodable transaction. Its own record reports the error.
     if (error instanceof ProtoError) {
       return null;
     }

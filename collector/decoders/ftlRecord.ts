@@ -108,7 +108,7 @@ export function decodeRecord(text: string): Decoded {
     return dead('bad_record', 'not a JSON object');
   }
   const record = dotted(value as Record<string, unknown>);
-  // This key would set the prototype of a copied object. The schema handles it.
+  // Leave a record that contains `__proto__` to the schema, because that key would set the prototype of a copied object.
   if (isPlainRecord(record) && !text.includes('__proto__')) {
     return { records: [record] };
   }

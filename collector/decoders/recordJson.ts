@@ -33,7 +33,7 @@ export function parseRecordJson(line: string): unknown {
 /** Returns undefined unless `line[start, end)` is the whole of `ftl.txs`. */
 function withSharedList(line: string, start: number, end: number): unknown {
   try {
-    // The space ends the number, whatever follows the list.
+    // The space after the placeholder keeps any following characters from becoming part of that number.
     const record = JSON.parse(`${line.slice(0, start)}${PLACEHOLDER} ${line.slice(end)}`) as { ftl: { txs: unknown } };
     if (record.ftl.txs !== PLACEHOLDER) {
       return undefined;
@@ -48,7 +48,7 @@ function withSharedList(line: string, start: number, end: number): unknown {
     record.ftl.txs = list.value;
     return record;
   } catch {
-    // The line as a whole may be valid. If not, its own error is the one to report.
+    // Let the caller parse the whole line, which either succeeds or throws the error that should be reported.
     return undefined;
   }
 }

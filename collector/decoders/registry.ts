@@ -362,7 +362,7 @@ class NodeDecoder {
     if (!isEvidence(text)) {
       return this.#fabric.line(text);
     }
-    // Such lines have no entry number, so this line may be real. It is safe to drop, because real errors of this kind repeat.
+    // Lines of Go's HTTP server have no entry number, so this one may be real. Dropping it is safe, because real errors repeat.
     if (isHttpServerLine(text)) {
       return NOTHING;
     }

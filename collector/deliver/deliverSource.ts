@@ -297,7 +297,7 @@ class ChannelFollower {
         this.#fault = fault;
         this.#faultAddress = this.#target.address;
         this.#failures++;
-        // A fallback may be behind for a moment.
+        // Treat any fault of a fallback as temporary at first, because a fallback may be behind for a moment.
         const isNormal = PASSING.has(fault.code) || this.#target !== this.#targets[0];
         const isPassing = isNormal && Date.now() - this.#faultSince < PATIENCE_MS;
         this.#target = this.#targets[this.#targets.indexOf(this.#target) + 1] ?? this.#targets[0];
@@ -370,7 +370,7 @@ class ChannelFollower {
     const known = last === undefined ? [] : await Array.fromAsync(ledger.blocks(last, last, signal));
     known.forEach((block) => this.#check(block));
     if (last !== undefined && known.length === 0) {
-      // Nothing shows that it is the same chain. The request for this block will report the remedy.
+      // Without the last block, the chain cannot be verified, so skip nothing. The next request for that block reports the remedy.
       return;
     }
     const { past, passed } = await history.open(ledger, { last: isInOrder ? undefined : last, isInOrder }, signal);
@@ -388,7 +388,7 @@ class ChannelFollower {
       return;
     }
     const first = { channel: this.#channel, from: 0, to: 0, headersOnly: false, signal };
-    // A peer that joined from a snapshot has no block 0. Other faults recur in the next request.
+    // Ignore errors, because a peer that joined from a snapshot has no block 0, and other faults recur in the next request.
     const [genesis] = await Array.fromAsync(connection.range(first, PATIENCE_MS)).catch(() => []);
     if (genesis?.number === 0 && timeOf(genesis) > endedAt) {
       await this.#take(genesis);
@@ -418,7 +418,7 @@ class ChannelFollower {
 
   #positionAt(block: BlockView): Checkpoint {
     const { number } = block;
-    // Clients set the times of all later blocks, and their clocks may be wrong.
+    // Trust only the genesis block's time. Clients set the times of later blocks, so keep those between the last time and now.
     const at = number === 0 ? timeOf(block) : Math.max(this.#last?.at ?? 0, Math.min(timeOf(block), Date.now()));
     return { block: number, hash: hex(block.hash), at };
   }

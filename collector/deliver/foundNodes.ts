@@ -14,7 +14,7 @@ interface ChannelStatus {
   readonly fault: DeliverFault | null;
 }
 
-/** Peers that were enrolled under one ID differ only in their addresses. */
+/** Returns a peer with a unique name. Peers that were enrolled under one ID differ only in their addresses. */
 function withOwnName(peer: ChannelPeer, all: readonly ChannelPeer[]): ChannelPeer {
   const { msp, name, address } = peer;
   const namesakes = all.filter((one) => one.msp === msp && one.name === name && ![address, ''].includes(one.address));

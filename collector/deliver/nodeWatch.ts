@@ -8,11 +8,11 @@ import { channelsRefused, type DeliverFault, explain, faultOf } from './explain.
 import { type ChannelPeer, channelsInMetrics } from './peerQueries.ts';
 import type { DeliverTarget } from './targets.ts';
 
-/** A peer logs a warning for each request that it refuses. */
+/** How long to wait before repeating a refused request, because the peer logs a warning for each refusal. */
 const AFTER_REFUSAL_MS = { channels: 60_000, peers: 600_000 } as const;
 /** The list of peers is requested less often than the list of channels, because each channel takes a request. */
 const ROUNDS_PER_DISCOVERY = 3;
-/** A node that starts together with FTL needs a moment. */
+/** Warn only after this many failures, because a node that starts together with FTL is briefly unreachable. */
 const WARN_AT_FAILURE = 6;
 
 interface Options {
@@ -97,7 +97,7 @@ export class NodeWatch {
         this.#failures = 0;
       } catch (error) {
         this.fault = explain(error, this.target, null);
-        // The node may return as part of another network.
+        // Forget earlier refusals, because the node may come back as part of another network.
         this.#refusedAt.clear();
         if (++this.#failures === WARN_AT_FAILURE && !signal.aborted) {
           this.#modules.logger.warn(
@@ -106,7 +106,7 @@ export class NodeWatch {
           );
         }
       }
-      // The next connection reads renewed certificates.
+      // Disconnect after a fault, so that the next connection reads certificates that may have been renewed.
       if (this.fault !== null) {
         this.#disconnect();
       }
@@ -131,15 +131,15 @@ export class NodeWatch {
     for (const channel of this.peers.keys().filter((one) => !channels.includes(one))) {
       this.peers.delete(channel);
     }
-    // Discovery serves only a channel's writers, and a peer's own identity is usually not a writer.
+    // Skip discovery for orderers and peer identities. It serves only a channel's writers, and a peer is usually not a writer.
     if (service === 'orderer' || (typeof msp !== 'string' && IdentityView.fromBytes(msp.identity).role === 'peer')) {
       return;
     }
-    // Peers that start together with FTL need a moment to find each other.
+    // Ask in each of the first rounds, because peers that start together with FTL need a moment to find each other.
     const isDue = round < ROUNDS_PER_DISCOVERY || round % ROUNDS_PER_DISCOVERY === 0;
     for (const channel of channels) {
       if (this.#mayAsk(channel) && (isDue || !this.peers.has(channel))) {
-        // Blocks do not depend on discovery.
+        // If discovery fails, keep the known peers and continue, because pulling blocks does not depend on discovery.
         const peers = await connection.peers(channel, signal).catch(() => this.peers.get(channel) ?? []);
         this.peers.set(channel, peers ?? []);
         const [self, ...others] = (peers ?? []).filter(({ isUnsigned }) => isUnsigned);

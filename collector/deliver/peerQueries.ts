@@ -9,7 +9,7 @@ import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
 
 const TIMEOUT_MS = 5000;
-/** A retry includes a new connection. Through a slow tunnel, a fixed limit would end each attempt just before its answer. */
+/** The timeout grows with each retry, which needs a new connection. Through a slow tunnel, a fixed limit could end every attempt. */
 const GROWING_TIMEOUT = { firstMs: TIMEOUT_MS, factor: 3, maxMs: 30_000 };
 const MAX_METRICS_BYTES = 16 * 1024 * 1024;
 const HEIGHT = /^ledger_blockchain_height\{[^}\n]*\bchannel="([a-z][a-z0-9.-]{0,248})"/gm;
@@ -89,7 +89,7 @@ export async function askPeers(
     }
     throw error;
   }
-  // `decodeMessage` skips maps.
+  // Use the generated decoder, because `decodeMessage` skips map fields.
   const members = discovery.Response.deserializeBinary(bytes).getResultsList()[0]?.getMembers();
   if (members === undefined) {
     return null;

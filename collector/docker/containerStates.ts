@@ -47,7 +47,7 @@ export class ContainerStates {
     }
     let run = known?.container.run ?? null;
     if (run !== null && run.startedAt > at) {
-      // The first list already had a later run.
+      // Ignore an outdated event: the first list of containers already showed a later run.
       return;
     }
     const latest = inspected && runOf(inspected);

@@ -70,7 +70,7 @@ class DockerPlatform implements Platform {
     try {
       const requestedAt = Date.now();
       const response = await this.#engine.open(`/containers/${id}/logs`, { query, signal });
-      // Podman's lines share their times, and it keeps no rotated files.
+      // Check for repeats and skips only with Docker. Podman gives several lines the same time, and keeps no rotated files.
       const followsDocker = follow && String(response?.headers['server']).startsWith('Docker/');
       const isRepeat = followsDocker ? repeatDetector(since) : () => false;
       const engineTime = engineClock(response?.headers.date, requestedAt, Date.now());
@@ -143,7 +143,7 @@ class DockerPlatform implements Platform {
       .toSorted((a, b) => b.diskUsedBytes / b.diskCapacityBytes - a.diskUsedBytes / a.diskCapacityBytes)[0];
   }
 
-  /** Over TCP, the same path may belong to another engine. */
+  /** Only an engine on a local socket has local mounts. Over TCP, the same path may belong to another engine. */
   #localMounts(id: string) {
     return this.#engine.endpoint.socketPath === undefined ? [] : (this.#states.inspectionOf(id)?.Mounts ?? []);
   }
@@ -157,7 +157,7 @@ class DockerPlatform implements Platform {
       return null;
     }
     const local = join(mount.Source, posix.relative(mount.Destination, wanted));
-    // The node may create the path later.
+    // Accept a path that does not exist yet, because the node may create it later.
     return [null, 'ENOENT'].includes(await readError(local)) ? local : null;
   }
 
@@ -200,9 +200,9 @@ class DockerPlatform implements Platform {
     }
   }
 
-  /** Docker 20.10 mounts a container's volumes for each archive request, which makes a removal at that moment fail. */
+  /** Waits for an exited container's removal, which an archive request would break: Docker 20.10 mounts the volumes for it. */
   async #awaitRemoval(id: string): Promise<void> {
-    // The event of the exit may not have arrived yet.
+    // Inspect the container again, because the event of its exit may not have arrived yet.
     const inspection = await this.#engine.get<Inspection>(`/containers/${id}/json`);
     const exit = inspection && runOf(inspection)?.exit;
     const waitMs = exit ? Math.min(REMOVAL_MS, exit.at + REMOVAL_MS - Date.now()) : 0;
@@ -223,7 +223,7 @@ class DockerPlatform implements Platform {
 
 async function* gathered(stream: Readable): AsyncGenerator<Buffer> {
   for await (const first of stream as AsyncIterable<Buffer>) {
-    // Since Node 26, a read without a size returns only the first of the buffered chunks.
+    // Read with an explicit size, because since Node 26 a read without a size returns only the first buffered chunk.
     const rest = stream.read(Math.min(stream.readableLength, stream.readableHighWaterMark)) as Buffer | null;
     const bytes = rest === null ? first : Buffer.concat([first, rest]);
     yield bytes;

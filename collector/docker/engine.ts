@@ -33,8 +33,8 @@ export class Engine {
     const protocol = tls === undefined ? 'http' : 'https';
     this.endpoint = endpoint;
     this.#agent = tls === undefined ? new Agent({ keepAlive: true }) : new TlsAgent({ keepAlive: true, ...tls });
-    // dockerode formats each request for its debug log, even if that is off. Formatting the agent would add every open socket, and the TLS
-    // key.
+    // Hide the agent from `inspect`. dockerode formats each request for its debug log, even if that is off, and would include every open
+    // socket and the TLS key.
     Object.assign(this.#agent, { [inspect.custom]: () => 'Agent' });
     // Undefined values replace what dockerode takes from the environment.
     const url = host && `${protocol}://${joinHostPort(host, port)}`;
@@ -42,7 +42,7 @@ export class Engine {
     try {
       this.#docker = new Docker(options);
     } catch (error) {
-      // dockerode reads the files in DOCKER_CERT_PATH.
+      // This can fail because dockerode reads the files in DOCKER_CERT_PATH.
       throw new SourceProblem(DOCKER_TEXTS.tls({ engine: endpoint.name, reason: connectionErrorText(error) }));
     }
   }

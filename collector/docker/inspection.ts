@@ -39,7 +39,7 @@ export interface Inspection {
 /** The exit code after SIGKILL. */
 export const KILLED = 137;
 
-/** The engine also reports a lack of memory if only a child process was killed, and the container ended later for another reason. */
+/** An exit is out of memory only with SIGKILL's exit code, because the engine also sets its flag if only a child process was killed. */
 export const exitOf = (at: number, code: number | null, lackedMemory: boolean): NonNullable<Run['exit']> => ({
   at,
   code,
@@ -47,7 +47,7 @@ export const exitOf = (at: number, code: number | null, lackedMemory: boolean): 
 });
 
 export function runOf({ State: state }: Inspection): Run | null {
-  // A time that is not set is in the year 1.
+  // Docker reports an unset time as a date in the year 1, which parses to a negative number.
   const [startedAt, finishedAt] = [Date.parse(state.StartedAt), Date.parse(state.FinishedAt)];
   if (!(startedAt > 0)) {
     return null;

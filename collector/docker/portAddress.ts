@@ -29,12 +29,12 @@ export function portAddress(
   if (shared !== undefined) {
     return joinHostPort(shared[1].IPAddress, port);
   }
-  // Inside a container, the engine's machine is the gateway.
+  // If FTL runs in a container, it reaches the engine's machine at the gateway address of its network.
   const host = joined.find(([, { Gateway }]) => Gateway !== '')?.[1].Gateway ?? engineHost ?? '127.0.0.1';
   if (owner.HostConfig.NetworkMode === 'host') {
     return joinHostPort(host, port);
   }
-  // A stopped container has only the configured bindings.
+  // Fall back to the configured port bindings, because a stopped container has no active bindings.
   const bindings = owner.NetworkSettings.Ports?.[`${port}/tcp`] ?? owner.HostConfig.PortBindings?.[`${port}/tcp`];
   const published = bindings?.find(
     ({ HostIp, HostPort }) => Number(HostPort) > 0 && (isLoopback(host) || !isLoopback(HostIp)),

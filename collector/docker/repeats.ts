@@ -9,7 +9,7 @@ const KEPT_TIMES = 2048;
  */
 export function repeatDetector(since: string | null): (line: LogLine) => boolean {
   let [recent, older] = [new Set<string>(), new Set<string>()];
-  // Two lines that do share a time must not end every request at the same place.
+  // Detect repeats only after a new line has arrived. Otherwise two lines that share a time would end every request at the same place.
   let hasAdvanced = false;
   return ({ time }) => {
     if (hasAdvanced && (recent.has(time) || older.has(time))) {

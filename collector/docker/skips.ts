@@ -9,7 +9,7 @@ const UNITS = ['', 'k', 'm', 'g'];
 
 /** The shortest time in which the container can fill one file of its log; null if the log is not rotated. */
 export function fileTimeOf({ HostConfig: { LogConfig: log } }: Inspection): number | null {
-  // With drivers that cannot be read, the engine serves a copy that it keeps like `local`.
+  // For log drivers that cannot be read, the engine serves a cached copy, which it rotates as the driver `local` does.
   const size =
     log?.Type === 'json-file' || log?.Type === 'journald'
       ? log.Config?.['max-size']

@@ -9,12 +9,12 @@ import type { ContainerEvent, ContainerStates } from './containerStates.ts';
 import type { Engine } from './engine.ts';
 import { type Inspection, KILLED } from './inspection.ts';
 
-/** Without the frequent events of health checks. Podman's filter needs `died` and `remove`. */
+/** The events to watch, without the frequent events of health checks. Podman's filter needs `died` and `remove`. */
 const FILTERS = {
   type: ['container'],
   event: ['create', 'start', 'pause', 'unpause', 'kill', 'oom', 'die', 'died', 'destroy', 'remove', 'rename', 'update'],
 };
-/** Listing the containers reveals a dead connection, and changes whose event the engine has dropped. */
+/** The containers are also listed at this interval, to detect a dead connection and changes whose event the engine has dropped. */
 const LIST_INTERVAL_MS = 30_000;
 /** `docker stop` and `docker restart` begin with one of these signals. `docker kill` does not. */
 const STOP_SIGNALS = new Set(['15', 'SIGTERM', '2', 'SIGINT']);
@@ -68,7 +68,7 @@ export async function* watchContainers(
       return inspection;
     });
 
-  // Unlike the stream of events, this request has a timeout.
+  // Negotiate first, because this request has a timeout and so detects a hanging engine. The event stream has no timeout.
   await engine.negotiate(signal);
   const events = await engine.open('/events', { query: { filters: FILTERS }, signal });
   if (events === null) {
@@ -109,7 +109,7 @@ export async function* watchContainers(
     for await (const event of queue as AsyncIterable<ContainerEvent | 'list'>) {
       if (event === 'list') {
         const { changed } = await list();
-        // An event has more detail about a change, and may still be on its way.
+        // Refresh only changes that two lists in a row have shown. The change's event has more detail, and may still be on its way.
         const missed = [...awaitingEvent.intersection(new Set(changed))];
         awaitingEvent = new Set(changed);
         if (missed.length === 0) {

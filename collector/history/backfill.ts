@@ -120,7 +120,7 @@ export class Backfill {
     }
   }
 
-  /** A definition refers to the definition that it replaces, and the block before a configuration to the previous configuration. */
+  /** Stores the configuration or definitions in a block, and requests the earlier blocks that hold their predecessors. */
   async #fetchRules(number: number): Promise<void> {
     const { state } = this.past;
     const near = await this.#reader.read(number - 1, number);
@@ -202,7 +202,7 @@ export class Backfill {
     );
   }
 
-  /** After an abort, the mark may belong to the next backfill of this ledger. */
+  /** Saves the mark unless the backfill was aborted, because the mark may then belong to the next backfill of this ledger. */
   #save(): void {
     this.#signal.throwIfAborted();
     this.past.save();

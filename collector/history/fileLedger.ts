@@ -120,7 +120,7 @@ export class FileLedger implements Ledger {
         if (index === 1) {
           this.#offsets.set(file, offsets);
         }
-        // A damaged number must not hide the blocks after it.
+        // Skip a block whose number is damaged, and continue with the blocks after it.
         if (place.block.number === head + index++) {
           yield { ...place, file };
         }

@@ -8,7 +8,7 @@ it.each([
   ['fabric-incidents', 'folder'],
   ['fabric-incidents-bft', 'container'],
 ] as const)(
-  'stores the records of oldest first after any kills, outages and cutoffs: %s in a %s',
+  'stores the same records as reading oldest first does, after any kills, outages and cutoffs: %s in a %s',
   async (network, place) => {
     const blocks = recordedLedger(network);
     const expected = oldestFirst(blocks);

@@ -93,7 +93,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(rig.history).toBeUndefined();
   });
 
-  it('reads blocks from an outage newest first, also after a checkpoint without a mark', async () => {
+  it('backfills the blocks missed during an outage newest first, also if the checkpoint has no history mark', async () => {
     await using rig = new HistoryRig(place);
     rig.write(BLOCKS.slice(0, 25));
     await rig.run(HISTORY_DEFAULTS);

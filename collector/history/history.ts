@@ -33,7 +33,7 @@ export interface OpenedLedger {
 
 const POLL_MS = 100;
 const IDLE_MS = 500;
-/** A source that never catches up slows the backfill down, but does not stop it. */
+/** The backfill waits at most this long for a source that is behind, so a source that never catches up cannot stop it. */
 const MAX_YIELD_MS = 10_000;
 const RETRY = { firstMs: 250, maxMs: 60_000 };
 const WARN_AT_FAILURE = 5;

@@ -3,7 +3,7 @@ export interface HistoryOptions {
   readonly since?: number;
   /** The retention time. Older blocks of a long ledger are left out. */
   readonly keepMs?: number;
-  /** A ledger is read newest first if more blocks and more transactions than these are unread. */
+  /** A ledger is read newest first if its unread blocks and its unread transactions both exceed these limits. */
   readonly longBlocks: number;
   readonly longTransactions: number;
   /** How many of the newest transactions are read first, and how many earlier transactions are then stored at a time. */

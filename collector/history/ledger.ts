@@ -25,7 +25,7 @@ export const timeOf = (block: BlockView): number =>
   block.data.reduce((at, _, index) => Math.max(at, Date.parse(decodeTransaction(block, index).time ?? '') || 0), 0);
 
 /**
- * The time of a boundary between read and unread blocks. One wrong clock moves it neither back nor beyond the limit.
+ * The time of a boundary between read and unread blocks. A single wrong client clock cannot move it back or beyond `limit`.
  * @param near the blocks up to the first one after the boundary
  */
 export function seamTime(near: readonly BlockView[], limit: number): number {

@@ -34,7 +34,7 @@ export interface Position {
 
 /** The size of a ledger is estimated from its newest blocks. */
 const SAMPLE_BLOCKS = 10;
-/** A limit is needed, because clients can claim that any block contains a definition. */
+/** The number of blocks to fetch early is limited, because clients can claim that any block contains a definition. */
 export const MAX_WANTED = 500;
 const SAVE_EVERY_BLOCKS = 100;
 
@@ -63,7 +63,7 @@ export class LedgerPast {
     const reader = new LedgerReader(this.#ledger, signal);
     const next = last === undefined ? this.#ledger.first : last + 1;
     const state = (this.state = last === undefined ? emptyState(next) : this.state);
-    // The source saves its position after the mark, so a kill may have come between them.
+    // Drop ranges beyond the position. The source saves its position after the mark, so after a kill the mark may be ahead.
     state.unread = state.unread.filter(({ from }) => from < next);
     state.last = next - 1;
     state.segment &&= Math.min(state.segment, next);
@@ -131,7 +131,7 @@ export class LedgerPast {
     return segment === undefined ? records : inSegment(records, this.#ledger.channel, segment);
   }
 
-  /** A mark without unread blocks shows that the store has the blocks that another source of the channel skips. */
+  /** Whether to save a mark. Even without unread blocks, it shows that the store has blocks that another source has skipped. */
   get #needsMark(): boolean {
     const { unread, first, last } = this.state;
     return (

@@ -76,7 +76,7 @@ export class InboxSource implements Source {
         if (failures > 0) {
           await inbox.prepare();
         }
-        // A page of very long lines may be too large for one response.
+        // Ask for fewer events after each failure, because a page of very long lines may be too large for one response.
         const limit = Math.max(1, Math.floor(PAGE_EVENTS / 4 ** failures));
         const { taken, waiting } = await inbox.take(limit, (page) => this.#consume(page));
         this.#metrics.events.inc(taken);

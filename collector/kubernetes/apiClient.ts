@@ -90,7 +90,7 @@ export class ApiClient {
     try {
       return (await json(response)) as Body;
     } catch (error) {
-      // A syntax error quotes the body, which may be a Secret.
+      // Replace the message of a syntax error, because it quotes the body, which may be a Secret.
       throw this.#unreachable(error instanceof SyntaxError ? 'the response is not JSON' : error);
     }
   }
@@ -109,7 +109,7 @@ export class ApiClient {
       }
       return true;
     } catch {
-      // The next request tells whether something is wrong.
+      // Report the body as incomplete instead of throwing. If the problem persists, the next request reports it.
       return false;
     } finally {
       clearTimeout(timer);
@@ -118,7 +118,7 @@ export class ApiClient {
 
   problem({ verb, resource }: Right, status: number, message: string): ApiProblem {
     const { server, namespace } = this;
-    // Other refusals may last, and must not run the credential plugin again and again.
+    // Renew the credentials only after these refusals. Other refusals may be permanent, and would run the plugin again and again.
     if (status === 401 || (status === 403 && verb === 'list' && resource === 'pods')) {
       this.#hasFailed = true;
       this.#plugin?.forget();
@@ -169,10 +169,10 @@ export class ApiClient {
       );
       sent.on('error', reject).on('timeout', () => sent.destroy(timeout));
     });
-    // A request ignores its signal while it waits for a proxy.
+    // Watch the signal separately, because a request ignores its signal while it waits for a proxy.
     const response = await orAborted(responding, signal).catch((error: unknown) => {
       signal.throwIfAborted();
-      // The API server waits for the kubelet before it answers a request for a log.
+      // Blame the kubelet for the timeout of a log request, because the API server waits for the kubelet before it answers.
       const mayBeKubelet = error === timeout && request.resource === 'pods/log';
       throw mayBeKubelet ? this.problem(request, 504, timeout.message) : this.#unreachable(error);
     });

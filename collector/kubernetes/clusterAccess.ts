@@ -38,7 +38,7 @@ export class ClusterAccess extends KubeConfig {
     this.#cluster = {
       name,
       server: server.origin + server.pathname.replace(/\/$/, ''),
-      // The client refuses HTTP without this flag.
+      // The official client refuses plain HTTP unless this flag is set.
       skipTLSVerify: isInsecure || isPlain,
       ...defined({
         caData: isPlain
@@ -66,7 +66,7 @@ export class ClusterAccess extends KubeConfig {
   /** Also called by the client's `PortForward`. */
   override async applyToHTTPSOptions(options: RequestOptions): Promise<void> {
     const user = await this.#credentials();
-    // The client's agent keeps the first certificate that it was given.
+    // Create a new client when the credentials change, because the client's agent keeps the first certificate that it was given.
     const key = JSON.stringify([user.certData, user.token]);
     if (this.#client?.key !== key) {
       this.#client = { key, config: new KubeConfig() };
@@ -134,7 +134,7 @@ function impersonationHeaders(user: UserEntry): OutgoingHttpHeaders {
   return Object.fromEntries(
     (user.as === undefined ? [] : fields).map(([name, values]) => [
       `Impersonate-${name}`,
-      // Node sends each character as one byte, and the server reads UTF-8.
+      // Pass the UTF-8 bytes as Latin-1, because Node sends each header character as one byte and the server reads UTF-8.
       values.flatMap((value) => (value === undefined ? [] : Buffer.from(value).toString('latin1'))),
     ]),
   );

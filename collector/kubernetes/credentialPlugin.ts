@@ -14,7 +14,7 @@ import { KUBERNETES_TEXTS } from './texts.ts';
 
 /** How long a request waits before FTL reports the plugin. A plugin that has printed something is probably waiting for the user. */
 const PATIENCE_MS = { afterOutput: 2000, further: 8000 };
-/** Device codes expire by then, and a new run gets a new code. */
+/** The plugin is stopped after this time, because its device code has expired by then and a new run gets a new code. */
 const RUN_MS = 15 * MINUTE_MS;
 const MAX_OUTPUT = 2000;
 
@@ -141,7 +141,7 @@ function readAnswer(printed: string): PluginCredentials {
   try {
     return ANSWER.parse(JSON.parse(printed)).status;
   } catch {
-    // The parser's message quotes the output, which may hold a token.
+    // Leave out the parser's message, because it quotes the output, which may hold a token.
     throw new Error('its plugin prints no ExecCredential with a token or a certificate');
   }
 }

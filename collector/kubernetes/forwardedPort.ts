@@ -7,7 +7,7 @@ import { ANSWER_MS, type ApiClient, type ApiProblem, hasStatus } from './apiClie
 import { KUBERNETES_TEXTS } from './texts.ts';
 
 const RESOURCE = 'pods/portforward';
-/** A slower tunnel leaves the node too little time to answer a probe. */
+/** A tunnel that takes longer to open is reported as broken, because it leaves the node too little time to answer a probe. */
 const SLOW_MS = 2000;
 
 /** The part of the client's WebSocket that is used. */
@@ -81,7 +81,7 @@ export class ForwardedPort {
         done();
       },
     });
-    // Neither the client's upgrade nor a request for blocks has a time limit.
+    // Limit the time to open the tunnel, because neither the client's WebSocket upgrade nor a request for blocks has a timeout.
     const opening = setTimeout(() => socket.destroy(), ANSWER_MS).unref();
     const broken = KUBERNETES_TEXTS.noTunnel({
       namespace: this.#api.namespace,

@@ -128,10 +128,10 @@ export function readContext(paths: readonly string[], chosen?: string): KubeCont
 
 function parseFile(path: string): unknown {
   try {
-    // Templates often end with the start of a further, empty document.
+    // Remove a trailing `---`, with which templates often start a further, empty YAML document.
     return parse(readText(path).replace(/\n---\s*$/, '\n'), { merge: true, uniqueKeys: false, logLevel: 'error' });
   } catch {
-    // The parser's message quotes lines of the file, which may hold a token.
+    // Leave out the parser's message, because it quotes lines of the file, which may hold a token.
     throw new SourceProblem(KUBERNETES_TEXTS.badKubeconfig({ path }));
   }
 }

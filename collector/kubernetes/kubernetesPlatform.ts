@@ -84,14 +84,14 @@ class KubernetesPlatform implements Platform {
   }
 
   async *logs({ id, run }: Container, request: LogRequest): AsyncGenerator<readonly LogLine[]> {
-    // A new pod may reuse the name of a deleted pod.
+    // Look the container up by its ID, because a new pod may reuse the name of a deleted pod.
     const known = this.#known.get(id);
     if (known && run) {
       const log = { pod: known.podName, container: known.spec.name, hasExited: run.exit !== null };
       try {
         yield* podLog(this.#api, log, request, this.#silence);
       } catch (error) {
-        // An evicted pod may stay listed for months, while the kubelet has removed its containers and their logs.
+        // Ignore the missing log of a failed pod. An evicted pod may stay listed for months after the kubelet has removed its logs.
         if (known.pod.status?.phase !== 'Failed' || !hasStatus(error, 400, 404)) {
           throw error;
         }
@@ -146,7 +146,7 @@ class KubernetesPlatform implements Platform {
       return before;
     }
     const state = podContainer(pod, spec, before?.container.run ?? null, this.#suffix);
-    // A process keeps the environment of its start.
+    // Read the variables again only for a new run, because a process keeps the environment that it started with.
     let variable = before?.container.variable;
     if (variable === undefined || before?.container.run?.startedAt !== state.run?.startedAt) {
       const variables = await this.#data.variables(pod, spec);

@@ -38,7 +38,7 @@ function withStopRequest(run: Run, { metadata }: V1Pod, known: Run | null): Run 
     deadline - (metadata?.deletionGracePeriodSeconds ?? 0) * 1000,
     known?.stopRequestedAt ?? Infinity,
   );
-  // A run that had crashed before was not stopped.
+  // A run that exited before the pod's deletion gets no stop request, because it crashed by itself.
   return at < Infinity && at <= (run.exit?.at ?? at) ? { ...run, stopRequestedAt: at } : run;
 }
 
@@ -48,7 +48,7 @@ function ownerOf({ metadata }: V1Pod): string {
   return replicaSet?.name.replace(`-${metadata?.labels?.['pod-template-hash']}`, '') ?? metadata?.name ?? '';
 }
 
-/** A process that could not be started has the time 0. */
+/** Returns null for the time 0, which Kubernetes reports for a process that could not be started. */
 function timeOf(time: Date | string | null | undefined): number | null {
   const ms = new Date(time ?? 0).getTime();
   return ms > 0 ? ms : null;
@@ -69,7 +69,7 @@ function ended({ startedAt, exit: stated }: Run, { status }: V1Pod): Run {
   const disruption = status?.conditions?.find((one) => one.type === 'DisruptionTarget' && one.status === 'True');
   const disruptedAt = timeOf(disruption?.lastTransitionTime);
   const exit = stated ?? { at: disruptedAt ?? Date.now(), code: null, reason: 'exited' };
-  // A drain is maintenance.
+  // A drain is planned maintenance, so it does not count as an eviction.
   const isDrained = disruption?.reason === 'EvictionByEvictionAPI';
   const isEvicted = status?.reason === 'Evicted' || (!isDrained && disruptedAt !== null && exit.at >= disruptedAt);
   if (!isEvicted || exit.reason === 'out_of_memory') {

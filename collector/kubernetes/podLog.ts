@@ -4,7 +4,7 @@ import { streamLines } from './streamLines.ts';
 
 /** How long a log may be silent before FTL connects again. */
 export interface Silence {
-  /** A kubelet may stall when it rotates a file, which it does within 10 s of the line that filled it. */
+  /** The limit after lines have arrived. A kubelet may stall when it rotates a file, within 10 s of the line that filled the file. */
   readonly afterLinesMs: number;
   readonly idleMs: number;
 }
@@ -62,7 +62,7 @@ export async function* podLog(
     if (lines.length > 0) {
       yield lines;
     }
-    // A kubelet that has already sent its status ends the body with its error, such as "too many open files".
+    // A last line without a time is an error, such as "too many open files", that the kubelet appended after sending status 200.
     if (parsed.at(-1) === null) {
       throw api.problem(RIGHT, 500, texts.at(-1)!);
     }

@@ -3,7 +3,7 @@ import type { Usage } from '../containers/platform.ts';
 import { type ApiClient, hasStatus } from './apiClient.ts';
 import { parseQuantity } from './quantity.ts';
 
-/** The metrics server measures every 15 s at best. */
+/** A response is reused for this long, because the metrics server measures at most once every 15 s. */
 const FRESH_MS = 10_000;
 
 /** CPU and memory from the metrics server, with one request for all pods. Throttling and disks would need access to cluster nodes. */
@@ -35,7 +35,7 @@ export class PodUsage {
         await this.#api.read<PodMetricsList>({ verb: 'list', resource: 'pods.metrics.k8s.io', group, path: '/pods' })
       ).items;
     } catch (error) {
-      // Many clusters have no metrics server.
+      // Report no usage instead of an error, because many clusters have no metrics server.
       if (hasStatus(error, 403, 404, 503)) {
         return [];
       }

@@ -1,6 +1,6 @@
 import { LineSplitter } from '../sources/lineSplitter.ts';
 
-/** Above the size of an object in etcd, and of a log file before the kubelet rotates it. */
+/** This limit is above the size of any object in etcd, and of a log file before the kubelet rotates it. */
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
 
 /** Yields the complete lines of each chunk. Text after the last line break counts only if the body is complete and `isWhole` agrees. */

@@ -5,7 +5,7 @@ import { type ApiClient, hasStatus } from './apiClient.ts';
 import { streamLines } from './streamLines.ts';
 import { KUBERNETES_TEXTS } from './texts.ts';
 
-/** Short, because an open watch notices neither an expired token nor a lost route. */
+/** Each watch is short, because an open watch notices neither an expired token nor a lost route. */
 const WATCH_SECONDS = 10;
 const SILENCE_MS = (WATCH_SECONDS + 5) * 1000;
 const PAUSE_MS = 250;
@@ -54,7 +54,7 @@ async function* changesAfter(list: V1PodList, api: ApiClient, signal: AbortSigna
           return;
         }
         resourceVersion = object.metadata?.resourceVersion ?? resourceVersion;
-        // The last state of a deleted pod may be the only state that shows its exit.
+        // Also yield the last state of a deleted pod, because it may be the only state that shows the pod's exit.
         if (type !== 'BOOKMARK') {
           yield [...pods.set(object.metadata?.uid, object).values()];
         }
@@ -68,7 +68,7 @@ async function* changesAfter(list: V1PodList, api: ApiClient, signal: AbortSigna
   }
 }
 
-/** A namespace that does not exist has an empty list of pods. Not every account may ask whether it exists. */
+/** Throws if the namespace does not exist, which an empty list of pods does not reveal. Not every account may ask, so 403 is ignored. */
 async function checkNamespace(api: ApiClient, signal: AbortSignal): Promise<void> {
   await api.read({ verb: 'get', resource: 'namespaces', path: '', signal }).catch((error: unknown) => {
     if (hasStatus(error, 404)) {

@@ -72,7 +72,7 @@ export class KeptLog {
     this.#add(clean, at);
   }
 
-  /** A node names itself only after its first lines, and a file may continue with the log of another node. */
+  /** Sets the name for later lines. A node logs its name only after its first lines, and a file may continue with another node's log. */
   rename(name: string | undefined): void {
     if (name !== undefined && name !== this.#writer.name) {
       this.#state.name = name;
@@ -93,7 +93,7 @@ export class KeptLog {
   #cleaned(whole: string): string {
     const state = this.#state;
     const { secrets } = this.#sink;
-    // A secret that crosses the limit must still be recognised.
+    // Scan twice the length that is kept, so that a secret that crosses the limit is still recognised.
     let text = whole.slice(0, 2 * MAX_LINE);
     if (state.keyLines > 0) {
       state.keyLines = text.includes('-----END') ? 0 : state.keyLines - 1;

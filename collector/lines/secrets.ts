@@ -2,7 +2,7 @@ import { URL_PASSWORD } from '#base/urlPassword.ts';
 
 export const REMOVED = '(removed)';
 
-/** Shorter values are part of too many words. */
+/** Shorter secrets are not searched for, because they occur in too many ordinary words. */
 const MIN_SECRET = 4;
 const MAX_SECRETS = 1000;
 
@@ -37,7 +37,7 @@ const RULES: readonly RegExp[] = [
   /((?: -[bu]|--boot|--user)[ =]"?[^\s:]{1,200}:)(?!\/\/)[^\s"]+/g,
   /(\bBearer )[\w.~+/=-]{8,}/gi,
   /()(?<![\w-])eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*/g,
-  // FTL's own tokens. Its metric names have no capitals.
+  // Matches FTL's own tokens. A capital letter is required, so that metric names with the same prefix do not match.
   /(\bftl_)(?=[\w-]{0,42}[A-Z])[\w-]{40,}/g,
 ];
 
@@ -64,7 +64,7 @@ export class Secrets {
   }
 
   removeFrom(text: string): string {
-    // A known value may be a word by which the rules find another secret, such as `password`.
+    // Remove known values that are plain words only after the rules have run, because a rule may need such a word, like `password`.
     const known = (line: string, keep: RegExp | null) =>
       this.#known === null ? line : line.replace(this.#known, (value) => (keep?.test(value) ? value : REMOVED));
     return known(

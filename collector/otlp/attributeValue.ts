@@ -16,7 +16,7 @@ export function plainValue(
   name: string,
   isStored: (name: string) => boolean,
 ): PlainValue {
-  // Messages inherit the defaults of the fields that are not set.
+  // The field that is set is the only own key, because decoded messages inherit the defaults of all other fields.
   const field = Object.keys(value ?? {}).at(-1);
   const sent = field === undefined ? null : value?.[field as keyof AnyValue];
   if (sent === null || sent === undefined) {
@@ -26,7 +26,7 @@ export function plainValue(
     return URLS.has(name) ? withoutSecrets(sent) : sent;
   }
   if (typeof sent === 'number') {
-    // JSON has no infinite numbers.
+    // Store infinity and NaN as text, because JSON has no such numbers.
     return Number.isFinite(sent) ? sent : String(sent);
   }
   if (typeof sent === 'boolean') {
@@ -54,7 +54,7 @@ export function unsignedOf({ low, high }: Int64): bigint {
   return (BigInt(high >>> 0) << 32n) | BigInt(low >>> 0);
 }
 
-/** Large integers would lose digits as a number. */
+/** Returns a large integer as text, because it would lose digits as a number. */
 function integerOf(value: Int64): number | string {
   const integer = BigInt.asIntN(64, unsignedOf(value));
   const number = Number(integer);
@@ -64,7 +64,7 @@ function integerOf(value: Int64): number | string {
 function withoutSecrets(url: string): string {
   const parsed = url.includes('@') ? URL.parse(url) : null;
   if (parsed?.password === '' && parsed.href.search(URL_PASSWORD) === parsed.protocol.length - 1) {
-    // The port and path may really be a password. The text after the @ may be the host, or part of a query.
+    // Keep only the host name, because what was parsed as port and path may be a password, and the text after the @ may be a query.
     return `${parsed.protocol}//${parsed.hostname}:***`;
   }
   return url.replace(/[?#].*$/s, '').replace(/^([a-z][a-z0-9+.-]*:)?\/\/[^/]*@/i, '$1//');

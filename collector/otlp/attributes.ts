@@ -15,7 +15,7 @@ export interface AttributeOptions {
 }
 
 const MAX_NAME = 256;
-/** Applications use few names. */
+/** Maximum number of attribute names in the cache. Applications use far fewer. */
 const MAX_KNOWN = 10_000;
 
 /** The number of characters of a span or resource that can still be stored. */
@@ -93,7 +93,7 @@ export class AttributeReader {
     if (known !== undefined) {
       return known;
     }
-    // The option reads a name such as `card number` as a list, so each of its words counts.
+    // The option splits a name such as `card number` into a list of words, so omit the attribute if any of its words matches.
     const isStored = ![name, ...splitWords(name.slice(0, MAX_NAME))].some((one) => this.#omitted.test(one));
     if (this.#known.size < MAX_KNOWN && name.length <= MAX_NAME) {
       this.#known.set(name, isStored);

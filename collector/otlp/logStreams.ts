@@ -13,7 +13,7 @@ import { type LogPart, markOf } from './requestLines.ts';
 
 const KEY_PREFIX = 'otlp-log:';
 const MAX_STREAMS = 1024;
-/** A sender retries only requests that got no response. */
+/** Remembering a few parts is enough to detect repeats, because a sender retries only requests that got no response. */
 const MAX_REMEMBERED_PARTS = 64;
 /** Lines at each end of a part that decide whether an unknown log is a node's. */
 const PROBED_LINES = 50;
@@ -92,7 +92,7 @@ export class LogStreams {
       parts.push(done);
       parts.splice(0, parts.length - MAX_REMEMBERED_PARTS);
     }
-    // A batch can end after any line, and its checkpoint counts that line.
+    // Count each line before decoding it, because a batch can end after any line and its checkpoint must include that line.
     while (done.lines < lines.length) {
       intake.text(lines[done.lines++]!, undefined);
       if (done.lines % LINES_AT_ONCE === 0) {

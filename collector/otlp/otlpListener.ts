@@ -20,11 +20,11 @@ export interface OtlpListenerModules {
 
 const HANDSHAKE_MS = 20_000;
 const HEADERS_MS = 20_000;
-/** SDKs send every five seconds, and must not use a connection that is being closed. */
+/** The idle timeout is far above the five seconds between an SDK's requests, so that no SDK uses a connection that is being closed. */
 const IDLE_MS = 5 * 60_000;
 /** Time for the last responses to arrive. */
 const LEAVE_MS = 1000;
-/** With HTTP/2's default of 64 KiB, a large request from another site takes many round trips. */
+/** The flow-control window. With HTTP/2's default of 64 KiB, a large request from a distant site would take many round trips. */
 const WINDOW_BYTES = 1024 * 1024;
 
 /** One port for OTLP/HTTP and OTLP/gRPC, so that applications can use either protocol with the same address. */

@@ -85,7 +85,7 @@ export class Receiver {
     const signal = signalOf(request);
     const encoding = exchange.encoding();
     if (signal !== 'traces' && !isLog) {
-      // Applications send all signals to one address by default, and would log an error for each refused request.
+      // Accept and discard other signals. Applications send all signals to one address by default, and would log each refusal as an error.
       metrics.discarded.inc({ signal });
       request.resume();
       exchange.accept(null);

@@ -34,7 +34,7 @@ export function readBody(request: Readable, limits: BodyLimits, held: HeldBytes)
       if (finish()) {
         held.bytes -= length;
         request.off('data', take);
-        // The sender reads the response, and can use the connection again, only if the rest is read too.
+        // Drain the rest of the body. Otherwise the sender could neither read the response nor use the connection again.
         request.resume();
         reject(error);
       }

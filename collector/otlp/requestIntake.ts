@@ -22,7 +22,7 @@ export interface RequestIntakeModules {
 /** Time after which decoding pauses for other work, such as requests for pages. */
 const BUSY_MS = 10;
 
-/** Records that are added at once are never split into several writes to the store. */
+/** Records are added in groups of this size, because the pipeline never splits a group into several writes to the store. */
 const RECORDS_AT_ONCE = 1000;
 
 /** Stores the spans and logs of requests. */
@@ -70,7 +70,7 @@ export class RequestIntake {
         }
         await setImmediate();
       }
-      // The request may wait long for the store.
+      // Free the decoded lines now, because the request may wait a long time for the store.
       found.parts.clear();
       return hasAdded;
     });

@@ -5,7 +5,7 @@ import { type PartialSuccess, partialSuccessOf } from './encoding.ts';
 import { type LogOrigin, logOrigin, type TextAttributes, textAttributes } from './logOrigin.ts';
 import { OtlpError } from './otlpError.ts';
 
-/** A body can have any number of lines. */
+/** The lines of a request need their own limit, because the body of one log record can have any number of lines. */
 const MAX_LINES = 500_000;
 const MAX_LOGS = 4096;
 

@@ -21,7 +21,7 @@ const FORMS = {
 } as const;
 type Kind = keyof typeof FORMS;
 
-/** A span with many small attributes takes long to decode. */
+/** The size of a span is limited, because a span with many small attributes takes long to decode. */
 const MAX_SPAN_BYTES = 1024 * 1024;
 /** The limit for all resources, scopes and spans of a request: ten times the span limit, because even an empty part takes time. */
 const MAX_PARTS = 200_000;

@@ -79,7 +79,7 @@ export function spanRecord(span: SentSpan, from: SpanResource, reader: Attribute
         point: 'span',
         source: 'otlp',
         ...transactionOf(attributes),
-        // The clock may have been set back between the start and the end.
+        // Omit a negative duration, which occurs if the clock was set back between the start and the end.
         ...(end !== null && end >= start && { duration_us: Number((end - start) / 1000n) }),
         ...(error !== '' && { error }),
         span: recorded,
@@ -106,7 +106,7 @@ function linkOf({ traceId, spanId }: SentLink): { trace_id: string; span_id: str
   return trace === null || span === null ? null : { trace_id: trace, span_id: span };
 }
 
-/** The SDK of the application has limits too. */
+/** Whether the application's SDK has already dropped attributes, events or links because of its own limits. */
 function hasDropped({ droppedAttributesCount, droppedEventsCount, droppedLinksCount }: SentSpan): boolean {
   return [droppedAttributesCount, droppedEventsCount, droppedLinksCount].some((count) => (count ?? 0) > 0);
 }

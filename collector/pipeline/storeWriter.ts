@@ -156,7 +156,7 @@ export class StoreWriter {
     }
     if (records.length === 1) {
       const { id, record } = records[0]!;
-      // The store's message may quote the value that it refuses.
+      // For contents, leave out the store's message, because it may quote the refused value.
       const hasContents = record.ftl.point === CONTENTS_POINT;
       this.#modules.deadLetters.add({
         origin: { file: record['service.node.name'] ?? '' },

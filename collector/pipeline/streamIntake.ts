@@ -181,7 +181,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     this.#holdTimer = setTimeout(() => {
       this.#holdTimer = undefined;
       const { batcher } = this.#modules;
-      // The last checkpoint already contains the held lines.
+      // After the close, the held lines need no release, because the last checkpoint already contains them.
       if (batcher.closed) {
         return;
       }
@@ -197,7 +197,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
   #release(): void {
     const decoded = this.#modules.decoder.release!();
     if (decoded.records.length > 0) {
-      // Each part has its own line.
+      // Pass an empty line, because each released part carries the line from which its record IDs are computed.
       this.#add(decoded, Buffer.alloc(0), 0, 0);
     }
     for (const { dead } of decoded.parts ?? [decoded]) {
@@ -241,7 +241,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     return this.#ids.of(name, bytes, 0, bytes.length, first.index);
   }
 
-  /** Decoders must not throw. If one does, the stream continues. */
+  /** Decodes a line and catches errors. Decoders must not throw, but the stream continues if one does. */
   #decode(text: string, origin?: LineOrigin): Decoded {
     try {
       return this.#modules.decoder.line(text, origin);

@@ -15,7 +15,7 @@ interface UnreadMarkerOptions extends Pick<ReadMarkerOptions, 'id' | 'clock' | '
 }
 
 const EVERY_MS = 1000;
-/** Even a few blocks take this long, because a file must first be found unchanged. */
+/** Unread blocks count as lag only after this time. Even a few blocks take this long, because a file is read only once it is stable. */
 const BLOCKS_MS = 3000;
 
 /** Saves in the store how far the collector is behind, so that every server can show it. It writes nothing while the collector keeps up. */

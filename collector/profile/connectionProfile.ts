@@ -107,6 +107,6 @@ function endpointOf(entry: PeerEntry, locate: Locate): ProfilePeer['endpoint'] {
     throw new SourceProblem(PROFILE_TEXTS.noTlsRoots({ peer }));
   }
   const [name] = [...TLS_NAMES, AUTHORITY].flatMap((key) => textAt(option(key)) ?? []);
-  // Microfab's names have a port, which no certificate has.
+  // Remove the port that Microfab's server names have, because the names in certificates have no port.
   return { address, serverName: name?.replace(/:\d+$/, ''), tlsRoots: Buffer.from(roots.join('')) };
 }

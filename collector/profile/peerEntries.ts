@@ -12,7 +12,7 @@ export interface PeerEntry {
   readonly layers: readonly unknown[];
 }
 
-/** The SDK for Go keeps its defaults among the entries. */
+/** Returns the entries of a section, without the entry in which the SDK for Go keeps its defaults. */
 export const sectionOf = (document: unknown, name: string) =>
   entriesOf(at(document, name)).filter(([key]) => key !== DEFAULTS);
 

@@ -62,7 +62,7 @@ function cryptoPathUsers(document: unknown, organization: unknown, mspId: string
   const parts = path.split(/[/\\]/);
   const userAt = parts.findIndex((part) => part.search(USER_NAME) >= 0);
   if (userAt < 0) {
-    // The SDK requires the key, so bevel-operator-fabric names a folder that does not exist.
+    // Ignore a missing folder. The SDK requires `cryptoPath`, so bevel-operator-fabric names a folder that does not exist.
     const found = attempt(() => mspIdentities(locate(path), mspId));
     return found instanceof SourceProblem ? [] : found;
   }

@@ -6,7 +6,7 @@ import { PROFILE_TEXTS } from './texts.ts';
 const MATERIAL_FOLDERS = ['.', 'organizations', 'crypto-config', 'crypto'];
 /** The part of a path that stays when its folder is mounted into a container. */
 const MOUNTED = /\b(?:peerOrganizations|connection-profile)\/.*/;
-/** A key that was pasted as a path must not appear in a message. */
+/** Detects a key that was pasted instead of a path, so that it does not appear in an error message. */
 export const PASTED_KEY = /\n|-----|LS0tLS1|^M[\w+/=]{60,}$/;
 
 /** Finds a file that a profile names. @throws SourceProblem */

@@ -2,7 +2,7 @@ import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import { DeliverSource, type DeliverSourceModules, type DeliverSourceOptions } from '../deliver/deliverSource.ts';
 import { type ProfileOptions, type ProfileReading, readProfile } from './readProfile.ts';
 
-/** A large wallet takes long to read, so the files are read at each interval only while something fails. */
+/** While nothing fails, the files are read only once in this many intervals, because a large wallet takes long to read. */
 const INTERVALS_WHILE_HEALTHY = 15;
 
 type Options = ProfileOptions & Omit<DeliverSourceOptions, 'targets'> & { readonly rereadMs: number };
@@ -47,7 +47,7 @@ export class ProfileSource extends DeliverSource {
   #read(): void {
     for (const file of this.#options.profile ?? []) {
       const { targets, problems } = readProfile(file, this.#options);
-      // A file that is being rewritten does not interrupt the delivery of blocks.
+      // Keep the previous targets if the file has none, so that a file that is being rewritten does not interrupt the delivery of blocks.
       this.#readings.set(file, {
         problems,
         targets: targets.length > 0 ? targets : (this.#readings.get(file)?.targets ?? []),

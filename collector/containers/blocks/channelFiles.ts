@@ -57,7 +57,7 @@ export class ChannelFiles {
 
   async #openLedger(access: LedgerAccess, signal: AbortSignal): Promise<void> {
     const { firstFile } = this;
-    // A listing may have ended early.
+    // Count the files by probing their paths, because the listing of a large folder may be incomplete.
     const isMissing = async (index: number) => (await access.stateOf(this.#pathOf(firstFile + index))) === null;
     let beyond = 0;
     while (beyond < MAX_FILES && !(await isMissing(beyond))) {

@@ -22,7 +22,7 @@ interface PeerBlocks {
   pull?: { readonly basis: string; readonly target?: DeliverTarget; readonly lack?: Text } | undefined;
 }
 
-/** A ledger is read when the log shows a block, and otherwise every few rounds. More peers mean more rounds, to keep the cost the same. */
+/** A ledger is read when the log shows a block, and otherwise once in this many rounds. With many peers, the interval grows. */
 const MIN_ROUNDS = 5;
 /** The first inventory waits at most this long for a large ledger. */
 const SEARCH_MS = 3000;

@@ -8,7 +8,7 @@ import type { Container, Platform } from '../platform.ts';
 export interface LedgerAccess {
   /** Whether each read copies a whole file out of the container. */
   readonly isCopied: boolean;
-  /** Returns the size and modification time; null if the path does not exist. */
+  /** Returns the size and modification time of a file or folder; null if the path does not exist. */
   stateOf(path: string): Promise<string | null>;
   /** Lists the ledger's files. The list may be incomplete for a large ledger. */
   list(): Promise<string[]>;
@@ -34,7 +34,7 @@ export function localLedger(folder: string): LedgerAccess {
   };
 }
 
-/** An engine can only list a folder by sending its whole content. */
+/** Limits the bytes that a listing reads, because an engine can list a folder only by sending its whole content. */
 const MAX_LISTED_BYTES = 128 * 1024 * 1024;
 
 export function copiedLedger(platform: Platform, container: Container, folder: string): LedgerAccess {
@@ -59,7 +59,7 @@ export function copiedLedger(platform: Platform, container: Container, folder: s
     async *blocks(path, from) {
       for await (const { content } of platform.files(container, `${folder}/${path}`)) {
         yield* ledgerBlocks(path, from, readerOf(content, from));
-        // The archive of a file that has grown meanwhile may have no proper end.
+        // Stop after the first entry, because the archive of a file that grew during the copy may have no proper end.
         return;
       }
     },

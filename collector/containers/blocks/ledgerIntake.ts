@@ -37,7 +37,7 @@ export class LedgerIntake {
   /** Number of blocks that were not copies. */
   decoded = 0;
   readonly #context: ContainerContext;
-  /** The read positions outlive containers, as volumes do. */
+  /** The read positions are kept after a container is removed, because its volume may be used again. */
   readonly #positions = new Map<string, LedgerPosition>();
   readonly #pasts = new Map<string, OpenedLedger['past']>();
   readonly #seen = new BoundedMap<string, true>(MAX_REMEMBERED);
@@ -100,7 +100,7 @@ export class LedgerIntake {
   async #recordsOf(key: string, place: LedgerBlock, isStored: boolean): Promise<readonly StoredRecord[]> {
     const { blocks, metrics, deadLetters, options } = this.#context;
     const { block, offset } = place;
-    // The first entry of the metadata has the signature of whichever orderer served the peer.
+    // Leave out the first metadata entry, which differs between peers: it has the signature of whichever orderer served the peer.
     const content = hash('sha256', Buffer.concat([block.hash, block.computedDataHash, ...block.metadata.slice(1)]));
     if (this.#seen.has(content)) {
       return [];

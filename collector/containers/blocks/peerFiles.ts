@@ -34,7 +34,7 @@ export class PeerFiles {
     return this.#access === null || this.failure.count >= MAX_FAILURES;
   }
 
-  /** The files of a container that is being removed vanish while it is still listed. */
+  /** Whether any channel has ever existed. This tells a new peer from a peer whose files vanish as its container is removed. */
   get hasHadChannel(): boolean {
     return this.#channels.values().some(({ hasExisted }) => hasExisted);
   }
@@ -52,7 +52,7 @@ export class PeerFiles {
     const { platform } = this.#context;
     const activity = `${host.blockRecords} ${host.container.run?.exit?.at} ${host.reconnections}`;
     const hasNews = activity !== this.#activity || (this.failure.count > 0 && !this.isUnreadable);
-    // The ledger of a stopped peer does not change, and a request for it can make the container's removal fail.
+    // Read a stopped peer's ledger only on news. It does not change, and a request for it can make the container's removal fail.
     const isDue = host.isRunning ? isThorough || (hasNews && !this.isUnreadable) : hasNews;
     if (!isDue || performance.now() < this.#pausedUntil) {
       return;
@@ -79,7 +79,7 @@ export class PeerFiles {
   async #findChannels(access: LedgerAccess): Promise<void> {
     const state = await access.stateOf('');
     if (state !== null && state !== this.#listed[0]) {
-      // Descending, so that the first file of a channel comes last.
+      // Sort in descending order, so that the first file of a channel comes last.
       for (const path of (await access.list()).toSorted().toReversed()) {
         const [, channel, file] = LEDGER_FILE.exec(path) ?? [];
         if (channel !== undefined) {
@@ -100,7 +100,7 @@ export class PeerFiles {
       try {
         passed += await channel.read(access, signal);
       } catch (error) {
-        // A damaged channel must not hide the others.
+        // Collect the error and continue, so that a damaged channel does not hide the other channels.
         errors.push(error);
       }
     }

@@ -7,7 +7,7 @@ import { english } from '#trace/texts/render.ts';
 
 const ca = authority('ca');
 const TLS = { CORE_PEER_TLS_ENABLED: 'true' };
-/** The address is the last thing that a target needs. */
+/** The address is checked last, so this error shows that the target has everything else that it needs. */
 const COMPLETE = 'port 7051 is not published';
 
 function credentialsOf(unit: string) {

@@ -67,7 +67,7 @@ export function runRecords({ container, node, role }: Subject): StoredRecord[] {
     add(exit.at, end, exit.reason === 'evicted' ? exit.message?.slice(0, MAX_MESSAGE) : undefined);
     return records;
   };
-  // A pod's image can be replaced between two runs.
+  // Only the current run gets the image, because a pod's image can be replaced between two runs.
   return [
     ...(previousRun === null ? [] : recordsOf(previousRun, {})),
     ...(run === null ? [] : recordsOf(run, { image })),

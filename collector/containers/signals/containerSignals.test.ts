@@ -84,7 +84,7 @@ test('records an exit when a running container disappears', async () => {
   expect(await events()).toEqual(['started', 'exited']);
 });
 
-test('continues a pressure and the samples after a restart of FTL', async () => {
+test('continues a resource pressure and the usage history after a restart of FTL', async () => {
   for (const bytes of [990, 980, 100]) {
     const signals = start([peer()], using(bytes));
     await vi.advanceTimersByTimeAsync(150_000);

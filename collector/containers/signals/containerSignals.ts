@@ -34,7 +34,7 @@ type Sampled = Pick<Platform, 'kind' | 'name' | 'usage'>;
 
 const FIRST_SAMPLE_MS = 2000;
 const TIMEOUT_MS = 10_000;
-/** Many containers are sampled less often, so that the cost stays the same. */
+/** The sampling interval is at least this long per container, so that the cost stays the same with many containers. */
 const MS_PER_CONTAINER = 500;
 
 /** Records the starts, exits, pauses and pressures of Fabric's containers, and keeps the history of their resources. */
@@ -68,7 +68,7 @@ export class ContainerSignals {
       return role === 'ca' || node == null ? [] : [{ container, node, role, blindSince }];
     });
     const listed = new Set(containers.map(({ container }) => container.id));
-    // A service is also left out while its peer is unknown.
+    // Only node containers count as removed, because a service is also missing from the list while its peer is unknown.
     const removed = this.#running
       .filter((one) => runsNode(one) && !listed.has(one.container.id))
       .map((one) => asRemoved(one, this.#modules.clock()));
@@ -170,7 +170,7 @@ function valuesOf({ memoryLimitBytes }: Container, usage: Usage, before: Usage |
     return ms > 0 && difference >= 0 ? difference : undefined;
   };
   const [seconds, throttled] = [increase('cpuSeconds'), increase('throttledPeriods')];
-  // The kernel does not count idle periods, so one short burst would look like constant throttling.
+  // Count at least the elapsed periods. The kernel omits idle periods, so one short burst would look like constant throttling.
   const periods = Math.max(increase('cpuPeriods') ?? 0, ms / CPU_PERIOD_MS);
   return {
     ...usage,

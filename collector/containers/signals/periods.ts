@@ -31,7 +31,7 @@ export class Periods {
       ...running
         .filter(({ container }) => container.isPaused)
         .map((one): Open => [runOf(one), eventOf('paused', one), at]),
-      // The pod of a lost machine stays listed beside the pod that replaces it.
+      // A node is unobserved only if all its containers are, because the pod of a lost machine stays listed beside its replacement.
       ...Map.groupBy(running, ({ node, role }) => `${node} ${role}`)
         .entries()
         .filter(([, same]) => same.every(({ blindSince }) => blindSince != null))

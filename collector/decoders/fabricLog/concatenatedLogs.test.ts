@@ -90,7 +90,7 @@ describe('a second log within a stream', () => {
 
 describe('a single log is not mistaken for two', () => {
   it.each([3, 20, 3600])('stays one log if its clock was set back by %d seconds', (seconds) => {
-    // End at a block, which is the evidence. Without a block, a jump of a few seconds could be another node's log.
+    // Cut the log at a commit, which proves that it is one log. Without a commit, a jump of a few seconds could be another node's log.
     const untilBlock = json.slice(0, json.findLastIndex((line) => line.includes('Committed block')) + 1);
     for (const lines of [one, one.slice(-150), untilBlock.slice(-3000)]) {
       const names = namesIn(lines);

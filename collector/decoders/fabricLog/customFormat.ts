@@ -54,7 +54,7 @@ export class CustomFormat {
     if (/"ts\\*":/.test(text)) {
       return undefined;
     }
-    // The missing part may follow after the other lines of the message.
+    // Do not report a multi-line message, because the missing module or time may follow its last line.
     if (known.goesOn) {
       return undefined;
     }
@@ -75,7 +75,7 @@ export class CustomFormat {
       return undefined;
     }
     const { level = '', module = '', message = '', fields = '' } = groups;
-    // FTL's node may continue the log of the Go node that it replaced.
+    // Keep FTL's mark in the converted line, because an FTL node may continue the log of the Go node that it replaced.
     const caller = namesFtl(text.slice(0, text.length - fields.length).replace(message, ''))
       ? ` ${LOG_MARK.value}`
       : '';

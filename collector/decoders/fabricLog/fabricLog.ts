@@ -46,7 +46,7 @@ export const fabricLog: DecoderFactory = {
 
 const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 
-/** Stands for the warnings and errors that no rule matches. */
+/** A placeholder rule for the warnings and errors that no other rule matches. */
 const UNRECOGNISED: Rule = { starts: '', apply: () => undefined };
 
 /** Returns the rule for a line of level warning or above that no other rule matches. */
@@ -314,7 +314,7 @@ class FabricLogDecoder implements StreamDecoder {
     }
     const records = this.#withZone([...startRecords(this.#state), ...(outcome as readonly TraceRecord[])]);
     this.#crash = toRecords === lastWords && isRuntimeError(text) ? errorOf(text) : undefined;
-    // This line is identical in every crash, so record IDs must not be based on it.
+    // Mark the records as `earlier`, so that their IDs are not based on this line, which is identical in every crash.
     return join(before, { records, earlier: records.length });
   }
 

@@ -39,9 +39,9 @@ const isFatal = (level: string): boolean => level === 'PANI' || level === 'FATA'
 /** Goroutines take their entry numbers before they write, so several numbers may be outstanding. */
 const MAX_AWAITED = 64;
 const MAX_DISORDER = 256;
-/** A restarted node, or another one, takes longer to reach the same number. */
+/** Entries this close in time belong to one run. A restarted or different node takes longer to reach the same entry number. */
 const SAME_RUN_MS = 2000;
-/** Held lines are part of the checkpoint. */
+/** The length of held lines is limited because they are saved in the checkpoint. */
 const MAX_HELD_LENGTH = 1_000_000;
 const MAX_HEAD = 300;
 /** After a gap or a jump, this many consecutive entries show that the log is complete and comes from one process. */
@@ -180,7 +180,7 @@ export class LineCounter {
         ([number, isOvertaken]) => isOvertaken && number < this.#latest && this.#latest - number <= STEADY_ENTRIES,
       )
       .map(([number]) => number);
-    // An overtaken entry follows at once, unless the log was filtered.
+    // An overtaken entry normally follows at once. If it is missing, the log was filtered and its numbers prove nothing.
     if (!gaps.every((number) => held.has(number, from, quoting))) {
       return undefined;
     }
@@ -189,12 +189,12 @@ export class LineCounter {
     if (found.length === 0) {
       return undefined;
     }
-    // At its first entry, a filtered log has not shown a gap yet, so look for a later gap.
+    // No gap has been seen so far, but a later gap also shows that the log was filtered. Then its numbers prove nothing.
     if (gaps.length === 0 && held.hasGapAfter(next)) {
       this.#unproven = STEADY_ENTRIES;
       return undefined;
     }
-    // Another goroutine may still log while Go prints a real panic.
+    // An entry in the middle of a panic does not prove the panic forged, because other goroutines may log while Go prints it.
     return held.isWithinPanic(next) ? undefined : next;
   }
 }
@@ -232,10 +232,10 @@ class HeldLines {
     const successor = this.#candidates(number + 1, quoting).at(-1) ?? Infinity;
     const last = near.findLast((at) => at < successor) ?? near.at(-1);
     if (last !== undefined) {
-      // A shipper may send a line twice.
+      // Return the first copy of that line, because a shipper may send a line twice.
       return near.find((at) => this.lines[at]!.text === this.lines[last]!.text);
     }
-    // The node was idle, unless a new process has counted up to this number.
+    // Accept a much later entry with the next number, because the node may have been idle, unless a new process has counted up to it.
     const isIdle = number === quoting.number + 1 && this.#positions(quoting.number).every((at) => at < from);
     return all.find((at) => isIdle && at - from <= MAX_DISORDER);
   }
@@ -279,7 +279,7 @@ class HeldLines {
     return after?.text.startsWith('goroutine ') === true && !mayQuote(this.heads[at]!);
   }
 
-  /** Fabric may log one name in several entries, so a repeated line counts only if no other line has its number. */
+  /** Returns the lines with this number near `quoting`. Prefers unique lines, because Fabric may quote one name in several entries. */
   #candidates(number: number, quoting: NumberedHead): readonly number[] {
     const near = this.#positions(number).filter((at) => isNear(this.heads[at]!, quoting));
     const single = near.filter((at) =>

@@ -36,7 +36,7 @@ export function reportProblem(entry: Told, state: FabricState, trouble: NodeProb
   const key = keyOf(trouble);
   const known = state.troubles.get(key);
   const since = known === undefined ? Infinity : Date.parse(entry.time) - Date.parse(known.told);
-  // An older line belongs to another file.
+  // A line that is older than the last report comes from another file, so it starts a new problem.
   const isNew = known === undefined || known.over || since < 0;
   if (!isNew && since < (known.silent === true ? FLAPS_MS : LASTS_MS)) {
     return undefined;

@@ -13,7 +13,7 @@ import type { Burst } from './stateSnapshot.ts';
 
 /** The interval between a burst's records. A silence of the same length ends the burst. */
 const REPORT_MS = 5000;
-/** Single calls may fail every few seconds for days, and the stores keep the first record of each burst. */
+/** A burst of calls ends only after this longer silence. Calls may fail every few seconds for days, and each burst leaves a record. */
 const CALLS_END_MS = 60_000;
 const MAX_BURSTS = 8;
 

@@ -1,6 +1,6 @@
 import type { LocatedConsole } from './consoleLine.ts';
 
-/** Tests for level warning or above that do not parse the line, because they see every line that no rule matches. */
+/** These functions test for level warning or above without parsing the line, because they run on every line that no rule matches. */
 
 const ESC = String.fromCharCode(0x1b);
 const LEVEL = /WARN|ERRO|DPAN|PANI|FATA/y;

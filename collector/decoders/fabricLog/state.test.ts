@@ -107,7 +107,7 @@ describe('the node', () => {
       state.learnName(own);
     }
     expect([state.name, state.isNamed]).toEqual([name, isNamed]);
-    // Records had the file's name only if no better name was known.
+    // The file's name counts as a former name only if the node has a better name now.
     state.former = 'written';
     const former = isNamed ? 'file' : undefined;
     expect([state.takeFormerName(), state.takeFormerName()]).toEqual([former, undefined]);

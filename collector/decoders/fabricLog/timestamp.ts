@@ -53,7 +53,7 @@ let lastClockText: string | undefined;
  * time zone is applied. A named one is treated as UTC, because names are ambiguous. Returns undefined if it is invalid.
  */
 export function fromClock(text: string): string | undefined {
-  // A busy node writes many lines in each millisecond.
+  // Cache the last result, because a busy node writes many lines in each millisecond.
   if (text !== lastText) {
     lastTime = parseClock(text);
     lastText = text;
@@ -104,7 +104,7 @@ export function zoneOf(text: string): string | undefined {
 /** Returns undefined if the date does not exist, or is not between the years 0 and 9999 in UTC. */
 function inUtc(second: string, zone: string): string | undefined {
   const time = Date.parse(`${second}Z`);
-  // `Date.parse` converts 31 February to 3 March.
+  // Check the round trip, because `Date.parse` converts 31 February to 3 March.
   if (Number.isNaN(time) || !new Date(time).toISOString().startsWith(second)) {
     return undefined;
   }

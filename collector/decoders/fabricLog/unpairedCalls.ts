@@ -210,7 +210,7 @@ function mayBeWithin(inner: Call, outer: Call): boolean {
   );
 }
 
-/** Proposals change later, which must not affect a snapshot. */
+/** Copies proposals for a snapshot, so that later changes to them do not affect it. */
 export function copiesOf(proposals: readonly OpenProposal[]): OpenProposal[] {
   return proposals.map((one) => ({ ...one }));
 }

@@ -213,7 +213,7 @@ export class StreamFollower {
     if (state.late !== null) {
       this.#endLate();
     }
-    // If all lines were rewritten, they cannot be verified. A single rewritten line is an error.
+    // If a shipper rewrites all lines, their hashes are not checked. A single rewritten line counts as altered.
     const follows =
       damaged || (asWritten === state.asWritten && (!asWritten || chainAfter(last.chain, text) === chain));
     if (seq === last.seq + 1) {

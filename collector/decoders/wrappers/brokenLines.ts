@@ -29,7 +29,7 @@ export function unbrokenLines(written: string, isEntry: (line: string) => boolea
   const text = isQuoted ? written.replaceAll(QUOTES, '') : written;
   const sample = isQuoted ? head.map((line) => line.replace(QUOTES, '')) : head;
   const starts = (line: string) => HEAD.test(line) || isEntry(line);
-  // A word that is longer than the width is on a line of its own.
+  // Lines without a space do not count for `atBlank`, because a word that is longer than the width gets a line of its own.
   const joiner = [
     atColumn(widest(sample)),
     atBlank(widest(sample.map((line) => line.trimEnd()).filter((line) => line.includes(' ')))),

@@ -68,10 +68,10 @@ function jsonRows(text: string): Rows | undefined {
   try {
     value = JSON.parse(text);
   } catch {
-    // A sequence of objects is read by the stream decoder.
+    // Several objects in a row are not a document. The stream decoder reads them.
     return undefined;
   }
-  // A single entry is a log with one line.
+  // A single entry is not a document, but a log with one line.
   if (isObject(value) && holdsLine(value)) {
     return undefined;
   }

@@ -58,7 +58,7 @@ export function entryLine(value: Json): string | undefined {
   if (typeof level !== 'string' || typeof name !== 'string' || typeof msg !== 'string' || !found.has('ts')) {
     return undefined;
   }
-  // Logs of other programs may have members with the same names.
+  // If members have alternative names, require a Go caller, because logs of other programs may use the same names.
   const isRenamed = [...found].some(([member, alias]) => member !== alias);
   if (isRenamed && !/\.go:\d+$/.test(String(value['caller']))) {
     return undefined;

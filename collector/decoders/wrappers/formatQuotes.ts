@@ -12,7 +12,7 @@ import type { Wrapper } from './wrapper.ts';
 const NAME = 'a quoted FABRIC_LOGGING_FORMAT';
 const MARKS = ['"', "'"] as const;
 type Mark = (typeof MARKS)[number];
-/** The fields have a few quoted values at most. */
+/** Limits the search for the closing mark. The fields after that mark have only a few quoted values. */
 const MAX_TRIES = 32;
 
 export const FORMAT_QUOTES: Wrapper = {

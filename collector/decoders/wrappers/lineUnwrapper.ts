@@ -151,7 +151,7 @@ export class LineUnwrapper {
     if (object !== false) {
       const isPassedOn = this.#around.length === 0;
       const opened = this.#open(object);
-      // If an object is only part of a message, its earlier lines have been returned already.
+      // Return only this line if the object is just part of a message, because the object's earlier lines were already returned.
       return isPassedOn && opened?.text === object && !this.#isEntry(object) ? { ...opened, text: line } : opened;
     }
     return this.#open(line, raw);
@@ -282,7 +282,7 @@ export class LineUnwrapper {
     return steps;
   }
 
-  /** `INFO | …` and `W: …` look like the prefix of a container or a file. */
+  /** Opens a wrapper, but rejects false matches such as `INFO | …` and `W: …`, which look like the prefix of a container or file. */
   #inside(wrapper: Wrapper, text: string): Inside | undefined {
     const inside = wrapper.open(text, this.#knows);
     // An entry that ends with FTL's mark can only be wrapped by a prefix. Any other wrapper is a request's text inside the entry.

@@ -33,7 +33,7 @@ export function prefixed(prefix: string, name = 'text before the line'): Wrapper
     .replaceAll(/ *\d+/g, ' *\\d+')
     // `grep -C` uses another separator after the numbers of context lines.
     .replaceAll(/(?<=\\d\+)[:-]/g, '[:-]');
-  // Empty lines may have lost trailing spaces.
+  // Also match the prefix without its trailing spaces, which an empty line may have lost.
   const pattern = new RegExp(`^(?:${shape}|${shape.trimEnd()}$)`);
   return {
     name,

@@ -127,7 +127,7 @@ export function keyNamed(saved: string): Wrapper | undefined {
     return undefined;
   }
   const key = saved.slice(KEY_SAVED.length);
-  // `millpeer: …` is the prefix of a node.
+  // The key may be a node's name, as in `millpeer: …`, so use it as the source.
   const source = /[\w.@/-]{2,}/.exec(key)?.[0] ?? '';
   const wrapper: Wrapper = {
     name: MEMBERS,

@@ -23,7 +23,7 @@ export function isNewestFirst(rows: readonly Json[]): boolean {
     if (first === undefined || last === undefined || first === last) {
       continue;
     }
-    // Concatenated logs are mostly in ascending order, even if the files are not.
+    // Also require most steps to descend, because concatenated logs ascend within each file even if the newest file comes first.
     const steps = times.slice(1).map((time, at) => Math.sign(time - times[at]!));
     return first > last && steps.reduce((sum, step) => sum + step, 0) < 0;
   }

@@ -5,7 +5,7 @@ import type { Wrapper } from './wrapper.ts';
 const DATE =
   '\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9})?(?: ?(?:Z|[A-Z]{2,5}|[+-]\\d\\d(?::?\\d\\d)?))?';
 const MONTH = '[A-Z][a-z]{2} [ \\d]\\d (?:\\d{4} )?\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?';
-/** Localised formats: */
+/** Timestamps in localised formats, such as day/month/year. */
 const LOCAL = '\\d{1,2}[/.]\\d{1,2}[/.]\\d{4},? \\d{1,2}:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?(?: ?[AaPp][Mm])?';
 const TIME = new RegExp(
   `^\\[?(?:${DATE}|${MONTH}|${LOCAL}|\\d{10,19}(?:\\.\\d{1,9})?|\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,9})?)\\]?(?:\\t|: | \\t?)`,

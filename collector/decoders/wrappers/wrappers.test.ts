@@ -81,7 +81,7 @@ const nameless = (all: readonly Told[]) =>
   });
 
 describe('a log in two wrappers', () => {
-  /** A row of a Markdown table has bars as `docker compose logs` does, and escaped HTML contains the characters of other escapes. */
+  /** Leaves out ambiguous wrappers: Markdown rows have bars like `docker compose logs`, and HTML escapes contain other escapes. */
   const nested = cases.filter(({ wrapper, example }) => wrapper.writing !== 'html' && !example.startsWith('|'));
   it('gives the same records as the plain log', () => {
     assert(

@@ -30,7 +30,7 @@ function compared({ message }: Entry, { refusals }: FabricState): Outcome {
   return undefined;
 }
 
-/** The peer's own organisation has approved the definition. Other organisations need not have. */
+/** Clears a pending refusal, because the peer's own organisation has approved the definition. Other approvals may still be missing. */
 function committed(_entry: Entry, { refusals }: FabricState): Outcome {
   refusals.delete(LIFECYCLE);
   refusals.delete(CHECKED);

@@ -31,7 +31,7 @@ export const connectionRules: Readonly<Record<string, LoggerRules>> = {
         about: /Endpoint: (?<address>[^,\s]+)/,
         other: 'peer',
       }),
-      // The peer's alive messages have stopped. This is the only sign of a frozen peer, whose connections stay open.
+      // This line says that a peer's alive messages have stopped. It is the only sign of a frozen peer, whose connections stay open.
       eventRule({
         starts: 'Closing connection to ',
         event: 'peer_unreachable',
@@ -49,7 +49,7 @@ export const connectionRules: Readonly<Record<string, LoggerRules>> = {
         about: /^Failed obtaining connection for (?<address>[^\s,]+)/,
         other: 'peer',
       }),
-      // The claimed identity is not verified, and the address may be a client port.
+      // The event names no other node, because the claimed identity is not verified and the address may be a client port.
       eventRule({ starts: 'Identity store rejected ', event: 'request_refused' }),
       eventRule({
         starts: '',
@@ -118,7 +118,7 @@ function handshake(entry: Entry, state: FabricState): Outcome {
     return undefined;
   }
   const event = /\bexpired\b/.test(error) ? 'certificate_expired' : 'handshake_failed';
-  // The address of a client does not identify it.
+  // A server's record names no other node, because the address of a client does not identify the client.
   if (isServer) {
     return reportProblem(entry, state, { event, error: errorOf(`${error} (called from ${address})`) });
   }

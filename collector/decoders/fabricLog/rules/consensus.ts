@@ -33,7 +33,7 @@ export const consensusRules: Readonly<Record<string, LoggerRules>> = {
   // Fabric 2.x misspells the name.
   'orderer.common.multichannel': { kind: 'orderer', rules: [transitionRule()] },
   'orderer.commmon.multichannel': { kind: 'orderer', rules: [transitionRule()] },
-  // The block index. On peers, the validation lines already contain this information.
+  // The lines of the block index. Only orderers need them, because a peer's validation lines contain the same information.
   blkstorage: {
     rules: [
       {
@@ -190,7 +190,7 @@ function bftLeader(entry: Entry, state: FabricState): Outcome {
   if (leader === undefined || channel === undefined || channel === '') {
     return 'unreadable';
   }
-  // The new leader is the first to log its own ID.
+  // Only the new leader logs this message, so the leader's ID is this node's own consenter ID.
   if (entry.message.startsWith('Changing to leader role')) {
     state.consenters.set(channel, leader);
   }

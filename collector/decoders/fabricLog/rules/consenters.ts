@@ -38,7 +38,7 @@ export function consenterRule(starts: string, { ended = false } = {}): Rule {
 
 const FIRST_ELECTION = ' is starting a new election at term 1 ';
 
-/** Every new channel has this election, so it is a problem only if a vote cannot be requested. */
+/** Only notes a channel's first election. Every new channel has one, so it is a problem only if a vote cannot be requested. */
 export const firstElectionRule: Rule = {
   starts: '',
   wanted: (line, at) => line.includes(FIRST_ELECTION.trimEnd(), at),
@@ -54,7 +54,7 @@ export function noteLeader(state: FabricState, channel: string): void {
   state.seen.delete(`candidate:${channel}`);
 }
 
-/** An orderer that has never had a leader does not log that it lost one. */
+/** Reports `no_leader` during a channel's first election, because an orderer that never had a leader does not log the loss of one. */
 function failedFirstElection(entry: Entry, state: FabricState, channel: string | undefined): TraceRecord | undefined {
   const error = `${entry.field('node') ?? 'It'}${FIRST_ELECTION.trimEnd()}`;
   return state.seen.has(`candidate:${channel}`)
@@ -62,7 +62,7 @@ function failedFirstElection(entry: Entry, state: FabricState, channel: string |
     : undefined;
 }
 
-/** The only line that names an unreachable consenter by the name in its certificate. */
+/** Reads failed sends. No other log line names an unreachable consenter by the name in its certificate. */
 export const failedSendRule: Rule = {
   starts: 'Send of ',
   has: ' but failed due to ',
@@ -119,11 +119,11 @@ export const removalRule: Rule = {
       return 'unreadable';
     }
     const problem = { ...removed(channel, id), error: eventMessage(entry) };
-    // After a restart, Raft applies its whole log again.
+    // Report each removal only once, because Raft applies its whole log again after a restart.
     if (hasReported(state, problem)) {
       return undefined;
     }
-    // A removed orderer writes no further block that would reveal its consenter ID.
+    // Record the orderer's own consenter ID now, because a removed orderer writes no further block that would reveal it.
     const isUnknownSelf = entry.field('node') === id && !state.seen.has(`seat:${channel}/${id}:${state.name}`);
     const own = { channel, sender: state.self(), consensus: { node: Number(id) } };
     return joinOutcomes(
@@ -133,7 +133,7 @@ export const removalRule: Rule = {
   },
 };
 
-/** BFT logs no recovery, but a consenter that signed a block has been reached. */
+/** Ends the connection problems with a block's signers. BFT logs no recovery, but a signature shows that the consenter was reached. */
 export function reachedSigners(entry: Entry, state: FabricState, channel: string): TraceRecord[] {
   if (state.troubles.size === 0) {
     return [];

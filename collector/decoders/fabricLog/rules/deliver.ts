@@ -82,7 +82,7 @@ function arrived(
   });
 }
 
-/** Peers use the same logger for the event streams of clients, which are not relevant here. */
+/** Whether the log is an orderer's. Peers use the same logger for the event streams of clients, which are not relevant here. */
 function atOrderer(_line: string, _at: number, state: FabricState): boolean {
   return state.kind === 'orderer';
 }

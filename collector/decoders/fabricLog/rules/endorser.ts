@@ -207,6 +207,6 @@ function simulated(entry: Entry, state: FabricState): Outcome {
     return 'unreadable';
   }
   const id = txIdOf(match[1]);
-  // The genesis block and configuration updates are also simulated, some of them without an ID.
+  // Ignore simulations without a transaction ID, which occur for the genesis block and for configuration updates.
   return id === undefined ? undefined : makeRecord(entry, state, 'tx.seen', { tx_id: id });
 }

@@ -185,7 +185,7 @@ function sent(entry: Entry, state: FabricState): Outcome {
   const address = entry.field('endpoint') ?? '';
   submitSent(entry, state, txId, address);
   const records = [...proposalSubmitted(entry, state, txId), record];
-  // The peer's lines about the delivery of blocks name only the overriding address.
+  // Record an address with its override, because the peer's lines about the delivery of blocks name only the overriding address.
   if (overrideOf(address) !== null && state.isNew(`override@${address}`)) {
     records.push(makeRecord(entry, state, 'node.identity', { sender: { kind: 'orderer', address } }));
   }

@@ -88,7 +88,7 @@ const MAX_PULLED = 100;
 /** Blocks are pulled by digest. The request contains their numbers, the response only the nonce and their count. */
 function pullRequested(entry: Entry, state: FabricState): Outcome {
   const match = PULL.exec(entry.message);
-  // Identities are pulled with the same messages.
+  // Ignore pulls of identities, which use the same log message.
   if (match === null) {
     return undefined;
   }
@@ -142,7 +142,7 @@ function pulled(entry: Entry, state: FabricState): Outcome {
     return undefined;
   }
   state.pulls.delete(nonce);
-  // If some blocks are missing, the line does not show which ones.
+  // Record nothing if some blocks are missing, because the line does not show which blocks arrived.
   if (pull.blocks.length !== Number(items)) {
     return undefined;
   }
@@ -264,7 +264,7 @@ function resigned(entry: Entry, state: FabricState): Outcome {
   if (channel === undefined) {
     return 'unreadable';
   }
-  // All peers stop their elections when they shut down, but only a leader can resign.
+  // Record a resignation only for a leader, because all peers stop their elections when they shut down.
   const led = state.leads.delete(channel);
   if (!led && !entry.message.startsWith('Renounced')) {
     return undefined;

@@ -12,7 +12,7 @@ const LINE = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d http2?: /;
 const TIME_LENGTH = 19;
 /** The offsets of all time zones are multiples of this. */
 const ZONE_STEP_MS = 15 * 60_000;
-/** The line has no fraction of a second, and other goroutines may overtake it. */
+/** How much earlier than the last entry a line may be dated. Its time has whole seconds, and other goroutines may log first. */
 const EARLY_MS = 60_000;
 
 export const isHttpServerLine = (line: string): boolean => LINE.test(line);

@@ -122,7 +122,7 @@ function policyUnmet(entry: Entry, state: FabricState): Outcome {
   const by = endorsers
     .map(([, msp = '', subject = '']) => [msp, ...(/\bCN=([^,+]+)/.exec(subject)?.slice(1) ?? [])].join('/'))
     .join(', ');
-  // Transactions are validated in parallel, so with several failures the assignment is unknown.
+  // Keep the endorsers only for a single failure. Transactions are validated in parallel, so several failures cannot be told apart.
   state.unmet = count > 1 || by === '' ? { count } : { count, by };
   return undefined;
 }

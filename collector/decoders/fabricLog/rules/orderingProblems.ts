@@ -69,7 +69,7 @@ export const orderingProblemRules: Readonly<Record<string, LoggerRules>> = {
     kind: 'orderer',
     rules: [
       eventRule({ starts: 'No leader is present, cluster size is ', event: 'no_leader' }),
-      // A leader without a quorum loses accepted transactions.
+      // This line counts as `no_leader`, because a leader without a quorum loses the transactions that it has accepted.
       eventRule({ starts: 'Failed to propose block [', has: ' blocks in queue: ', event: 'no_leader' }),
       eventRule({ starts: 'Failed to order message: ', event: 'request_refused' }),
       consenterRule('Failed to send StepRequest to '),
@@ -89,7 +89,7 @@ export const orderingProblemRules: Readonly<Record<string, LoggerRules>> = {
   'orderer.common.follower': {
     kind: 'orderer',
     rules: [
-      // An orderer that has all blocks and is still not a consenter.
+      // This line means that the orderer has all blocks but is still not a consenter.
       eventRule({ starts: 'My height: ', event: 'configuration' }),
       eventRule({ starts: 'Block pulling finished successfully', event: 'configuration', ended: true }),
       eventRule({ starts: 'Pull failed, ', event: 'channel_stopped' }),

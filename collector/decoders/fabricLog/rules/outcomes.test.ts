@@ -26,7 +26,7 @@ function entryOf({ name, msg, caller, ...fields }: Line): string {
   return entries(name, [caller === undefined ? [msg, fields] : [msg, fields, caller]])[0]!.replace('"warn"', '"info"');
 }
 
-/** A member without a value would be lost in JSON. */
+/** Writes undefined members as 'no value', because `JSON.stringify` would drop them. */
 const shown = (_key: string, value: unknown): unknown => (value === undefined ? 'no value' : value);
 
 /** Returns a line's records, or the code of its dead letter; empty if it gives neither. */

@@ -25,7 +25,7 @@ const CAUSES = [
 ] as const;
 
 function exited(entry: Told, state: FabricState, event: NodeEventKind, error: string): Outcome {
-  // A node may still crash during its shutdown.
+  // A regular stop is not a failure, so a crash during the shutdown is still reported.
   state.failedAt = event === 'stopped' ? undefined : entry.time;
   state.isStarting = false;
   return joinOutcomes(
@@ -36,7 +36,7 @@ function exited(entry: Told, state: FabricState, event: NodeEventKind, error: st
   );
 }
 
-/** Go repeats the entry of a panic. Other goroutines may log in between. */
+/** A crash message this soon after a panic entry is Go's repetition of that panic, and is ignored. Other goroutines may log between. */
 const REPEAT_MS = 2000;
 
 /**
@@ -52,7 +52,7 @@ export function lastWords(line: string, time: string, state: FabricState): Outco
     : crashed(line, time, state);
 }
 
-/** These messages do not say what crashed, so only the stack trace can identify a known defect. */
+/** Whether a line is a Go runtime error. It does not say what crashed, so only the stack trace can identify a known defect. */
 export const isRuntimeError = (line: string): boolean =>
   /^(?:panic: (?:runtime error|\w+ o[nf] closed channel)|fatal error: concurrent map)/.test(line);
 

@@ -134,7 +134,7 @@ export function proposalCallEnded(
   }
   const [only] = candidates;
   const proposal = candidates.length === 1 && only !== FORGOTTEN ? only : undefined;
-  // A successful Endorse call needs no record. Its transaction is ruled out when it is submitted.
+  // A successful Endorse call needs no record. Its proposal stops being a candidate for other calls when the client submits it.
   if (method === 'Endorse' && error === undefined) {
     if (proposal !== undefined) {
       close(state, proposal.id);

@@ -14,7 +14,7 @@ import { ROUNDING_MS } from './callWindow.ts';
 
 /** A shorter wait is not worth a record. */
 const MIN_WAIT_MS = 500;
-/** This age is far above the deadlines of gateways and clients. */
+/** Calls older than this are forgotten. The limit is far above the deadlines of gateways and clients. */
 const MAX_AGE_MS = 300_000;
 const MAX_KEPT = 128;
 const METHODS = ['ProcessProposal', 'Endorse', 'Evaluate'];

@@ -193,7 +193,7 @@ function peerStarted(entry: Entry, state: FabricState): Outcome {
   if (name !== undefined) {
     state.learnName(name);
   }
-  // Facts from gossip before the name was known.
+  // Add the PKI-ID and address that gossip logged before the node's name was known.
   const { pki_id: pkiId, address } = state.membership ?? {};
   const identity = { ...state.self(), kind: 'peer' as const, ...(pkiId === undefined ? {} : { pki_id: pkiId }) };
   return [

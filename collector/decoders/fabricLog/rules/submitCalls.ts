@@ -16,9 +16,9 @@ import { startOfCall } from './callWindow.ts';
 
 /** Twice the default of `peer.limits.concurrency.gatewayService`. */
 const MAX_OPEN = 1000;
-/** A gateway waits 30 s for each orderer by default. */
+/** The longest time that a Submit call is expected to take. By default, a gateway waits 30 s for each orderer. */
 const MAX_CALL_MS = 300_000;
-/** A gateway sends the transaction at once. If the log has no such line, the log begins later or has a gap. */
+/** A gateway sends a transaction within this time of the Submit call. If no such line is found, the log begins later or has a gap. */
 const MAX_SEND_DELAY_MS = 500;
 
 export function submitSent(entry: Entry, state: FabricState, id: string, endpoint: string): void {
@@ -96,7 +96,7 @@ function pairCalls(entry: Entry, state: FabricState, current: EndedSubmit, faile
     if (candidates.length > calls.length) {
       continue;
     }
-    // With fewer transactions than calls, lines are missing.
+    // Pair them only if the counts are equal. Fewer transactions than calls mean that log lines are missing.
     for (const open of candidates.length === calls.length ? candidates.toReversed() : []) {
       records.push(...resultOf(entry, state, open, calls, calls.length === 1 && call === current));
       done.add(open);
@@ -131,7 +131,7 @@ function resultOf(
     const reason = calls.every((call) => call.error === error) && { error };
     return [makeRecord(entry, state, 'gateway.submit', { ...about, stage: 'gave_up', ...reason })];
   }
-  // The gateway logs the responses of BFT orderers itself.
+  // No record is needed if the responses are already known, because the gateway logs the responses of BFT orderers itself.
   if (outcome !== undefined || waiting.length === 0) {
     return [];
   }

@@ -4,9 +4,9 @@ import { reportRefusal } from '../refusalBursts.ts';
 import type { FabricState } from '../state.ts';
 import { startOfCall } from './callWindow.ts';
 
-/** Clients notice a wait of this length. */
+/** A call that takes this long counts as slow, because clients notice the wait. */
 const SLOW_MS = 5000;
-/** The other codes are errors of the request or of the chaincode, or mean that the client disconnected. */
+/** The gRPC codes that count as failures. Other codes mean an error of the request or the chaincode, or a disconnected client. */
 const FAILURES: ReadonlySet<string> = new Set(['Unavailable', 'FailedPrecondition', 'DeadlineExceeded', 'Internal']);
 
 /** Counts a failed or slow gateway call that matches no proposal in this log. The error is left out, because it may quote the request. */
