@@ -40,7 +40,7 @@ export function sourceCompliance(name: string, connect: (rig: CollectorRig) => S
       await feed.offer(0, 3);
       await untilStored(3);
       await rig.stop();
-      // The store would hide a repeated record.
+      // Clear the store, which would otherwise hide a repeated record by ignoring its known ID.
       rig.store.records.clear();
       await start();
       await feed.offer(3, 6);

@@ -12,7 +12,7 @@ test.each([
   expect(figureOf(name, states, { org: 'A', channel: null })).toEqual({ count, search });
 });
 
-test('quotes and excludes the names of a scope', () => {
+test('quotes the names in a scope, and negates excluded filters', () => {
   expect(searchOf('total', { endorsedby: 'My Org', '-org': ['A', 'B'] })).toBe('endorsedby:"My Org" -org:A,B');
 });
 

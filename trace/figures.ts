@@ -57,7 +57,7 @@ export function formatShare(part: number, all = 1): string {
 /** Failures as a share of known outcomes, so that unknown ones do not count as successes. Shows a dash if 0 % would be unreliable. */
 export function failedShare(states: StateCounts): string {
   const [failed, decided] = [countOf('failed', states), countOf('decided', states)];
-  // A Go peer does not log the error of a chaincode, so the failures are often exactly the unknown outcomes.
+  // Zero failures is doubtful with many unknown outcomes: a Go peer does not log a chaincode's error, so failures often look unknown.
   const isDoubtful = failed === 0 && (states.unknown ?? 0) >= decided / 10;
   return isDoubtful ? '–' : formatShare(failed, decided);
 }

@@ -44,7 +44,7 @@ export async function readLag(
   return summarising === null && reading === null ? null : { summarising, reading };
 }
 
-/** The amounts would reveal how active other organisations are. */
+/** Removes the amounts from a lag, because they would reveal how active other organisations are. */
 export const withoutAmounts = ({ summarising, reading }: Lag): Lag => ({
   summarising: summarising && { ...summarising, transactions: null },
   reading: reading && { ...reading, bytes: null },

@@ -238,14 +238,17 @@ describe('a platform that stalls', () => {
   it.each([
     ['docker', {}, true],
     ['kubernetes', { machine: 'a' }, undefined],
-  ] as const)('on %s reports the ports as unreachable only if their route leads through the stalled component', async (kind, where, isCut) => {
-    const platform = connect(rig, kind);
-    const { container } = platform.add({ ...PEER, ...where });
-    await (await rig.start()).untilCaughtUp();
-    platform.stall(container.machine);
-    await rig.until(() => sightings().length > 0);
-    expect(inventory()?.nodes[0]?.isCut).toBe(isCut);
-  });
+  ] as const)(
+    'on %s reports the ports as unreachable only if their route leads through the stalled component',
+    async (kind, where, isCut) => {
+      const platform = connect(rig, kind);
+      const { container } = platform.add({ ...PEER, ...where });
+      await (await rig.start()).untilCaughtUp();
+      platform.stall(container.machine);
+      await rig.until(() => sightings().length > 0);
+      expect(inventory()?.nodes[0]?.isCut).toBe(isCut);
+    },
+  );
 
   it('does not count the pod of a lost machine once another pod runs its node', async () => {
     const platform = connect(rig, 'kubernetes');

@@ -47,7 +47,7 @@ export function readProfile(file: string, { wallet = '', identity }: ProfileOpti
         targetsOf(profile, given ?? [...identitiesIn(document, path), ...profile.identities()], identity, report),
       ),
     );
-    // Microfab has a profile for each organisation, and a wallet or a label usually fits only one.
+    // Report failures only if all profiles fail. Microfab has one per organisation, and a wallet or a label usually fits only one.
     const failed = results.filter((one) => one instanceof SourceProblem);
     if (failed.length === results.length) {
       failed.forEach(report);
@@ -127,7 +127,7 @@ function signerFor(
         msp !== mspId || endpoint instanceof SourceProblem ? [] : (endpoint.tlsRoots ?? []),
       ),
     );
-  // An identity without an MSP ID would pass for an identity of the first organisation.
+  // Infer a missing MSP ID from the identity's CA. Otherwise the identity would be taken for one of the first organisation.
   const attributed = identities.map((identity) => {
     const fitting =
       !hasClient && identity.mspId === null ? mspIds.filter((one) => sharesOrganization(identity, rootsOf(one))) : [];

@@ -15,7 +15,7 @@ export interface WalletIdentity {
   readonly keys: () => readonly string[];
 }
 
-/** Reaches `peerOrganizations/ORG/users/USER/msp`. */
+/** This depth is enough to reach `peerOrganizations/ORG/users/USER/msp`. */
 const MAX_DEPTH = 5;
 const MAX_ENTRIES = 5000;
 /** Folders to skip. Nodes' keys need their own option, and TLS and CA keys are not identities. */
@@ -34,7 +34,7 @@ export function readWallet(wallet: string): WalletIdentity[] {
   let entries = 0;
   const below = (path: string, depth: number): WalletIdentity[] => {
     if (!isFolder(path)) {
-      // The SDK 1.4 names a file like its folder.
+      // Also read a file that has the name of its folder, which is how wallets of the SDK 1.4 store an identity.
       const isDocument = depth === 0 || DOCUMENT.test(basename(path)) || basename(path) === basename(dirname(path));
       return isDocument ? identitiesIn(readDocument(path), path) : [];
     }

@@ -1,7 +1,7 @@
 /** Enough to get past a stack trace at the end of a log. */
 const LINES = 256;
 const ZONE_STEP_MS = 15 * 60_000;
-/** The time of a line that gave a record differs from the record's only by its zone, or if the record waited for a later line. */
+/** Apart from the time zone, a line's time may differ this much from its record's time, because a record may wait for a later line. */
 const MAX_WAIT_MS = 60_000;
 
 /** Finds the time of a log's last line without parsing the time of every line. */

@@ -182,7 +182,7 @@ export class LogFacts {
       `written by ${this.#writers()} ${spanOf(this.#from, this.#to)}${this.#atLevel()}`,
       this.#around.length === 0 ? '' : `format: ${this.#around.join(', in ')}`,
       `${lines} ${this.#lines === 1 ? 'gives' : 'give'} ${countOf(this.#records, 'record')}${this.#about()}${this.#yields()}`,
-      // The default level would show transactions. Errors alone may be all that a node wrote.
+      // Advise a lower level only if the log has warnings but no transactions. A log of errors alone may be all that a node wrote.
       this.#level.level === 'warning' && this.#about() === '' ? levelAdvice('warning') : '',
       this.#coverage(),
       this.#dead > 0 ? `${countOf(this.#dead, 'line')} cannot be read: ${this.#whyDead}` : '',

@@ -66,7 +66,7 @@ export class BlockFiles implements Source {
     for (const [key, state] of modules.checkpoints) {
       const path = key.slice(BLOCK_KEY_PREFIX.length);
       const checkpoint = checkpointOf(state);
-      // Earlier releases skipped ledger files, and saved them as read.
+      // Ignore the checkpoints of ledger files from earlier releases, which skipped these files but saved them as read.
       if (checkpoint.last !== undefined || isPassed(checkpoint) || !hasLedgerFileName(path)) {
         this.#read.set(path, checkpoint);
       }
@@ -86,7 +86,7 @@ export class BlockFiles implements Source {
     return findUnmatched(this.#options.patterns, { recursive: true });
   }
 
-  /** A file is read at the second scan that finds it unchanged. */
+  /** True during the first two scans, because a file is read only when a second scan finds it unchanged. */
   get hasOldBlocks(): boolean {
     return !this.#settled && this.#looks < 2;
   }
@@ -138,7 +138,7 @@ export class BlockFiles implements Source {
         continue;
       }
       seen.set(path, state);
-      // The ledger file of a busy node is never unchanged.
+      // Read ledger files without waiting for them to stop changing, because the file of a busy node always grows.
       if (this.#seen.get(path) === state || known?.last !== undefined || hasLedgerFileName(path)) {
         this.#readingSince ??= performance.now();
         await this.#take(path, state);

@@ -5,7 +5,7 @@ import type { OtherFile } from './otherFiles.ts';
 /** Supported compression formats. */
 export type Compression = 'gzip' | 'zstd';
 
-/** Small chunks, because zlib discards the current chunk when it finds an error. */
+/** Decompress in small chunks, because zlib discards the whole current chunk when it finds an error. */
 const PIECE = { chunkSize: 16 * 1024 };
 
 export const UNPACKERS: Readonly<Record<Compression, () => Transform>> = {

@@ -26,7 +26,7 @@ export async function endOfLastLine(look: FileInfo): Promise<number> {
       if (start === 0) {
         return 0;
       }
-      // The start of the window may split a line end.
+      // Let the next window overlap this one, because their boundary may split a line end of several bytes.
       end = start + lineEnd.length - 1;
     }
     return 0;

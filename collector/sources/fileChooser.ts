@@ -58,7 +58,7 @@ export class FileChooser {
   async begin(): Promise<boolean> {
     const checkpoint = this.#options.checkpoint;
     if (checkpoint?.file?.offset === 0) {
-      // Less than a line does not identify a file, and nothing of it has been read. Its time may be later than the time of an unread copy.
+      // Do not resume a file of which no line was read. It cannot be identified, and an unread copy of it may have an earlier time.
       if (!this.#modules.history.hasBegun) {
         this.#modules.history.passOver(BigInt(checkpoint.file.mtime));
       }
@@ -129,7 +129,7 @@ export class FileChooser {
     const live = this.#stream.follow ? await readFileInfo(this.#stream.path) : null;
     const { found } = this.#options;
     const mayBeRotated = found !== null && found.mtimeNs > 0n && (live === null || !isAsFound(found, live));
-    // If rotated files are read anyway, none of them may be skipped.
+    // Skip older rotated files only if none is waiting to be read. Once one of them is read, all must be read.
     if (this.#stream.follow && mayBeRotated && unread.length === 0 && !this.#modules.history.hasBegun) {
       this.#modules.history.passOver(found.mtimeNs);
       this.#modules.intake.moved();

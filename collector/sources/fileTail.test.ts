@@ -361,7 +361,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
         try {
           renameSync(name, rig.path(`peer0.log.${number + 1}`));
         } catch {
-          // Not that many yet.
+          // This rotated file does not exist yet.
         }
       }
       writeFileSync(log(), ownLines(from, to));

@@ -68,7 +68,7 @@ const DISCOVERY_SAMPLES = 5;
 const MAX_DELETED_STREAMS = 1000;
 /** Number of files to process before yielding to other tasks. */
 const PAUSE_EVERY = 200;
-/** Recording a file's identity opens the file, and thousands may be found at once. */
+/** How many new files are identified at once. Each is opened for that, and thousands may be found in one search. */
 const NOTED_AT_ONCE = 16;
 export const TAIL_KEY_PREFIX = 'tail:';
 
@@ -226,8 +226,8 @@ export class FileTail implements Source {
   }
 
   /**
-   * Unlike an import, a collector cannot join numbered files into one stream: if both are logs of nodes, it would miss lines that are
-   * appended to the second.
+   * Warns of `peer.1.log` beside `peer.log`. Unlike an import, a collector cannot join them into one stream: if both are logs of nodes, it
+   * would miss the lines that are appended to the second.
    */
   #warnOfNumbered(paths: ReadonlySet<string>): void {
     for (const path of paths) {

@@ -166,7 +166,7 @@ describe('files as people send them', () => {
     async (name) => {
       const log = readFileSync(CONTROL);
       const text = readFileSync(`${CASES}loki-cloudwatch/${name}`, 'utf8');
-      // Some tools write such a document into one line.
+      // Put the JSON on one line, as some tools do when they export such a document.
       const isJson = name.endsWith('.json');
       writeFileSync(rig.path('peer0-nord.log'), log);
       writeFileSync(rig.path(name), isJson ? JSON.stringify(JSON.parse(text)) : text);

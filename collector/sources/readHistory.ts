@@ -69,8 +69,8 @@ export class ReadHistory {
   }
 
   /**
-   * A time for `remember`; null if files are being renamed. A compressed file may have the time of its compression, which is later than
-   * that of the next file.
+   * Returns the time at which a compressed file ended, for `remember`; null if files are being renamed. Its own modification time may be
+   * the time of compression, which is later than that of the next file.
    */
   async endOf(packed: FileInfo): Promise<bigint | null> {
     const rotated = await this.rotated();
@@ -80,7 +80,7 @@ export class ReadHistory {
     const index = rotated.findIndex((look) => sameInode(look, packed));
     const next = index < 0 ? [] : rotated.slice(index + 1);
     const end = next.reduce((least, { mtimeNs }) => (mtimeNs < least ? mtimeNs : least), packed.mtimeNs);
-    // If there were more files than can be remembered, they would be read again and again.
+    // Use the earlier time only if all files after it can be remembered. Otherwise they would be read again and again.
     return rotated.filter(({ mtimeNs }) => mtimeNs >= end).length < MAX_DONE ? end : packed.mtimeNs;
   }
 
@@ -92,7 +92,7 @@ export class ReadHistory {
   /** Returns the rotated files that have not been read, oldest first; null if files are being renamed. */
   async unread(current: FileInfo | null): Promise<FileInfo[] | null> {
     const began = this.hasBegun || current !== null;
-    // Thousands of new files would each list their folder needlessly.
+    // List the rotated files only if they can matter. Otherwise thousands of new files would each list their folder.
     const rotated = began || this.#options.members.size > 0 ? await this.rotated() : [];
     if (rotated === null) {
       return null;
@@ -104,7 +104,7 @@ export class ReadHistory {
       if (current !== null && (sameInode(look, current) || sameContent(markOf(current), look.head))) {
         return false;
       }
-      // Timestamps of file systems are coarse, so a file with the same time may be newer.
+      // Include files with the same time, which may be newer because the timestamps of file systems are coarse.
       const later = began && look.mtimeNs >= maxOf(this.#after, current?.mtimeNs ?? 0n);
       return later || (this.#options.members.has(look.path) && this.#done.length < MAX_DONE);
     });

@@ -35,7 +35,7 @@ function namesOf(path: string): readonly string[] {
     const [, namespace, podName, , container] = pod as unknown as string[];
     return [podName!, `${container}@${podName}`, `${container}@${podName}.${namespace}`];
   }
-  // A number is not a useful name.
+  // If the file's name is only a number, use the name of its folder instead.
   while (NUMBER.test(name) && basename(folder) !== '') {
     name = basename(folder);
     folder = dirname(folder);

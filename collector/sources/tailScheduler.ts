@@ -171,7 +171,7 @@ export class TailScheduler {
     if (!stream.isOpen) {
       this.#open.delete(stream);
     }
-    // The stream may have been scheduled before its file was open.
+    // Also check `#toOpen`, because the stream may have been scheduled again before its file was open.
     const isWanted = this.#toOpen.delete(stream) || this.#toRead.has(stream);
     if (hasMore || isWanted) {
       this.wake(stream);

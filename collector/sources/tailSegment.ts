@@ -34,7 +34,7 @@ export async function openSegment(look: FileInfo, live: boolean, offset: number)
   const begun = { live, succeeded: false, tornAt: '', movedTo: null, isLost: false };
   if (look.compression !== null) {
     const packed = await UnpackingReader.open(look.path, look.compression, offset);
-    // A rotation may have given the name to another file.
+    // Check the inode again, because a rotation may meanwhile have given the name to another file.
     const named = await statOf(look.path);
     if (named === null || !sameInode(named, look)) {
       await packed.close();

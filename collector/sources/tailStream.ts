@@ -368,7 +368,7 @@ export class TailStream {
 
   async #finish(segment: Segment): Promise<void> {
     if (segment.handle !== null && !segment.live) {
-      // The file may have grown since it was opened. The start of the live file is checked at every read.
+      // Reread the head and time of a rotated file, which may have grown since it was opened. A live file is checked at every read.
       segment.head = await readHead(segment.handle);
       segment.mtimeNs = (await segment.handle.stat({ bigint: true })).mtimeNs;
     }

@@ -26,7 +26,7 @@ export class Utf16LineSplitter extends LineBuffer<TextLineHandler> {
     const units = this.#units(chunk.subarray(0, length));
     let position = 0;
     for (let at = units.indexOf(NEWLINE); at >= 0; at = units.indexOf(NEWLINE, at + 1)) {
-      // The byte may be part of a different UTF-16 character.
+      // Skip a line-feed byte that is only one half of another UTF-16 character.
       if (at % 2 !== 0 || units[at + 1] !== 0) {
         continue;
       }

@@ -9,11 +9,11 @@ import { type Arrival, type BatchSettings, replayBatches } from './replayBatches
 const MIN_BLOCKS = 5;
 const MIN_TRANSACTIONS = 20;
 const TIMEOUTS_US = [1_000_000, 500_000, 250_000, 100_000];
-/** A shorter batch timeout than this gains little, and each block still has its cost. */
+/** The shortest batch timeout to advise. A shorter timeout gains little, and each block still has its cost. */
 const MIN_TIMEOUT_US = 250_000;
 /** The timeout to advise if the commit time is unknown. */
 const CAUTIOUS_TIMEOUT_US = 500_000;
-/** Even if a block follows each timeout, peers spend at most a quarter of their time on commits. */
+/** The advised timeout is at least this many commit times, so that peers spend at most a quarter of their time on commits. */
 const COMMITS_PER_TIMEOUT = 4;
 /** The minimum latency that a change must save, as a share and as a duration. */
 const MIN_SAVED_SHARE = 0.2;
@@ -80,7 +80,7 @@ export function batchAdvice(
   const cutByCount = fills.filter((fill) => fill >= settings.maxMessageCount).length;
   const starts = blocks.map((block) => block.reduce((first, { arrivedAt }) => Math.min(first, arrivedAt), Infinity));
   const intervals = starts.slice(1).map((start, n) => start - starts[n]!);
-  // A block that is cut by its bytes is followed by the next one before its time is up.
+  // A block with an early successor was cut by its size in bytes, so it does not count as cut by the timeout.
   const cutByTimeout = fills.filter(
     (fill, n) => fill < settings.maxMessageCount && (intervals[n] ?? Infinity) >= (1 - TOLERANCE) * settings.timeoutUs,
   ).length;

@@ -120,7 +120,7 @@ function counted<Name extends object>({ name, members }: Group<Name>): Name & z.
   return { ...name, conflicts: members.length, ...byBlock(members), example: { channel, txId } };
 }
 
-/** A single write in an earlier block is decisive, because no order within the block could then have saved the transaction. */
+/** Splits conflicts by whether they are within a block. One write in an earlier block decides, as no reordering could then help. */
 function byBlock(conflicts: readonly Conflict[]): Pick<ConflictAnalysis, 'sameBlock' | 'earlierBlock'> {
   const places = conflicts.map(({ writes }) => writes.map(({ isInSameBlock }) => isInSameBlock));
   return {

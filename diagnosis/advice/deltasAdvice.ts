@@ -17,7 +17,7 @@ const MIN_SAVED_SHARE = 0.1;
 const MAX_KEYS = 3;
 const MAX_FUNCTIONS = 5;
 const MIN_VALUES = 3;
-/** Counters often carry the time of their last change. */
+/** Matches a timestamp. Counters often carry the time of their last change, so times are ignored when values are compared. */
 const TIME = /^\d{4}-\d\d-\d\d[T ]/;
 
 /** Finds the keys that many transactions read and write back, so that they fail because of each other. */

@@ -22,7 +22,7 @@ export function indexAdvice(
   return all.length === 0 ? 'no_log' : all;
 }
 
-/** No block shows a rich query, because peers do not repeat it when they validate. */
+/** Takes the queries from CouchDB's warnings. No block shows a rich query, because peers do not repeat it when they validate. */
 function fromWarnings(events: readonly NodeEvent[]): AdviceOf<'index'>[] {
   const warnings = events
     .filter(({ kind }) => kind === 'query_without_index')

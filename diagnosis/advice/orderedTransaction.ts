@@ -32,7 +32,7 @@ export interface OrderedTransaction extends Position {
   readonly keys: UsedKeys | null;
 }
 
-/** Null if its position is unknown, and for a configuration update, which gets a block of its own at once. */
+/** Returns null if the transaction's position is unknown, and for a configuration update, which gets a block of its own at once. */
 export function orderedTransaction(summary: TraceSummary, set: KeySet | null): OrderedTransaction | null {
   const index = summary.block?.index ?? null;
   if (summary.block === null || index === null || summary.type === 'CONFIG') {
@@ -95,7 +95,7 @@ export function staleReadsOf(transactions: readonly OrderedTransaction[]): Stale
   return stale;
 }
 
-/** A read of a missing key does not conflict with a delete of an earlier block. */
+/** Whether `writer` made a read of this version stale. A read of a missing key is not made stale by a delete. */
 export const isOutdatedBy = (writer: OrderedTransaction, key: string, version: Position | null): boolean =>
   version === null ? writer.keys?.writes.get(key) !== true : byPosition(writer, version) > 0;
 

@@ -52,7 +52,7 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
       .toReversed();
   const [exits, problems] = [latestFirst('exit', 'fatal'), latestFirst('error', 'warning', 'printed')];
   const ofProblems = problems.flatMap(explained);
-  // Some causes of errors are only logged at level info.
+  // Also search the info entries, because some causes of errors are logged only at that level.
   const ofOthers = explained({
     text: latestFirst('info')
       .map(({ text }) => text)
@@ -133,7 +133,7 @@ const MAX_ENTRY = 8000;
 
 function entriesOf(text: string): LogEntry[] {
   const entries: LogEntry[] = [];
-  // The release that a later start logs says nothing about the lines before it, because the node may have been upgraded.
+  // A logged release applies only to the lines after it, because the node may have been upgraded at that start.
   let release: string | undefined;
   for (const line of text.split(BEFORE_ENTRY)) {
     release = soleReleaseIn(line) ?? release;

@@ -26,12 +26,12 @@ function stemsOf(text: string): ReadonlySet<string> {
   );
 }
 
-/** Built on demand, because most errors are known. */
+/** The index is built on demand, because most errors are known and need no search. */
 let index: ReturnType<typeof buildIndex> | undefined;
 
 function buildIndex() {
   const entries = SUBJECTS.flatMap((subject) => Object.entries(subject.entries))
-    // Similar wording is not enough to advise deleting data or to blame a release.
+    // Leave these entries out, because similar wording is not enough to advise deleting data or to blame a release.
     .filter(([, { destroysData, defect }]) => destroysData === undefined && defect === undefined)
     .map(([id, { example, title, patterns }]) => ({
       id,

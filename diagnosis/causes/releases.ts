@@ -7,7 +7,7 @@ export interface AffectedReleases {
   readonly fixedIn: readonly string[];
 }
 
-/** NaN for a development build or a preview, which may or may not have a fix. */
+/** Returns a number that orders releases; NaN for a development build or a preview, which may or may not have a fix. */
 function ordinalOf(release: string): number {
   const [, major, minor, patch] = /^v?(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(release) ?? [];
   return Number(major) * 1e6 + Number(minor) * 1e3 + Number(patch);

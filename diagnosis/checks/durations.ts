@@ -9,7 +9,7 @@ export const BRIEF_MS = 3 * SECOND;
 export const APART_MS = 5 * SECOND;
 /** An election takes up to this long with Fabric's defaults. A longer wait for a leader or a block is a stall. */
 export const STALL_MS = 10 * SECOND;
-/** Nodes that are stopped together do not all stop at once. */
+/** Nodes that are stopped together exit within this time of each other. */
 export const STOPPING_MS = 15 * SECOND;
 /** After a fault, nodes take this long to connect again. */
 export const SETTLING_MS = 20 * SECOND;

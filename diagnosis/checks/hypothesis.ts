@@ -72,7 +72,7 @@ export function bestFit(fits: readonly (Fit | null)[]): Fit | null {
   return FITS.findLast((fit) => fits.includes(fit)) ?? null;
 }
 
-/** A crash loop absorbs thousands of outages, which would overflow the stack as nested calls. */
+/** Keeps the joined `fit` functions in a flat list. Nested calls would overflow the stack when a crash loop absorbs many outages. */
 const JOINED_FITS = new WeakMap<Hypothesis['fit'], readonly Hypothesis['fit'][]>();
 
 /** Merges a hypothesis that is only a consequence into the incident that caused it. */

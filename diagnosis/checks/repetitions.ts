@@ -11,7 +11,7 @@ export interface Repetition<T> {
   readonly isOpen: boolean;
 }
 
-/** Supervisors double their pause after each restart. */
+/** Intervals that differ by up to this factor count as steady, because supervisors double their pause after each restart. */
 const MAX_RATIO = 2.5;
 const isApart = (a: number, b: number) => Math.max(a, b) > Math.max(NOTICE_MS, MAX_RATIO * Math.min(a, b));
 

@@ -51,7 +51,7 @@ export function sharedAddresses(nodes: readonly NodeSummary[]): NetworkFinding[]
   });
 }
 
-/** An address that one node took over from another is not a finding. */
+/** Whether two nodes used an address at the same time. An address that one node took over from another is not a finding. */
 function areTogether(a: Use, b: Use): boolean {
   return haveDifferentCertificates(a.node, b.node) && a.firstSeenAt < b.lastSeenAt && b.firstSeenAt < a.lastSeenAt;
 }

@@ -64,7 +64,7 @@ export function pendingApprovals(evidence: ChannelEvidence): NetworkFinding[] {
     if (definitions.some(({ value }) => value.name === chaincode && value.sequence >= sequence)) {
       return [];
     }
-    // An organisation's approval replaces its earlier one.
+    // Keep only the latest approval of each organisation, because it replaces the earlier ones.
     const latest = new Map(all.filter(({ value }) => value.sequence === sequence).map((one) => [one.value.msp, one]));
     return findingOf(evidence, [...latest.values()]);
   });

@@ -10,7 +10,7 @@ const TEXTS = defineTexts('certificateReported', {
   ],
 });
 
-/** Only logs show TLS certificates, and the certificates of networks whose blocks are not collected. */
+/** Finds certificate problems in the nodes' logs. Only logs show TLS certificates, and any certificates if no blocks are collected. */
 export function reportedCertificates(nodes: readonly NodeSummary[]): NetworkFinding[] {
   return nodes.flatMap(({ id, msp, starts, events }) => {
     const reports = events.filter(

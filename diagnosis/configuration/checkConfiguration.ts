@@ -32,7 +32,7 @@ export async function checkConfiguration(
   now: number = Date.now(),
 ): Promise<NetworkFinding[]> {
   const [channels, nodes] = await Promise.all([store.channels(), store.nodes()]);
-  // A channel may be known only from an orderer's refusal.
+  // Include channels that are known only because an orderer refused an update for them.
   const reported = nodes.flatMap(({ events }) =>
     events.filter(isRefusedUpdate).flatMap(({ channel }) => channel ?? []),
   );

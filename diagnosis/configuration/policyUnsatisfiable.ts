@@ -112,7 +112,7 @@ function obstacleTo(principal: string, config: ChannelConfig, { channel, nodes }
   const { msp, role } = named;
   const organization = config.organizations.find((one) => one.msp === msp);
   if (organization === undefined) {
-    // A block that was not collected may have added the organisation.
+    // Report nothing if one of its nodes has joined, because a block that was not collected may have added the organisation.
     const hasJoined = nodes.some((node) => node.msp === msp && node.channels.some((one) => one.channel === channel));
     return hasJoined ? null : TEXTS.notMember({ msp });
   }

@@ -74,7 +74,7 @@ function signersOf(element: string, message: string, config: ChannelConfig | und
     return [notSigned ?? (isOwn ? TEXTS.ofOrganization({ organization }) : TEXTS.signersUnknown())];
   }
   const counted = TEXTS.counted({ signed, needed, policy });
-  // The sub-policies of the whole channel belong to its groups, not to organisations.
+  // Organisations are eligible only for a group's policy. The sub-policies of the whole channel belong to its groups.
   const role = group === 'Application' ? 'application' : group === 'Orderer' ? 'orderer' : null;
   const eligible = (config?.organizations ?? []).filter((one) => one.role === role).map(({ msp }) => msp);
   if (notSigned !== null) {

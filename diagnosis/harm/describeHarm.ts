@@ -38,7 +38,7 @@ function extentOf(harm: Harm): (Text | null)[] {
   const { stage } = harm.place;
   const own = located.filter((one) => one.stage === harm.step);
   const isInStage = harm.step !== null && own.length >= located.length / 2;
-  // Medians taken over different sets of calls could make one stage longer than the whole call.
+  // Take all medians over the same calls. Otherwise one stage could seem longer than the whole call.
   const typical = isInStage && own.length > 0 ? own.map(({ transaction }) => transaction) : transactions;
   const usualMs = median(typical.map(({ summary }) => usualDuration(summary, normal) ?? 0));
   const usual = durationValue(usualMs);
@@ -188,13 +188,13 @@ export function missingTraffic(timeline: Timeline, hypothesis: Hypothesis): Text
   }
   const before = ratesBefore(timeline, channel, from);
   const scope = { channel, chaincode: null };
-  // The latest calls may still be on their way into the store.
+  // Leave out the latest slot, whose calls may still be on their way into the store.
   const recent = timeline.at - SLOT_MS;
   const until = Math.min(endOf(hypothesis), traffic.calls(scope, recent, timeline.at).at(-1)?.at ?? recent) - SLOT_MS;
   const hadPaused = traffic.calls(scope, from - SLOT_MS / 2, from).length === 0;
   const during = traffic.rates(scope, from + SLOT_MS, until);
   const rate = median(during);
-  // Earlier faults may fill much of the last minutes.
+  // Also compare with a longer period, because earlier faults may have lowered the rate for much of the last minutes.
   const longer = traffic.rates(scope, from - 10 * MINUTE, from - SLOT_MS);
   const low = Math.min(median(before), Math.max(quantile(before, 0.25), quantile(longer, 0.25)));
   const isFewer = during.length > 0 && before.length >= MIN_COMPARED && median(before) >= 1 && rate < 0.85 * low;

@@ -17,7 +17,7 @@ export const MIN_EVIDENCE = 9;
 const QUIET_MS = 20 * SECOND;
 const QUIET_CALLS = 10;
 const IDLE_MS = 15 * MINUTE;
-/** A single pause of a busy machine releases all delayed calls at the same moment, so several moments are required. */
+/** A delay needs several separate moments, because a single pause of a busy machine releases all delayed calls at once. */
 const MIN_MOMENTS = 4;
 /** This many calls that failed or waited for seconds are more than a brief glitch. */
 const MANY_CALLS = 100;
@@ -33,12 +33,12 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
     }
     const series = Map.groupBy(alike, ({ summary }) => `${summary.channel} ${summary.chaincode}`);
     const runs = [...series.values()].flatMap((all) => excessRuns(timeline, outcome, all));
-    // One fault may harm several chaincodes.
+    // Join overlapping runs of one channel, because one fault may harm several chaincodes.
     return groupsOf(
       runs.toSorted((a, b) => a[0]!.at - b[0]!.at),
       (earlier, [next]) => earlier[0]!.summary.channel === next!.summary.channel && next!.at <= earlier.at(-1)!.at,
     ).flatMap((group) => {
-      // An outage at the same time does not explain the rejection of invalid requests.
+      // Keep the rejections of invalid requests apart, because an outage at the same time does not explain them.
       const parts = Map.groupBy(group.flat().toSorted(byTime), isInvalidRequest);
       return [...parts.values()].flatMap((run) => harmsOfRun(timeline, outcome, run));
     });
@@ -52,7 +52,7 @@ function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): s
   if (outcome !== SLOW || summary.state === 'query' || summary.state === 'rejected') {
     return outcome;
   }
-  // When the load falls, blocks no longer fill, and each waits for the batch timeout.
+  // Do not count the wait for the batch timeout. When the load falls, blocks no longer fill, and every block waits for it.
   const timeout = batchTimeoutsAt(timeline.evidence.network, summary.channel, at).usual;
   const batching = Math.min(timeout, (summary.stages.order ?? Infinity) / 1000);
   return durationOf(summary) - batching > 2 * LATE_MS ? SLOW : null;
@@ -82,10 +82,10 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
       score += gain;
       [best, last] = score > best ? [score, next] : [best, last];
     }
-    // The sum assumes that the calls of a slot are evenly spread. That is not true for a batch, or for the slot that has just begun.
+    // Check the run against the calls of its whole slots, because the sum assumes an even spread, which a batch or a new slot lacks.
     const calls = () => traffic.countAround(alike[first]!.summary, alike[first]!.at, alike[last]!.at);
     const run = alike.slice(first, last + 1);
-    // Our gateways may see only a few of the calls that another organisation's fault affects.
+    // Waits for the same peers need less evidence, because our gateways may see only a few calls that another organisation's fault affects.
     const isOfOnePeer = () =>
       outcome === SLOW && steady < RARE && awaitedEndorsers(locate(timeline, outcome, run)).length > 0;
     if ((best >= MIN_EVIDENCE && exceedsChance(run.length, calls(), steady)) || isOfOnePeer()) {
@@ -156,7 +156,7 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
     effect,
     outcome,
     from,
-    // A call that is still under way may turn out to be slow.
+    // Wait one usual duration longer before ending the harm, because a call that is still under way may turn out to be slow.
     to: effect !== 'waiting' && isQuiet(timeline, transactions.at(-1)!, timeline.at - usual) ? lastAt : null,
     lastAt,
     transactions,
@@ -179,7 +179,7 @@ function standstillOf(timeline: Timeline, channel: string): Harm[] {
         summary.participants.some((id) => timeline.names.kindOf(id) === 'orderer') &&
         traffic.normalAt(summary, at) !== null,
     );
-  // Calls that waited for a chaincode are submitted together when it responds.
+  // Use the times of submission, not of the start, because calls that waited for a chaincode are submitted together.
   const submitted = waiting
     .map(({ at, summary }) => at + (summary.stages.endorse ?? 0) / 1000)
     .toSorted((a, b) => a - b);

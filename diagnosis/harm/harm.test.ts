@@ -80,7 +80,7 @@ test('keeps a fault open that has lasted five times as long as the healthy time 
   expect(incidents).toMatchObject([{ kind: 'link_slow', to: null }]);
 });
 
-test('leaves an ended incident as it is when later calls fail', async () => {
+test('does not change an ended incident when later calls fail', async () => {
   const later = await found({ ...LINK, otherwise: ({ second }) => (second > 130 ? { error: 'no' } : {}), until: 200 });
   expect(later.slice(1)).toEqual(await found({ ...LINK, until: 130 }));
 });

@@ -44,7 +44,7 @@ function slowEndorsers({ at, summary, simulations, errors, gateway }: ReadTransa
   const failed = errors.flatMap(({ called, isOfOrdering }) => (isOfOrdering ? [] : (called ?? [])));
   const unseen = summary.endorsers.filter((id) => !simulations.some(({ node }) => node === id));
   if (slow.length + failed.length === 0) {
-    // A gateway runs the chaincode itself before it calls the others.
+    // A gateway runs the chaincode before it calls the others, so blame it if its own run began late, and otherwise the others.
     const local = simulations.find(({ node }) => node === gateway);
     const remote = summary.endorsers.filter((id) => id !== local?.node);
     return local !== undefined && (local.at - at > ms / 2 || remote.length === 0) ? [local.node] : remote;
@@ -93,7 +93,7 @@ function wasEndorsed(
 
 export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]): Located[] {
   const { traffic } = timeline.evidence;
-  // Slow Endorse calls that overlap hide each other's duration, except for the duration of the first call.
+  // Find the gateways with a slow Endorse call. Overlapping slow calls hide each other's duration, so only the first is measured.
   const waiting = new Set(run.filter((one) => one.endorseCallMs >= 2 * LATE_MS).map(({ gateway }) => gateway));
   return run.map((transaction) => {
     const { at, summary, gateway, pauseMs } = transaction;
@@ -102,7 +102,7 @@ export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]
     if (located.stage !== 'endorse' || pauseMs < NEARLY_ALL * located.ms || waiting.has(gateway)) {
       return located;
     }
-    // Go logs queries only in the access log. That log also shows a slow call, unless a quick call ran at the same time.
+    // Known queries prove that Go's access log is collected. That log would show a slow call, unless a quick call ran alongside.
     const { query, endorse = LATE_MS } = normal.ms;
     const concurrent = traffic.count({ channel: summary.channel, chaincode: null }, at, at + endorse);
     return wasEndorsed(transaction, query !== undefined && concurrent < 0.5)

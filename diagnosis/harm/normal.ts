@@ -73,7 +73,7 @@ export function outcomeOf(summary: TraceSummary, normal: Times | null): string |
   if (normal !== null && isMuchLonger(durationOf(summary), usualDuration(summary, normal))) {
     return SLOW;
   }
-  // Without a gateway, no node knows whether the client gave up after an endorser's error.
+  // An endorser's error also counts as a failure, because without a gateway no node knows whether the client gave up.
   const hasFailed =
     state === 'rejected' || (state === 'unknown' && findings.some((one) => one.code === 'endorsement_failed'));
   return hasFailed

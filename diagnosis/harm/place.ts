@@ -10,7 +10,7 @@ import { exceedsChance, functionsIn, type Normal } from './normal.ts';
 import { commonValues, NEARLY_ALL, shareOf, sum } from './statistics.ts';
 import { type Call, SLOT_MS } from './traffic.ts';
 
-/** Fewer transactions may have something in common by chance. */
+/** A comparison needs this many transactions, because fewer may have something in common by chance. */
 export const MIN_COMPARED = 3;
 
 export const spanOf = (all: readonly Located[]): { from: number; to: number } => ({
@@ -177,7 +177,7 @@ export function placeOf(
   if (ofCaller.party === 'own' && shared.every((id) => mspIdOf(id) === ofCaller.organization)) {
     return { place: { ...ofCaller, stage: most }, step: most, function: null, key: null };
   }
-  // If only one organisation's logs are collected, every failure is reported by its gateways.
+  // If only one organisation's logs are collected, its gateways report every failure, which is no evidence against them.
   const peers = collectedNodes(timeline).filter((id) => timeline.names.kindOf(id) === 'peer');
   const isOneSided = new Set(peers.map(mspIdOf)).size < 2;
   // An orderer that rejects an invalid request is not at fault.
@@ -247,7 +247,7 @@ export function splitByPlace(timeline: Timeline, located: readonly Located[], un
     (passes(a, b) ||
       passes(b, a) ||
       (a.stage === b.stage && (a.organization === b.organization || Math.abs(a.from - b.from) < SLOT_MS)) ||
-      // A simulation holds the lock that a commit needs.
+      // Slow endorsements and slow commits can be one fault, because a simulation holds the lock that a commit needs.
       (a.stage === 'endorse' && b.stage === 'commit' && a.nodes.length === 0));
   const groups = groupsOf(parts.filter(isMajor), isOneFault);
   for (const part of parts.filter((one) => !isMajor(one))) {
@@ -262,7 +262,7 @@ export function splitByPlace(timeline: Timeline, located: readonly Located[], un
     if (group === undefined) {
       groups.push([part]);
     } else {
-      // The clients of other organisations do not wait for our peers to commit.
+      // Leave out sampled calls of other organisations, because their clients do not wait for our peers to commit.
       const isUnfelt = part.stage === null && group.every(({ stage }) => stage === 'deliver' || stage === 'commit');
       group.push(isUnfelt ? { ...part, all: part.all.filter(({ transaction }) => !transaction.isSampled) } : part);
     }

@@ -31,7 +31,7 @@ export function commonValues<T, Value>(
   valuesOf: (item: T) => readonly (Value | null | undefined)[],
   share = NEARLY_ALL,
 ): Value[] {
-  // With 100,000 items, `flatMap` with a set for each item would take several times as long.
+  // Use a plain loop, because with 100,000 items `flatMap` with a set for each item would take several times as long.
   const all: (Value | null | undefined)[] = [];
   for (const item of items) {
     const values = valuesOf(item);

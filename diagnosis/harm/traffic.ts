@@ -93,7 +93,7 @@ class Series {
     const { normal = null, unusualFor = 0, fastest: before } = this.slots[index - 1]?.after ?? {};
     const calls = Array.from(slot.calls.values(), ({ summary }) => summary);
     slot.measured = measure(calls, normal);
-    // One call is never unusual by itself, so in sparse traffic a fault would become normal at once.
+    // Judge a lone harmed call with the previous slots. One call is never unusual, so in sparse traffic a fault would become normal.
     const isLoneHarm = slot.measured.calls === 1 && slot.measured.outcomes.size > 0;
     const judged = isLoneHarm
       ? combine(this.slots.slice(Math.max(0, index - 2), index + 1).map(({ measured }) => measured!))

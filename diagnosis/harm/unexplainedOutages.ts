@@ -16,7 +16,7 @@ export function unexplainedOutages({ timeline, outages }: Signals, offered: read
   const rest = outages.filter((one) => !explained.has(one) && !one.isIsolated);
   return groupsOf(rest, (a, b) => b.from - a.from < (a.node === b.node ? 3 * SLOT_MS : SLOT_MS)).map((group) => {
     const { from } = group[0]!;
-    // A node that only lacks blocks may be waiting for one of the other failed nodes.
+    // Prefer to blame nodes with other symptoms, because a node that only lacks blocks may be waiting for one of them.
     const failed = group.filter(({ symptoms }) => symptoms.some(({ type }) => type !== 'lag'));
     const nodes = uniqueIds((failed.length > 0 ? failed : group).map(({ node }) => node));
     return {

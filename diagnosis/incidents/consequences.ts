@@ -11,7 +11,7 @@ import { APART_MS } from '../checks/durations.ts';
 /** Merges consequences into their causes, so that one hypothesis remains for each cause. */
 export function withoutConsequences(timeline: Timeline, offered: readonly Hypothesis[]): Hypothesis[] {
   const apply = (all: readonly Hypothesis[], rule: Inhibition) => inhibit(timeline, all, rule);
-  // An orderer that only waits for a failed leader does not count against the quorum.
+  // Apply this rule first, so that an orderer that only waits for a failed leader does not count against the quorum.
   const all = apply(offered, STARVATION);
   const found = [...withLostQuorums(timeline, all.filter(isOfNode)), ...all.filter((one) => !isOfNode(one))];
   const causes = withCommonFailures(timeline, INHIBITIONS.reduce(apply, withCommonLags(found)));
@@ -20,7 +20,7 @@ export function withoutConsequences(timeline: Timeline, offered: readonly Hypoth
 }
 
 /**
- * An open incident would wake someone up for a restart that is in progress. If the platform confirms the stop, it is shown as a warning.
+ * Hides a restart in progress that affects no transaction, so that it wakes nobody up. A stop that the platform confirms is still shown.
  */
 function sparingMaintenance(timeline: Timeline, one: Hypothesis): Hypothesis {
   const mayBePlanned = one.mayBePlanned === true && one.severity === 'error';

@@ -48,10 +48,10 @@ const involvesAll = (source: Hypothesis, { nodes }: Hypothesis): boolean =>
   nodes.every((node) => involves(source, node));
 const hasNodesOf = (source: Hypothesis, { nodes }: Hypothesis): boolean =>
   nodes.every((node) => source.nodes.includes(node));
-/** Nodes report some causes only once a minute. */
+/** Whether the two overlap. The source counts from a minute earlier, because nodes report some causes only once a minute. */
 const coincide = ({ from, to }: Hypothesis, target: Hypothesis): boolean =>
   overlaps({ from: from - MINUTE, to }, target);
-/** A target that outlasts the source must have a different cause. */
+/** Whether the target ends about when the source does. A target that outlasts the source must have a different cause. */
 const endsWith = (source: Hypothesis, target: Hypothesis, { at }: Timeline, within: number): boolean =>
   Math.min(endOf(target), at) <= endOf(source) + within;
 

@@ -118,7 +118,7 @@ function periodsOf(
     if (change?.isEnd === false && change.at > view.at) {
       return 'no_leader';
     }
-    // A BFT orderer starts in its old view, and learns only later that the others have left it.
+    // Show no role for an outdated view. A BFT orderer starts in its old view, and learns only later that the others have left it.
     const { bftView } = view;
     if (bftView !== null && bftViews.some((other) => other.at < view.at && other.bftView! > bftView)) {
       return 'running';

@@ -73,7 +73,7 @@ function candidateOf(hypothesis: Hypothesis, transaction: ReadTransaction): Cand
     return null;
   }
   const distance = Math.max(0, hypothesis.from - transaction.at, transaction.at - endOf(hypothesis));
-  // While nothing can be ordered, it does not matter which orderer was called.
+  // A standstill ranks above a match by node, because it does not matter which orderer was called while nothing can be ordered.
   const isStandstill = fit === 'by_time' && hypothesis.severity === 'critical' && distance === 0;
   return { hypothesis, fit, distance, rank: isStandstill ? FITS.indexOf('by_node') + 0.5 : FITS.indexOf(fit) };
 }

@@ -48,7 +48,7 @@ function isAtPlace(hypothesis: Hypothesis, { place, channel, from, outcome, key 
   if (Math.abs(from - hypothesis.from) > 3 * SLOT_MS || !isWithin(from, hypothesis, SLOT_MS, SLOT_MS)) {
     return false;
   }
-  // The longer a transaction takes, the more of its reads become stale.
+  // Conflicts on no common key can be a side effect of a fault, because the reads of a slower transaction become stale more often.
   const isSideEffect = place.stage === null || (outcome === 'MVCC_READ_CONFLICT' && key === null);
   return (
     place.nodes.some((node) => nodes.includes(node)) ||
@@ -59,7 +59,7 @@ function isAtPlace(hypothesis: Hypothesis, { place, channel, from, outcome, key 
 
 /** The fault that accounts for most of a harm. */
 function explanationOf(harm: Harm, hypotheses: readonly Hypothesis[], hasOwnCause: boolean): Hypothesis | undefined {
-  // A missing log causes no harm.
+  // Leave out blind spots, because a missing log causes no harm.
   const near = hypotheses.filter(
     (one) =>
       one.kind !== 'blind_spot' &&
@@ -152,7 +152,7 @@ function explainsAbsence({ timeline }: Signals, fault: Hypothesis, absence: Hypo
 /** Whether `other` is the same fault on another channel or in another stage, or is one of its effects. */
 const isPartOf = (other: Hypothesis, whole: Hypothesis): boolean =>
   overlaps({ from: other.from - SLOT_MS, to: endOf(other) + SLOT_MS }, whole) &&
-  // All repeated errors have the same incident kind, but many causes.
+  // Compare repeated errors by their title, because they share one incident kind but have many causes.
   ((other.kind === whole.kind && (whole.kind !== 'repeated_error' || other.title.id === whole.title.id)) ||
     (whole.explains?.includes(other.kind) === true && other.from >= whole.from - 2 * SLOT_MS)) &&
   (whole.nodes.length === 0 || whole.kind === 'overload'

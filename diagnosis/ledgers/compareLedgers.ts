@@ -125,7 +125,7 @@ class ChannelLedgers {
       const own = channels.find(({ channel }) => channel === this.#channel);
       if (own !== undefined && own.height > 0) {
         const lastBlock = own.height - 1;
-        // Without facts about a node, the node list has only its name. Its commit records have its full identity.
+        // Take the ID from the peer's commit records, because without facts about a node the node list has only its name.
         const commits = (await this.#block(lastBlock))?.commits ?? [];
         const named = commits.find(({ peer }) => peer === id) ?? commits.find(({ peer }) => peer.endsWith(`/${id}`));
         known.push({ id: named?.peer ?? id, lastBlock, lastSeenAt });
@@ -205,7 +205,7 @@ class ChannelLedgers {
       const isNew = next?.firstSeenAt != null && this.#nowUs - approximateTime(next.firstSeenAt) <= STOPPED_AFTER_US;
       return { progress: isNew ? 'current' : 'unknown', lacksSince: null };
     }
-    // The logs of the other peers may begin after the next block.
+    // Fall back to the highest block, because the logs of the other peers may begin after the next block.
     const [ofNext] = next?.commits ?? [];
     const lacksSince = (ofNext ?? (await this.#block(highest))?.commits[0])?.at ?? null;
     if (lacksSince === null) {

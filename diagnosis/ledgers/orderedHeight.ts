@@ -1,7 +1,7 @@
 import type { BlockDetails } from '#trace/block.ts';
 import type { TraceReader } from '#trace/reader.ts';
 
-/** A Raft leader without a quorum creates `MaxInflightBlocks` blocks, 5 by default. */
+/** How many blocks may be only proposed. A Raft leader without a quorum creates `MaxInflightBlocks` blocks, 5 by default. */
 const MAX_PROPOSED = 32;
 
 /** Whether only the leader knows of the block, so that no peer can have it. */

@@ -38,7 +38,7 @@ export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
     return [];
   }
   const { from, to } = spanOf(incident, diagnosedUntil);
-  // A leader may stay down for days after the others have replaced it. The cause text gives only the duration of the first halt.
+  // Prefer the duration in the cause text, because a replaced leader may stay down for days. That text covers only the first halt.
   const stated = relapses === 0 && kind !== 'quorum_lost' ? standstillMs(cause) : null;
   return [{ from, to: stated === null ? to : Math.min(to, from + stated) }];
 }

@@ -64,7 +64,7 @@ function conclusionOf(report: PeriodReport): Content {
       ? say('stopped', { time: duration(unavailableMs), allowed: duration(allowedMs) })
       : availableMs > 0 && say('neverStopped'),
     unseenMs > 0 && say('unseenShare', { share: formatShare(unseenMs, availableMs + unavailableMs + unseenMs) }),
-    // Ordering may be available while every transaction fails.
+    // Mention failures separately, because ordering may be available while every transaction fails.
     countOf('failed', states) > 0 && say('failedShare', { share: failedShare(states) }),
     open > 0 && tag('b', say('someOpen', { count: open })),
     tag(

@@ -7,12 +7,12 @@ type Traffic = Omit<PeriodReport['organizations'][number], 'incidents' | 'msp'> 
 
 /** The table cells for a subset of a period's transactions. */
 function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled }: Traffic = period) {
-  // A 0 would claim that nothing happened.
+  // Show an unobserved period without transactions as unknown, because a 0 would claim that nothing happened.
   const isUnknown = period.availability.percent === null && countOf('total', period.states) === 0;
   const scope = { channel: report.channel, org: msp ?? report.organization, since: period.from, until: period.to };
-  // A valid transaction without a creator is a channel configuration.
+  // Transactions without a creator may belong to this organisation, except valid ones, which are channel configurations.
   const mayBeOwn = msp !== null && scope.org !== null ? { ...period.withoutCreator, valid: 0 } : {};
-  // Blocks do not show rejected or lost transactions.
+  // Without complete logs the counts are only minimums, because blocks do not show rejected or lost transactions.
   const isPartial = !period.isComplete || period.availability.percent === null;
   const count = (name: CountName): Content => {
     const { count: value, search } = figureOf(name, states, scope);
@@ -43,7 +43,7 @@ export function comparisonTable(report: PeriodReport): Content {
       [say('unseen'), duration(unseenMs)],
       [say('decided'), count('decided')],
       [say('failedAll'), failed],
-      // Blocks do not show lost transactions.
+      // Without logs the number is unknown, because blocks do not show lost transactions.
       [say('ofThemLost'), percent === null && !period.states.lost ? UNKNOWN : count('lost')],
       [say('withoutOutcome'), count('open')],
       [say('latency'), period.p50Us === null ? UNKNOWN : `${latency(period.p50Us)} / ${latency(period.p95Us)}`],

@@ -14,7 +14,7 @@ export type Content = Markup | false | readonly Content[];
 
 function flatten(content: Content): Markup[] {
   if (typeof content === 'string') {
-    // Names come from users, and must not reverse the direction of the text after them.
+    // Escape control characters, because names come from users and must not reverse the direction of the text after them.
     return [terminalText(content)];
   }
   return content === false ? [] : 'name' in content ? [content] : content.flatMap(flatten);

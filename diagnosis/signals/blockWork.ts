@@ -27,7 +27,7 @@ export interface BlockWork {
 export const isFromBlock = ({ ftl }: TraceRecord): boolean =>
   ftl.source === 'block' && ftl.chain === undefined && ftl.unchecked === undefined;
 
-/** A leader may create a block that is discarded, so only writing counts. */
+/** Reads the work on a block from its records. Only writing counts, because a block that a leader creates may be discarded. */
 export function blockWorkOf(number: number, records: readonly StoredRecord[]): BlockWork {
   const steps: BlockWork['steps'][number][] = [];
   let header: StoredRecord | undefined;

@@ -34,9 +34,9 @@ export interface ClockOffset {
   readonly isZoneUnknown: boolean;
 }
 
-/** A smaller difference may just be the time that a block takes to arrive. */
+/** A smaller difference is not treated as a clock offset, because it may just be the time that a block takes to arrive. */
 const MIN_OFFSET_MS = 5 * SECOND;
-/** The delay of a slow node changes from block to block, and the offset of a clock does not. */
+/** An offset may vary by this much. The delay of a slow node changes from block to block, but the offset of a clock does not. */
 const STEADY_MS = SECOND;
 const MIN_BLOCKS = 4;
 const MIN_SPAN_MS = 5 * SECOND;
@@ -56,7 +56,7 @@ export function channelBlocks(
 ): { readonly blocks: OrderedBlock[]; readonly offsets: ClockOffset[] } {
   const timed = works.map((work): Timed => {
     const times = new Map<string, number>();
-    // A Raft orderer logs its blocks again after a restart.
+    // Keep each node's earliest time, because a Raft orderer logs its blocks again after a restart.
     for (const { by, at } of work.steps) {
       const node = names.of(by);
       times.set(node, Math.min(at, times.get(node) ?? Infinity));

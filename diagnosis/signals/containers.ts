@@ -47,17 +47,17 @@ const MANNERS: Readonly<Record<number, Exit['manner']>> = {
 };
 /** Kubernetes truncates its times to seconds, so two times of the same event can differ. */
 const SAME_EVENT_MS = 2 * SECOND;
-/** Kubernetes waits 30 s for a process to stop. */
+/** The longest time that a stop takes: the 30 s that Kubernetes waits for a process, and a margin. */
 const GRACE_MS = 35 * SECOND;
-/** A process that has ignored a signal for longer than this exits for a different reason. */
+/** An exit later than this after a stop request is not attributed to that request. */
 const MAX_STOP_MS = 15 * MINUTE;
 const EVALUATION_MS = 10 * SECOND;
 
-/** A container is named after the label of its package, which usually contains the chaincode's name. */
+/** Whether a container may run this chaincode. It is named after its package's label, which usually contains the chaincode's name. */
 export const mayRun = ({ workload }: ContainerSignal, chaincode: string | null): boolean =>
   chaincode === null || workload.toLowerCase().includes(chaincode.toLowerCase());
 
-/** A container's settings may name a node differently from its certificate. */
+/** Returns the ID of a container's node. If its settings and its certificate name it differently, it is found by its workload. */
 export function nodeOfContainer(
   network: Network,
   container: Pick<ContainerEvent, 'node' | 'role' | 'workload'>,
@@ -66,7 +66,7 @@ export function nodeOfContainer(
   return isUnknownNode(id) ? (nodesByWorkload(network).get(container.workload) ?? id) : id;
 }
 
-/** The collector names a container by its common name until it finds another container with the same name. */
+/** Maps workloads to nodes, because the collector renames a node once it finds another container with the same common name. */
 const nodesByWorkload = memoised((network: Network) => {
   const events = network.factsAt('container.event').flatMap(({ record }) => record.ftl.container ?? []);
   const named = events.map((one) => [one.workload, namedNode(network, one)] as const);
@@ -101,7 +101,7 @@ export const containersOf = memoised((timeline: Timeline) => {
     all.filter((one) => one.event === 'started' && !lockedOut.some((exit) => isSameRun(exit, one))),
     ({ slot }) => slot,
   );
-  // The reason may be reported after the exit.
+  // Merge the records of one exit and prefer one with a reason, because the reason may be reported after the exit.
   const exits = runsBy(ends, ['slot', 'startedAt'], () => false).map((same): Exit => {
     const exit = same.find(({ event }) => event !== 'exited') ?? same[0]!;
     const next = firstAfter(starts.get(exit.slot) ?? [], exit.startedAt);
@@ -155,7 +155,7 @@ const isLockedOut = (exit: ContainerSignal, handover: Handover): boolean =>
   isWithin(exit.startedAt, handover) &&
   isWithin(exit.at, handover, 0, SAME_EVENT_MS);
 
-/** A later collector may read the node from another source, and then records no end. */
+/** The node's first block under a later collector, which may read it from another source and then records no end of the gap. */
 function seenAgainAt(timeline: Timeline, { node, at }: ContainerSignal): number | null {
   const since = timeline.evidence.followedSince ?? -Infinity;
   return since > at ? (firstAfter(timeline.node(node).work, since)?.at ?? null) : null;

@@ -17,7 +17,7 @@ export interface Disagreement {
   readonly record: string;
 }
 
-/** Peers read different versions whenever one has committed a block before the other. */
+/** Whether a difference is in the reads. That is normal whenever one peer has committed a block before the other. */
 const isOfState = (type: string): boolean => type.split(' ').includes('read');
 
 /** Sorted by time. */
@@ -28,7 +28,7 @@ export function disagreementsOf(timeline: Timeline, transactions: readonly ReadT
     .flatMap(({ message, at, node, record }) => {
       const { type = '', chaincode, initial = '', invoked = '' } = detailsIn(message, 'mismatch')[0] ?? {};
       const sides = [initial, invoked].map((address) => [names.of({ kind: 'peer', address })]);
-      // The line names no channel, but only users who may see the channel may see the chaincode's name.
+      // Infer the channel, which the line lacks. It is needed because only users who may see the channel may see the chaincode's name.
       const [channel, ...others] = channels.filter(
         (one) => channels.length === 1 || evidence.network.definition(one, chaincode ?? '', Infinity) !== null,
       );
@@ -53,7 +53,7 @@ function ofTransaction({ names }: Timeline, transaction: ReadTransaction): Disag
     peer,
     parts: new Set(own.map(({ difference: { type, key, invoked } }) => JSON.stringify([type, key, invoked]))),
   }));
-  // The list of differences may be cut short.
+  // Results also agree if one's differences are a subset of the other's, because a list of differences may be truncated.
   const alike = Map.groupBy(results, ({ parts }) =>
     results.findIndex((one) => parts.isSubsetOf(one.parts) || parts.isSupersetOf(one.parts)),
   );

@@ -10,9 +10,9 @@
 export type Failure = 'refused' | 'unresolved' | 'closed' | 'silent' | 'inactive';
 
 const FAILURES: readonly (readonly [RegExp, Failure | null])[] = [
-  // The caller had no socket.
+  // The caller had no free socket, which says nothing about the called node.
   [/too many open files/, null],
-  // The node responded.
+  // A TLS error shows that the called node responded.
   [/x509:|tls: (?:bad|expired|unknown|failed to verify)|bad status|access denied|not authorized/i, null],
   [/no such host|no route to host|server misbehaving|ENOTFOUND|EHOSTUNREACH/i, 'unresolved'],
   [/refused/i, 'refused'],

@@ -16,7 +16,7 @@ const SAME_CALL_MS = 1.5 * SECOND;
 export function nodeAliases(network: Network, called: readonly PartialIdentity[]): Map<string, string> {
   const known = new Set(network.nodes.map(({ id }) => id));
   const aliases = new Map<string, string>();
-  // The stronger evidence comes last.
+  // The sources are ordered so that stronger evidence comes last and wins.
   for (const [vague, better] of [
     ...organisations(network, called),
     ...gossipMembers(network, known),
@@ -72,7 +72,7 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
   });
   const named = calls.filter(({ who }) => who.name !== undefined && who.address !== undefined);
   const numbered = calls.filter(({ who }) => who.seat !== undefined && !known.has(idOf(who)));
-  // An orderer's own log has its consenter ID.
+  // Skip orderers whose own logs are collected, because those logs already give their consenter IDs.
   const writers = new Set(
     new Set(network.facts.map(({ record }) => record['service.node.name'])).values().map((name) => idOf({ name })),
   );
@@ -90,7 +90,7 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
     all.every(([other, who]) => (idOf(other) === idOf(seat)) === (idOf(who) === idOf(node)));
   const pairs = pairsOf(numbered);
   yield* pairs.filter((pair) => isOnlyOne(pair, pairs));
-  // A pod's log has its consenter ID, but neither its name nor its certificate reveals the address at which the others call it.
+  // Also pair the consenter IDs from pods' logs, because neither a pod's name nor its certificate reveals its address.
   const called = new Set(named.map(({ who }) => idOf(who)));
   const ofLogs = calls.filter(({ who }) => who.seat !== undefined && known.has(idOf(who)) && !called.has(idOf(who)));
   const logPairs = pairsOf(ofLogs);

@@ -5,7 +5,7 @@ type History = Readonly<Record<'starts' | 'work', readonly { readonly at: number
 
 /** A Go panic gets the time of the preceding log entry, and other goroutines may finish a block in the meantime. */
 const DYING_MS = 2 * SECOND;
-/** After a longer silence, the part of the log with the restart may be missing. */
+/** Only work within this time refutes a crash. After a longer silence, the part of the log with the restart may be missing. */
 const WORKING_MS = 30 * SECOND;
 
 const lineOf = ({ node, at, message }: Report) => `${node} ${at} ${message}`;

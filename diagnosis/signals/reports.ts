@@ -72,7 +72,7 @@ export function reportsOf(
     const complaint = read.says.has('heartbeat_timeout')
       ? between(complaints, at - SECOND, at + SECOND).find((one) => one.orderer === node && one.channel === channel)
       : undefined;
-    // An orderer that was frozen learns of a new leader, and then blames that leader for the time before.
+    // Detect a wait that began under an earlier leader. A frozen orderer learns of a new leader and blames it for the time before.
     const isOfNewLeader =
       read.leaderSeat !== null &&
       read.waitedMs !== null &&
@@ -105,7 +105,7 @@ export function reportsOf(
 export function leaderViewsOf(network: Network, names: NodeNames): LeaderView[] {
   return network.factsAt('leader.consensus').flatMap(({ id, record }): LeaderView[] => {
     const { sender, channel, consensus, stage, source } = record.ftl;
-    // With rotating leaders, a leader's turn is recorded only just before a complaint about that leader.
+    // Skip rotation records, because a leader's turn is recorded only just before a complaint about that leader.
     if (stage === 'rotation' || channel === undefined || consensus?.leader === undefined) {
       return [];
     }

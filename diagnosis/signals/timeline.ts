@@ -44,11 +44,11 @@ interface Growing extends NodeHistory {
   readonly channels: Set<string>;
 }
 
-/** A node logs its settings before the line that announces its start. */
+/** A node's start begins up to this long before the line that announces it, because the node logs its settings first. */
 const STARTING_MS = 3 * SECOND;
 /** Record types that a running node does not write, or writes only while it starts. */
 const NO_SIGN_OF_LIFE = new Set(['node.identity', 'stream.check', 'channel.config', 'chaincode.definition']);
-/** A signature is older than the first commit of its block. */
+/** A signature is dated this long before the first commit of its block, because it must have been made earlier. */
 const SIGNED_BEFORE_MS = SECOND;
 
 /** The evidence by node and by channel. */
@@ -192,7 +192,7 @@ export class Timeline {
       if (isEnd && source === 'probe') {
         this.#growing(node).contacts.push({ at, by: null, source });
       } else if (isEnd && other !== null && kind.endsWith('_unreachable')) {
-        // A follower only relays which consenters the leader has reached.
+        // A follower's list of active nodes only relays whom the leader has reached, so it does not count as the follower's own contact.
         this.#growing(other).contacts.push({ at, by: says.has('active_nodes') ? null : node, source });
       } else if (isEnd && source === 'node' && kind !== 'panic' && kind !== 'stopped') {
         this.#growing(node).contacts.push({ at, by: null, source });
@@ -240,7 +240,7 @@ export class Timeline {
       }
       for (const block of blocks) {
         for (const id of block.signers.filter((signer) => !block.times.has(signer))) {
-          // An orderer's own log tells more exactly when it worked.
+          // Use a signature only for an orderer without a log, because its own log shows more exactly when it worked.
           if (this.#growing(id).life.length === 0) {
             this.#growing(id).contacts.push({ at: block.at - SIGNED_BEFORE_MS, by: null, source: 'log' });
           }

@@ -11,7 +11,7 @@ import { MINUTE, SECOND } from '../signals/time.ts';
 
 /** Lines about the same failure are written at most this far apart. */
 const SAME_MOMENT_MS = 100;
-/** A node that does not respond shows the reason only when a timeout expires. */
+/** A report this long after a transaction may still explain it, because a silent node shows the reason only when a timeout expires. */
 const SHOWN_WITHIN_MS = 30 * SECOND;
 
 /** These events concern one request without naming it, or are not failures. */
@@ -76,10 +76,10 @@ export function citedEvents(trace: Trace, incidents: readonly Incident[], events
       const offset = (trace.clockOffsets[node] ?? 0) / 1000;
       const [from, to] = [Date.parse(event.from) + offset, Date.parse(event.to) + offset];
       if (records.some((id) => evidence.has(id))) {
-        // A peer still has to catch up after its problem has ended.
+        // An ended problem can still explain a transaction in a block, because a peer has to catch up afterwards.
         return from <= shownBy && (!ended || to >= first || trace.block !== null);
       }
-      // The evidence is only a selection. A problem that continues is reported every minute, a setting only once.
+      // Also match events that the incident's evidence omits. A lasting problem is reported every minute, a wrong setting only once.
       const isCurrent = to + (ended ? 0 : MINUTE) >= first;
       const isOfIncident = (incident: Incident) =>
         incident.kind === 'misconfiguration'
@@ -87,7 +87,7 @@ export function citedEvents(trace: Trace, incidents: readonly Incident[], events
             trace.participants.some(({ id }) => id === node) &&
             causeOf(event.message)?.incident === incident.kind
           : incident.nodes.includes(node) && !EXITS.has(kind) && isCurrent;
-      // An incident that blames another node has better evidence.
+      // Cite the unreachable peer only if no incident blames another node, because such an incident has better evidence.
       if (incidents.every(({ nodes }) => nodes.every((id) => id === node)) && leftTooFewPeers(trace, event)) {
         return from <= last && isCurrent;
       }
@@ -98,7 +98,7 @@ export function citedEvents(trace: Trace, incidents: readonly Incident[], events
       if (kind === 'no_leader') {
         return findings.length > 0 && from <= last && to >= first;
       }
-      // Nothing is known about the time between the first and the last report.
+      // The first or last report must fall within the transaction, because nothing is known about the time between them.
       const until = kind === 'chaincode_overdue' ? shownBy : last;
       return (
         findings.some(({ identities }) => identities?.includes(node)) &&

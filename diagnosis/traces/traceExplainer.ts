@@ -93,7 +93,7 @@ export class TraceExplainer {
 }
 
 type Tied = Pick<Trace, 'channel' | 'txId'> & Pick<Tie, 'effect'>;
-/** An export looks up each of an incident's transactions, and there may be 100,000. */
+/** Caches an index by ID, because an export looks up each of an incident's transactions, and there may be 100,000. */
 const BY_ID = new WeakMap<readonly Tied[], Map<string, Tied[]>>();
 
 function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }: Trace): Tied | undefined {
@@ -102,7 +102,7 @@ function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }:
   }
   const byId = BY_ID.get(all) ?? Map.groupBy(all, (one) => one.txId);
   BY_ID.set(all, byId);
-  // If a trace's ID includes a date, its shortened ID alone identifies an earlier trace.
+  // Do not look up the shortened ID of a trace whose ID includes a date, because without the date it names an earlier trace.
   const ids = txIdPrefix === undefined || isDated(txId, txIdPrefix) ? [txId] : [txId, txIdPrefix];
   return ids.flatMap((id) => byId.get(id) ?? []).find((one) => one.channel === channel);
 }
@@ -110,7 +110,7 @@ function findIn(all: readonly Tied[] | undefined, { channel, txId, txIdPrefix }:
 async function readContext(store: IncidentSource) {
   const nodes = await store.nodes();
   return {
-    // The summary of a node has only its latest events, but it hides events that the user may not see.
+    // For a limited user, take the nodes' summaries. They have only the latest events, but leave out those that the user may not see.
     events: isLimited(store) ? nodes.flatMap((node) => node.events) : (await store.network()).events,
     orderers: nodes.flatMap(({ id, kind }) => (kind === 'orderer' ? id : [])),
     hiddenNodes: new Set(nodes.flatMap(({ id, hidden }) => (hidden?.includes('events') === true ? id : []))),

@@ -23,9 +23,9 @@ export type JudgedArea = AreaVerdict & Judged;
 /** A peer that has lacked a block for less time may just be slower than the others. */
 const LAG_MS = 30_000;
 const MAX_NAMED = 5;
-/** Fewer calls show neither that a chaincode works nor that it fails. */
+/** Judging a chaincode needs this many calls. Fewer show neither that it works nor that it fails. */
 const MIN_CALLS = 3;
-/** Applications expect some errors, such as for a key that does not exist. */
+/** This share of failed calls is tolerated, because applications expect some errors, such as for a key that does not exist. */
 const USUAL_FAILURES = 0.25;
 
 const ok = (summary: Text, hint: Text | null = null): Judged => ({ state: 'ok', summary, hint });
@@ -49,7 +49,7 @@ export function judgeAreas(
 ): JudgedArea[] {
   return AREAS.map((area): JudgedArea => {
     const isMember = (id: string) => evidence.nodes.some((node) => node.id === id && node.kind === NODE_KINDS[area]);
-    // An orderer with a wrong certificate does not order. A peer that cannot reach a chaincode still commits.
+    // An incident also affects the area of its node, unless it is about chaincode: a peer that cannot reach a chaincode still commits.
     const all = open.filter((one) => one.area === area || (one.area !== 'chaincode' && one.nodes.some(isMember)));
     const own = all.filter((one) => !isInconclusive(one));
     if (own[0] !== undefined) {
@@ -72,7 +72,7 @@ export function judgeAreas(
 
 /** The nodes of a kind, and a hint if the logs of some are not read. */
 function coverage({ nodes }: VerdictEvidence, kind: NodeSummary['kind']) {
-  // A limited account sees the incidents of all orderers, but not the incidents of other organisations' peers.
+  // Leave out hidden peers, because a limited account sees the incidents of all orderers but not of other organisations' peers.
   const all = nodes.filter((node) => node.kind === kind && (kind === 'orderer' || node.hidden === undefined));
   const unread = all.filter(({ observed }) => !observed);
   const list = unread.slice(0, MAX_NAMED).map(({ id }) => ({ node: id }));
@@ -85,7 +85,7 @@ function judgeOrdering(evidence: VerdictEvidence): Judged {
   const { count, hint } = coverage(evidence, 'orderer');
   const terms = leaders.filter(({ kind, to }) => kind === 'consensus' && to === null);
   const led = new Set(terms.map(({ channel }) => channel));
-  // A genesis block was not ordered.
+  // Leave out channels with only a genesis block, which does not prove that ordering works.
   const ordered = ledgers.filter(({ height }) => height > 1);
   if (count > 0 && terms[0] !== undefined) {
     return ok(
@@ -102,7 +102,7 @@ function judgeOrdering(evidence: VerdictEvidence): Judged {
     ordered.length === 1
       ? TEXTS.orderedUpTo({ block: ordered[0].height - 1 })
       : TEXTS.orderedChannels({ count: ordered.length });
-  // Every block contains certificates.
+  // Every block contains certificates, so without any, the heights must come from the peers' commits.
   const isFromCommits = evidence.certificates.length === 0 && coverage(evidence, 'peer').count > 0;
   const proof = isFromCommits ? TEXTS.commitsProve() : TEXTS.blocksProve();
   return count === 0 ? { ...ok(summary, proof), isFromBlocks: true } : ok(summary, hint);
@@ -138,7 +138,7 @@ function judgePeers(evidence: VerdictEvidence): Judged {
   }
   if (lagging[0] !== undefined) {
     const { node, lastBlock } = lagging[0];
-    // An imported log may simply have been copied earlier than the others.
+    // Suspect the peer only while logs are followed, because an imported log may simply have been copied earlier than the others.
     const judge = report.isLive ? suspect : unknown;
     return judge(TEXTS.recordsEnd({ node, block: lastBlock }), TEXTS.recordsEndHint({ node }));
   }
@@ -160,14 +160,14 @@ function reportedOffline({ nodes, report }: VerdictEvidence) {
       ({ kind, ended, to }) =>
         kind === 'peer_unreachable' &&
         !ended &&
-        // The first calls of a new process may fail, and the calls of an earlier process are out of date.
+        // Ignore reports from before or just after a start: the first calls of a new process may fail, and older calls are out of date.
         starts.every((start) => Date.parse(to) - Date.parse(start) > SETTLING_MS),
     ),
   );
   const complaint = complaints.find(({ other, from, to }) => {
     const seenAt = Date.parse(nodes.find(({ id, observed }) => id === other && observed)?.lastSeenAt ?? '');
     const last = Date.parse(to);
-    // The peers of a network that is shut down also lose each other.
+    // The silence must last, because peers also lose each other while a network is being shut down.
     const lasts = now - Math.max(seenAt, Date.parse(from)) > AFTERMATH_MS;
     return lasts && last > seenAt && now - last < CURRENT_MS && !isInIncident(last, report.incidents);
   });
@@ -185,7 +185,7 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
   if (different[0] !== undefined) {
     return suspect(TEXTS.severalNetworks({ channel: different[0].channel }), TEXTS.separateStores());
   }
-  // No peer joins a system channel.
+  // Leave out channels without commits, such as a system channel, which no peer joins.
   const joined = ledgers.filter(({ peers }) => peers.some(({ lastBlock }) => lastBlock !== null));
   if (joined[0] === undefined) {
     return unknown(TEXTS.noCommits(), TEXTS.needTwoPeers());
@@ -212,11 +212,11 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
 }
 
 function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): Judged {
-  // Blocks show only the calls that succeeded.
+  // Without a peer's log the state is unknown, because blocks show only the calls that succeeded.
   if (!nodes.some(({ kind, observed }) => kind === 'peer' && observed)) {
     return unknown(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
   }
-  // A call that failed during an incident says nothing about the time after it, or about the chaincode.
+  // Leave out calls that failed during an incident. They say nothing about the time after it, or about the chaincode.
   const counted = calls.filter(
     ({ at, result }) => result === 'succeeded' || !isInIncident(Date.parse(at ?? ''), report.incidents),
   );
@@ -247,7 +247,7 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
   }
   const [count, open] = [countOf(calls, 'succeeded'), countOf(calls, 'unknown')];
   const note = counted.length < calls.length ? TEXTS.failedInIncident() : null;
-  // Each call without a result may have failed.
+  // Assume the worst here: count each call without a known result as failed.
   const doubted = chaincodes.filter(({ own }) => areTooMany(own.length - countOf(own, 'succeeded'), own.length));
   if (doubted.length === 0 && count >= MIN_CALLS) {
     return ok((open === 0 ? TEXTS.responded : TEXTS.knownSuccesses)({ count, total: calls.length }), note);
@@ -272,7 +272,7 @@ const countOf = (calls: readonly Call[], result: Call['result']): number =>
 const areTooMany = (failed: number, total: number): boolean => failed >= MIN_CALLS && failed > USUAL_FAILURES * total;
 
 function judgeCertificates({ certificates, report }: VerdictEvidence): Judged {
-  // The certificate of a user who has left may expire. If it is still used, that is an incident.
+  // Leave out users' certificates, which may expire after a user has left. If an expired one is still used, that is an incident.
   const ofNetwork = certificates.filter(({ role }) => role !== 'client' && role !== 'admin');
   const needed = currentCertificates(ofNetwork, Date.parse(report.at ?? ''));
   const [first] = needed.toSorted((a, b) => Date.parse(a.notAfter) - Date.parse(b.notAfter));

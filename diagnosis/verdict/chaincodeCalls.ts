@@ -12,7 +12,7 @@ const LOOKED_AT = 50;
 /** Queries the metrics of these peers. Never rejects. @param since in milliseconds */
 export type CountProposals = (peers: readonly NodeSummary[], since: number) => Promise<ProposalCounts>;
 
-/** The fact that a chaincode ran says nothing about its response, which a Go peer does not log at level info. */
+/** A call whose chaincode merely ran has an unknown result, because a Go peer does not log the response at level info. */
 function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['result'] {
   const hasFailed = findings.some(
     ({ code }) =>
@@ -45,20 +45,20 @@ export async function readProposals(
   },
   count: CountProposals | undefined,
 ): Promise<VerdictEvidence['proposals']> {
-  // Metrics describe the present, but imported logs do not.
+  // Use metrics only while logs are followed, because metrics describe the present and imported logs do not.
   if (count === undefined || !report.isLive || calls.every(({ result }) => result !== 'unknown')) {
     return null;
   }
   const first = Math.min(...calls.flatMap(({ at }) => (at === null ? [] : Date.parse(at))));
   const ends = report.incidents.flatMap((one) => (one.to === null || isBlindSpot(one) ? [] : Date.parse(one.to)));
-  // A call that failed during an incident says nothing about the time after it.
+  // Count only after the last incident, because a call that failed during it says nothing about the time afterwards.
   const since = Math.max(first, ...ends.map((end) => end + AFTERMATH_MS));
   const peers = nodes.filter(({ kind, observed }) => kind === 'peer' && observed);
   const counts = await count(peers, since);
   const byChaincode = new Map<string, { failed: number; total: number }>();
   for (const ofPeer of counts.values()) {
     for (const [chaincode, own] of Map.groupBy(ofPeer, (one) => one.chaincode)) {
-      // Scraping may have begun after the calls. A peer that has had few calls since its start can only have counted the latest calls.
+      // Use the totals of a peer with few calls since its start. They cover only the latest calls, which may predate the scraping.
       const isWhole = ends.length === 0 && own.reduce((sum, { total }) => sum + total, 0) <= LOOKED_AT;
       const sums = byChaincode.get(chaincode) ?? { failed: 0, total: 0 };
       for (const { isEndorsed, total, recent } of own) {

@@ -29,7 +29,7 @@ const PASSING: ReadonlySet<string> = new Set([
   'tls_certificate_rejected',
   'tls_unknown_authority',
 ]);
-/** A problem that continues is reported again after a minute. */
+/** An error counts as lasting after this time, because a problem that continues is reported again after a minute. */
 const LASTING_MS = 55_000;
 /** Nodes find each other within this time after one of them starts or stops. */
 const SETTLING_MS = 30_000;
@@ -63,7 +63,7 @@ export function explainedErrors(
     events.flatMap(({ node, kind, ended, message, release, ...period }): ExplainedError[] => {
       const [from, to] = [Date.parse(period.from), Date.parse(period.to)];
       const isLast = lastSeenAt === null || to >= Date.parse(lastSeenAt);
-      // A user who imports only a few log lines wants the last error explained.
+      // Explain the last error of an import whatever its age, because a user who imports only a few log lines is asking about it.
       const isAskedAbout = isLast && !isWorking && !report.isLive;
       const isAftermath = () =>
         isInIncident(to, report.incidents) || (isInIncident(from, report.incidents) && to - from < CURRENT_MS);

@@ -12,11 +12,11 @@ import { HEADLINES as TEXTS } from './texts.ts';
 import { unrecognizedErrors } from './unrecognizedErrors.ts';
 import type { Moment, Verdict } from './verdict.ts';
 
-/** Idle nodes of Fabric log nothing at level info. */
+/** A network counts as idle after this much silence. Idle Fabric nodes log nothing at level info. */
 const IDLE_MS = 60_000;
 /** After this long, logs that no longer arrive are as likely as an idle network. */
 const SILENT_MS = 60 * 60_000;
-/** A collector's position lags behind the records that it has stored. */
+/** A collector's read position may lag this far behind the records that it has stored. */
 const READ_LAG_MS = 60_000;
 /** The maximum number of errors outside incidents that the verdict explains. */
 const MAX_EXPLAINED = 2;
@@ -66,7 +66,7 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     ...(defect && { detail: paragraph(defect, conclusion.detail) }),
     ...facts,
     areas: facts.areas.map(({ area, state, summary, hint, incidents }) =>
-      // An area that was healthy when the records stopped may no longer be healthy.
+      // If the records are out of date, show a healthy area as unknown, because it may have failed since.
       state === 'ok' && doubt !== undefined
         ? { area, state: 'unknown', summary, hint: doubt, incidents }
         : { area, state, summary, hint, incidents },
@@ -98,7 +98,7 @@ interface Staleness {
   readonly detail: Text;
 }
 
-/** A collector that runs and gets no log at all is neither stopped nor behind. */
+/** Describes a running collector that gets no log at all. It must not be reported as stopped or as behind. */
 function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, spot?: Incident): Staleness | null {
   const isTotal = about !== 'now' || nodes.every(({ id, observed }) => !observed || spot?.nodes.includes(id));
   return spot !== undefined && isCollecting === true && isTotal

@@ -57,7 +57,7 @@ export async function readVerdict(
 const hasLeftOutBlocks = async (store: IncidentSource): Promise<boolean> =>
   (await completenessOf(store))?.unread.some(({ leftOut }) => leftOut === 'since') === true;
 
-/** Other failures are the application's own, or are also reported as node events. */
+/** The latest failed endorsement, if the peer itself caused it. Other failures are the application's own, or are also node events. */
 async function readLastFailure(store: IncidentSource): Promise<VerdictEvidence['lastFailure']> {
   const [failed] = (await store.traces({ finding: ['endorsement_failed'], limit: 1 })).items;
   const trace = failed === undefined ? null : await store.trace(failed);

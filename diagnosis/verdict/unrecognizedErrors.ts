@@ -7,7 +7,7 @@ import type { UnrecognizedError } from './verdict.ts';
 
 /** An error no longer applies once the node has kept working for this long without repeating it. */
 export const CURRENT_MS = 2 * 60_000;
-/** Nodes notice a recovery one after the other. */
+/** Errors this soon after an incident still belong to it, because nodes notice a recovery one after the other. */
 export const AFTERMATH_MS = 10_000;
 
 /** Whether this time is within an incident of the network. */
@@ -30,12 +30,12 @@ export function unrecognizedErrors(
   return nodes
     .flatMap(({ id, events, lastSeenAt }) =>
       events
-        // Healthy nodes also log warnings. The pages of the nodes show them.
+        // Leave out warnings, which healthy nodes also log. The pages of the nodes show them.
         .filter(
           ({ kind, message }) =>
             kind === 'unrecognised' && !readMessage(message).says.has('warning') && !hasForeignText(message),
         )
-        // An incident already reports the error, unless the node has repeated it since.
+        // Leave out an error that an incident already reports, unless the node has repeated it since.
         .filter(({ records, to }) => !(records.some(isCited) && isInIncident(Date.parse(to), incidents)))
         .map(({ from, to, message, release, count = 1 }) => {
           const isLast = lastSeenAt === null || Date.parse(to) >= Date.parse(lastSeenAt);
@@ -43,7 +43,7 @@ export function unrecognizedErrors(
             isLast || (Date.parse(at ?? to) - Date.parse(to) < CURRENT_MS && !isInIncident(Date.parse(to), ended));
           return { node: id, from, to, message, cause: findCause(message, release), count, isLast, isCurrent };
         })
-        // A cause without an incident kind concerns only one request.
+        // Leave out causes without an incident kind, because they concern only one request.
         .filter(({ cause }) => cause?.incident !== null),
     )
     .toSorted(

@@ -117,7 +117,7 @@ test.for<[string, Partial<AssembleContext>]>([
     blocksAt(-1, 1),
   ],
   ['The channel has produced no block since then', readUntil(3600)],
-])('the advice for an unknown outcome names only blocks that are missing: %s', ([advice, more]) => {
+])('names only missing blocks in the advice for an unknown outcome: %s', ([advice, more]) => {
   const [finding] = traceOf([endorsed, acceptedBy(O1)], more).findings;
   expect(finding?.message).toContain(advice);
 });

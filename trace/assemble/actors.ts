@@ -53,7 +53,7 @@ export function findActors(evidence: Evidence): Actors {
         submitter ??= item.sender;
         break;
       case 'tx.seen':
-        // A peer requests an endorsement from another peer only on behalf of a client.
+        // The caller is a gateway, because a peer requests an endorsement from another peer only on behalf of a client.
         if (sender !== undefined) {
           gateway(namedCaller(evidence, item));
         }

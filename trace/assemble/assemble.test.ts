@@ -107,7 +107,7 @@ describe('assemble', () => {
 
   test('lists the endorsers from the block alone', () => {
     const trace = assemble(blockRecords(), context);
-    // A block does not say whether the client or a gateway peer asked.
+    // The caller is null, because a block does not say whether the client or a gateway peer asked for the endorsement.
     expect(ways(trace)).toEqual([`endorse null > ${P01.id}`, `endorse null > ${P02.id}`]);
     expect(trace.edges.every(({ at, source }) => at === null && source === 'block')).toBe(true);
     expect(trace.startedAt).toBe('2026-11-21T00:20:42.882000Z');
@@ -141,7 +141,7 @@ describe('assemble', () => {
       assemble(records, context)
         .edges.slice(0, 3)
         .map(({ point, from, to }) => [point, from, to]);
-    // The log of a gateway peer may be missing.
+    // The caller stays unknown, because it may be a gateway peer whose log is missing.
     expect(callers(quiet)).toEqual([
       ['endorse', null, P01.id],
       ['endorse', null, P02.id],

@@ -34,7 +34,7 @@ export function assembleBlock(records: readonly StoredRecord[], number: number, 
   const timed = block.timed(offsets, []);
   const { catchingUp } = zones.isMixed ? NO_LATE_PEERS : timed.latePeers([]);
 
-  // No peer can lack a block that no orderer has written.
+  // If the block was only proposed, report no peer as missing it, because no orderer has written it.
   const completeness = items.every(isCreation)
     ? NOTHING
     : completenessOf(block.absentPeers(context.heights), network, context, []);

@@ -39,7 +39,7 @@ export function agreementMarks({ ordered }: BlockDraft, offsets: ReadonlyMap<str
   const { prepare = 0, commit = 0, write = 0 } = timed.ftl.durations_us ?? {};
   const writtenAt = timeOf(timed);
   const preparedAt = writtenAt - write - commit;
-  // A follower's own phase begins only when it has received and verified the proposal.
+  // Prefer the leader's earlier time, because a follower's own phase begins only when it has received and verified the proposal.
   const proposedAt = Math.min(preparedAt - prepare, created === undefined ? Infinity : timeOf(created));
   return {
     marks: [

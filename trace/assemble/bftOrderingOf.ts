@@ -61,7 +61,7 @@ function complaintsOf(
   waited: Period | null,
 ): Complaint[] {
   const own = tx.filter(({ point, ftl }) => point === 'order.forward' && ftl.stage === 'complained');
-  // When a frozen orderer resumes, it joins a view change that ended long ago.
+  // Ignore a complaint about an outdated view. When a frozen orderer resumes, it joins a view change that ended long ago.
   const isStale = ({ view = 0, at }: LeaderReport) =>
     reports.some((other) => other.viewChangeUs !== undefined && other.view! > view && other.at < at);
   return reports
@@ -99,7 +99,7 @@ function viewChangesOf(
 const isWithin = (at: number, period: Period | null): boolean =>
   period !== null && at >= period.from && at <= period.to;
 
-/** An orderer may get the transaction, or forward it, after the leader has proposed it. */
+/** Marks the waits before the proposal. Calls after it are ignored, because an orderer may get or forward the transaction late. */
 function waitingMarks({ calls }: TraceDraft, proposedAt = -Infinity): Mark[] {
   return calls
     .flatMap(({ draft: { point }, at }): Mark[] =>
@@ -115,7 +115,7 @@ function waitingMarks({ calls }: TraceDraft, proposedAt = -Infinity): Mark[] {
 function withViewChanges(marks: readonly Mark[], viewChanges: readonly ViewChange[]): readonly Mark[] {
   return viewChanges.reduce((before, { at, durationUs }) => {
     const from = Math.max(parseMicros(at) - durationUs, before[0]?.at ?? Infinity);
-    // Clocks differ, so the new leader's proposal may be dated before the first orderer's record of the new view.
+    // End the view change at the next phase at the latest. Clocks differ, so the new proposal may be dated before the new view.
     const next = before.find((mark) => mark.at >= from && mark.phase !== 'forwarded' && mark.phase !== 'pool');
     const to = Math.min(parseMicros(at), next?.at ?? -Infinity);
     if (from >= to) {

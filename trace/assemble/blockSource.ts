@@ -34,7 +34,7 @@ export function sourceOf(
   if (inTime.length > 0) {
     return inTime.length === 1 ? inTime[0]! : null;
   }
-  // Go peers log the delivery after they have passed the block on to their committer.
+  // Assume the subscribed orderer even if its delivery is dated late, because Go peers log it after passing the block on.
   return pulledFrom === null ? null : from(pulledFrom);
 }
 

@@ -80,7 +80,7 @@ export class BlockWindow {
     }
     const previous = this.blocks.at(-1);
     const follows = previous === undefined || block.number === previous.number + 1;
-    // An older block with a gap after it, such as the genesis block, shows nothing about the start.
+    // Start again after a gap that follows an older block, such as the genesis block, which shows nothing about the transaction's start.
     const isFirst = previous === undefined || (!follows && isBefore(previous, from));
     if (isFirst) {
       this.first = block;

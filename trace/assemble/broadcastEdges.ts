@@ -114,7 +114,7 @@ export function broadcastEdges(
   const drafts: EdgeDraft[] = [];
   for (const one of broadcasts) {
     const { orderer, submit, failure, request, response, caller, records } = one;
-    // If the signature is invalid, the creator's name is unverified.
+    // Do not show the claimed creator as the sender if its signature is invalid, because its name is then unverified.
     const sender = caller?.kind === 'client' && actors.claimed !== null ? actors.client : caller;
     const draft = draftEdge('broadcast', sender ?? actors.submitter ?? direct, orderer, 'record');
     drafts.push(draft);

@@ -30,7 +30,7 @@ export function causalClocks(
   // If the transaction was sent or ordered twice, it is unknown which broadcast led to this block. With BFT, it may be a broadcast that no
   // record shows.
   const single = orderedOnce && !isBft && broadcasts.length === 1 ? broadcasts[0]! : null;
-  // Most clocks agree, which is far cheaper to check than to solve.
+  // Check first whether any clock needs a correction. Most clocks agree, and checking is far cheaper than solving.
   let needsSolving = block.isBroken || zones !== UTC;
   orderCalls(endorsements, broadcasts, single, block, orderedOnce, (cause, effect) => {
     needsSolving ||= isOutOfOrder(cause, effect);
@@ -123,7 +123,7 @@ export function blockOrderOf(
   );
   for (const { peer, item } of commits) {
     const inbound = needed.get(peer.id) ?? [];
-    // If several nodes may have delivered the block, it is unknown which one was first.
+    // Add a constraint only for a single delivery. If several nodes may have delivered the block, the first one is unknown.
     const [only] = inbound;
     if (only === undefined || inbound.length > 1) {
       continue;

@@ -41,10 +41,10 @@ interface Block {
   readonly edges: readonly EdgeDraft[];
 }
 
-/** Logs that are collected together begin within this time of each other. */
+/** A peer is assumed to exist this long before its first record, because logs that are collected together begin within this time. */
 const BEFORE_FIRST_SIGN_US = 3_600_000_000;
 
-/** When blocks begin to list the peer even without a known commit. Nothing shows that it existed earlier. Null if unknown. */
+/** The time from which a peer is expected to commit blocks. Nothing shows that it existed earlier. Null if unknown. */
 export function expectedSince(network: Network, channel: string, peer: string): number | null {
   const first = firstSignOf(network, channel, peer);
   return first === null ? null : first - BEFORE_FIRST_SIGN_US;
@@ -156,8 +156,7 @@ function isStillCollected(
     if (node !== peer) {
       return false;
     }
-    // A later event proves nothing about the block, because the lines about it may be missing. Peers report with a delay that they are
-    // behind.
+    // Ignore a later event, because the lines about the block may just be missing. A report of being behind comes with a delay.
     const began = parseMicros(from) - (kind === 'behind' ? REPORT_VALIDITY_US : USUAL_COMMIT_TIME_US);
     if (began > at) {
       return false;

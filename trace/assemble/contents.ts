@@ -55,7 +55,7 @@ export function contentsOf(
       if (point === 'block.tx') {
         told ??= ftl.chaincode;
       }
-      // A chaincode may call other chaincodes, whose invocation lines come first.
+      // An invocation line does not replace a known name, because the lines of chaincodes that were called in turn come first.
       else if (point !== 'chaincode.invoke' || chaincode === null) {
         chaincode = ftl.chaincode;
       }
@@ -104,7 +104,7 @@ export function contentsOf(
   };
 }
 
-/** The end of the execution does not show the endorser's response. */
+/** Whether the endorser responded successfully. The end of the execution alone does not show its response. */
 function hasEndorsed({ result, response, isImplied }: Endorsement): boolean {
   const status = (response ?? result)?.ftl.status;
   const failed = (status !== undefined && status >= 400) || result?.ftl.error !== undefined;

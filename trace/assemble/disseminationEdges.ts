@@ -69,7 +69,7 @@ export function disseminationEdges(scope: Scope, items: readonly Item[], block: 
   attributeSends(scope, drafts, namelessSends);
   addTransfers(between, items);
   for (const draft of drafts) {
-    // Nodes record only pushed blocks when they send them, so the peer got this block from a state transfer before or after the push.
+    // A recorded send is always a push, so it is not the start of the state transfer through which the peer got this block.
     if (draft.start?.point === 'gossip.send' && draft.end?.ftl.method === 'state_transfer') {
       draft.start = null;
     }

@@ -11,7 +11,7 @@ export function outcomeOf(edge: Edge): EdgeOutcome {
   return { point, from, to, durationUs, failed: hasFailed(edge) };
 }
 
-/** The outcomes of a transaction's own calls. A forward has no response, so statistics have nothing to count. */
+/** The outcomes of a transaction's own calls. Forwards are left out, because they have no response that statistics could count. */
 export const outcomesOfCalls = (edges: readonly Edge[]): EdgeOutcome[] =>
   edges.filter((edge) => edge.point !== 'forward' && !isOfBlock(edge)).map(outcomeOf);
 

@@ -92,7 +92,7 @@ export function findEndorsements(evidence: Evidence, gateway: GatewayOutcome): E
           break;
         }
         let one = of(endorser);
-        // An endorser does not execute a duplicate, so an execution belongs to an earlier call.
+        // A duplicate rejection after an execution is a separate call, because an endorser does not execute a duplicate.
         const isReplay = isDuplicate(ftl.error) && (one.firstInvoke !== null || one.inBlock);
         if (one.response !== null || isReplay) {
           one = another(endorser);
@@ -140,12 +140,12 @@ export function findEndorsements(evidence: Evidence, gateway: GatewayOutcome): E
         break;
     }
   }
-  // The query for the approvals goes to one peer, and logs the same lines as a commit that the peer rejects.
+  // These lines mean a rejected commit only with several endorsers. A query for the approvals logs them too, but goes to one peer.
   const checks = found.length > 1 ? evidence.tx.filter(({ ftl }) => ftl.stage === 'readiness') : [];
   for (const one of checks.length > 0 ? found : []) {
     one.refusedCommit = one.inBlock ? null : (checks.find(({ clock }) => clock?.id === one.endorser.id) ?? null);
   }
-  // A gateway logs each endorser that fails, and a block lists the endorsers that succeeded.
+  // Without a block, assume that an endorser succeeded if the gateway continued, because a gateway logs each endorser that fails.
   if ((gateway.isSubmitted || gateway.isAnswered) && !found.some(({ inBlock }) => inBlock)) {
     for (const one of found) {
       one.isImplied =
@@ -222,7 +222,7 @@ function callerOf(
     return client;
   }
   const gateway = caller ?? submitter;
-  // A gateway peer also endorses itself.
+  // Return no caller if the endorser may be the gateway peer, which also endorses itself.
   return gateway !== null && mayBeOne(evidence, gateway, endorser) ? null : gateway;
 }
 
@@ -234,7 +234,7 @@ function isRecorded({ called, result, request, response, firstInvoke }: Endorsem
 function endorseEdge(one: Endorsement, from: Identity | null): EdgeDraft {
   const { called, result, request, response, slowCall, firstInvoke, lastInvoke } = one;
   const draft = draftEdge('endorse', from, one.endorser, isRecorded(one) ? 'record' : 'block');
-  // The caller's time span contains the endorser's time span, whatever the two clocks show.
+  // Prefer the caller's records, because its time span contains the endorser's, whatever the two clocks show.
   draft.start = called ?? request;
   draft.end = result ?? response ?? (slowCall?.ftl.stage === 'endorser_call' ? slowCall : lastInvoke);
   const timed = slowCall ?? firstInvoke;

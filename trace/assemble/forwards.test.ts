@@ -53,7 +53,7 @@ const forwardsOf = (...records: StoredRecord[]) =>
     .edges.filter(({ point }) => point === 'forward')
     .map(({ from, to, consensus, held }) => `${from} → ${to} ${consensus?.term} ${held?.reason ?? 'at once'}`);
 
-test('marks the call to an orderer whose channel orders by ID, and no other', () => {
+test('marks only the call to an orderer whose channel orders by ID', () => {
   const byId = record(1, 'o1', { ...accepted(1).record.ftl, order_by_id: true });
   const marks = [byId, accepted(1)].map((one) => traceOf(one).edges.map(({ point, orderById }) => [point, orderById]));
   expect(marks).toEqual([[['broadcast', true]], [['broadcast', undefined]]]);
@@ -76,7 +76,7 @@ test.each([
   expect(forwardsOf(...records)).toEqual(forwards);
 });
 
-test('shows repeated attempts at one leader as one forward, and times the next forward from that one', () => {
+test('shows repeated attempts at one leader as one forward, and measures the wait for the next forward from it', () => {
   const retries = [2, 3, 4].map((second) =>
     ofOrderer(second, 1, {
       point: 'order.forward',

@@ -39,7 +39,7 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
     }
     const to = leader === node ? orderer : network.consenter(channel, leader);
     const before = drafts.findLast(({ from }) => from?.id === orderer.id);
-    // An orderer retries an unreachable leader at every tick.
+    // Merge repeated retries into one edge, because an orderer retries an unreachable leader at every tick.
     if (reason === 'retry' && before?.held?.reason === 'retry' && before.consensus?.term === term) {
       before.records.push(item.id);
       continue;
@@ -52,7 +52,7 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
         before.repeated = true;
       }
       const sinceUs = before === undefined || reason === 'restart' ? 0 : item.at - before.start!.at;
-      // An attempt that failed at the former leader is recorded as a retry.
+      // A retry in a new term counts as a leader change, because an attempt that failed at the former leader is recorded as a retry.
       const isNewTerm = reason === 'retry' && before !== undefined && before.consensus?.term !== term;
       draft.held = {
         reason: isNewTerm ? 'leader_changed' : reason,
@@ -67,7 +67,7 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
 
 /** A BFT orderer forwards only requests that reach no block in time. Each view restarts the timer, so the wait may have been longer. */
 function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft {
-  // A refused transaction does not enter the request pool, and an orderer accepts a transaction again only if its pool has lost it.
+  // Measure from the last acceptance. A refused transaction is not in the pool, and one is accepted again only if the pool lost it.
   const accepted = tx.findLast(
     ({ point, ftl, clock, at }) =>
       point === 'broadcast.response' && ftl.status === 200 && clock?.id === item.clock?.id && at <= item.at,
@@ -79,7 +79,7 @@ function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft 
   return draft;
 }
 
-/** An orderer that knows a new leader still waits until it knows which entries the former leader has committed. */
+/** Whether the orderer forwarded at acceptance. Even with a new leader, it may wait to learn what the former leader committed. */
 const isForwardedAtOnce = ({ point, ftl, clock }: Item, all: readonly Item[]): boolean =>
   point === 'broadcast.response' &&
   ftl.status === 200 &&
@@ -97,7 +97,7 @@ export function keepersOf({ network, channel, tx }: Evidence, broadcasts: readon
   );
 }
 
-/** The orderer's own record of the response does not decide, because a process that is killed loses its last records. */
+/** Whether an orderer keeps accepted transactions. This goes by its kind, because a killed process loses its record of the response. */
 export function keepsAccepted(network: Network, channel: string, orderer: string): boolean {
   const isOwnKind = network.leaderReports(channel).findLast(({ observer }) => observer === orderer)?.term !== undefined;
   const consenters = network.config(channel, Infinity)?.consenters;

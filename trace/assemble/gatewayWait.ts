@@ -26,7 +26,7 @@ export function gatewayWaitOf(
 ): GatewayWait {
   const submit = catchingUp.size === 0 ? undefined : tx.find(({ point }) => point === 'gateway.submit');
   const own = submit && commits.find(({ peer }) => peer.id === submit.sender?.id && catchingUp.has(peer.id));
-  // A submission after a commit is a repetition, or the peer's clock is ahead.
+  // Assume no wait if the submission follows a commit, because it is then a repetition, or the peer's clock is ahead.
   if (!submit || !own || block.commits.values().some(({ at }) => at! < correctedTime(submit, offsets))) {
     return NO_WAIT;
   }
@@ -38,7 +38,7 @@ export function gatewayWaitOf(
     knownNode(network, peer)
       ?.starts.map(parseMicros)
       .find((at) => at > submit.at) ?? own.startedAt;
-  // A store does not summarise the transaction again for a later report.
+  // Ignore later reports, because a store does not summarise the transaction again when they arrive.
   const limit = Math.min(restart, submit.at + REPORT_VALIDITY_US);
   const last = network.events
     .filter((event) => event.node === peer && STANDSTILLS.has(event.kind) && (event.channel ?? channel) === channel)

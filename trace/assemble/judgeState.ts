@@ -38,7 +38,7 @@ export function judgeState(question: StateQuestion): TxState {
   if (endorsements.some(isOnLedger)) {
     return 'unknown';
   }
-  // The `peer` command submits no definition that one of its peers has rejected.
+  // A refused chaincode definition is final, because the `peer` command does not submit it if one of its peers has rejected it.
   if (gateway.failure !== null || endorsements.some(({ refusedCommit }) => refusedCommit !== null)) {
     return 'rejected';
   }

@@ -4,7 +4,7 @@ import type { LeaderTerm } from '../topology/summaries.ts';
 import type { LeaderChange, Trace } from '../trace.ts';
 import { parseMicros } from './time.ts';
 
-/** Peers that get a block later than this were down, and many leaders may have followed each other since. */
+/** Leader changes are listed for at most this long. Peers that get a block later were down, and many leaders may have followed. */
 const LONGEST_US = 600_000_000;
 
 type Known = Pick<Trace, 'channel' | 'startedAt' | 'endedAt' | 'stages' | 'commits' | 'participants' | 'clockOffsets'>;

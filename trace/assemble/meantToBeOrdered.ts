@@ -57,7 +57,7 @@ export function mayBeQuery({ tx }: Evidence, endorsements: readonly Endorsement[
         point === 'gateway.endorse' ||
         point === 'gateway.submit' ||
         point.startsWith('broadcast.') ||
-        // FTL's own peers mark each proposal without writes.
+        // A response of FTL's own peer shows that the proposal has writes, because these peers mark each proposal that has none.
         (point === 'endorse.response' && (ftl.read_only === false || (ftl.source ?? 'record') === 'record')),
     )
   );

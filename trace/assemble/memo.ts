@@ -1,4 +1,4 @@
-/** The transactions of a block fall into few groups, unless the clocks are off by a different amount for each. */
+/** A few cached results are enough, because the transactions of a block fall into few groups unless their clock offsets all differ. */
 const MAX_RESULTS = 8;
 
 /** The latest results of one pure function, by the values that they depend on. */

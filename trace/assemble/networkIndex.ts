@@ -112,7 +112,7 @@ export function pullsOf(network: Network, channel: string): ReadonlyMap<string, 
   };
   return getOrMake(pulls, channel, () => {
     const { folds } = network;
-    // A resignation may prolong a term that seemed to have ended long before.
+    // Recompute from the start after each resignation, because it may prolong a term that seemed to have ended long before.
     const resignations = folds.list('resignations', network.factsAt('leader.gossip'), (next) =>
       next.filter(({ record }) => record.ftl.stage === 'resigned'),
     );
@@ -195,7 +195,7 @@ function followPresences(changes: readonly MemberChange[], before?: Presences): 
   return { byPeer: joinGroups(before?.byPeer, byPeer), latest };
 }
 
-/** Repeated membership changes say nothing about when a peer joined. */
+/** Only the first membership changes are kept, because repeated changes say nothing about when a peer joined. */
 const firstChangesOf = (network: Network, channel: string): readonly MemberChange[] =>
   network.folds.firsts(
     `first changes ${channel}`,
@@ -218,11 +218,11 @@ export function joinsOf(network: Network, channel: string): ReadonlyMap<string, 
   for (const { peer, observer, at, isOnline } of firstChangesOf(network, channel)) {
     const time = parseMicros(at);
     note(observer, time);
-    // Only a member can go offline.
+    // A peer that is first seen going offline had joined before the records began.
     note(peer, isOnline || (joins.get(peer) ?? Infinity) < time ? time : -Infinity);
   }
   for (const [peer, [first]] of pullsOf(network, channel)) {
-    // A peer that has just joined asks for block 1. A peer that gossiped before may have got its blocks by gossip.
+    // A peer that asks for a block after block 1 had joined earlier, unless it may just have received its blocks by gossip.
     const hasLedger = (first!.nextBlock ?? 0) > 1 && first!.from - (joins.get(peer) ?? Infinity) < JOINING_US;
     const isStartUnknown = startBefore(network, peer, first!.from) === null;
     note(peer, hasLedger && isStartUnknown ? -Infinity : first!.from);
@@ -340,7 +340,7 @@ function followViews(
   for (const { observer, leader, at, view } of reports) {
     if (leader !== null) {
       const own = getOrMake(byOrderer, observer, () => []);
-      // The rotation of a BFT leader is logged without the view.
+      // A report without a view inherits `isBft`, because the rotation of a BFT leader is logged without the view.
       own.push({ leader: leader.id, since: parseMicros(at), isBft: view !== undefined || own.at(-1)?.isBft === true });
     }
   }

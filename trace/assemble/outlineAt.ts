@@ -24,7 +24,7 @@ export function outlineAt(draft: TraceDraft): (context: AssembleContext) => Prov
   const calls = writeEdges(draft.calls, codes.byPeer, timedBlock.edges);
   const written = timedBlock.write(codes.byPeer, late.catchingUp, zones.isMixed);
   const ofBlock = written.edges();
-  // No finding depends on how the calls and the block's edges interleave.
+  // The calls and the block's edges are not merged, because no finding depends on how they interleave.
   const steps = { calls, blockEdges: ofBlock.edges, commits: written.commits };
   const ownEdges = outcomesOfCalls(calls);
   let before: { readonly trace: TraceWithoutFindings; readonly outline: Outline } | undefined;
@@ -49,7 +49,7 @@ function endOf(blocks: TraceWithoutFindings['laterBlocks']): number {
   return Math.max(0, ...times.map(parseMicros));
 }
 
-/** This holds for nearly every transaction of a healthy network, and avoids a second search for findings. */
+/** Whether a trace has only settled, with no other change. That is the usual case, and it saves a second search for findings. */
 const hasOnlySettled = (before: TraceWithoutFindings, now: TraceWithoutFindings): boolean =>
   before.settlesAt !== null &&
   now.settlesAt === null &&

@@ -95,7 +95,7 @@ const because = (reason: Text | null): Pick<PolicyResult, 'text'> => (reason ===
 
 /** Whether the policy was satisfied according to the validation code. */
 function decisionOf({ type, chaincode, code }: PolicyQuestion): boolean | null {
-  // If only the code is known, it may be a configuration transaction.
+  // Decide nothing if only the code is known, because it may be a configuration transaction, which has no endorsement policy.
   if (code === null || (type === null && chaincode === null)) {
     return null;
   }
@@ -110,7 +110,7 @@ function policyInForce(question: PolicyQuestion): {
   readonly config: ChannelConfig | null;
 } {
   const { network, channel, chaincode, block, at, definedIn, areAllEndorsers } = question;
-  // If its block was not collected, a block with a newer definition may be missing too. Orderers' copies do not show which definitions are valid.
+  // Give no policy without a peer's copy of the block: a newer definition may be missing too, or its validity may be unknown.
   if ((block !== null && areAllEndorsers === false) || question.isUnvalidated === true) {
     return { definition: null, config: null };
   }

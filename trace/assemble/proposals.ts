@@ -23,13 +23,13 @@ export const isCreation = ({ point, ftl }: Item): boolean => point === 'order.bl
 export function sortOutProposals(network: Network, channel: string, items: readonly Item[]): Proposals {
   const created = items.filter(isCreation);
   const [first] = created;
-  // If the records of several networks are mixed, each has its own block with this number.
+  // Discard nothing if the records of several networks are mixed, because each has its own block with this number.
   if (first === undefined || (created.length > 1 && network.beginnings(channel).length > 1)) {
     return { items, discarded: [] };
   }
   const view = first.ftl.consensus?.view === undefined ? null : viewOf(items);
   if (view !== null) {
-    // A view change may carry a proposal over, so the latest proposal may not be the one that became the block.
+    // Pick the proposal by the block's view. A view change may carry a proposal over, so the latest one may not have become the block.
     const proposal = created.find(({ ftl }) => ftl.consensus?.view === view);
     return {
       items: items.filter((item) => item === proposal || !isCreation(item)),
@@ -120,7 +120,7 @@ export function proposerOf(network: Network, channel: string, items: readonly It
     const view = isWrite ? leaderSeenBy(network, channel, clock.id, at) : null;
     return view === null ? [] : [{ ...view, at }];
   });
-  // A BFT node logs only blocks on which it voted. With Raft, the first orderer to write a block is up to date if any orderer is.
+  // With BFT, trust every node, which logs only blocks that it voted on. With Raft, trust only the first writer, once it has caught up.
   const [first] = views;
   const certain = first === undefined || first.isBft ? views : first.at - first.since >= CATCH_UP_US ? [first] : [];
   return sole(

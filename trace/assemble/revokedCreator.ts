@@ -53,7 +53,7 @@ export function revokedCreatorOf(
   return null;
 }
 
-/** The orderer may have refused another client shortly before. */
+/** Whether a refused certificate may be this client's. The orderer may have refused another client shortly before. */
 function mayBeOf({ client, clientKnown }: Actors, certificate: RefusedCertificate): boolean {
   return clientKnown ? client.id === holderOf(certificate) : client.msp === null || client.msp === certificate.msp;
 }

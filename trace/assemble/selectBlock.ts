@@ -47,7 +47,7 @@ export function findOccurrences(evidence: Evidence, mentions: readonly Mention[]
     }
   }
   for (const { item, index, tx } of mentions) {
-    // `order.block` does not list the transactions by position.
+    // Take no position from `order.block`, because it does not list the transactions by position.
     const place = occurrenceAt(found, item.ftl.block!.number, item.point === 'order.block' ? null : index);
     if (tx.type !== undefined) {
       place.type ??= tx.type;

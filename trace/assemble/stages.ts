@@ -58,13 +58,13 @@ export function blockSpansOf(
   const final = ordered.filter((item) => !isProposal(item));
   const isTimedByCreation = final.some(({ ftl }) => ftl.stage === 'created');
   const wroteAt = orderedAt(final, offsets);
-  // An orderer that was down writes the block after peers have committed it.
+  // Ignore a write that is later than a commit, because an orderer that was down writes the block after the peers have it.
   const isLate = wroteAt !== null && !isTimedByCreation && commits.some(({ at }) => at! + TOLERANCE_US < wroteAt);
   const isCreationKnown = isTimedByCreation || (final.length < ordered.length && wroteAt !== null && !isLate);
   return { span: { from, to }, isCreationKnown, writtenAt: isLate ? null : wroteAt, commits, arrivals };
 }
 
-/** In FTL's own clusters, ordering lasts until a quorum has the block. Otherwise the wait for the quorum would count as delivery. */
+/** Whether FTL's own leader has only proposed the block. Ordering must last until a quorum has it, or that wait would count as delivery. */
 const isProposal = ({ ftl }: Item): boolean =>
   (ftl.consensus?.term ?? ftl.consensus?.view) !== undefined && ftl.block?.hash === undefined;
 

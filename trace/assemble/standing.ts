@@ -50,7 +50,7 @@ export function standingOf(
   const openUntil = absence === null ? settled : absence.until + (isAbsent ? 0 : readingLag(context, absence.until));
   const isOpen = context.now !== undefined && openUntil !== null && context.now < openUntil;
   return {
-    // After a rejection, another endorser or orderer may still accept the transaction.
+    // Until it settles, even a rejected transaction is in progress, because another endorser or orderer may still accept it.
     state: isOpen && (state === 'unknown' || state === 'rejected' || state === 'lost') ? 'in_progress' : state,
     settlesAt: isOpen ? formatTime(openUntil) : null,
     isAbsenceProved: isAbsent && !isOpen,

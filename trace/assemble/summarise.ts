@@ -10,7 +10,7 @@ export function summarise(trace: TraceData): TraceSummary {
 
 export function summaryWith(trace: Omit<TraceData, 'findings'>, findings: TraceSummary['findings']): TraceSummary {
   const { channel, txId, txIdPrefix, stages } = trace;
-  // A spread inside this literal would make it several times slower.
+  // Avoid spreads in this literal, which would make it several times slower.
   const summary: TraceSummary = {
     channel,
     txId,

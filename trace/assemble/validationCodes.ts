@@ -43,7 +43,7 @@ export function validationCodesOf(
     if (byPeer.has(peer.id)) {
       continue;
     }
-    // The genesis block is not validated.
+    // The genesis block is never validated, so its transaction counts as valid.
     if (item.ftl.block!.number === 0) {
       byPeer.set(peer.id, 'VALID');
     } else if (isDisputed && isOther(hash) && lacksWarning(evidence, items, item, peer.id)) {

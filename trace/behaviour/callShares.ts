@@ -5,7 +5,7 @@ export type CallShares = (call: string, day: number) => readonly number[];
 
 /** A function becomes a habit only after this many days, because the calls of a single day may themselves be unusual. */
 const HABIT_DAYS = 2;
-/** More callers would not change the estimate. */
+/** At most this many callers are considered, because more would not change the estimate. */
 const MAX_CALLERS = 100;
 
 /** The running total of calls at the end of each day with a call. */

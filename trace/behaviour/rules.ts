@@ -35,7 +35,7 @@ export interface Match {
 
 export type Rule = (hour: Hour, before: Baseline, around: Surroundings) => Match[];
 
-/** A new identity has not shown its weekly rhythm yet, and an identity with few transactions has not shown all its functions. */
+/** Whether a history can be judged. A new identity has not shown its weekly rhythm, nor a rarely active one all its functions. */
 export const isEnough = ({ firstAt, transactions }: Baseline, at: number): boolean =>
   at - firstAt >= THRESHOLDS.history.days * DAY_MS && transactions >= THRESHOLDS.history.transactions;
 

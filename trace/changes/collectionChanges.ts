@@ -17,7 +17,7 @@ export interface Earlier {
   readonly resolve: (policy: NonNullable<Policies['endorsement']>) => Policy | null;
 }
 
-/** Fabric does not let a definition remove a collection. */
+/** Lists the added and changed collections. Fabric does not let a definition remove a collection. */
 export function collectionChanges({ name, collections = [] }: ChaincodeDefinition, earlier?: Earlier): RuleChange[] {
   return collections.flatMap((now): RuleChange[] => {
     const names = { name, collection: now.name };

@@ -146,7 +146,7 @@ function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfi
       const [was, is] = [resolved(before, old), resolved(after, now)];
       return parent === 'Channel' ? groupPolicyChange(policy, was, is) : policyChange(policy, was, is);
     }
-    // Equal texts are left out. Without the previous configuration, only the new text is known.
+    // A missing `after` means that both texts were equal. Otherwise the previous configuration, and so the old text, is unknown.
     const changed = after === undefined ? TEXTS.policyRewritten : TEXTS.unknown;
     const sentence = change === 'added' ? TEXTS.policyAdded : change === 'removed' ? TEXTS.policyRemoved : changed;
     return { kind, text: sentence({ policy }), ...values };

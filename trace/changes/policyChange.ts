@@ -22,7 +22,7 @@ export function policyChange(policy: Text, old: Policy, now: Policy): RuleChange
   return { kind: 'policy', text, strength, before: old.expression, after: now.expression };
 }
 
-/** An implicit policy of the whole channel counts groups, not organisations, so it is compared only with another implicit policy. */
+/** Compares a policy of the whole channel. An implicit one counts groups, not organisations, so only two implicit ones are compared. */
 export function groupPolicyChange(policy: Text, old: Policy, now: Policy): RuleChange {
   const implicit = [old, now].filter(({ expression }) => /^(ANY|ALL|MAJORITY) /.test(expression)).length;
   if (implicit === 0) {

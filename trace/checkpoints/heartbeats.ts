@@ -13,7 +13,7 @@ export type Heartbeat = z.infer<typeof Heartbeat>;
 
 export const HEARTBEAT_PREFIX = 'heartbeat:';
 export const HEARTBEAT_MS = 2000;
-/** A busy collector may miss some beats. */
+/** A collector counts as stopped after this long without a heartbeat, which allows a busy collector to miss some beats. */
 export const STOPPED_AFTER_MS = 30_000;
 
 /** The last heartbeat of each collector that has ever run. */

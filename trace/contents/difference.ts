@@ -43,7 +43,7 @@ function changeOf(place: string, before: Field | undefined, after: Field | undef
   if (masked.length > 0) {
     return { ...about, kind: 'masked', before: before.text, after: after.text };
   }
-  // 5 and "5" differ only in their quotes.
+  // Show the quotes if the types differ, because 5 and "5" would otherwise look the same.
   const isSameType = before.isString === after.isString;
   const shown = ({ text, isString }: Field) => (text === '' || (isString && !isSameType) ? `"${text}"` : text);
   const kind = isSameType && before.text === after.text ? 'same' : 'changed';

@@ -21,7 +21,7 @@ test('distinguishes a masked field from a field whose real value is the same sta
   expect(fields('{"a":"***","b":"***"}', ['a']).map(({ masked }) => masked)).toEqual([true, undefined]);
 });
 
-test('gives no number for text that was cut', () => {
+test('gives no numeric value for truncated text', () => {
   expect(flatten({ form: 'text', text: '12', size: 5, cut: true })).toEqual([{ path: '', place: '', text: '12' }]);
 });
 

@@ -23,7 +23,7 @@ export interface Groups<T = readonly Compared[]> {
 
 /** At most this share of comparisons reports any difference between groups that have none. */
 export const FALSE_ALARM_RATE = 0.05;
-/** With thousands of transactions, even smaller differences are significant, but they explain nothing. */
+/** Smaller differences are not reported. With thousands of transactions they are significant, but they explain nothing. */
 export const MIN_DIFFERENCE = 0.05;
 export const MAX_VALUES = 6;
 /** A value in fewer blocks is not tested, so that thousands of rare values do not make the test stricter for the other values. */
@@ -59,11 +59,11 @@ export async function compareGroups(groups: Groups, dimensions: readonly Dimensi
   };
 }
 
-/** Each item needs a pass over all transactions. */
+/** Maps the items and yields to the event loop between them, because each item needs a pass over all transactions. */
 const mapInTurns = <T, R>(items: readonly T[], map: (item: T) => R): Promise<R[]> =>
   Array.fromAsync(inBatches(items, 1), ([item]) => map(item!));
 
-/** So few blocks prove nothing about their clients or nodes, but each block has a page that shows what happened to it. */
+/** Lists a group's blocks if they are few. They prove nothing about clients or nodes, but each block's page shows what happened. */
 function fewBlocksOf(group: readonly Compared[]): Comparison['blocks'] {
   const blocks = [...Map.groupBy(group, blockOf).values()];
   if (blocks.length > FEW_BLOCKS || group.some(({ trace }) => trace.block === null)) {
@@ -155,10 +155,10 @@ const valuesIn = ({ selected, rest }: Groups<Tally>): string[] =>
 
 const blocksWith = (value: string, { values }: Tally): number => values.get(value)?.blocks ?? 0;
 
-/** Sums of fractions are not exact. */
+/** A tolerance for comparisons, because sums of fractions are not exact. */
 const ROUNDING = 1e-6;
 
-/** A value that all transactions have is not tested either. */
+/** A value is tested only if enough blocks have it and enough blocks lack it. */
 function isTested({ selected, rest }: Groups<Tally>, value: string): boolean {
   const having = blocksWith(value, selected) + blocksWith(value, rest);
   return Math.min(having, selected.blocks + rest.blocks - having) + ROUNDING >= MIN_BLOCKS;

@@ -12,7 +12,7 @@ export interface TimeSlice<Trace = TraceSummary> {
 const MAX_ROWS = 30;
 /** Round edges within a power of ten, from fine to coarse. Durations differ by factors, so the scale is logarithmic. */
 const SCALES = [
-  // The batch timeout gives most transactions nearly the same duration.
+  // The first scale is very fine, because the batch timeout gives most transactions nearly the same duration.
   [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.8, 2, 2.2, 2.4, 2.6, 2.8, 3, 3.3, 3.6, 4, 4.5, 5, 5.5, 6, 6.5, 7, 8, 9],
   [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8],
   [1, 1.5, 2, 3, 5, 7],

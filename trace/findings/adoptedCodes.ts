@@ -10,9 +10,7 @@ const TEXTS = defineTexts('adoptedCodes', {
   ],
 });
 
-/**
- * For findings that list the peers on each side of a disagreement. Endorsers copy their committer's codes, and would look like a majority.
- */
+/** Names the endorsers that copied their committer's codes, because they would otherwise look like a majority in a finding. */
 export function adoptedCodes(commits: readonly Commit[]): readonly Text[] {
   const endorsers = commits.filter(({ role }) => role === 'endorser').map(({ peer }) => peer);
   return endorsers.length === 0 ? [] : [TEXTS.adopted({ peers: listOf(endorsers.toSorted()) })];

@@ -84,7 +84,7 @@ export const blockHashDiverges: FindingRule = {
         records: distinct(records),
       };
     }
-    // Without a genesis block, only the logs can show a second network.
+    // Without a genesis block, repeated commits in the logs are the only sign of a second network.
     if (beginnings.length === 0 && diverging(hashWitnesses).every((one) => isCommittedAgain(one))) {
       return {
         severity: 'warning',

@@ -45,7 +45,7 @@ export const duplicateTxid: FindingRule = {
           ]
         : [TEXTS.ordered({ times: duplicates.length + 1, first: block.number, places }), TEXTS.firstCounts()];
     const sent = edges.filter(({ point }) => point === 'broadcast');
-    // A BFT leader recognises a forwarded transaction that it already has.
+    // Overdue BFT forwards cause no duplicate, because the leader recognises a forwarded transaction that it already has.
     const again = edges.filter(({ held }) => held !== undefined && !['no_leader', 'overdue'].includes(held.reason));
     // Each forward explains one copy. A client that sent the transaction twice may have caused all copies.
     const isByOrderer = again.length >= duplicates.length && sent.filter((edge) => !isRefusedCall(edge)).length <= 1;

@@ -38,7 +38,7 @@ export const endorsementFailed: FindingRule = {
       return isWithoutResponse(error) ? TEXTS.noResponse(values) : TEXTS.rejected(values);
     });
     return {
-      // A duplicate is in a block, even if that block was not collected.
+      // A rejected duplicate is only a warning, because the transaction is in a block, even if that block was not collected.
       severity: block === null && !failed.every(({ error }) => isDuplicate(error)) ? 'error' : 'warning',
       message: [sentenceOf(told), ...ownErrorOf(half, failed), ...invalidCreatorOf(half), ...revocationOf(half)],
       errors: [...failed.map(({ error }) => attributed(half, error)), half.gateway?.failure?.error],

@@ -29,7 +29,7 @@ const MAX_SENTENCES = 3;
 
 /** Says why orderers forwarded the transaction to a leader late or repeatedly. */
 export function lateForwards({ edges }: Pick<TraceWithoutFindings, 'edges'>): Text[] {
-  // All BFT followers forward an overdue transaction at about the same time.
+  // Mention only the first overdue forward, because all BFT followers forward the transaction at about the same time.
   const firstOverdue = edges.find(({ held }) => held?.reason === 'overdue');
   return edges
     .filter((edge) => edge.held?.reason !== 'overdue' || edge === firstOverdue)

@@ -20,7 +20,7 @@ export const noResponse: FindingRule = {
   isAboutAbsence: true,
   find(half) {
     const { unanswered, edges, block } = half;
-    // The orderer accepted a transaction that is in a block, even if its response was not recorded.
+    // Ignore a missing response of an orderer if the transaction is in a block, which shows that it was accepted.
     const open = unanswered.filter(({ step }) => step === 'endorse' || block === null);
     const silent = open.flatMap(({ edge }) => edges.filter(({ seq }) => seq === edge));
     if (silent.length === 0) {

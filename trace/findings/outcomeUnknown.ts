@@ -146,7 +146,7 @@ function whatIsKnown(half: TraceWithoutFindings): Text[] {
     const lost = reached.find(({ status, error }) => status === null && error !== undefined)?.error;
     return [
       TEXTS.sent({ orderers: listOf(distinct(reached.map(({ to }) => to))) }),
-      // The finding about the gateway's error says who did not respond.
+      // Leave out the lost response if the gateway failed, because the finding about that error says who did not respond.
       ...(lost === undefined || half.gateway?.failure != null
         ? []
         : [

@@ -28,7 +28,7 @@ export const policyFailed: FindingRule = {
       return null;
     }
     const reason = firstReason(reasons);
-    // The peer's reason may name the endorsers even if the block was not collected.
+    // Do not call the endorsers unknown if the peer's reason names them, as it may even without a collected block.
     const isSaid = reason?.text.includes('(endorsed by ') === true;
     const unknown = isSaid ? [] : [TEXTS.endorsersUnknown()];
     const { expression, plugin } = policy;

@@ -33,7 +33,7 @@ export function conflictDetails(half: TraceWithoutFindings): {
   readonly records: string[];
 } {
   const { reasons, readWriteSets, validationRecords } = half;
-  // Every transaction reads its chaincode's definition, which does not explain the conflict.
+  // Leave out the chaincode's definition, which every transaction reads and which does not explain the conflict.
   const own = readWriteSets.filter(({ namespace }) => namespace !== '_lifecycle');
   const keys = distinct(own.flatMap(({ reads }) => reads.map(({ key }) => key)));
   const reason = firstReason(reasons);

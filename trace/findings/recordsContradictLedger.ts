@@ -30,7 +30,7 @@ interface Contradiction {
 export const recordsContradictLedger: FindingRule = {
   code: 'records_contradict_ledger',
   find(half) {
-    // Records of another network with the same names would explain any contradiction.
+    // Report nothing if the store has several networks with the same names, because that would explain any contradiction.
     if (half.block === null || half.beginnings.length > 1) {
       return null;
     }

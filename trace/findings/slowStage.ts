@@ -119,13 +119,13 @@ function placeOf(half: TraceWithoutFindings, stage: Stage): TextValue {
 
 /** The node that caused the delay; null if several did or the node is unknown. */
 function nodeOf(half: TraceWithoutFindings, stage: Stage): string | null {
-  // A quorum of BFT orderers does not wait for an orderer that is slow to respond.
+  // Blame no single orderer for a BFT block, because a quorum does not wait for an orderer that is slow to respond.
   if (stage === 'order' && half.isInBftBlock === true) {
     return null;
   }
   const points: readonly string[] = POINTS_OF[stage];
   const { durationUs, endedAt } = half.stages[stage];
-  // Endorsers may be called in turn, and an orderer that accepts a transaction at once may only forward it to the leader.
+  // A call must last nearly the whole stage to be blamed: endorsers may be called in turn, and an orderer may only forward.
   const isCall = stage === 'endorse' || stage === 'order';
   const tookIt = (edge: Edge) =>
     isCall ? (edge.durationUs ?? 0) >= (durationUs ?? 0) * OWN_SHARE : (edge.respondedAt ?? edge.at) === endedAt;
@@ -151,7 +151,7 @@ function endorsersOf(half: TraceWithoutFindings): Text[] {
   ];
 }
 
-/** The endorser may have stalled before it read the proposal, or the client may have called it late. Edges are sorted by time. */
+/** Reports long pauses before an endorser got the proposal: it stalled, or the client called it late. Edges are sorted by time. */
 function pausesIn(calls: readonly Edge[]): Text[] {
   let answered = -Infinity;
   return calls.flatMap(({ to, at, respondedAt }, n) => {

@@ -44,7 +44,7 @@ export class BackfillFilter {
       traces: changes.traces.filter((one) => !(this.#highest.has(one.channel) && this.#isOlder(one, NEWS_MS))),
       blocks: changes.blocks.filter(({ channel, number }) => !this.#wasPending(channel, number)),
     };
-    // Later pages may still belong to the backfill.
+    // End the filtering only at the newest revision, because later pages may still belong to the backfill.
     if ((await this.#isDone()) && changes.revision >= (await this.#store.revision())) {
       this.#highest.clear();
     }

@@ -16,7 +16,7 @@ export const completenessOf = (store: AnyReader): Promise<Completeness | null> =
 export async function readCompleteness(store: HistoryReader, visibility?: Visibility): Promise<Completeness | null> {
   // Read the history before the backlog, because blocks that were just read move into the backlog.
   const history = await readHistory(store, Date.now());
-  // Credentials that may only read from Elasticsearch get no backlog.
+  // Ignore a failure, because credentials that may only read from Elasticsearch cannot get the backlog.
   const past = (await store.backlog().catch(() => null))?.past;
   const channels = history.filter(({ channel }) => visibility?.channels?.includes(channel) !== false);
   const keptSince = channels.length === 0 ? -Infinity : await readRetentionMark(store);
@@ -26,7 +26,7 @@ export async function readCompleteness(store: HistoryReader, visibility?: Visibi
   if (ranges.length === 0 && past === undefined) {
     return null;
   }
-  // The exact time could reveal a hidden transaction.
+  // For a limited user, round up to a day, because the exact time could reveal a hidden transaction.
   const step = visibility === undefined ? 1 : DAY_MS;
   const summarisedFrom = past === undefined ? -Infinity : Math.ceil((Date.parse(past.until) + 1) / step) * step;
   const pending = channels

@@ -45,7 +45,7 @@ function read(json: string): { selector: Record<string, unknown> | null; sort: s
   try {
     parsed = JSON.parse(json);
   } catch {
-    // Long log messages are cut, and chaincode may send anything.
+    // Invalid JSON is expected, because long log messages are cut and chaincode may send anything.
   }
   if (!isObject(parsed) || !isObject(parsed['selector'])) {
     return { selector: null, sort: [] };

@@ -61,7 +61,7 @@ export class InvalidCondition extends Error {}
 export function has(attribute: TextAttribute, kind: Match, wanted: readonly string[]): Condition {
   const values = wanted
     .filter((value) => kind === 'is' || (value !== '' && !(kind === 'memberOf' && value.includes('/'))))
-    // Stores keep texts in UTF-8.
+    // Replace lone surrogates, because stores keep texts in UTF-8.
     .map((value) => (kind === 'contains' ? value.toLowerCase() : value).toWellFormed());
   return values.length === 0 ? NEVER : { kind, attribute, values };
 }

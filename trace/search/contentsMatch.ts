@@ -32,10 +32,10 @@ const NUMBER = new RegExp(String.raw`^-?(?:\d+|\d{1,3}(?:${THOUSANDS.source}\d{3
 
 const NOT_PLAIN = /[^ -~]/;
 
-/** Searches ignore case. Stores use control characters as separators, and keep texts in UTF-8. */
+/** Normalises a text for searching: lower case, no control characters (stores use them as separators), and valid in UTF-8. */
 export function folded(text: string): string {
   const lower = text.toLowerCase();
-  // This runs for each name and value that is collected, and most are printable ASCII.
+  // Skip the replacement for printable ASCII, the usual case, because this runs for each name and value that is collected.
   return NOT_PLAIN.test(lower) ? lower.replaceAll(/\p{Cc}/gu, ' ').toWellFormed() : lower;
 }
 

@@ -12,7 +12,7 @@ import { readCalled, readDurations, readValues } from './writtenValues.ts';
 const STATE = { type: 'choice', values: [...TX_STATES, 'failed'], groups: { failed: FAILED_STATES } } as const;
 const NAME = { type: 'text', maxLength: 256 } as const;
 const SHORTEST_ID = 4;
-/** Records have 512 characters of a key, of which some may be escaped. */
+/** This is more than the 512 characters that records keep of a key, because escapes make some characters longer. */
 export const MAX_KEY_LENGTH = 1024;
 
 const isPrefix = (key: string) => key.length > 1 && key.endsWith('*');
@@ -422,7 +422,7 @@ const MAX_WORDS = 16;
 function textCondition(text: string): Condition {
   const words = [...new Set(wordsOf(text))].slice(0, MAX_WORDS);
   const eachWord = all(...words.map(wordCondition));
-  // A key may contain spaces.
+  // Also try the whole text as one key, because a key may contain spaces.
   return words.length < 2 ? eachWord : any(eachWord, has('keys', 'is', [text.trim()]));
 }
 

@@ -83,7 +83,7 @@ export function parseExpression(
     if (term.filter.incident !== undefined) {
       return [{ kind: 'notCombinable', token: 'incident:' }];
     }
-    // A term of nothing but punctuation would select everything.
+    // Refuse a term of nothing but punctuation, which would select everything.
     return parametersSetBy(term).length + term.problems.length === 0
       ? [{ kind: 'operand', token: text }]
       : term.problems;
@@ -204,7 +204,7 @@ export function searchParameters(
   };
 }
 
-/** The server knows neither the user's time zone, nor when the first page was loaded. */
+/** Makes the times in `q` absolute, because the server knows neither the user's time zone nor when the first page was loaded. */
 function withExactTimes(q: string, nowMillis: number, timeZone: string): string {
   const exact = (token: Token): Token => {
     const { from, to } = searchParameters(parseTerm([token], { timeZone }), nowMillis, timeZone);

@@ -20,7 +20,7 @@ export interface SearchedContents {
 
 /** The maximum length of a searchable value, because no search term is longer. */
 export const MAX_SEARCHED_LENGTH = 256;
-/** Clients choose the number of fields, and each is stored with its path. */
+/** The number of searchable fields is limited, because clients choose that number and each field is stored with its path. */
 const MAX_FIELDS = 5000;
 
 /** Defines what the stores search. Masked values and bytes are left out. */

@@ -40,11 +40,11 @@ export function suggestion(text: string): string | null {
       const key = keyFor(name.toLowerCase());
       return key === null ? written : `${not !== undefined || sign.startsWith('!') ? '-' : ''}${key}:`;
     })
-    // A word cannot be excluded, but a field can.
+    // Turn `-name:value` into `-field:name:value`, because a field can be excluded but a plain word cannot.
     .replaceAll(/(?<![^\s(（])-(?=([a-z]+)[:<>][^\s"])/gi, (minus, name: string) =>
       ALIASES[name.toLowerCase()] === undefined ? '-field:' : minus,
     )
-    // A transaction has the code of its first copy. Further copies show only as a finding.
+    // Suggest the finding instead of this code, because a transaction has the code of its first copy.
     .replaceAll(/(?<!\S)code:DUPLICATE_TXID(?!\S)/gi, 'finding:duplicate_txid');
   return meant === text || parseSearch(meant, { timeZone: 'UTC' }).problems.length > 0 ? null : meant;
 }

@@ -18,7 +18,7 @@ export interface View extends Visibility {
 export const orderersOf = (nodes: readonly Identity[], organizations: Visibility['organizations']): string[] =>
   nodes
     .filter(({ kind }) => kind === 'orderer')
-    // Without facts about a node, the node list has only its name, but transactions have its whole identity.
+    // Try a bare name under each of the account's organisations, because transactions have the orderer's whole identity.
     .flatMap(({ id, msp }) => (msp === null ? (organizations ?? []).map((own) => identityId(own, id)) : [id]));
 
 /** The fields of a summary that decide what a view shows of it. */
@@ -53,7 +53,7 @@ export function shownBy(view: View): Condition {
 /** A view shows all or none of the transactions of one audience, so audiences must be as fine as `shownBy`. Stores sum by audience. */
 export function audienceOf(shape: Shape): string {
   const involved = new Set([starterOf(shape), ...[...shape.endorsers, ...SHAPE_ATTRIBUTES.asked(shape)].map(mspIdOf)]);
-  // Only a view knows which participants are orderers.
+  // Keep the IDs of the remaining participants, because only a view knows which of them are orderers.
   const others = shape.participants.filter((id) => mspIdOf(id) !== null && !involved.has(mspIdOf(id)));
   return JSON.stringify([shape.channel, [...involved].filter((msp) => msp !== null).toSorted(), others]);
 }
@@ -86,7 +86,7 @@ function asShown(view: View, test: Test): Condition {
     case 'function':
       return all(test, whole);
     case 'keys':
-      // The keys of a phantom read include the key that a peer names as its cause, which may belong to any organisation.
+      // Exclude phantom reads, because their keys include the key that caused them, which may belong to any organisation.
       return all(test, whole, not(has('code', 'is', ['PHANTOM_READ_CONFLICT'])));
     case 'contents':
       return all({ ...test, organizations: view.organizations ?? [] }, whole);

@@ -17,7 +17,7 @@ export function spanTree(spans: readonly Span[]): SpanNode[] {
   const byId = new Map<string, Span>();
   for (const span of spans) {
     const id = `${span.traceId} ${span.spanId}`;
-    // Faulty applications use an ID several times.
+    // Keep the first span with each ID, because faulty applications use an ID several times.
     byId.set(id, byId.get(id) ?? span);
   }
   const children = Map.groupBy(spans, ({ traceId, parentId }) => byId.get(`${traceId} ${parentId}`) ?? null);

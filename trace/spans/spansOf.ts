@@ -18,7 +18,7 @@ export function traceIdsIn(records: readonly StoredRecord[], { channel, txId }: 
   const ids = new Set([traceIdOf(channel, txId)]);
   for (const { record } of records) {
     const { tx_id: own, point, traceparent } = record.ftl;
-    // Any client can ask for the status of any transaction.
+    // Ignore the trace context of a status request, because any client can ask for the status of any transaction.
     if (own === undefined || point === 'gateway.commit_status' || typeof traceparent !== 'string') {
       continue;
     }

@@ -18,7 +18,7 @@ function append(text: string, next: string): string {
   if (text.endsWith(' ') && isChinese(text.at(-2)) && isChinese(next[0])) {
     return text.slice(0, -1) + next;
   }
-  // If a single space separates two values, the second value decides.
+  // Drop a leading space only between two Chinese characters. A space on its own is decided when the next value is appended.
   const isBetweenChinese = next.length > 1 && next.startsWith(' ') && isChinese(text.at(-1)) && isChinese(next[1]);
   return isBetweenChinese ? text + next.slice(1) : text + next;
 }

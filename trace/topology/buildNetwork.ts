@@ -182,7 +182,7 @@ function channelFacts(
     if (point === 'chaincode.definition' && definition && block) {
       const list = definitions.get(definition.name) ?? [];
       const entry = { block: block.number, at: record['@timestamp'], definition };
-      // Earlier releases did not read collections or their policies, so a block that is imported again may give a second record.
+      // Keep the more detailed record of a block that was imported twice. Earlier releases did not read collections or their policies.
       const again = list.findIndex(
         (one) => one.block === entry.block && one.at === entry.at && detailOf(one.definition) !== detailOf(definition),
       );
@@ -193,7 +193,7 @@ function channelFacts(
       }
       definitions.set(definition.name, list);
     } else if (point === 'channel.config' && config && block) {
-      // A block that is imported again may give a second record, because later releases read more of a configuration.
+      // Keep the longer record of a block that was imported twice, because later releases read more of a configuration.
       const key = `${block.number} ${block.hash} ${config.sequence} ${record['@timestamp']}`;
       const known = configByBlock.get(key);
       if (known === undefined || JSON.stringify(config).length > JSON.stringify(known.config).length) {

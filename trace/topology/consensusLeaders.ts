@@ -7,7 +7,7 @@ import type { Folds } from './folds.ts';
 
 /** Followers abandon a silent leader within one election timeout of each other. This is Fabric's default plus one second. */
 const TOGETHER_MS = 6000;
-/** A leader that wakes up is followed for a moment, until it learns of the election that it missed. */
+/** A resumed term must last this long. A leader that wakes up is followed for a moment, until it learns of the election it missed. */
 const MIN_RESUMED_MS = 1000;
 /** A BFT orderer names its leader when it opens the channel, at most this long before it records its start. */
 export const BEFORE_START_MS = 1000;
@@ -82,7 +82,7 @@ function follow(
   const sizeAt = (at: string) => configAt(at)?.consenters?.length ?? Math.max(seen.size, isBft ? 4 : 3);
   /** A Raft leader has no quorum without this number of followers. */
   const blockingAt = (at: string) => Math.ceil(sizeAt(at) / 2);
-  /** A follower that died with the leader reports nothing, but it starts again before the term is known to have ended. */
+  /** Counts followers that died with the leader as losses. They report nothing, but start again before the term is known to have ended. */
   const lostWithDead = ({ leader, losses, followers }: Term, noticed: string): string | null => {
     const lostAt = earliest(...[...losses.values()].map(({ at }) => at));
     if (isBft || lostAt === null) {
@@ -130,7 +130,7 @@ function follow(
     const last = seen.get(observer) ?? null;
     seen.set(observer, leader?.id ?? null);
     if (leader === null) {
-      // A BFT node may complain about the same leader again, much later.
+      // Accept a repeated complaint from a BFT node, which may complain about the same leader again much later.
       if (term === null || (last !== term.leader.id && !(isBft && term.losses.has(observer)))) {
         continue;
       }
@@ -164,7 +164,7 @@ function follow(
   }
   const progress = { ended: before.ended.concat(terms.splice(0)), term, seen, former, newestView };
   if (term !== null) {
-    // The other followers' logs may be missing.
+    // A majority of the observed followers is enough to end the last term, because the other followers' logs may be missing.
     const followers = seen.size - Number(seen.has(term.leader.id));
     const isLost = !isBft && term.losses.size * 2 > followers;
     close(term, isLost ? earliest(...[...term.losses.values()].map(({ at }) => at)) : null);

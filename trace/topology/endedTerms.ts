@@ -78,7 +78,7 @@ function silenceOfLastLeader(network: Network, channel: string, streams: readonl
   );
   const lastSeen = Math.max(...own.map(({ last }) => last));
   const lastReports = new Map(network.leaderReports(channel).map((report) => [report.observer, report]));
-  // A BFT leader does not hear its followers while it is idle, so it writes no record about a follower that is cut off.
+  // Ignore BFT complaints. An idle BFT leader does not hear its followers, so it writes no record when one of them is cut off.
   return [...lastReports.values()]
     .filter(({ complaint }) => complaint === undefined)
     .filter(({ leader, at }) => leader === null && own.length > 0 && approximateTime(at) - lastSeen > SIGN_OF_LIFE_US)

@@ -53,7 +53,7 @@ function listedTwice({ consenters = [] }: ChannelConfig): CommonName[] {
   );
 }
 
-/** An orderer logs the TLS name of an unreachable consenter. Without the configuration, the address identifies it better than `orderer`. */
+/** The generic TLS names (`orderer`) that occur only in reports about unreachable consenters. The address identifies those better. */
 function onlyReported(facts: readonly Fact[]): CommonName[] {
   const generic = facts.filter(({ kind, name }) => kind === 'orderer' && name !== undefined && isGeneric(name));
   return [...Map.groupBy(generic, ({ name }) => name!)]
@@ -74,7 +74,7 @@ function heldBySeveral(facts: readonly Fact[], known: readonly CommonName[]): Co
   return doubtful.filter(({ kind, msp, name }) => {
     const own = groups.filter((group) => group.msp === msp && group.kind === kind);
     const holders = own.filter((group) => group.facts.some(({ label }) => label === name));
-    // Otherwise the first peer to endorse would be named `peer` until a block shows the certificate of the second peer.
+    // A generic name is a role unless a node uses it itself. Otherwise the first peer to endorse would be named `peer` for a while.
     const isOwnName = ({ self, label, listedAt }: Fact) => self === name || (label === name && listedAt !== undefined);
     const isRole = isGeneric(name) && !own.some((group) => group.facts.some(isOwnName));
     const others = isRole ? own.filter(({ id }) => id === undefined) : holders;
@@ -86,7 +86,7 @@ function heldBySeveral(facts: readonly Fact[], known: readonly CommonName[]): Co
   });
 }
 
-/** A node may return with another certificate, log and address, but it does not run twice at once. */
+/** Whether two groups are different nodes. One node may return with another certificate, log and address, but never runs twice at once. */
 function areTwoNodes(a: Group, b: Group, name: string): boolean {
   const [one, other] = [a, b].map(({ facts }) => facts.filter(locates)) as [Fact[], Fact[]];
   if (one.length === 0 || other.length === 0) {

@@ -131,15 +131,15 @@ export class NodeDirectory {
       return undefined;
     }
     const own = { ...rest, kind: rest.kind ?? shared?.kind ?? 'peer', msp: rest.msp ?? mspOf(id) };
-    // A log may carry the shared name too, but other logs identify its node by a certificate or an address.
+    // Look up the shared name itself only if a log has it and the record gives neither a certificate nor an address.
     const isLog = this.#logs.has(name ?? shared?.name) && (fingerprint ?? address) === undefined;
     const node = this.#find(isLog ? partial : own);
-    // A caller's address has an IP address and an ephemeral port.
+    // Name an unknown node by its address only if that has a host name. A caller's address is an IP address with an ephemeral port.
     const hasHost = address !== undefined && hostName(address) !== null;
     return node ?? unknownIdentity(hasHost ? own : { ...own, name: unknownName(own.kind, fingerprint) });
   }
 
-  /** An override leads to a known orderer, or to a proxy or the new address of the orderer that the channel names. */
+  /** Resolves an overriding address: to a known orderer at that address, or else to the orderer that the channel names. */
   #behindOverride(partial: PartialIdentity): Identity | undefined {
     const { address = '' } = partial;
     const { to, from } = overrideOf(address) ?? { to: address, from: this.#overridden.get(address) };
@@ -153,7 +153,7 @@ export class NodeDirectory {
   #find(partial: PartialIdentity): Identity | undefined {
     const { id, fingerprint, pki_id: pkiId, name, address, seat } = partial;
     if (id !== undefined) {
-      // Until its certificate is known, a node has an ID that is made of the name of its log.
+      // Also try the ID as a name, because until its certificate is known a node's ID is made of the name of its log.
       const former = { kind: partial.kind, msp: mspOf(id) };
       return (
         this.#byId.get(id) ??
@@ -254,7 +254,7 @@ export function handlesOf(partial: PartialIdentity): string[] {
   );
 }
 
-/** Nodes without names may differ only in their ports. */
+/** Gives an unnamed node its whole address as its ID if another node has the same ID, because they may differ only in their ports. */
 function withOwnId(node: NetworkNode, all: readonly NetworkNode[]): NetworkNode {
   const { id, msp, names, address } = node;
   const isTaken = names.length === 0 && address !== undefined && all.some((one) => one !== node && one.id === id);
@@ -274,7 +274,7 @@ function nodeOf(group: Group): NetworkNode {
     facts.map(pick).findLast((value) => value !== undefined);
   const all = (pick: (fact: Group['facts'][number]) => string | undefined) =>
     [...new Set(facts.map(pick).filter((value) => value !== undefined))].toSorted(compareText);
-  // The channel configuration contains the names from the consenters' certificates. A stream's name may come from its file.
+  // Prefer the name in the channel configuration, which is from the consenter's certificate. A stream's name may be from its file.
   const named = facts.findLast((fact) => fact.seat !== undefined && fact.self === undefined)?.name;
   const given = named ?? latest((fact) => fact.self) ?? latest((fact) => fact.name);
   const name = given === undefined ? undefined : (latest((fact) => longerName(given, fact.name)) ?? given);

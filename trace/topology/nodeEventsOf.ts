@@ -88,7 +88,7 @@ function follow(
     const other = receiver === undefined ? null : resolve(receiver).id;
     const at = record['@timestamp'];
     const key = `${node}\0${eventKey(kind, channel, other, error)}`;
-    // Older stores have records that end an exit at the next start, which does not prove that the node works.
+    // Ignore records that end an exit. Older stores have them at the next start, which does not prove that the node works.
     const followed = EXITS.has(kind) ? undefined : changeable(key);
     const known = followed?.event;
     const again = stage === 'began' && known !== undefined && Date.parse(at) - Date.parse(known.to) > SILENCE_MS;

@@ -47,7 +47,7 @@ const LISTEN_ADDRESS_POINTS = new Set(['node.identity', 'node.start']);
 
 /** Extracts all facts, sorted. @param records sorted by time, then by ID */
 export function factsOf(records: readonly StoredRecord[], folds: Folds): readonly Fact[] {
-  // The first lines of a log may not show yet that an orderer wrote them.
+  // Find the orderers' logs first, because the first lines of a log may not show yet that an orderer wrote them.
   const orderers = new Set(folds.firsts('orderers', records, ordererOf).map(ordererOf));
   const read = (stored: StoredRecord) => {
     const { 'service.type': type, 'service.node.name': name } = stored.record;
@@ -61,7 +61,7 @@ export function factsOf(records: readonly StoredRecord[], folds: Folds): readonl
 const ordererOf = ({ record }: StoredRecord) =>
   record['service.type'] === 'fabric-orderer' ? record['service.node.name'] : undefined;
 
-/** After a late fact, a store builds the network again from the same records. */
+/** Memoised, because after a late fact a store builds the network again from the same records. */
 const writtenByOrderer = memoised((stored: StoredRecord) => factsIn(stored, 'orderer'));
 const writtenByPeer = memoised((stored: StoredRecord) => factsIn(stored, 'peer'));
 
@@ -293,7 +293,7 @@ function joinShortNames(groups: readonly Group[], find: Find, union: Union): voi
     if (names.size !== 1 || name === undefined || !group.selves.has(name) || group.id !== undefined) {
       continue;
     }
-    // Each organisation has a `peer1`, but orderers are usually numbered across the network.
+    // Allow a bare `orderer1` as a short name, because orderers are numbered across the network, while each organisation has a `peer1`.
     const isNumbered = group.kind === 'orderer' && /^[^.]*\d$/.test(name);
     const longer = named.filter(
       ([other, all]) =>
@@ -319,7 +319,7 @@ export function isShortFor(short: string, name: string): boolean {
 
 const hasSeat = ({ facts }: Group) => facts.some(({ seat }) => seat !== undefined);
 
-/** Groups with equal consenter IDs have already been merged. */
+/** Whether `other` is a different orderer than `stream`. Two consenter IDs must differ, because equal ones were already merged. */
 const isOtherOrderer = (other: Group, stream: Group): boolean =>
   other.selves.size > 0 ||
   (hasSeat(other) && hasSeat(stream)) ||

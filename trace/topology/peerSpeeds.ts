@@ -28,7 +28,7 @@ export interface PeerSpeed {
   readonly slow: readonly Slowness[];
 }
 
-/** With fewer values, a median says little. */
+/** A median needs this many values to be meaningful. */
 const MIN_COUNT = 5;
 /** A slow peer takes this many times as long as the others, and longer by at least the duration for its kind. */
 const SLOW_FACTOR = 2;

@@ -11,7 +11,7 @@ import { isOfNode } from '../nodes/nodeIncidents.ts';
 import { tearDownsOf } from './tearDowns.ts';
 import { AREAS, exitText, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 
-/** Kubernetes waits up to 5 minutes before a restart. */
+/** Exits this close together count as repetitions of one failure. Kubernetes waits up to 5 minutes before a restart. */
 const RELAPSE_MS = 10 * MINUTE;
 const KILLED = 137;
 export const KINDS = {
@@ -34,7 +34,7 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
   const { node, role, event, manner, message, slot } = last;
   const minutes = Math.max(2, Math.ceil((last.at - first.at) / MINUTE));
   const title = count === 1 ? exitText(last) : TEXTS.repeated({ what: exitText(last), count, minutes });
-  // A chaincode container exits with an error whenever its peer stops, and is started again only by the next call.
+  // A chaincode's plain exit is not a fault: its container fails whenever its peer stops, and only the next call starts it again.
   const isChaincode = role === 'chaincode';
   const isFault = manner === 'failed' && !(isChaincode && event === 'exited');
   const isNextDue = count > 1 && timeline.at - last.at < Math.min(RELAPSE_MS, 2 * (last.at - exits.at(-2)!.at));
@@ -67,7 +67,7 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
   });
 }
 
-/** The container of an old version of a chaincode never starts again. */
+/** Whether an exit overlaps a hypothesis. A chaincode's exit counts for a limited time, because an old version never starts again. */
 const coincides = (exit: Exit, other: Hypothesis): boolean =>
   exit.at <= endOf(other) &&
   other.from <= Math.min(endOf(exit) + APART_MS, exit.role === 'chaincode' ? exit.at + RELAPSE_MS : Infinity);

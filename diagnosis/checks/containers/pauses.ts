@@ -14,7 +14,7 @@ export const containerPause: Check = ({ timeline }) => {
     const { node, role, slot, from, to } = pause;
     const { who, time } = valuesOf(pause);
     const isBrief = endOf(pause) - from < APART_MS;
-    // If the container exits, the outage continues for a different reason.
+    // If the container exits, the pause is not the outage's cause, because the outage then continues for a different reason.
     const hasExited = exits.some((exit) => exit.slot === slot && isWithin(exit.at, pause, 0, STOPPING_MS));
     return faultOf(timeline, [node], {
       kind: runsNode(pause) ? 'node_frozen' : KINDS[role],

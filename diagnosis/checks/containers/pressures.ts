@@ -11,7 +11,7 @@ import { faultOf } from '../nodes/faultOf.ts';
 import { ledChannels } from '../nodes/nodeIncidents.ts';
 import { AREAS, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 
-/** With garbage collection, memory use may be close to the limit for a while without being a problem. */
+/** High memory use is reported only after this time, because garbage collection may keep it near the limit for a while. */
 const LASTING_MS = 5 * MINUTE;
 const EFFECTS = {
   peer: ['node_slow', 'peer_behind'],

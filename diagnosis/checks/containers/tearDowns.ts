@@ -13,7 +13,7 @@ export const tearDownsOf = memoised((timeline: Timeline) => {
     const last = run.at(-1)!.at;
     const exits = run.filter((one) => endOf(one) >= last);
     const since = Math.min(...exits.map(({ startedAt }) => startedAt));
-    // The nodes of the next network may have different names.
+    // Any node's next record also ends the period, because the nodes of the next network may have different names.
     const lives = timeline.nodes.map(({ life }) => firstAfter(life, last + STOPPING_MS)?.at ?? Infinity);
     const back = Math.min(...exits.map(endOf), ...lives);
     const isAway = (id: string) => all.some((one) => one.node === id && isWithin(last, one));

@@ -20,9 +20,9 @@ const TEXTS = defineTexts('incident.overload', {
 });
 
 const SUSPICIOUS_FACTOR = 3;
-/** The calls that pile up during a fault also arrive at once, but they stay below this factor. */
+/** Only a surge of this factor proves an overload. Calls that pile up during a fault also arrive at once, but stay below it. */
 const CERTAIN_FACTOR = 6;
-/** Any network can handle this many calls per second. */
+/** Below this many calls per second, no overload is reported, because any network can handle them. */
 const LIGHT_LOAD = 10;
 
 /** Finds delays that began with a surge of calls. */

@@ -74,16 +74,16 @@ export const doubtOfPeer = ({ place }: Harm, commits: readonly Commit[]): Text |
     ? TEXTS.wouldTell()
     : null;
 
-/** Chaincode cannot keep a peer from starting its commits, and a slow database would also delay every commit. */
+/** Whether the peer itself pauses: it starts commits late, which chaincode cannot cause, yet some are fast, unlike with a slow database. */
 export function keepsPausing(commits: readonly Commit[]): boolean {
   const late = commits.filter(({ idle }) => idle >= FELT_MS);
   return late.length > 1 && late.some(({ took }) => took < LATE_MS);
 }
 
-/** A slow link delays everything by about the same time, unlike a process that pauses. */
+/** Whether the delays are all about equal, as with a slow link. A process that pauses causes varying delays. */
 export const isSteady = (delays: readonly number[]): boolean =>
   quantile(delays, 0.2) >= LATE_MS && quantile(delays, 0.8) - quantile(delays, 0.2) < median(delays) / 5;
 
-/** A node that was unavailable catches up on all its work at one moment. */
+/** Whether the work is spread over several moments. A node that was unavailable catches up on all its work at once. */
 export const keptWorking = (work: readonly { readonly at: number }[]): boolean =>
   runsOf(work, (a, b) => b.at - a.at > LATE_MS).length >= 3;

@@ -34,7 +34,7 @@ export const slowPeer: Check = (signals) =>
       return [];
     }
     const nodes = nodeList(harm.place.nodes);
-    // Blocks that queued up may be committed quickly afterwards. A pause can occur in any step.
+    // Look only at the slow commits, because queued blocks may be committed quickly. A pausing process can be slow in any step.
     const slow = late.filter(({ took }) => took >= LATE_MS);
     const isDiskSlow =
       !isPausing && slow.length > 1 && shareOf(slow, ({ parts }) => (parts?.blockStore ?? 0) >= LATE_MS) > 0.5;

@@ -34,13 +34,13 @@ export const slowStateDatabase: Check = (signals) =>
     const slow = commits.filter(
       ({ took, parts, wasLocked }) => !wasLocked && took >= LATE_MS && (parts?.state ?? took) > 0.7 * took,
     );
-    // The blocks that queued up meanwhile may be committed quickly.
+    // The slow commits may also dominate by their total time, because the blocks that queued up behind them are committed quickly.
     const isMost =
       slow.length >= 0.4 * commits.length || sum(slow.map(({ took }) => took)) >= 0.4 * (harm.lastAt - harm.from);
     if (slow.length < 2 || !isMost || keepsPausing(commits)) {
       return [];
     }
-    // Some simulations that held the lock may be unknown.
+    // Long simulations cast doubt on the database as the cause, because some of them may have held the lock without a record.
     const hasLongSimulations = harm.transactions.some(({ simulations }) => simulations.some(({ ms }) => ms >= LATE_MS));
     const doubt = doubtOfPeer(harm, commits);
     const isMeasured =

@@ -32,7 +32,7 @@ export function parseCommitMessage(message: Buffer): CommitMessage | null {
     const consenter = reader.varint();
     reader.field(BYTES_2);
     const header = message.subarray(reader.offset);
-    // Below 128 bytes, DER writes a length as protobuf does.
+    // The protobuf reader can read this DER sequence, because both formats encode lengths below 128 bytes in the same way.
     const fields = new Reader(reader.field(DER_SEQUENCE));
     const number = fields.field(DER_INTEGER);
     const [previous, data] = [fields.field(DER_OCTETS), fields.field(DER_OCTETS)];

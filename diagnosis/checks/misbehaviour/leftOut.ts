@@ -42,8 +42,8 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
 }
 
 /**
- * The outage of a stopped leader lasts until its next block, which a censor never proposes. The reporter has heard from the leader since
- * the restart. Peers report a lost connection some seconds late, and that says nothing about consensus.
+ * Ends an outage at the restart if no consenter complained later. Otherwise it would last until the leader's next block, which a censor
+ * never proposes. Late reports of peers about a lost connection say nothing about consensus.
  */
 function untilRestart({ from, to, starts, symptoms }: Outage, consenters: readonly string[]): Period {
   const start = starts.at(-1);

@@ -37,7 +37,7 @@ describe('two commit signatures of one consenter', () => {
     expect(await found(scenario.config(200, 15, [2, 2, 3, 3].map(keyOf)))).toEqual([`${told}, until 200`]);
   });
 
-  test('prove an equivocation when two orderers have each received one, and absorb the complaints that follow', async () => {
+  test('prove an equivocation if two orderers each received one of them, and later complaints join the same incident', async () => {
     const [a, b] = pair().commits;
     const scenario = paused()
       .accuse(20, [2], { kind: 'differing_digest', voter: 1, commits: [a!] })
@@ -157,15 +157,18 @@ describe('a complaint about a transaction', () => {
   test.each([
     ['a peer', true, P01, 'orderer_unreachable'],
     ['a consenter', false, consenter(4), 'consenter_unreachable'],
-  ] as const)('counts just after a restart of the leader, which %s still misses: %s', async (_, counts, by, event) => {
-    const problem = { point: 'node.event', stage: 'began' } as const;
-    const scenario = paused()
-      .add(18, consenter(1), { ...problem, event: 'stopped' })
-      .add(20, consenter(1), { point: 'node.start' })
-      .add(21, by, { ...problem, event, receiver: consenter(1).full, error: 'no response' })
-      .accuse(28, [2, 3], { ...complaint, waited_us: 7.5e6 });
-    expect((await found(scenario)).some((one) => one.includes('transaction_censored'))).toBe(counts);
-  });
+  ] as const)(
+    'counts a complaint just after a restart of the leader, while %s still reports the leader as unreachable: %s',
+    async (_, counts, by, event) => {
+      const problem = { point: 'node.event', stage: 'began' } as const;
+      const scenario = paused()
+        .add(18, consenter(1), { ...problem, event: 'stopped' })
+        .add(20, consenter(1), { point: 'node.start' })
+        .add(21, by, { ...problem, event, receiver: consenter(1).full, error: 'no response' })
+        .accuse(28, [2, 3], { ...complaint, waited_us: 7.5e6 });
+      expect((await found(scenario)).some((one) => one.includes('transaction_censored'))).toBe(counts);
+    },
+  );
 
   test('is not misbehaviour if its author lacks blocks', async () => {
     expect(await found(paused().accuse(28, [2], { ...complaint, number: 8 }))).toEqual([]);

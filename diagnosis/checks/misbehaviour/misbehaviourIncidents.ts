@@ -119,7 +119,7 @@ function draftOf(timeline: Timeline, claims: readonly Claim[], suspect: string |
     channel,
     nodes: [],
     affectedNodes: uniqueIds([suspect, ...claims.map(({ reporter }) => reporter)]),
-    // Later reports may change the incident's kind, but its identity must stay the same.
+    // The subject leaves out the incident's kind, so that its ID stays the same when later reports change the kind.
     subject: `misbehaviour ${channel} ${suspect} ${suspect === null ? claims[0]!.reporter : ''}`,
     from: Math.round(periods[0]!.from),
     to: periods.at(-1)!.to,
@@ -141,7 +141,7 @@ function faultsAt(timeline: Timeline, { channel, at }: Claim): number | null {
   return consenters.isComplete ? toleratedFaults(consenters.at(at).length) : null;
 }
 
-/** Go's orderers do not verify all view data of a new leader, which can therefore make them sign a proposal of its choice. */
+/** Whether an orderer is FTL's own. A new leader can mislead Go's orderers into signing, as they do not verify all its view data. */
 const isOwnOrderer = ({ evidence, names }: Timeline, id: string): boolean =>
   evidence.network.facts.some(
     ({ record }) =>
@@ -200,13 +200,13 @@ function refutedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis 
 
 function reportedIncident(timeline: Timeline, run: readonly Claim[]): Hypothesis {
   const byKind = Map.groupBy(run, ({ misbehaviour }) => misbehaviour.kind);
-  // A single malicious orderer must not be able to hide a report that several orderers agree on by making a more serious report.
+  // Prefer a kind that enough orderers report, so that one malicious orderer cannot hide it by making a more serious report.
   const reportersOf = (kind: MisbehaviourKind) => uniqueIds(byKind.get(kind)?.map(({ reporter }) => reporter) ?? []);
   const faulty = faultsAt(timeline, run[0]!);
   const isEnough = (kind: MisbehaviourKind) => faulty !== null && reportersOf(kind).length > faulty;
   const kind = BY_WEIGHT.find(isEnough) ?? BY_WEIGHT.find((one) => byKind.has(one))!;
   const [claim, reporters] = [byKind.get(kind)![0]!, reportersOf(kind)];
-  // Honest orderers also see differing votes if only the voter lies.
+  // Differing votes never count as corroborated, because honest orderers also report them if only the voter lies.
   const basis: Accusation['basis'] = isEnough(kind) && kind !== 'differing_digest' ? 'corroborated' : 'reported';
   const counts = { count: reporters.length, consenters: consentersOf(timeline, claim.channel).at(claim.at).length };
   const weight =

@@ -114,7 +114,7 @@ export class ProofChecker {
     if (certificate === null) {
       return 'invalid';
     }
-    // A signature does not name its channel, and an orderer uses one key for all channels. Only the previous hash ties it to this channel.
+    // Check the previous hash, which alone ties a signature to this channel: it names no channel, and one key signs for all channels.
     const headersOf = (number: number) => this.#blocks.get(number)?.headers.filter(({ isForged }) => !isForged) ?? [];
     const hashes = new Set([
       ...headersOf(message.number - 1).map(({ hash }) => hash),
@@ -127,7 +127,7 @@ export class ProofChecker {
   }
 }
 
-/** A block that is imported again by a later release produces a second record. */
+/** Used to prefer the record with the consenters' certificates, because a block that a later release imports again has two records. */
 const hasCertificates = ({ consenters = [] }: ChannelConfig): boolean =>
   consenters.some(({ certificate }) => certificate !== undefined);
 

@@ -36,7 +36,7 @@ export const blindSpots: Check = ({ timeline, outages }) =>
     const gaps = [...lagsOf(timeline, history), ...unloggedBlocks(timeline, history)]
       .filter(({ isSilent }) => isSilent)
       .map((lag) => ({ lag, from: lag.first.at, to: lag.until }))
-      // Imported blocks may be newer than the end of every log.
+      // An unproved gap ends at its last block, because imported blocks may be newer than the end of every log.
       .filter(({ lag, from, to }) => (to ?? (lag.isProved ? timeline.at : lag.last.at)) - from >= NOTICE_MS)
       .filter((gap) => !known.some((one) => one.node === id && overlaps(one, gap)));
     // Each of the node's channels shows the same gap, so report it once.
@@ -93,12 +93,12 @@ function signOfWork(timeline: Timeline, id: string, lag: Lag): Text | null {
   if (until !== null) {
     return timeline.ranThrough(id, first.at, until - 1) ? TEXTS.continued({ time: timeValue(until) }) : null;
   }
-  // Only the sample of calls has the time of a transaction that appears in no log.
+  // Search the sample of calls, because nothing else has the time of a transaction that appears in no log.
   const endorsed = () =>
     timeline.evidence.traffic
       .calls({ channel: lag.channel, chaincode: null }, lag.last.at - NOTICE_MS / 2, lag.last.at)
       .find(({ at, summary }) => at > first.at + BRIEF_MS && summary.endorsers.includes(id))?.at ?? null;
   const at = workOutsideLog(timeline, id, lag) ?? endorsed();
-  // Imported logs may end at different times.
+  // Without a sign of work, report only a proved gap, because imported logs may simply end at different times.
   return at !== null ? TEXTS.worked({ time: timeValue(at) }) : lag.isProved ? TEXTS.notMissed() : null;
 }

@@ -75,7 +75,7 @@ function linksOf(timeline: Timeline): Link[] {
   });
 }
 
-/** FTL's peers report an orderer only when they can reach none of the channel's orderers, and then name only the first. */
+/** The nodes that a report is about. FTL's peers name only the first orderer, but report only when they can reach none. */
 function calledIn(timeline: Timeline, { at, kind, source, channel, other }: Report, to: number | null): string[] {
   const isOfAll = kind === 'orderer_unreachable' && source === 'node' && channel !== null;
   const all = isOfAll ? consentersOf(timeline, channel).at(at) : [];

@@ -24,7 +24,7 @@ async function told({ records }: Scenario) {
 
 const withoutO3 = () => new Scenario().blocks(0, 20).blocks(20, 60, { without: [O3] });
 
-test("tells a channel that FTL's orderer stopped after a restart with its cause and remedy", async () => {
+test("reports the cause and remedy of a channel that FTL's orderer stopped after a restart", async () => {
   expect(await told(stop(withoutO3().start(28, O3), 30, O3))).toMatchObject([
     {
       kind: 'channel_stopped',

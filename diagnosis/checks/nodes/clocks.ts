@@ -26,7 +26,7 @@ const TEXTS = defineTexts('incident.clock', {
 
 /** Finds nodes whose block timestamps differ from those of the other nodes by a constant amount. */
 export const clockSkew: Check = ({ timeline }) => {
-  // An ambiguous time zone is a problem of reading the log, not a fault of the node.
+  // Leave out logs with an ambiguous time zone, which is a problem of reading the log and not a fault of the node.
   const offsets = timeline.clockOffsets
     .filter(({ isZoneUnknown }) => !isZoneUnknown)
     .toSorted((a, b) => a.from - b.from);

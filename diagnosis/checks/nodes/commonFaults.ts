@@ -74,7 +74,7 @@ export const hasVanished = (one: Hypothesis): one is NodeHypothesis =>
 
 /** Merges the incidents of nodes that vanish at the same time, unless one node outlived the other, or one froze and the other died. */
 export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
-  // A rollout stops several nodes at once.
+  // Leave out requested stops, because a rollout stops several nodes at once without a common fault.
   const isUnexplained = (one: Hypothesis): one is NodeHypothesis =>
     hasVanished(one) && exitAt(timeline, one.outage.node, one.from)?.requestedAt === undefined;
   const groups = groupsOf(

@@ -8,7 +8,7 @@ import { cutOff } from './links.ts';
 import { CAUSES } from './outageTexts.ts';
 import { gatewayCutsOf } from './submissions.ts';
 
-/** A link that breaks for only seconds at a time makes submissions fail, although the peer never falls behind. */
+/** Finds gateways whose link breaks for only seconds at a time. Their submissions fail, although the peer never falls behind. */
 export const cutOffGateway: Check = ({ timeline, outages }) =>
   gatewayCutsOf(timeline)
     .filter((cut) => !outages.some((one) => one.node === cut.node && overlaps(one, cut)))

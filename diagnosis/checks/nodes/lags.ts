@@ -27,7 +27,7 @@ export const lagsOf = (timeline: Timeline, node: NodeHistory): readonly Lag[] =>
     [...new Set(node.work.map(({ block }) => block.channel))].flatMap((one) => lagsInChannel(timeline, node, one)),
   );
 
-/** One or two old requests may be retries. */
+/** A backlog needs this many old requests, because one or two may just be retries. */
 const MIN_BACKLOG = 3;
 
 /**

@@ -31,7 +31,7 @@ const TEXTS = defineTexts('incident.refusal', {
 const isOfHandshake = ({ kind, other, failure, message }: Report): boolean =>
   kind === 'handshake_failed' && other !== null && failure === null && causeOf(message)?.incident == null;
 
-/** A refusal during a start or a configuration change ends before its second report, which would come a minute later. */
+/** Whether a refusal was reported for about a minute. A refusal during a start or a configuration change ends sooner. */
 const lasts = (run: readonly Report[]) => run.at(-1)!.at - run[0]!.at >= MINUTE - APART_MS;
 
 /** Finds a node that can reach other nodes, but is persistently refused by them. */
@@ -56,7 +56,7 @@ function deliveredAfter(timeline: Timeline, { node, channel, at }: Report): numb
   const work = between(timeline.node(node).work, at, Infinity).find(({ block }) => block.channel === channel);
   const last = timeline.evidence.network.subscriptions(channel!).findLast(({ peer }) => peer === node);
   const subscribed = last === undefined ? -Infinity : Date.parse(last.from);
-  // A refusal within a minute of the last report is not recorded.
+  // Wait longer if the subscription came within a minute of the last report, because its refusal would not have been recorded.
   const wait = subscribed - at < MINUTE ? NODE_QUIET_MS : NOTICE_MS;
   return work?.at ?? (subscribed > at && timeline.at - subscribed > wait ? subscribed : null);
 }

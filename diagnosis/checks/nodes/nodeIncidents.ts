@@ -32,7 +32,7 @@ export interface NodeHypothesis extends Hypothesis, Pick<Diagnosis, 'basis' | 'r
 export function ledChannels({ views }: Timeline, { node, from }: Pick<Outage, 'node' | 'from'>): string[] {
   const before = views.filter(({ at, leader }) => at < from && leader !== null);
   return [...Map.groupBy(before, ({ channel }) => channel)].flatMap(([channel, all]) => {
-    // A restarted BFT orderer begins in the view that it had before, which may be outdated.
+    // Ignore a lower view number, because a restarted BFT orderer begins in its old view, which may be outdated.
     const latest = all.reduce((a, b) => ((b.bftView ?? Infinity) < (a.bftView ?? 0) ? a : b));
     return latest.leader === node && !latest.isRotating ? channel : [];
   });
@@ -157,7 +157,7 @@ function fitOfPeer(outage: Outage, kind: Hypothesis['kind'], transaction: ReadTr
     waitedForEndorsers(summary) &&
     (isOwnError || summary.participants.includes(node)) &&
     isWithin(at, outage, APART_MS);
-  // Later blocks queue behind a late one, even if no other peer has them sooner.
+  // A block that queued behind a late block also counts as delayed, even if no other peer had it sooner.
   const isQueued = outage.lags.some(
     ({ channel, first, until }) => channel === summary.channel && number > first.number && at + BRIEF_MS < (until ?? 0),
   );

@@ -62,7 +62,7 @@ function down(known: Case): Diagnosis | null {
   const start = outage.starts.at(-1);
   const since = own.filter(({ at }) => at > (start ?? Infinity));
   const isStillDown = isOpen && (start === undefined || since.at(-1)?.kind === 'stopped');
-  // A restart does not explain why the new process still reports that it gets no blocks.
+  // If the new process still reports that it gets no blocks, that is evidence against a mere restart as the cause.
   const lasting = between(timeline.reports, (start ?? Infinity) + NOTICE_MS, Infinity).filter(
     (one) =>
       isOpen &&
@@ -89,7 +89,7 @@ function down(known: Case): Diagnosis | null {
   };
 }
 
-/** Nodes repeat their complaints every minute. */
+/** Says that the node may be back if the complaints about it have stopped. Nodes repeat their complaints every minute. */
 function mayBeBack({ timeline, outage, complaints, isOpen }: Case): Text | null {
   const last = complaints.at(-1)?.seen.at ?? Infinity;
   const isOnlyHeardOf =
@@ -102,30 +102,30 @@ function mayBeBack({ timeline, outage, complaints, isOpen }: Case): Text | null 
 function frozen({ timeline, outage, own, probes, complaints, next, node, subject, isOpen }: Case): Diagnosis | null {
   const common = { kind: 'node_frozen', basis: 'silence' } as const;
   const time = timeValue(outage.from);
-  // Without a complaint, a silent peer may just have received no blocks.
+  // A peer counts as frozen only with a complaint or a failed probe. Otherwise it may just have received no blocks.
   const isMissed = complaints.length > 0 || probes.length > 0 || timeline.names.kindOf(outage.node) === 'orderer';
   // An orderer that reports losing the others while they report losing it is still running. Its further election attempts are not recorded.
   const view = between(timeline.views, outage.from - APART_MS, outage.from + IN_FLIGHT_MS).findLast(
     ({ orderer }) => orderer === outage.node,
   );
   if (next !== null && !next.isStart && next.at - outage.from >= 7 * SECOND && isMissed && view?.leader !== null) {
-    // A node that resumes after a freeze catches up. Behind a slow link, later blocks are just as late.
+    // Blocks that are still late are evidence against a freeze: a resumed node catches up, but behind a slow link the delay stays.
     const stillLate = between(timeline.node(outage.node).work, next.at, endOf(outage)).filter(
       ({ at, block }) => block.at > next.at + APART_MS && at - block.at >= next.at - outage.from - BRIEF_MS,
     );
-    // A node that is cut off logs this fact, and still receives no block.
+    // Failed calls before the next block are evidence against a freeze, because a node that is cut off logs them and gets no block.
     const workedAt = firstAfter(timeline.node(outage.node).work, next.at - 1)?.at ?? timeline.at;
     const calls = between(timeline.reports, outage.from, Math.min(workedAt, endOf(outage)) - STALL_MS);
     return {
       ...common,
       against: [
-        // A timer that was running during the silence also expires after a freeze.
+        // Expired timers are not evidence against a freeze, because a timer that ran during the freeze also expires afterwards.
         ...calls.filter((one) => isFailedCall(outage, one) && one.waitedMs === null).map(seenIn),
         ...own.filter(({ at }) => at < next.at).map(seenIn),
         ...stillLate.slice(0, 1).map(({ block }) => seenLate(outage.node, block)),
       ],
       title: TITLES.froze({ node: subject }),
-      // On an idle channel, other nodes hear from the node long before it has something to record.
+      // Use the end of the outage if it is earlier: on an idle channel, others hear from the node long before it records anything.
       cause: CAUSES.froze({ node, time, until: timeValue(Math.min(next.at, endOf(outage))) }),
       remedy: REMEDIES.lookAtHost({ node }),
     };
@@ -149,12 +149,12 @@ function stuck(known: Case): Diagnosis | null {
   if (own.length === 0 && (lag === undefined || (!isAlive && complaints.length + probes.length > 0))) {
     return null;
   }
-  // A later stop does not explain the missing blocks.
+  // Do not take a later stop as the reason, because it does not explain the missing blocks.
   const stated = own.find((one) => reasonOf(one) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
   const reports = between(timeline.reports, outage.from - APART_MS, endOf(outage)).filter(
     (one) => one.node === outage.node,
   );
-  // An orderer that refuses blocks was reached, and then ends the stream. The peer's line about its retry names no orderer.
+  // A retry after a refusal of blocks is not a failed call, because the orderer was reached. The retry's line names no orderer.
   const refusals = reports.filter(({ says }) => says.has('blocks_denied') || says.has('service_unavailable'));
   const calls = reports.filter(
     (one) =>
@@ -163,7 +163,7 @@ function stuck(known: Case): Diagnosis | null {
   );
   const denial = refusals.find(({ says }) => says.has('blocks_denied'));
   const reason = stated ?? denial ?? refusals[0];
-  // A link that drops packets breaks no stream. If only one orderer is silent, that orderer may have failed.
+  // Unanswered submissions reveal a link that drops packets. Several orderers must be silent, because a single one may have failed.
   const unanswered = between(
     unansweredSubmissions(timeline),
     outage.from,

@@ -38,7 +38,7 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
     node,
     subject,
     isOpen: outage.to === null,
-    // One crash may write several lines.
+    // Count lines within a second of each other as one crash, because one crash may write several lines.
     crashes: runsOf(exits, (a, b) => b.at - a.at > SECOND || starts.some((at) => at > a.at && at <= b.at)).map(
       (run) => run.find((one) => reasonOf(one) !== null) ?? run.at(-1)!,
     ),

@@ -306,7 +306,7 @@ describe('a gateway whose submissions get no response', () => {
   test.for([
     [54, true],
     [120, false],
-  ] as const)('joins two losses of the leader, which at second %i are open: %s', async ([now, isOpen]) => {
+  ] as const)('reports two losses of the leader as one incident (at second %i, open: %s)', async ([now, isOpen]) => {
     const scenario = ofPeers(now);
     [21, 41].forEach((second) =>
       scenario.report(second, P01, 'delivery_refused', 'bad status SERVICE_UNAVAILABLE', O1),

@@ -43,7 +43,7 @@ export function outagesOf(timeline: Timeline, transactions: readonly ReadTransac
 
 const asIsolated = (outage: Outage): Outage => ({ ...outage, isIsolated: true });
 
-/** Long outages repeat their symptoms, and later repetitions add nothing. */
+/** Only this many complaints are kept. Long outages repeat their symptoms, and later repetitions add nothing. */
 const MAX_COMPLAINTS = 200;
 
 /** A crash proves an outage by itself. */
@@ -99,21 +99,21 @@ function isOfCut(timeline: Timeline, symptom: Symptom): boolean {
     const end = symptom.lag.until ?? timeline.at;
     return cutsOf(timeline).some((cut) => cut.ends.includes(symptom.node) && isWithin(end, cut, 0, BACKOFF_MS));
   }
-  // Peers report an orderer that lacks blocks.
+  // A peer's complaint about a silent orderer also counts, because peers report an orderer that lacks blocks.
   return (
     isOfLag(symptom) ||
     (symptom.type === 'complaint' && symptom.failure === 'silent' && timeline.names.kindOf(symptom.by) === 'peer')
   );
 }
 
-/** A node that has not reached this node since its last outage still uses the old, broken connection. */
+/** Whether a complaint is left over from the last outage, because its author still uses the old, broken connection. */
 function isAftermath(node: NodeHistory, before: Outage | undefined, symptom: Symptom): boolean {
   return (
     symptom.type === 'complaint' &&
     before?.to != null &&
     symptom.at - before.to <= BACKOFF_MS &&
     isOfLostProcess(symptom.failure) &&
-    // A node that was only silent never refused a connection, so a refusal cannot be a repeat of an old error.
+    // A refusal is left over only if the earlier outage lost the process. A node that was only silent never refused a connection.
     (symptom.failure !== 'refused' ||
       before.symptoms.some((one) => one.type !== 'complaint' || isOfLostProcess(one.failure))) &&
     firstAfter(node.life, before.from + SECOND) === undefined &&
@@ -161,7 +161,7 @@ function isOwnProof(timeline: Timeline, outage: Outage, kind: string, length: nu
     case 'stopped':
       return hasWitness(timeline, outage, STOPPING_MS) || wasStoppedAlone(timeline, outage.node, outage.from);
     case 'block_refused':
-      // The next orderer or peer usually sends a valid copy of the block.
+      // A refused block matters only if the peer stays stuck, because the next orderer or peer usually sends a valid copy.
       return outage.to === null && length >= APART_MS && timeline.names.kindOf(outage.node) === 'peer';
     case 'behind':
     case 'state_database_unreachable':
@@ -190,7 +190,7 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
       !isEarly && (source !== 'node' || isStanding === true || hasMissed || outage.starts.length > 0),
   );
   if (complaints.length === 0) {
-    // The node has never been reached. Starting takes a while, but not this long.
+    // The node has never been reached. That is an outage only if it has lasted longer than a start can take.
     const { at } = all.at(-1)!;
     return (
       all[0]!.source !== 'node' &&
@@ -224,11 +224,11 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   if (areOnlyStreams(timeline, node, complaints)) {
     return false;
   }
-  // A leader about which no node complains afterwards may just have lost an election.
+  // A lost leadership alone is not an outage if a new leader follows at once, because the node may just have lost an election.
   if (certain.length === 0) {
     return !timeline.views.some(({ at, leader }) => leader !== null && at > outage.from && at < outage.from + APART_MS);
   }
-  // Gossip reports the loss of a peer once, and its return as soon as it has connected again.
+  // One complaint about a peer is enough if no return follows, because gossip reports a loss once, and a return at once.
   const staysAway = ({ at, by, failure }: Complaint) =>
     (failure === 'closed' || failure === 'silent') &&
     node.life.length > 0 &&
@@ -247,7 +247,8 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
 }
 
 /**
- * A Go BFT orderer reconnects with its next message and reports a refusal, or it reports missed heartbeats. A quick restart causes neither.
+ * Whether all complaints are only about broken BFT streams, as after a quick restart. In a real outage, a Go BFT orderer also reports a
+ * refused reconnection or missed heartbeats.
  */
 function areOnlyStreams(timeline: Timeline, { channels }: NodeHistory, complaints: readonly Complaint[]): boolean {
   const joined = channels.size > 0 ? [...channels] : timeline.channels;

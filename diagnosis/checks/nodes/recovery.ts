@@ -39,7 +39,7 @@ export function recoveryOf(
   }
   const after = [
     ...lags.filter(({ isProved }) => isProved).map(({ until }) => (until ?? Infinity) - 1),
-    // The process may finish a block while it exits.
+    // Work in the second after an exit is not a recovery, because the process may finish a block while it exits.
     ...own
       .filter(({ kind }) => EXITS.has(kind))
       .map(({ at }) => Math.min(firstAfter(node.starts, at)?.at ?? Infinity, at + SECOND)),
@@ -55,16 +55,16 @@ export function recoveryOf(
   const pause = containersOf(timeline).pauses.find((one) => one.node === node.id && runsNode(one) && one.at > after);
   const until = Math.min(found?.holdsAt ?? Infinity, next + APART_MS);
   if (pause !== undefined && pause.at < until && own.every(({ kind }) => EXITS.has(kind))) {
-    // The pause is a separate outage, and keeps the new process from proving that it works.
+    // End the outage at the restart. The pause is a separate outage, and keeps the new process from proving that it works.
     const start = between(node.starts, (own.at(-1) ?? symptoms[0]!).at, pause.at).at(-1);
     if (start !== undefined) {
       const at = Math.max(start.at, after);
       return { at, work: null, holdsAt: at, isUnproved: true };
     }
   }
-  // Without a node's own log, the calls of gateways show its work. The store is not asked about short pauses.
+  // Without the node's own log, ask the store for a successful call as the proof, unless the time without symptoms is short.
   if (firstAfter(node.life, after) === undefined && Math.min(next, found?.at ?? Infinity) - after > STOPPING_MS) {
-    // Gossip reports a peer that stays away. At level info, a gateway does not log which peers responded.
+    // If gossip never missed the peer, any success is proof enough. At level info, a gateway does not log which peers responded.
     const wasBrief =
       timeline.names.kindOf(node.id) === 'peer' &&
       symptoms.every((one) => one.type === 'complaint' && one.isOfCall) &&
@@ -98,7 +98,7 @@ function contactAfter(
   after: number,
   own: readonly Report[],
 ): Recovery | null {
-  // A node that responds may still be unable to use its disk or its database.
+  // After a fault of its own, a contact in a log is no proof: a node that responds may still lack its disk or its database.
   const isOwnFault = own.some(({ kind }) => !EXITS.has(kind));
   const contact = isOwnFault
     ? node.contacts.slice(indexAfter(node.contacts, after)).find(({ source }) => source !== 'log')
@@ -106,10 +106,10 @@ function contactAfter(
   if (contact === undefined) {
     return null;
   }
-  // A restarted node that had crashed may crash again when the first request arrives.
+  // After a crash, the recovery must hold for longer, because the node may crash again when the first request arrives.
   const hasCrashed = own.some(({ kind }) => EXITS.has(kind) && kind !== 'stopped');
   const holdsAt = contact.at + (hasCrashed ? STALL_MS : contact.source === 'log' ? APART_MS : 0);
-  // A node that is cut off cannot get its blocks, however well it works.
+  // Missing blocks do not count against a node that is cut off, because it cannot get them however well it works.
   const isBehind = owesBlock(timeline, node, from, holdsAt) && !wereCut(timeline, [node.id], holdsAt);
   return holdsAt > timeline.at || isBehind ? null : { at: contact.at, work: null, holdsAt };
 }
@@ -117,7 +117,7 @@ function contactAfter(
 /** Whether the node's log continues while the node lacks a block that had been ordered by then. */
 function owesBlock(timeline: Timeline, node: NodeHistory, from: number, until: number): boolean {
   const isFollowed = timeline.isFollowedAt(from) && node.work.length > 0;
-  // The log of a replaced pod is gone, so the node's log may begin only later.
+  // A node whose log has not begun owes no block. The log of a replaced pod is gone, so the collected log may begin later.
   const hasBegun = lastUntil(node.life, until) !== undefined;
   if (!hasBegun || (!isFollowed && firstAfter(node.life, from + IN_FLIGHT_MS) === undefined)) {
     return false;

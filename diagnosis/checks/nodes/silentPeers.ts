@@ -24,7 +24,7 @@ const TEXTS = defineTexts('incident.silentPeers', {
 export const silentPeers: Check = ({ timeline, outages }) => {
   const logged = timeline.nodes.filter(({ life }) => life.length > 0);
   const from = Math.max(...logged.map(({ life }) => life.at(-1)!.at));
-  // Imported blocks may be newer than the end of every log.
+  // Apply this only to followed logs, because imported blocks may be newer than the end of every log.
   const absences = timeline.isFollowedAt(from) && timeline.at - from >= SETTLING_MS ? absencesOf(timeline) : [];
   const begun = absences.filter((one) => one.to === null && Math.abs(one.from - from) <= SETTLING_MS);
   const ids = logged

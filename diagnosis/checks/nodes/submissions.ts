@@ -17,7 +17,7 @@ export const unansweredSubmissions = memoised(({ evidence, names }: Timeline) =>
         ({ by, isOfOrdering, failure, says }) =>
           by === node && isOfOrdering && failure !== null && !says.has('relayed'),
       );
-      // The client's deadline ends the call to the last orderer, and the error does not name that orderer.
+      // Attribute a timeout without a name to the last orderer, because the client's deadline ends that call without naming it.
       const missed = uniqueIds(
         own.map(({ called, failure }) => called ?? (failure === 'silent' ? (orderers.at(-1) ?? null) : null)),
       );
@@ -32,7 +32,7 @@ export const unansweredSubmissions = memoised(({ evidence, names }: Timeline) =>
 
 /** Periods in which a gateway reached no orderer, while the orderers produced blocks and no other node lost several of them. */
 export const gatewayCutsOf = memoised((timeline: Timeline) => {
-  // Orderers that wait for a leader are all silent too.
+  // Ignore timeouts, because orderers that wait for a leader are all silent too.
   const total = unansweredSubmissions(timeline).filter(
     ({ at, channel, orderers, failure }) =>
       failure !== 'silent' && orderers.length >= Math.max(2, consentersOf(timeline, channel).at(at).length),

@@ -87,7 +87,7 @@ const ABOUT_OTHERS = new Set<NodeEventKind>([
   'peer_unreachable',
   'handshake_failed',
 ]);
-/** A node that reports an event of one of these kinds has started, whatever the request or the chaincode says. */
+/** Events about requests. They prove that the node has started, whatever text the request or the chaincode has put in them. */
 const OF_REQUESTS = new Set<NodeEventKind>(['request_refused', 'chaincode_unavailable', 'query_without_index']);
 
 /** The symptoms of each node, sorted by time. */
@@ -152,7 +152,7 @@ function isWaitAtStart(timeline: Timeline, { at, node, kind, says }: Report): bo
   }
   const later = between(timeline.reports, at, at + 10 * MINUTE).filter((one) => one.node === node && !one.isEnd);
   const last = later.findLast((one) => one.kind === kind)?.at ?? at;
-  // Older peers log their name only when they have started, and are known by their file's name until then.
+  // Also look under the peer's full name. Older peers log it only once they have started, and go by their file's name until then.
   const same = timeline.nodes.filter(({ id }) => id === node || id.replace(/^.*\//, '').startsWith(`${node}.`));
   const next = same.flatMap(({ life }) => firstAfter(life, last)?.at ?? []).toSorted((a, b) => a - b)[0];
   return (
@@ -190,7 +190,7 @@ function* reported(timeline: Timeline): Generator<Complaint> {
     if (kind === 'no_leader' && says.has('heartbeat_timeout') && leaderSeat !== null && channel !== null) {
       const leader = timeline.names.ofSeat(channel, leaderSeat);
       const since = silentSince(timeline, leader, report);
-      // A leader stops its heartbeats on purpose when a request has timed out.
+      // Do not blame the leader after a request timeout, because it then stops its heartbeats on purpose.
       if (!between(timeline.reports, since - APART_MS, since + APART_MS).some(isRequestTimeout)) {
         yield { ...common, node: leader, at: since, failure: 'inactive' };
       }
@@ -240,7 +240,7 @@ function* lostLeaders(timeline: Timeline): Generator<Complaint> {
     leaders.set(key, leader);
     if (leader === null && former !== null) {
       const seen = seenAt(at, by, TEXTS.lostLeader({ node: { node: by }, leader: { node: former } }), record);
-      // The term ends where the leader's silence began. If the leader worked until just now, that refutes the complaint.
+      // Date the complaint from the end of the term, where the silence began, unless the leader worked until just now.
       const ended = Date.parse(termBefore(timeline, channel, at)?.to ?? '');
       const last = lastUntil(timeline.node(former).life, at)?.at ?? -Infinity;
       const since =
@@ -253,7 +253,7 @@ function* lostLeaders(timeline: Timeline): Generator<Complaint> {
 function* failedCalls(transactions: readonly ReadTransaction[]): Generator<Complaint> {
   for (const errors of new Set(transactions.map((one) => one.errors))) {
     for (const { at, by, called, record, says, failure, message } of errors) {
-      // A call also times out if the node waits for a leader or a chaincode.
+      // Timeouts do not count, because a call also times out if the node waits for a leader or a chaincode.
       if (
         by !== null &&
         called !== null &&
@@ -311,7 +311,7 @@ function showsLife(timeline: Timeline, { node, at, failure }: Complaint): boolea
   if (next === null || next.isStart) {
     return false;
   }
-  // A process that closes its connections as it exits may still log something.
+  // Ignore records in the first half second, because a process that closes its connections as it exits may still log something.
   const later = timeline.nextLife(node, at + 0.5 * SECOND);
   if (later?.isStart === true && later.at - at > BRIEF_MS && failure !== 'inactive') {
     return false;

@@ -65,7 +65,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
           ),
         },
   );
-  // After a start, Raft applies old configuration changes again. FTL's orderer does not report those replays.
+  // Ignore removals in a log just after a start, when Raft replays old configuration changes. FTL's orderer reports no replays.
   const reported = timeline.reports.filter(
     (one) =>
       one.channel === channel &&

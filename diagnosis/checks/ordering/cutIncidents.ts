@@ -42,7 +42,7 @@ const TEXTS = defineTexts('incident.cut', {
   ],
 });
 
-/** An incident's nodes change with each further report, so they cannot be used for its ID. */
+/** The incident's ID uses this fixed subject, because the incident's nodes change with each further report. */
 const SUBJECT = 'cut';
 
 /** Finds broken connections between BFT consenters, with the blocks that they delay and the quorums that they break. */

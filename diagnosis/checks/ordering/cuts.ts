@@ -44,7 +44,7 @@ function findCuts(timeline: Timeline): Cut[] {
 function silenceOf(timeline: Timeline, run: readonly Report[]): Cut | [] {
   const [{ at, node, other, channel, waitedMs, isEnd }, last] = [run[0]!, run.at(-1)!];
   const { starts, life } = timeline.node(node);
-  // A process that has exited or is frozen stops repeating its report.
+  // Without a reported end, the silence ends when the report lapses, because an exited or frozen process stops repeating it.
   const lapse = Math.min(firstAfter(starts, last.at)?.at ?? Infinity, last.at + REPORT_HOLDS_MS);
   const to = last.isEnd ? last.at : lapse <= timeline.at ? (lastUntil(life, lapse - SECOND)?.at ?? last.at) : null;
   const reports = run.filter((one) => !one.isEnd);

@@ -81,7 +81,7 @@ function electionsOf(signals: Signals, channel: string): Election[] {
   const hasExited = (at: number, orderer?: string) =>
     lostOrderers(timeline, at - NOTICE_MS, at + STALL_MS).some(({ other }) => other === (orderer ?? other));
   if (!timeline.views.some((view) => view.channel === channel)) {
-    // Peers see each election as a moment without a leader.
+    // Without orderers' logs, count the moments without a leader, which is how peers see each election.
     return noLeader(signals)
       .filter((one) => one.channel === channel && !hasExited(one.from))
       .map(({ from, evidence }) => ({ at: from, former: null, seen: evidence[0]! }));
@@ -90,7 +90,7 @@ function electionsOf(signals: Signals, channel: string): Election[] {
     const seen = seenAt(at, node, TEXTS.elected({ node: { node } }));
     const former = terms[index - 1]?.node;
     if (former === undefined) {
-      // The logs may begin during the term of a leader that they never name.
+      // The first term counts if an orderer lost its leader before it. The logs may begin under a leader that they never name.
       return timeline.views.some((view) => view.channel === channel && view.leader === null && view.at <= at)
         ? { at, seen, former: null }
         : [];

@@ -62,7 +62,7 @@ function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderH
   if (isOfCuts(cause) && didLeaderKeepQuorum(timeline, channel, period.from)) {
     return null;
   }
-  // A misbehaving leader remains the leader until the view change. So does a failed leader whose followers wait for their requests.
+  // Do not use the gap between terms for a misbehaving leader, or one whose followers wait: its term lasts until the view change.
   if (cause.accusation !== undefined) {
     return tell(hadNoLeader, period);
   }

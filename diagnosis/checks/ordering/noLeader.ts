@@ -146,7 +146,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   // One orderer that has lost contact with the others does not mean that the channel has no leader.
   const led = [...latest].filter(([orderer, leader]) => leader !== null && !reporters.includes(orderer));
   const isLed = led.length >= quorumOf(consenters.at(from).length, consenters.isBft);
-  // Raft's first term has no leader.
+  // The first election belongs to the start, because Raft's first term has no leader.
   const isFirstElection = signs.some(({ says }) => says.has('first_election'));
   const isAtStart =
     isFirstElection ||
@@ -227,7 +227,7 @@ function stalledLeader(
       leaderSeat === null ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, leaderSeat) },
     );
   const complaints = logged.length > 0 ? logged : recordedComplaints(timeline, channel, signs[0]!.at);
-  // No leader can order without a quorum. BFT tolerates one fault, however few of its orderers the logs name.
+  // Do not blame the leader if the quorum is lost. BFT tolerates at least one fault, however few of its orderers the logs name.
   const { at: from } = signs[0]!;
   const away = outages.filter((one) => timeline.names.kindOf(one.node) === 'orderer' && isWithin(from, one));
   const tolerated = Math.max(1, toleratedFaults(consentersOf(timeline, channel).at(from).length));
@@ -237,7 +237,7 @@ function stalledLeader(
   const leader = { node: complaints[0].leader };
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
   return {
-    // If FTL's orderers have evidence against a leader, they report that in a separate record.
+    // Blame the leader only for complaints in Go's logs. FTL's orderers report their evidence against a leader in a separate record.
     ...(logged.length > 0 && { nodes: [leader.node], needsTransactions: false }),
     waitingSince: signs.reduce(
       (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),

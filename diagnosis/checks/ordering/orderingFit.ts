@@ -6,7 +6,7 @@ import { beganWithStop, type Outage } from '../nodes/outages.ts';
 import { isInvalidRequest, type ReadTransaction } from '../../signals/readTransaction.ts';
 import { BACKOFF_MS, SETTLING_MS } from '../durations.ts';
 
-/** A leader fails a few seconds before the others notice, and the transactions of its unfinished block are lost with it. */
+/** How long a leader may have failed before the others notice. The transactions of its unfinished block are lost with it. */
 const UNNOTICED_MS = 12 * SECOND;
 
 export const submittedAt = ({ at, submittedAfter }: ReadTransaction): number => at + (submittedAfter ?? 0);

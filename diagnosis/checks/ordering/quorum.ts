@@ -71,7 +71,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
           fit: fitOfStandstill(channel, period),
         });
         const cause = paragraph(known.cause, (isAlone ? TEXTS.only : TEXTS.none)({ channel }));
-        // Without the configuration, there may be orderers that no log names.
+        // Call it critical only if the configuration is known, because otherwise there may be orderers that no log names.
         kept.set(only, consenters.isComplete ? { ...known, severity: 'critical', cause } : known);
         continue;
       }
@@ -81,7 +81,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
       }
       let quorum = lostQuorum(timeline, channel, period, away);
       for (const hypothesis of away) {
-        // For an orderer whose log is not collected, nothing may be recorded after the quorum is restored.
+        // An orderer without a collected log counts as back with the quorum, because its return may leave no record.
         const isOnlyHeardOf =
           timeline.node(hypothesis.outage.node).life.length === 0 &&
           hypothesis.outage.symptoms.at(-1)!.at < endOf(period);
@@ -176,13 +176,13 @@ export function isAwayAt(timeline: Timeline, hypothesis: NodeHypothesis, at: num
   const isKnown = (symptom: Symptom) =>
     symptom.type !== 'complaint' ||
     symptom.isStanding === true ||
-    // No node reports when a silent orderer starts to respond again.
+    // A complaint about silence holds only for a minute, because no node reports when a silent orderer responds again.
     isWithin(symptom.at, {
       from: at - (symptom.failure === 'silent' ? MINUTE : REPORT_HOLDS_MS),
       to: at + REPORT_HOLDS_MS,
     });
   const { life, contacts } = timeline.node(node);
-  // A gateway repeats an old "connection refused" error until it reconnects, while other nodes already reach the orderer.
+  // A contact by another node overrides the complaint, because a gateway repeats an old "connection refused" until it reconnects.
   const isReached = between(contacts, at, Math.min(at + APART_MS, symptoms.at(-1)!.at)).length > 0;
   return isWithin(at, hypothesis) && (life.length > 0 || (symptoms.some(isKnown) && !isReached));
 }

@@ -31,7 +31,7 @@ const TEXTS = defineTexts('incident.removal', {
   ],
 });
 
-/** Gateways keep their connections to a removed orderer. */
+/** A removal can affect transactions for this long, because gateways keep their connections to a removed orderer. */
 const REACH_MS = 60 * MINUTE;
 
 /** Finds orderers that a configuration update removed from the consenters. */
@@ -60,7 +60,7 @@ function removalIncident({ timeline, transactions }: Signals, channel: string, r
     channel,
     nodes: [orderer],
     from: at,
-    // The update itself is in a block that the other orderers made. If the channel stops afterwards, that is a separate incident.
+    // End at the next block after the update's own block. If the channel stops afterwards, that is a separate incident.
     to: Math.min(timeline.blockAfter(channel, at + SECOND) ?? at, at + STOPPING_MS),
     title: TEXTS.title({ node, channel }),
     cause: paragraph(

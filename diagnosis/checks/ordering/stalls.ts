@@ -33,7 +33,7 @@ export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
     if ((stages.order ?? 0) < STALL_MS * 1000 || !cuts.some(isAtCut)) {
       return [];
     }
-    // A block may have been agreed while the transaction was being endorsed.
+    // Start after any block that was agreed while the transaction was still being endorsed.
     const from = Math.max(at, lastUntil(timeline.blocks(channel), at + IN_FLIGHT_MS)?.at ?? at);
     const to = timeline.blockAfter(channel, at + IN_FLIGHT_MS) ?? from;
     return to - from >= STALL_MS ? [{ channel, from, to }] : [];

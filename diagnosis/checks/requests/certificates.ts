@@ -24,7 +24,7 @@ const TEXTS = defineTexts('incident.certificate', {
 });
 
 const MAX_CERTIFICATES = 3;
-/** An orderer checks its certificates just before it logs its start. */
+/** A warning this soon before a start belongs to that start, because an orderer checks its certificates just before it logs it. */
 const SAME_START_MS = 2 * SECOND;
 
 /** Finds certificates that have expired, or that lack the host name by which their node is called. */
@@ -126,7 +126,7 @@ function expiredClients({ evidence }: Timeline, errors: Errors): Text | null {
     return TEXTS.callers({ clients: clientList(named.slice(0, MAX_CERTIFICATES)) });
   }
   const { at, says } = errors[0]!.report;
-  // Blocks do not contain the TLS certificates of clients.
+  // Offer no candidates for a TLS error, because blocks do not contain the TLS certificates of clients.
   const expired = says.has('caller_address')
     ? []
     : evidence.certificates.filter(({ identity, notAfter }) => identity !== null && Date.parse(notAfter) <= at);

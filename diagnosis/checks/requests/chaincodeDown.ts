@@ -62,7 +62,7 @@ function isOneLateCall({ transactions }: Signals, { errors, to }: Episode<Report
   return calls.length <= 1 && calls.every((call) => call.errors.length === 0);
 }
 
-/** A chaincode cannot respond while its peer cannot read the state. */
+/** Whether an overdue chaincode only waits for its peer's state database, without which it cannot respond. */
 const waitsForDatabase = ({ report }: ReportedCause, outages: readonly Outage[]): boolean =>
   report.kind === 'chaincode_overdue' &&
   outages.some(
@@ -72,7 +72,7 @@ const waitsForDatabase = ({ report }: ReportedCause, outages: readonly Outage[])
       outage.symptoms.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable'),
   );
 
-/** A node's log often names only the container. It may also name the package while the transaction names the lifecycle. */
+/** Groups an error under the chaincode of a nearby failed call, because a node's log often names only the container or package. */
 function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors): string {
   const isOfCall = (one: ReportedCause) =>
     one.transaction !== null &&
@@ -86,7 +86,7 @@ function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors):
 const peerOf = ({ cause, report, transaction }: ReportedCause): string | null =>
   cause?.id === 'endorsers_unavailable' ? null : transaction === null ? report.node : (report.other ?? report.node);
 
-/** A chaincode service is not started by the peer, and often starts only after its definition is committed. */
+/** Whether a chaincode service is unreachable. The peer does not start it, and it often starts only after its definition's commit. */
 const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chaincode_service_unreachable';
 
 /** How long a container must run before this exit for its start to count as a success. A service may take minutes to fail. */
@@ -140,7 +140,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   const { errors, to } = episode;
   const chaincode = chaincodeOf(errors);
   const { cause } = clearestOf(errors);
-  // After a crash, a chaincode refuses connections or fails to start, and that later error needs a different remedy.
+  // Also explain the last error if it differs: after a crash, a refused connection or a failed start needs another remedy.
   const last = errors.findLast(
     (one) => one.cause?.isSymptom === false && one.cause.id !== 'no_peer_combination' && peerOf(one) !== null,
   );
@@ -158,7 +158,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   return namedCause(timeline, episode, {
     area: 'chaincode',
     ...(isUncalled && { severity: 'warning' }),
-    // The first call may come long after the service has started.
+    // End the incident at its last error, because the first call may come long after the service has started.
     ...(isUncalled && to !== null && !hasStarted && { to: errors.at(-1)!.at }),
     ...(isUncalled && to === null && { wouldTell: TEXTS.untried() }),
     unavailable: { chaincode, peers },
@@ -171,12 +171,12 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
       hasStarted ? TEXTS.started({ time: timeValue(to) }) : null,
     ],
     remedy: paragraph(cause?.remedy ?? TEXTS.remedy(), later?.cause?.remedy ?? null),
-    // A peer often starts a moment before its chaincode service.
+    // Errors just after a peer's start count only if they affect a transaction, because its chaincode service often starts later.
     needsTransactions:
       to !== null &&
       timeline.node(errors[0]!.report.node).starts.some(({ at }) => at <= from && errors.at(-1)!.at - at < IN_A_ROW_MS),
     fitOfOthers: ({ summary, submittedAfter, errors: own }) => {
-      // The gateway gives up before the peer does, and logs only the timeout.
+      // A plain timeout also fits, because the gateway gives up before the peer does and logs nothing else.
       const hasTimedOut =
         summary.state === 'rejected' && submittedAfter === null && own.every(({ says }) => says.has('timed_out'));
       return summary.chaincode === chaincode && (hasTimedOut || waitedForEndorsers(summary)) ? 'by_node' : null;

@@ -19,7 +19,7 @@ const TEXTS = defineTexts('incident.commonReason', {
 export const commonReason: Check = ({ timeline, harms }) =>
   harms.flatMap((harm) => {
     const { effect, outcome, isBrief, key, transactions } = harm;
-    // Any delay causes conflicts on frequently changing keys.
+    // Skip read conflicts without a common key, because any delay causes conflicts on frequently changing keys.
     if (
       isBrief ||
       (effect !== 'invalid' && effect !== 'rejected') ||
@@ -35,7 +35,7 @@ export const commonReason: Check = ({ timeline, harms }) =>
       return [];
     }
     const { title, cause, remedy } = reason;
-    // The catalogue lists several reasons for this code. Logs that do not name the creator may also omit endorsers.
+    // Check whether too few endorsers is the reason. Skip transactions without a creator, whose logs may also omit endorsers.
     const known =
       outcome === 'ENDORSEMENT_POLICY_FAILURE' ? transactions.filter(({ summary }) => summary.creator !== null) : [];
     const areTooFew =

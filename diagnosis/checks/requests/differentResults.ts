@@ -55,9 +55,9 @@ const TEXTS = defineTexts('incident.results', {
   ],
 });
 
-/** With fewer calls, the differences are only findings of the individual transactions. */
+/** An incident needs this many differing calls. With fewer, the differences are only findings of the individual transactions. */
 const MIN_CALLS = 3;
-/** A chaincode with two random results can make the same organisation differ a few times by chance. */
+/** Blaming one organisation needs this many calls, because a chaincode with two random results can single it out by chance. */
 const CERTAIN_CALLS = 6;
 
 /** Distinguishes non-deterministic chaincode from an organisation that runs different code, by which endorsers disagree. */
@@ -132,7 +132,7 @@ function hypothesisOf(episode: Episode<Disagreement>): Hypothesis {
   return {
     kind: 'endorsements_differ',
     area: 'chaincode',
-    // Gateways may find enough endorsers that agree.
+    // Only a warning if no call failed, because gateways may find enough endorsers that agree.
     severity: failed.size > 0 ? 'error' : 'warning',
     channel,
     subject,
@@ -147,7 +147,7 @@ function hypothesisOf(episode: Episode<Disagreement>): Hypothesis {
     })),
     fit: (transaction) => {
       const { at, summary, errors: own } = transaction;
-      // No endorser failed, and the gateway still had too few endorsements.
+      // Also match calls in which no endorser failed, but the gateway still had too few endorsements.
       const isAlike =
         summary.chaincode === chaincode && own.length > 0 && own.every(({ says }) => says.has('too_few_endorsements'));
       return failed.has(transaction) ? 'by_cause' : isAlike && isWithin(at, { from, to }) ? 'by_node' : null;

@@ -22,7 +22,7 @@ const TEXTS = defineTexts('incident.divergence', {
 /** Finds peers whose commit hashes differ. The hash covers all earlier blocks, so it differs until a peer's ledger is rebuilt. */
 export const divergence: Check = ({ timeline }) =>
   timeline.channels.flatMap((channel) => {
-    // With several genesis blocks, the store holds two networks with the same names.
+    // Skip a channel with several genesis blocks, because the store then holds two networks with the same names.
     if (timeline.evidence.network.beginnings(channel).length > 1) {
       return [];
     }

@@ -3,7 +3,7 @@ import type { Moment, Timeline } from '../../signals/timeline.ts';
 
 /** Refusals of a client end only when it stops calling. Nothing proves that it will not call again, so FTL waits this long. */
 export const CLIENT_QUIET_MS = 30 * SECOND;
-/** A node repeats its report every minute, and calls again within two minutes. */
+/** A node's problem is over after this much silence, because it repeats its report every minute and calls again within two. */
 export const NODE_QUIET_MS = 2.5 * MINUTE;
 /** Errors this close together belong to one episode, even if a call succeeded in between. */
 export const IN_A_ROW_MS = 10 * SECOND;

@@ -38,7 +38,7 @@ export const nodeLimit: Check = (signals) => {
   );
 };
 
-/** In a node's own report of its limit, the other party is the caller. */
+/** Returns the node whose limit was reached. In a node's own report of its limit, `other` is only the caller. */
 const nodeOf = (timeline: Timeline, { transaction, report: { node, other, says } }: ReportedCause): string =>
   other === null || (transaction === null && says.has('too_many_requests') && timeline.node(other).life.length === 0)
     ? node
@@ -67,7 +67,7 @@ function refusedCalls(errors: Errors): Text | null {
     .map((all) => all.toSorted((a, b) => a.at - b.at || (a.count ?? 1) - (b.count ?? 1)))
     .flatMap((all) => runsOf(all, (a, b) => (b.count ?? 1) <= (a.count ?? 1)))
     .reduce((sum, burst) => sum + (burst.at(-1)!.count ?? 1), 0);
-  // Only the first lines of a burst are recorded without a count.
+  // The total is exact if it is small or all reports have a count. Only the first lines of a burst are recorded without one.
   const isExact = count < EXACT_LINE_COUNT || reports.every((one) => one.count !== undefined);
   return count < 2 ? null : (isExact ? TEXTS.refused : TEXTS.manyRefused)({ count });
 }

@@ -16,11 +16,11 @@ const TEXTS = defineTexts('incident.repetition', {
 
 /** Fewer failed calls, or failures that last less than `CLIENT_QUIET_MS`, are treated as someone's manual attempts. */
 const MIN_CALLS = 5;
-/** Errors that are caused by starting or joining stop before their third report. */
+/** An error needs this many reports, because errors that are caused by starting or joining stop before their third report. */
 const MIN_REPORTS = 3;
 const LASTING_MS = 2 * MINUTE;
 
-/** All other kinds of events are symptoms of an outage, or are not errors. */
+/** The kinds of events that can become repeated errors. All other kinds are symptoms of an outage, or are not errors. */
 const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'unrecognised',
   'request_refused',
@@ -29,7 +29,7 @@ const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'disk_slow',
   'object_storage_failed',
 ]);
-/** Healthy networks and applications cause these errors all day, or the errors only repeat what another check decides. */
+/** Causes that are ignored, because healthy networks produce them all day, or because another check already handles them. */
 const NO_EVIDENCE: ReadonlySet<string> = new Set([
   'already_done',
   'already_joined',
@@ -91,14 +91,14 @@ export const repeatedError: Check = (signals) => {
 };
 
 function isEvidence({ cause, report: { kind, other, says, failure, message }, transaction }: ReportedCause): boolean {
-  // A port scanner fails handshakes too, but it presents no certificate.
+  // A failed handshake counts only if a certificate was checked, because a port scanner also fails handshakes but presents none.
   if (!KINDS.has(kind) || (kind === 'handshake_failed' && (other !== null || !says.has('certificate_checked')))) {
     return false;
   }
   if (cause === null) {
     return failure === null && !says.has('warning') && !hasForeignText(message);
   }
-  // Calls that fail without a reason are harm with an unknown cause.
+  // A failed call counts only with a specific reason. Other failed calls are reported as harm with an unknown cause.
   return !NO_EVIDENCE.has(cause.id) && (transaction === null ? !isVague(cause) : isSpecific(cause));
 }
 

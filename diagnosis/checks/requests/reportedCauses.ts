@@ -58,7 +58,7 @@ export function reportedCauses(signals: Signals, ...kinds: readonly IncidentKind
 
 export const isOfOpenFiles = ({ cause }: ReportedCause): boolean => cause?.id === 'too_many_open_files';
 
-/** Orderers do not tell the caller why they reject its signature. */
+/** Whether an orderer rejected the transaction as forbidden. Orderers do not tell the caller why they reject its signature. */
 export const isForbidden = ({ summary, errors }: ReadTransaction): boolean =>
   summary.state === 'rejected' && errors.some(({ says }) => says.has('forbidden'));
 
@@ -95,13 +95,13 @@ function allCauses({ timeline, transactions }: Signals): ReportedCause[] {
   );
 }
 
-/** The line with which a node exits also produces an event for its cause. */
+/** Whether a report comes from the line with which its node exited. That line also produces an event for its cause. */
 const isExit = ({ reports }: Timeline, { at, node }: Report): boolean =>
   between(reports, at - 1, at).some(
     (one) => one.node === node && (one.kind === 'panic' || one.kind === 'start_failed'),
   );
 
-/** A package ID is the label and a hash, and a label is usually the name and the version. */
+/** Derives a chaincode's name from a package ID, which is a label and a hash. A label is usually the name and the version. */
 const chaincodeName = (id: string | undefined): string | null =>
   id === undefined
     ? null
@@ -125,7 +125,7 @@ function ofTransaction(transaction: ReadTransaction, releaseAt: ReleaseAt): Repo
     proving.find(({ cause }) => !cause.isSymptom) ??
     proving[0] ??
     known.find(({ cause, error }) => isSpecific(cause) && !isChaincodeText(error.message));
-  // A gateway whose chaincode call times out asks another endorser, so the transaction may still succeed.
+  // A transaction in a block counts only for unavailable chaincode, where the gateway asked another endorser after a timeout.
   if (found === undefined || (summary.block !== null && found.cause.incident !== 'chaincode_unavailable')) {
     return null;
   }

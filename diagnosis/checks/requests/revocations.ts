@@ -34,7 +34,7 @@ function aboutHolder({ evidence }: Timeline, errors: Errors) {
       errors.some(({ report }) => report.refused === `${msp}/${name}` || report.message.includes(name)),
   );
   const [certificate, ...others] = named.length > 0 ? named : before;
-  // A CA revokes all certificates of an identity together.
+  // Several certificates of one identity still identify the holder, because a CA revokes them together.
   const isAlike = ({ msp, name, revoked }: (typeof others)[number]) =>
     msp === certificate?.msp && name === certificate.name && revoked?.block === certificate.revoked?.block;
   if (certificate?.name == null || !others.every(isAlike)) {

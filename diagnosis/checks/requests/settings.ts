@@ -62,7 +62,7 @@ function nextCall(timeline: Timeline, errors: Errors, overdueMs: number): End | 
     timeline.evidence.firstSuccess({
       after,
       chaincode: chaincodeOf(errors.toReversed())!,
-      // A query needs no other organisation, and reads no private data of other organisations.
+      // After a failed transaction, require a commit. A query needs no other organisation and none of their private data.
       ...(transaction?.summary.state !== 'query' && { isCommitted: true }),
     });
   // A success proves nothing if other calls also succeeded between the errors.
@@ -93,7 +93,7 @@ function wasTransient(timeline: Timeline, errors: Errors): boolean {
   );
 }
 
-/** A peer also knows too few other peers if one of them is unavailable, or if gossip has just started. */
+/** Whether too few peers were known only because a peer was unavailable or gossip had just started. */
 function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): boolean {
   const { at, report, cause } = error;
   if (cause?.id !== 'no_peer_combination' && !report.says.has('too_few_collection_peers')) {

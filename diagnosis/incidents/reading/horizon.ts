@@ -8,7 +8,7 @@ import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvi
 /** The lead-in before the border and the time after it each have this many facts or more, and span the slowest repetition. */
 const MIN_FACTS = 250;
 const MIN_MS = 60 * MINUTE;
-/** Leaving out fewer facts is not worth a second derivation. */
+/** The horizon moves only if that leaves out this many facts. Fewer are not worth a second derivation. */
 const MIN_LEFT_OUT = 500;
 
 export interface Look {

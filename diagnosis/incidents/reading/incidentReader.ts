@@ -74,7 +74,7 @@ export class IncidentReader {
         return report;
       })
       .catch((error: unknown) => {
-        // The changes may have been applied only in part.
+        // Reload everything next time, because the changes may have been applied only in part.
         this.#revision = null;
         throw error;
       })
@@ -99,7 +99,7 @@ export class IncidentReader {
     const times = [...nodes.map(({ lastSeenAt }) => lastSeenAt), network.events.at(-1)?.to];
     const logEnds = readLogEnds(await store.checkpoints(LOG_END_PREFIX));
     const seen = Math.max(...logEnds.values(), ...times.map((time) => (time ? Date.parse(time) : -Infinity)));
-    // Older records may have been imported since, and Elasticsearch deletes them later.
+    // Records before the retention mark may exist: they may have been imported since, and Elasticsearch deletes them late.
     const firstEvent = Date.parse(network.events[0]?.from ?? '') || Infinity;
     const keptSince = Math.min(await readRetentionMark(store), this.#oldest, firstEvent);
     const inputs = [stored, this.#revision, network, transactions, seen, heartbeat?.until, keptSince, lag === null];
@@ -194,7 +194,7 @@ const NEAR_PROBLEMS = new Set<Point>([
 
 function problemTimes({ facts }: Network, transactions: readonly TroubledTransaction[]): number[] {
   const reported = facts.filter(({ record }) => NEAR_PROBLEMS.has(record.ftl.point));
-  // Conflicts and refused proposals say nothing about the work of nodes.
+  // Leave out invalid and rejected transactions, because they say nothing about the work of nodes.
   const slow = transactions.filter(({ summary }) => summary.state !== 'invalid' && summary.state !== 'rejected');
   return [...reported.map(({ record }) => Date.parse(record['@timestamp'])), ...slow.map(({ at }) => at)];
 }

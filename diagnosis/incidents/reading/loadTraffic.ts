@@ -25,7 +25,7 @@ export async function loadTraffic(
   if (latest === null) {
     return;
   }
-  // If only some of its calls were read, the failure rate of the oldest slot would seem too high.
+  // Read the oldest slot completely. With only some of its calls, its failure rate would seem too high.
   const oldest = latest - (latest % SLOT_MS);
   await readPages(store, { from: isoOf(oldest), to: isoOf(latest + 1) }, add);
   const near = [...new Set([oldest, ...times].map((at) => Math.floor(at / SLOT_MS)))].flatMap((slot) =>

@@ -5,7 +5,7 @@ import { isoOf, type Period } from '../../signals/time.ts';
 import { readPages } from './loadTraffic.ts';
 import { LoneConflictFilter } from './loneConflicts.ts';
 
-/** Skipping fewer isolated conflicts than this is not worth another search. */
+/** A period is skipped only if it has this many isolated conflicts. Fewer are not worth another search. */
 const MIN_SKIPPED = 50;
 const PROBLEMS = { hasProblem: true };
 

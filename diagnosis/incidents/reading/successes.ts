@@ -60,7 +60,7 @@ export class Successes {
     order: 'asc' | 'desc' = 'asc',
   ): Promise<TraceSummary | undefined> {
     const { after: _after, hasResponded: _hasResponded, isCommitted, isUnknown, ...conditions } = question;
-    // Without blocks, a call that succeeded is `unknown`, and has no warning.
+    // Also accept `unknown`, which is the state of a successful call if no blocks are collected. `hasProblem` excludes failed calls.
     const state = (['valid', 'query', 'unknown'] as const).filter(
       (one) => isCommitted === undefined || isCommitted === (one === 'valid'),
     );

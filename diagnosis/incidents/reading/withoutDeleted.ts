@@ -10,7 +10,7 @@ export function withoutDeleted(report: IncidentReport, before: number): Incident
   const hasRecords = ({ id, from, to, evidence }: Incident) =>
     Date.parse(from) >= before ||
     (report.affected.get(id)?.length ?? 0) > 0 ||
-    // The oldest remaining block would prove the end of every earlier incident.
+    // Evidence of the end does not count, because the oldest remaining block would prove the end of every earlier incident.
     evidence.some(({ at }) => Date.parse(at) >= before && (to === null || at < to));
   return { ...report, incidents: report.incidents.filter(hasRecords) };
 }

@@ -68,7 +68,7 @@ test.for([
   ['open', {}],
   ['ended', ENDED],
 ] as const)(
-  'neither loses nor doubles an ID of %s incidents, whichever rows an interrupted write leaves',
+  'keeps each ID of %s incidents exactly once, whichever rows an interrupted write has saved',
   async ([, fields]) => {
     const before = new Map<string, IncidentRow>();
     await run(
@@ -100,7 +100,7 @@ test('keeps the acknowledged IDs of an earlier release, whichever rows an interr
   }
 });
 
-test('withdraws nothing while a check fails, and diagnoses an incident that ended meanwhile again', async () => {
+test('withdraws no incident while a check fails, and derives an incident that ended meanwhile again afterwards', async () => {
   const rows = new Map<string, IncidentRow>();
   await run(rows, [fault('a')]);
   const unexplained = fault('b', { ...ENDED, kind: 'transactions_slow' });

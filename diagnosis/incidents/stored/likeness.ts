@@ -3,7 +3,7 @@ import type { Incident } from '../incident.ts';
 import { SLACK_MS } from './periodBasis.ts';
 import { periodOf, type StoredIncident } from './storedIncident.ts';
 
-/** Logs may have only the beginning of an ID. */
+/** Transactions are compared by the first 8 characters of their IDs, because logs may have no more. */
 export const shortIdOf = ({ txId }: { readonly txId: string }): string => txId.slice(0, 8);
 
 /** Scores the evidence that two diagnoses are about the same fault; 0 if there is none. */

@@ -51,7 +51,7 @@ export function basisReader(evidence: IncidentEvidence, readSince: number): (inc
       amounts: {
         until: Math.min(evidence.at, to),
         facts: countFactsUntil(network.facts, to) - countFactsUntil(network.facts, from),
-        // An earlier start, leader or configuration still holds in the period.
+        // Count from the beginning, because an earlier start, leader or configuration still holds in the period.
         settings:
           countFactsUntil(network.facts, to) -
           countFactsUntil(network.factsAt('node.event'), to) -
@@ -87,7 +87,7 @@ function checksumOf({ summary }: TroubledTransaction): number {
   let checksum = CHECKSUMS.get(summary);
   if (checksum === undefined) {
     const { txId, state, code, startedAt, endedAt, findings } = summary;
-    // Whether the other transactions count as slow depends on how much of the surrounding traffic is read.
+    // Only troubled transactions count. Whether the others count as slow depends on how much of the surrounding traffic is read.
     checksum = isTroubled(summary) ? crc32([txId, state, code, startedAt, endedAt, findings.length].join()) : 0;
     CHECKSUMS.set(summary, checksum);
   }

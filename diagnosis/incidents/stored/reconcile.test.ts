@@ -105,7 +105,7 @@ test.for<[string, BasisChange, Partial<PeriodBasis>]>([
 });
 
 test.for(['exampleIncident.said', 'removed.text'])(
-  'shows and limits a stored text whose template %s has changed',
+  'renders a stored text whose template %s has changed, also for a limited account',
   (id) => {
     const { json } = encodeIncident(diagnosis('a', '', { title: said({ key: 'asset1' }) }));
     const earlier = json

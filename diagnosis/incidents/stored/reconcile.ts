@@ -113,7 +113,7 @@ function continues(before: StoredIncident, now: StoredIncident, change: BasisCha
 
 const addressesIn = ({ nodes }: Incident): number => nodes.filter((id) => /:\d+$/.test(id)).length;
 
-/** Gossip may tell only much later which peer has an address. */
+/** Whether a new derivation has a name where the stored incident has an address. Gossip may reveal that name much later. */
 const hasGainedName = ({ incident: before }: StoredIncident, { incident: now }: StoredIncident): boolean =>
   now.kind === before.kind && now.nodes.length > 0 && addressesIn(now) < addressesIn(before);
 

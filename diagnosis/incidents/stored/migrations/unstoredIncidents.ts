@@ -107,7 +107,7 @@ function subjectsOf(evidence: IncidentEvidence, derived: readonly StoredIncident
     add(`limit_reached ${node}`, 'limit_reached', 'peers', node);
     add(`state_database_unavailable ${node}`, 'state_database_unavailable', 'peers', node);
   }
-  // The earlier releases did not recognise every node that the current release recognises.
+  // Also try the unresolved ID of each called node, because the earlier releases did not recognise every node.
   const called = [
     ...evidence.network.facts.map(({ record }) => record.ftl.receiver),
     ...evidence.transactions.flatMap(({ details }) => details?.steps.map((step) => step.called) ?? []),
