@@ -10,7 +10,7 @@ export interface Backoff {
 /** Exponential backoff in milliseconds. Retry 0 waits `firstMs`. */
 export function backoffDelay(retry: number, backoff: Backoff, random = Math.random): number {
   const { firstMs, maxMs, factor = 2, jitter = 0 } = backoff;
-  // The power overflows in a long outage, and 0 * Infinity is NaN.
+  // Cap the power, because it overflows to Infinity in a long outage, and 0 * Infinity is NaN.
   const delay = Math.min(maxMs, firstMs * Math.min(factor ** retry, Number.MAX_VALUE));
   return jitter === 0 ? delay : delay * (1 - jitter * random());
 }

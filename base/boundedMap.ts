@@ -5,7 +5,7 @@
 export class BoundedMap<K, V> {
   readonly #limit: number;
   readonly #map: Map<K, V>;
-  /** Kept between evictions, because a new iterator steps over all deleted entries again. */
+  /** An iterator at the oldest key. It is kept between evictions, because a new iterator would step over all deleted entries again. */
   #oldest: Iterator<K> | undefined;
 
   constructor(limit: number, entries: readonly (readonly [K, V])[] = []) {
@@ -18,7 +18,7 @@ export class BoundedMap<K, V> {
   }
 
   get(key: K): V | undefined {
-    // Most of these maps are empty most of the time, and even an empty one would hash the key.
+    // Skip the lookup if the map is empty. Most of these maps are empty most of the time, and `Map.get` would still hash the key.
     return this.#map.size === 0 ? undefined : this.#map.get(key);
   }
 
@@ -38,7 +38,7 @@ export class BoundedMap<K, V> {
   delete(key: K): boolean {
     const had = this.#map.size > 0 && this.#map.delete(key);
     if (had) {
-      // An idle iterator keeps every earlier hash table of the map in memory.
+      // Drop the iterator, because an idle iterator keeps every earlier hash table of the map in memory.
       this.#oldest = undefined;
     }
     return had;
@@ -58,7 +58,10 @@ export class BoundedMap<K, V> {
   }
 }
 
-/** Call it after each addition to a set, or to a map whose entries must keep their place when they are set again. */
+/**
+ * Removes the oldest entry of a collection that exceeds the limit. Call it after each addition. Use it instead of `BoundedMap` for a set,
+ * or for a map whose entries must keep their position when they are set again.
+ */
 export function dropOldest<K>(collection: Set<K> | Map<K, unknown>, limit: number): void {
   if (collection.size > limit) {
     collection.delete(collection.keys().next().value as K);

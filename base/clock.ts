@@ -11,7 +11,7 @@ export interface Clock {
   after(ms: number, run: () => void): Timer;
 }
 
-/** Node fires a timer with a longer delay immediately. */
+/** The longest delay of `setTimeout`. Longer delays are capped, because Node would fire the timer immediately. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 function systemClock(keepsRunning: boolean): Clock {

@@ -1,7 +1,7 @@
 /**
- * A map for work in progress, whose entries come and go thousands of times a second. A `Map` would keep its deleted values from being
- * collected in the young generation: V8 copies its table again and again, each old table refers to the next, and the first has long been
- * promoted.
+ * A map for work in progress, whose entries come and go thousands of times a second. It wraps each value in a holder, because a plain `Map`
+ * would keep deleted values from being collected in the young generation: V8 copies its table again and again, each old table refers to the
+ * next, and the first table has long been promoted.
  */
 export class InFlight<K, V> {
   readonly #holders = new Map<K, { value: V | undefined }>();

@@ -1,8 +1,8 @@
 const MIN_PREFIX_LENGTH = 3;
 
 /**
- * The most similar value. Ignores case and punctuation, and allows one or two different letters. A beginning is enough if it fits only one
- * value.
+ * Returns the known value that is most similar to the given text. Ignores case and punctuation, and allows one or two different letters. A
+ * prefix is enough if it matches only one value.
  */
 export function nearest(given: string, known: readonly string[]): string | undefined {
   const asked = plain(given.slice(0, 64));

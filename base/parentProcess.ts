@@ -6,7 +6,7 @@ import { Socket } from 'node:net';
 const DESCRIPTOR = 3;
 const VARIABLE = 'FTL_ENDS_WITH_STARTER';
 
-/** Environment variable for such a process. The pipe is the descriptor after standard error. */
+/** The environment of a process that must exit with its parent. The value is the pipe's descriptor, which follows standard error. */
 export const EXITS_WITH_PARENT: Readonly<Record<string, string>> = { [VARIABLE]: String(DESCRIPTOR) };
 
 /** Calls back if this process depends on its starter and the starter has exited. Call it only once. */
@@ -14,7 +14,7 @@ export function onParentExit(tell: () => void): void {
   if (process.env[VARIABLE] !== String(DESCRIPTOR)) {
     return;
   }
-  // Child processes do not inherit the pipe.
+  // Remove the variable, because child processes do not inherit the pipe.
   delete process.env[VARIABLE];
   const pipe = new Socket({ fd: DESCRIPTOR, readable: true, writable: false });
   pipe.on('error', () => {}).once('close', tell);

@@ -20,7 +20,9 @@ export function proxyVariable(url: URL, environment: Environment): { name: strin
 export const parseHttpAddress = (value: string): URL | null =>
   URL.parse(value.includes('://') ? value : `http://${value}`);
 
-/** Node's own reading of `NO_PROXY` has no address ranges, which clusters commonly list. */
+/**
+ * Whether a `NO_PROXY` entry matches a host and port. Unlike Node's own matching, it supports address ranges, which clusters often list.
+ */
 function covers(exception: string, host: string, port: string): boolean {
   const [, name = exception, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(exception) ?? [];
   const [base = '', bits] = name.replaceAll(/[[\]]|^\*?\./g, '').split('/');

@@ -32,7 +32,7 @@ export function timeZoneNamed(name: string): string | null {
   }
 }
 
-/** Abbreviations that mean one zone, with the summer time that people expect. */
+/** Abbreviations that need no warning, because each means one zone and has the summer time that people expect. */
 const CLEAR = /^(?:GMT|UCT|[CEMW]ET|[HJ]ST|[CE]AT)$/i;
 
 /**
@@ -69,8 +69,8 @@ export function offsetText(offset: number): string {
 }
 
 /**
- * The time at which the zone's clocks show a local time, in milliseconds since 1970. If they show it twice, this is the first time. If they
- * skip it, it is as long after the change as the local time is.
+ * Returns the instant at which the zone's clocks show a local time, in milliseconds since 1970. A repeated local time gives its first
+ * occurrence. A skipped local time is read with the offset from before the clock change.
  *
  * @param local the local time, as milliseconds since 1970 if it were in UTC
  */
@@ -104,7 +104,7 @@ export function readMoment(text: string, zone: string, edge: 'start' | 'end'): n
   }
   const written = `${year}-${month}-${day ?? '01'}T${hour ?? '00'}:${minute}:${second}.${fraction.slice(0, 3).padEnd(3, '0')}Z`;
   const local = new Date(written);
-  // `Date` reads 30 February as 2 March.
+  // Compare the result with the input, because `Date` reads 30 February as 2 March.
   if (Number.isNaN(local.getTime()) || local.toISOString() !== written) {
     return null;
   }

@@ -11,8 +11,8 @@ export const URL_PASSWORD = new RegExp(String.raw`(://[^\s:/@"[]{0,200}:)(?!${PO
 export const withoutUrlPassword = (value: string): string => value.replace(/(:\/\/[^:/[]*:).+(?=@)/s, '$1***');
 
 /**
- * For a message about requests to a URL without credentials. The parser reads `http://ann:12/x@host` as a port and a path, which may be
- * meant as a password. Errors of sockets and servers repeat each of them alone.
+ * Masks a URL's port and path in an error message if they may be a password, because the parser reads `http://ann:12/x@host` as a port and
+ * a path. The two are masked separately, because errors of sockets and servers may quote either one alone.
  */
 export function withoutPasswordOf({ port, pathname, search, hash }: URL, message: string): string {
   const [path] = /^.*@/.exec(pathname + search + hash) ?? [];

@@ -19,7 +19,7 @@ if (web.status !== 0) {
   process.exit(web.status ?? 1);
 }
 
-// An earlier build may have left folders that the sources no longer have.
+// Remove the old output, because an earlier build may have left folders that the sources no longer have.
 for (const folder of readdirSync(dist).filter((name) => name !== 'web')) {
   rmSync(join(dist, folder), { recursive: true, force: true });
 }

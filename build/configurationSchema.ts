@@ -6,7 +6,7 @@ import { OPTIONS, type OptionSpec } from '#app/config/options.ts';
 export function configurationSchema(): string {
   const properties = Object.entries(OPTIONS).map(([key, spec]) => {
     const { type, fallback, meaning, secret, entry } = spec as OptionSpec<unknown>;
-    // Keys of an entry that have a default are optional in the file, so its input is described.
+    // For lists of entries, describe the input instead of the output, because keys with a default are optional in the file.
     const { $schema: _dialect, ...schema } =
       entry === undefined
         ? z.toJSONSchema(type, { io: 'output', unrepresentable: 'any' })

@@ -1,10 +1,10 @@
-# The whole chain on one host: Filebeat ─▶ Logstash ─▶ Elasticsearch ◀─ FTL (collector, API, page), with Kibana, Prometheus and Grafana.
+# The whole stack on one host: Filebeat ─▶ Logstash ─▶ Elasticsearch ◀─ FTL (collector, API, page), with Kibana, Prometheus and Grafana.
 #
 #     cp .env.example .env      # and fill in the passwords
 #     docker compose up --detach
 #
-# Docker Engine 26 or newer (each service gets a part of the volume of certificates). Every container of this file logs with the driver
-# `local`, so that Filebeat, which reads the files of the driver `json-file`, sees the logs of Fabric's containers and not those of the chain itself.
+# Needs Docker Engine 26 or newer, because each service mounts a subpath of the certificates volume. These containers use the log driver
+# `local`, so that Filebeat, which reads the files of the driver `json-file`, ships Fabric's logs but not the stack's own.
 name: ftl
 
 x-service: &service
@@ -12,7 +12,7 @@ x-service: &service
   logging: { driver: local }
   security_opt: ['no-new-privileges:true']
 
-# The servers that other hosts reach. They read their certificates at the start, and Compose restarts a service whose labels change.
+# This label makes Compose restart the public servers when the names change, because they read their certificates only at start-up.
 x-certificate-names: &certificate-names
   ftl.certificate-names: ${CERTIFICATES_NAMES-}
 
@@ -127,7 +127,7 @@ services:
       FTL_ELASTICSEARCH_USER: ftl
       FTL_ELASTICSEARCH_PASSWORD: ${FTL_PASSWORD:?see .env.example}
       FTL_ELASTICSEARCH_CA: /certs/ca.crt
-      # What Logstash has written to Elasticsearch.
+      # Read the lines that Logstash has written to Elasticsearch.
       FTL_INBOX: 'true'
       # For Filebeats that bypass Logstash.
       FTL_BEATS: 0.0.0.0:5044
@@ -141,9 +141,9 @@ services:
       # How to create the first account: docs/operate/several-machines.md.
       FTL_SIGN_IN: required
       FTL_ACCOUNTS: /data/accounts.db
-      # The service `certificates` makes it, and gives it to Prometheus too.
+      # The service `certificates` creates this token, and gives it to Prometheus too.
       FTL_METRICS_TOKEN_FILE: /certs/metrics-token
-      # The pages' charts of nodes.
+      # The source of the nodes' charts on FTL's pages.
       FTL_PROMETHEUS_URL: http://prometheus:9090
     volumes:
       - ftl:/data
@@ -180,7 +180,7 @@ services:
         volume: { subpath: logstash }
     ports: ['${BIND:-127.0.0.1}:5044:5044']
     healthcheck:
-      # Without the pipeline's name, Logstash answers 200 even if it has not started.
+      # Ask for the pipeline by name, because otherwise Logstash answers 200 even if the pipeline has not started.
       test: [CMD, curl, --fail, --silent, --show-error, 'http://127.0.0.1:9600/_node/pipelines/intake']
       interval: 10s
       timeout: 5s
@@ -195,7 +195,7 @@ services:
       logstash: { condition: service_healthy }
     # Only root can read Docker's container logs.
     user: root
-    # Filebeat names each line after its host. Without this, that is the container's ID, which changes with each new container.
+    # Filebeat labels each line with its host name. By default, that is the container's ID, which changes with each new container.
     uts: host
     command: [--strict.perms=false]
     environment:
@@ -302,14 +302,14 @@ services:
     environment:
       # For the dashboard of single transactions. Grafana refuses an empty token.
       GRAFANA_FTL_TOKEN: ${GRAFANA_FTL_TOKEN:-none}
-      # For the data source of records. The image makes of `…__FILE` a variable with what is in the file.
+      # For the data source of records. The image sets each variable with the suffix `__FILE` to the content of that file.
       ELASTICSEARCH_USER: ftl_grafana
       ELASTICSEARCH_PASSWORD: *grafana-elasticsearch-password
       GF_ELASTICSEARCH_CA__FILE: /certs/ca.crt
       GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?see .env.example}
       GF_USERS_ALLOW_SIGN_UP: 'false'
       GF_ANALYTICS_REPORTING_ENABLED: 'false'
-      # For the dashboard of single transactions; fetched at the start, and done without where that cannot be.
+      # For the dashboard of single transactions. Grafana downloads the plugin at start-up, and runs without it if that fails.
       GF_PLUGINS_PREINSTALL: yesoreyeram-infinity-datasource@3.11.1
     volumes:
       - ../grafana/provisioning:/etc/grafana/provisioning:ro

@@ -122,7 +122,7 @@ function exporterOf(key: KeyObject, certificate: string | null): FileExporter {
   return { publicKey: createPublicKey(key), certificate, sign: (content) => sign(digestOf(key), content, key) };
 }
 
-/** Edwards curves have a digest of their own. */
+/** Returns null for keys on Edwards curves, because their signature algorithm includes its own digest. */
 function digestOf(key: KeyObject): 'sha256' | null {
   return key.asymmetricKeyType?.startsWith('ed') === true ? null : 'sha256';
 }

@@ -39,7 +39,7 @@ export const LIMITS = {
 const Sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const BlockNumber = z.int().min(0);
 const Name = z.string().max(1024);
-/** `z.array` would describe each of millions of wrong elements. */
+/** A custom check, because `z.array` would create an error for each of millions of invalid elements. */
 const Positions = z.custom<number[]>(
   (value) => Array.isArray(value) && value.every((one) => Number.isSafeInteger(one) && one >= 0),
   'must be a list of positions',

@@ -1,9 +1,12 @@
 import { countJsonParts } from '#base/json.ts';
 
-/** An object or a list of two bytes needs about 60 in memory. A manifest has one for each transaction and up to two for each file. */
+/**
+ * Limits objects and lists, because each needs about 60 bytes of memory even if its JSON has only two. A manifest has one for each
+ * transaction and up to two for each file.
+ */
 const MAX_CONTAINERS = 200_000;
 const MAX_STRINGS = 800_000;
-/** Most of them are the positions of transactions that were left out of blocks. */
+/** Most values in a manifest are the positions of transactions that were left out of blocks. */
 const MAX_VALUES = 3_000_000;
 /** Limits the nesting, because parsed values are later compared recursively. */
 const MAX_DEPTH = 64;

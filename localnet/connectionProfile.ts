@@ -22,7 +22,7 @@ export function connectionProfiles(folder: NetworkFolder, layout: Layout): reado
     });
 }
 
-/** Updates the profiles of networks from the first releases. They lack channels, so an SDK cannot find peers. */
+/** Rewrites the profiles that the first releases created. Those profiles list no channels, so an SDK cannot find peers. */
 export function completeProfiles(folder: NetworkFolder, layout: Layout): void {
   for (const [file, text] of connectionProfiles(folder, layout)) {
     if (existsSync(file) && !/^\s*"?channels"?:/m.test(readFileSync(file, 'utf8'))) {

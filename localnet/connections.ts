@@ -125,7 +125,7 @@ export class NetworkConnections {
     try {
       return this.folder.read();
     } catch {
-      // The user may be editing the file.
+      // Keep the last known layout, because the user may be editing the file.
       return this.layout;
     }
   }

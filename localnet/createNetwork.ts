@@ -80,7 +80,7 @@ export async function createNetwork(path: string, layoutText: string, options: C
   return layout;
 }
 
-/** If its policy does not exist, no client can access a resource. */
+/** Refuses an ACL that names an unknown policy, because no client could access that resource. */
 function checkAccess({ channelId, application, policies }: ChannelBundle): void {
   for (const [resource, policy] of application?.acls.configured ?? []) {
     if (policies.policy(policy) === null) {

@@ -155,7 +155,7 @@ async function approveAndCommit(chaincode: ChaincodeLayout, packageId: string, c
       limited(signal),
     );
   }
-  // Without waiting for all peers, the first proposals could fail.
+  // Wait until all peers have the definition, because the first proposals could otherwise fail.
   await Promise.all(
     members.flatMap((organization) =>
       organization.peers.map((node) =>

@@ -34,7 +34,7 @@ export async function awaitKafka(context: StartContext): Promise<void> {
     if (consensus !== 'kafka') {
       continue;
     }
-    // The channel may have other brokers by now, or have migrated.
+    // Read the current configuration, because the channel may have other brokers by now, or have migrated.
     const { orderer: section } = ChannelBundle.fromBlock(await lastConfigBlock(name, context));
     if (section?.consensusType === 'kafka') {
       context.onProgress(`connecting channel ${name} to Kafka`);

@@ -137,7 +137,7 @@ function peerStatus(
           const chaincodes = Array.from(definitions, ([key, { version }]) => `${key}:${version}`);
           return { name, height, hash, chaincodes, error: null };
         } catch (error) {
-          // An endorser without its committer reports its height, but refuses to read its state.
+          // Keep the height, because an endorser without its committer reports its height but refuses to read its state.
           return { name, height: tip.height, hash: tip.hash, chaincodes: [], error: textOfError(error) };
         }
       }),

@@ -181,7 +181,7 @@ export async function killProcess(pidFile: string): Promise<boolean> {
   return wasRunning;
 }
 
-/** A paused process handles other signals only after it is resumed. */
+/** Resumes a process with SIGCONT, because a paused process does not handle other signals. */
 function wake(pid: number): void {
   if (process.platform !== 'win32') {
     kill(pid, 'SIGCONT');

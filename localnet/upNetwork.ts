@@ -132,13 +132,14 @@ export async function joinOrderers(channelId: string, genesis: Uint8Array, conte
   const mayHaveMigrated = layout.channels.some(
     ({ name, consensus, migratedTo }) => name === channelId && (consensus === 'kafka' || migratedTo !== undefined),
   );
-  // An orderer that lost its ledger and rejoins with the genesis block would miss a migration, and start a second chain on a new topic.
+  // A rejoining orderer gets the latest configuration block. With the genesis block, it would miss a migration and start a second chain on
+  // a new topic.
   const isRejoin = mayHaveMigrated && hasChannel.includes(true) && lacking.length > 0;
   const block = isRejoin ? (await lastConfigBlock(channelId, context)).bytes : genesis;
   await Promise.all(lacking.map((address) => joinOrderer(address, block)));
 }
 
-/** Orderers that all start from the genesis block would contradict the blocks that peers have. @throws NetworkError `refused` */
+/** Refuses to start all orderers from the genesis block if peers have later blocks. @throws NetworkError `refused` */
 async function refuseSecondChain(channelId: string, { organizations }: Layout): Promise<void> {
   for (const { host, operationsPort } of organizations.flatMap(({ peers }) => peers)) {
     const height = await channelMetric(`${HOST}:${operationsPort}`, 'ledger_blockchain_height', channelId, ASK_MS);

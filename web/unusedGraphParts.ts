@@ -8,7 +8,7 @@ const UNUSED = ['layout', 'plugin'];
 export const UNUSED_MODULES =
   /node_modules[\\/](@antv[\\/](g6[\\/]esm[\\/](layouts|plugins)|layout|component|hierarchy|algorithm)|bubblesets-js|html2canvas)[\\/]/;
 
-/** G6 registers all of its layouts and plugins when it is loaded. Without them, a browser has half as much to load before it draws a graph. */
+/** Removes the layouts and plugins that G6 registers when it is loaded. A browser then has half as much to load before it draws a graph. */
 export const unusedGraphParts: Plugin = {
   name: 'ftl-unused-graph-parts',
   apply: 'build',

@@ -33,5 +33,5 @@ export function durationMs(text: string): number {
 export const doubtfulMinutes = (text: string): number | null =>
   /^0*[1-9]\d*m$/.test(text) ? Number(text.slice(0, -1)) : null;
 
-/** Also 0 for a retention such as `0d`, which keeps nothing here, but everything in many other programs. */
+/** Like `doubtfulMinutes`, but also returns 0 for a retention such as `0d`. FTL then keeps nothing, while many programs keep everything. */
 export const doubtfulRetention = (text: string): number | null => (/^0+\D/.test(text) ? 0 : doubtfulMinutes(text));

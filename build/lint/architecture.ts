@@ -2,11 +2,11 @@ export interface Part {
   readonly contains: string;
   /** The other parts that it may import. It may also import everything that those parts may import. */
   readonly imports: readonly string[];
-  /** Of these, it may import only types. */
+  /** The parts from which this part may import only types. */
   readonly types?: readonly string[];
 }
 
-/** Each part follows those that it imports. The table in CONTRIBUTING.md and the lint rule come from this. */
+/** Each part is listed after the parts that it imports. The table in CONTRIBUTING.md and the lint rule are derived from this list. */
 export const PARTS: Readonly<Record<string, Part>> = {
   'base/': { contains: 'what everybody needs: bytes, times, text, retries', imports: [] },
   'fabric/': {

@@ -10,7 +10,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 test("the package's README links only to files in the package", () => {
   const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8');
-  // The folder `dist` is made when the package is packed; a release looks there, too.
+  // Ignore links into `dist`, which exists only once the package is packed. The release script checks those links too.
   expect(brokenLinks(readme, ROOT).filter((target) => !target.startsWith('dist/'))).toEqual([]);
   const { files } = JSON.parse(readFileSync(`${ROOT}/package.json`, 'utf8')) as { readonly files: readonly string[] };
   expect(files).toEqual(expect.arrayContaining(['docs', 'dist']));
@@ -25,7 +25,7 @@ test('a release gives the unreleased changes a heading with its version and date
   expect(() => datedChangelog(dated, '0.3.0', '2026-03-05')).toThrow('no section of unreleased changes');
 });
 
-test('only a release can be published, and it names a repository only where there is one', () => {
+test("only the release's manifest is publishable, and it names a repository only if a URL is given", () => {
   const manifest = JSON.parse(readFileSync(`${ROOT}/package.json`, 'utf8')) as Record<string, unknown>;
   expect(manifest).toMatchObject({ private: true });
   const published = publishedManifest(manifest, '');

@@ -1,9 +1,9 @@
-# Filebeat for a host or for Docker: reads what Fabric's nodes write and ships it, line by line and unaltered, to Logstash or straight
-# to FTL. Nothing is decoded here: a record's ID and the chain of records are made of the bytes of the line as the node wrote it.
+# Filebeat for a host or for Docker. It ships the lines of Fabric's nodes unaltered to Logstash, or directly to FTL. Nothing is decoded
+# here, because record IDs and the hash chain of records are computed from the bytes that the node wrote.
 #
-#   SHIP_TO           who receives: Logstash (logstash:5044), or the Beats source of FTL (ftl:5044); the protocol is the same
+#   SHIP_TO           the receiver: Logstash (logstash:5044), or the Beats source of FTL (ftl:5044); the protocol is the same
 #   SHIP_CA           PEM file of the authority that signed the receiver's certificate
-#   SHIP_CERTIFICATE  PEM files by which this Filebeat shows who it is
+#   SHIP_CERTIFICATE  PEM files with this Filebeat's client certificate and key
 #   SHIP_KEY
 #   FTL_RECORDS       records of FTL's own nodes, one JSON object a line
 #   FABRIC_LOGS       stock logs of Go peers and orderers, console or JSON
@@ -22,13 +22,13 @@ filebeat.inputs:
       - '${FTL_RECORDS:/var/log/fabric/*.ndjson}-[0-9]*'
     # Filebeat decompresses only gzip.
     prospector.scanner.exclude_files: &unreadable ['\.(zst|xz|bz2|lz4|zip|tmp)$']
-    # A new file can get the inode of a deleted one, and a compressed file has a new inode. The first bytes identify both.
+    # Identify files by their first bytes, because a new file can reuse an inode, and a compressed file gets a new inode.
     file_identity.fingerprint: ~
     # A file may be compressed or deleted before it is read to its end.
     compression: auto
     close.on_state_change.removed: false
     clean_removed: false
-    # A block's record with some thousand transactions is one line.
+    # Allow long lines, because the record of a block with thousands of transactions is a single line.
     message_max_bytes: 16777216
 
   - type: filestream
@@ -56,8 +56,8 @@ filebeat.inputs:
     clean_removed: false
     prospector.scanner.symlinks: true
     message_max_bytes: 16777216
-    # Takes the line out of the driver's JSON and joins the pieces of long ones. Standard output and standard error are read together, as
-    # the container wrote them: our nodes write records to the one and their log to the other.
+    # Extracts each line from the driver's JSON, and joins split lines. It reads both streams in the order in which they were written,
+    # because FTL's nodes write records to standard output and their log to standard error.
     parsers:
       - container:
           stream: all
@@ -78,17 +78,17 @@ output.logstash:
     key: '${SHIP_KEY:/certs/tls.key}'
     verification_mode: full
 
-# What is not acknowledged is read again after a restart; a receiver knows it by its ID.
+# Unacknowledged lines are sent again after a restart. The receiver recognises duplicates by their IDs.
 queue.mem:
   events: 4096
   flush.min_events: 1024
   flush.timeout: 1s
 filebeat.shutdown_timeout: 10s
 
-# No processors: name of the host, path and offset of the line are there without.
+# No processors are needed, because each event already has the host name, the path and the offset of its line.
 processors: []
 
-# Filebeat makes no index and no template: it writes to no Elasticsearch.
+# Filebeat creates no index and no template, because it does not write to Elasticsearch.
 setup.template.enabled: false
 setup.ilm.enabled: false
 

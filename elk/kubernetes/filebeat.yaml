@@ -4,7 +4,7 @@ metadata:
   name: filebeat
   namespace: ftl
 ---
-# What autodiscover asks the API for: which pods and containers are on this node, and what they are part of.
+# Autodiscover asks the API which pods and containers run on this node, and which workloads they belong to.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -45,11 +45,11 @@ spec:
           env:
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
-            # ftl:5044 leaves Logstash out.
+            # Use ftl:5044 to bypass Logstash.
             - { name: SHIP_TO, value: 'logstash:5044' }
             - name: NODE_NAME
               valueFrom: { fieldRef: { fieldPath: spec.nodeName } }
-          # Live as long as it responds. If the receiver is down, Filebeat is not ready, but it is not restarted.
+          # Filebeat counts as live while it responds. If the receiver is down, Filebeat is not ready, but it is not restarted.
           livenessProbe:
             httpGet: { path: /, port: alive }
             initialDelaySeconds: 30

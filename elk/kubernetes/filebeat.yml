@@ -1,8 +1,8 @@
-# Filebeat on each node of a Kubernetes cluster. It ships the lines of containers whose pod asks for it, by the annotation
+# Filebeat on each node of a Kubernetes cluster. It ships the logs of the pods that have this annotation:
 #
 #     co.elastic.logs/enabled: 'true'
 #
-# line by line and unaltered: a record's ID and the chain of records are made of the bytes of the line as the node wrote it.
+# Lines are shipped unaltered, because record IDs and the hash chain of records are computed from the bytes that the node wrote.
 
 # Sent as the name of the host. The default is the name of the pod, which changes with each new pod.
 name: '${NODE_NAME}'
@@ -20,19 +20,19 @@ filebeat.autodiscover:
         # This folder also has the rotated files (`0.log.20261121-102030`). /var/log/containers links only to the current one.
         paths:
           - '/var/log/pods/${data.kubernetes.namespace}_${data.kubernetes.pod.name}_${data.kubernetes.pod.uid}/${data.kubernetes.container.name}/*.log*'
-        # The kubelet is still compressing these.
+        # Skip the files that the kubelet is still compressing.
         prospector.scanner.exclude_files: ['\.tmp$']
         prospector.scanner.symlinks: true
-        # A new file can get the inode of a deleted one, and a compressed file has a new inode. The first bytes identify both.
+        # Identify files by their first bytes, because a new file can reuse an inode, and a compressed file gets a new inode.
         file_identity.fingerprint: ~
         # A file may be compressed or deleted before it is read to its end.
         compression: auto
         close.on_state_change.removed: false
         clean_removed: false
-        # A block's record with some thousand transactions is one line.
+        # Allow long lines, because the record of a block with thousands of transactions is a single line.
         message_max_bytes: 16777216
-        # Takes the line out of what the runtime puts around it (CRI, or Docker's JSON) and joins the pieces of long ones. Standard
-        # output and standard error are read together, as the container wrote them.
+        # Extracts each line from the runtime's wrapper (CRI, or Docker's JSON), and joins split lines. Standard output and standard error
+        # are read together, as the container wrote them.
         parsers:
           - container:
               stream: all
@@ -53,21 +53,21 @@ output.logstash:
     key: '${SHIP_KEY:/certs/tls.key}'
     verification_mode: full
 
-# What is not acknowledged is read again after a restart; a receiver knows it by its ID.
+# Unacknowledged lines are sent again after a restart. The receiver recognises duplicates by their IDs.
 queue.mem:
   events: 4096
   flush.min_events: 1024
   flush.timeout: 1s
 filebeat.shutdown_timeout: 10s
 
-# Which pod and container a line is of comes with autodiscover; the rest of the metadata says nothing to a trace.
+# No processors are needed, because autodiscover adds each line's pod and container, and traces use no other metadata.
 processors: []
 
-# Filebeat makes no index and no template: it writes to no Elasticsearch.
+# Filebeat creates no index and no template, because it does not write to Elasticsearch.
 setup.template.enabled: false
 setup.ilm.enabled: false
 
-# Where the kubelet asks whether it is alive; it tells figures and no settings.
+# The endpoint for the kubelet's liveness probe. It exposes statistics, but no settings.
 http.enabled: true
 http.host: '${POD_IP}'
 http.port: 5066

@@ -61,7 +61,7 @@ spec:
             - { name: FTL_BEATS_CERTIFICATE, value: /certs/tls.crt }
             - { name: FTL_BEATS_KEY, value: /certs/tls.key }
             - { name: FTL_BEATS_CLIENT_CA, value: /certs/ca.crt }
-            # What Logstash has written to Elasticsearch.
+            # Read the lines that Logstash has written to Elasticsearch.
             - { name: FTL_INBOX, value: 'true' }
             - { name: FTL_DEAD_LETTERS, value: /data/dead-letters.ndjson }
             - { name: FTL_LOG_LEVEL, value: info }

@@ -1,12 +1,12 @@
-# The chain in a Kubernetes cluster: `kubectl apply -k elk/kubernetes`. Before that:
+# The stack in a Kubernetes cluster: `kubectl apply -k elk/kubernetes`. Prepare these first:
 #
 #   passwords.env     from passwords.env.example
 #   certificates/     CERTIFICATES=elk/kubernetes/certificates node elk/setup/setup.ts certificates
-#   eck               Elastic's operator, which makes Elasticsearch and Kibana of eck/. Where there are others, take the line out and
+#   eck               Elastic's operator, which creates Elasticsearch and Kibana from eck/. To use existing servers, remove that line and
 #                     change the addresses in setup.yaml, ftl.yaml and logstash.yaml.
 #
-# Names have no hash in them, since the operator's objects could not follow it: after a change of settings or secrets restart what uses
-# them (`kubectl rollout restart`).
+# Generated names have no hash suffix, because the operator's objects could not follow a changing name. After changing settings or secrets,
+# restart the workloads that use them (`kubectl rollout restart`).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: ftl

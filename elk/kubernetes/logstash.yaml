@@ -8,7 +8,7 @@ spec:
   selector: { app.kubernetes.io/name: logstash }
   ports: [{ name: beats, port: 5044, targetPort: beats }]
 ---
-# A set with its own disk: the queue outlives the pod.
+# A StatefulSet with its own volume, so that the queue outlives the pod.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -1,4 +1,4 @@
-# Roles, users and passwords; then Kibana's data view and searches. Each may run again.
+# Creates roles, users and passwords, and then Kibana's data view and searches. Each step can be repeated safely.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,8 +1,8 @@
-# One Logstash between Filebeat and Elasticsearch; the pipelines stand in pipelines.yml.
+# One Logstash between Filebeat and Elasticsearch. Its pipelines are listed in pipelines.yml.
 node.name: logstash
 path.data: /usr/share/logstash/data
 
-# Reached by the health check inside the container and by nobody else.
+# Only the health check inside the container can reach the API.
 api.http.host: 127.0.0.1
 api.http.port: 9600
 
@@ -13,7 +13,7 @@ pipeline.ecs_compatibility: v8
 # Events in flight are written out before Logstash ends.
 pipeline.unsafe_shutdown: false
 
-# What Filebeat was told is there, is on disk.
+# Lines are written to disk before Logstash acknowledges them to Filebeat.
 queue.type: persisted
 queue.max_bytes: 1gb
 queue.page_capacity: 64mb

@@ -16,16 +16,16 @@ export const HOLDERS = {
 
 export type Holder = keyof typeof HOLDERS;
 
-/** Where the authority lies. Only who makes certificates is to see this folder. */
+/** The subfolder with the CA's certificate and key. Only the service that issues certificates may see it. */
 const AUTHORITY = 'authority';
 const AUTHORITY_NAME = 'FTL stack';
 
 export interface CertificateOptions {
-  /** Gets a folder for each holder with `ca.crt`, `tls.crt`, `tls.key`, so that each can be given its own and no other key. */
+  /** The output folder. Each holder gets a subfolder with `ca.crt`, `tls.crt` and `tls.key`, so that it can be given only its own key. */
   readonly folder: string;
-  /** User that the keys are to belong to: what the containers run as. Absent: whoever runs this. */
+  /** The ID of the user that the containers run as, who will own the keys. By default, the current user owns them. */
   readonly owner?: number | undefined;
-  /** Further names and addresses by which the outside reaches what listens. */
+  /** Further host names and addresses at which other hosts reach the servers. */
   readonly names?: readonly string[];
   readonly now: Date;
 }
@@ -72,7 +72,7 @@ function createAuthority(folder: string, now: Date): Issued {
   return authority;
 }
 
-/** Whether a holder's folder has a certificate of this CA for exactly these names, and its key. An interrupted run may leave less. */
+/** Whether a holder's folder has a certificate of this CA for exactly these names, and its key. An interrupted run may omit files. */
 function isCurrent(place: string, authority: Issued, names: readonly string[]): boolean {
   const [ca, key, pem] = ['ca.crt', 'tls.key', 'tls.crt'].map((file) => readIfPresent(join(place, file)));
   if (ca !== authority.certificatePem || key === undefined || pem === undefined) {
@@ -86,7 +86,7 @@ function isCurrent(place: string, authority: Issued, names: readonly string[]): 
   );
 }
 
-/** An empty file, as an interrupted run leaves it, counts as absent. */
+/** Reads a file. An empty file, which an interrupted run can leave, counts as absent. */
 function readIfPresent(path: string): string | undefined {
   const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
   return text === '' ? undefined : text;

@@ -1,6 +1,6 @@
 import { sleep } from '#base/clock.ts';
 
-/** A request that Elasticsearch or Kibana did not take. */
+/** A request that Elasticsearch or Kibana refused or did not answer. */
 export class SetupError extends Error {
   override readonly name = 'SetupError';
   readonly code: 'unreachable' | 'refused';
@@ -19,17 +19,17 @@ export interface Endpoint {
 }
 
 export interface Waiting {
-  /** Milliseconds for which an endpoint may be silent, or say that it is not ready, before it is given up. */
+  /** How many milliseconds to keep retrying while the endpoint is silent or says that it is not ready. */
   readonly patienceMs: number;
   readonly retryMs: number;
   readonly tell: (line: string) => void;
 }
 
 /**
- * Sends until an answer comes that is not "not ready": a connection that is refused, a 5xx or 429, and, while Elasticsearch has not
- * read its users yet, a 401 are tried again.
+ * Sends a request, and retries while the server is not ready: after a refused connection, a 5xx or a 429, and after a 401 while
+ * Elasticsearch has not loaded its users yet.
  *
- * @throws SetupError `unreachable` when patience ends, `refused` for any other answer than 2xx
+ * @throws SetupError `unreachable` after `patienceMs`, `refused` for any other response that is not 2xx
  */
 export async function send(
   endpoint: Endpoint,
@@ -70,7 +70,7 @@ async function attempt(
       method,
       headers: {
         authorization: `Basic ${Buffer.from(`${endpoint.user}:${endpoint.password}`).toString('base64')}`,
-        // Kibana takes no change without it; Elasticsearch does not mind.
+        // Kibana refuses changes without this header, and Elasticsearch ignores it.
         'kbn-xsrf': 'ftl',
         ...(body === undefined || isForm ? {} : { 'content-type': 'application/json' }),
       },

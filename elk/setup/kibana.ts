@@ -1,10 +1,10 @@
 import { type Endpoint, send, SetupError, type Waiting } from './elastic.ts';
 
 /**
- * Brings data views and saved searches into Kibana, over those of a run before.
+ * Imports data views and saved searches into Kibana, and overwrites those of an earlier run.
  *
  * @param savedObjects NDJSON, as Kibana exports it
- * @throws SetupError `refused` if Kibana takes not all of them
+ * @throws SetupError `refused` if Kibana rejects any of them
  */
 export async function importSavedObjects(endpoint: Endpoint, savedObjects: string, waiting: Waiting): Promise<number> {
   const body = new FormData();

@@ -3,10 +3,10 @@ import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'n
 import { join } from 'node:path';
 
 /**
- * Makes the token with which Prometheus reads FTL's metrics, a file for each of them, where they are not there.
+ * Writes the token with which Prometheus reads FTL's metrics to one file for each of the two services. An existing token is kept.
  *
- * @param folder with a folder for each service
- * @param owner of FTL's file. Prometheus runs as another user, and only it can see its folder.
+ * @param folder contains a subfolder for each service
+ * @param owner the user ID that owns FTL's file. Prometheus runs as another user, and no other service can see its folder.
  */
 export function makeMetricsToken(folder: string, owner: number | undefined): void {
   const own = join(folder, 'ftl', 'metrics-token');

@@ -1,8 +1,8 @@
 import { type Endpoint, send, type Waiting } from './elastic.ts';
 
-/** Passwords that the setup gives, one for each service, so that each can be taken away alone. */
+/** The passwords that the setup assigns. Each service has its own password, so that it can be revoked separately. */
 export interface Passwords {
-  /** Undefined where something else keeps it (ECK does). */
+  /** Undefined if another tool, such as ECK, manages Kibana's password. */
   readonly kibana: string | undefined;
   readonly ftl: string;
   readonly logstash: string;
@@ -10,20 +10,20 @@ export interface Passwords {
   readonly grafana?: string | undefined;
 }
 
-/** What FTL keeps its data in; its roles reach nothing else. */
+/** The indices that hold FTL's data. FTL's roles give access to no other index. */
 const FTL_INDICES = ['ftl-*'];
-/** Logstash pipelines of earlier releases write to the indices of records, and may still run. */
+/** Includes the indices of records, because Logstash pipelines of earlier releases write to them and may still be running. */
 const LOGSTASH_INDICES = ['ftl-inbox', 'ftl-records*', 'ftl-network'];
 
-/** FTL: makes its templates and indices, writes, reads, rolls over, drops. */
+/** FTL creates its templates and indices, and writes, reads, rolls over and deletes the indices. */
 export const FTL_ROLE = {
   cluster: ['monitor', 'manage_index_templates', 'manage_ilm'],
   indices: [{ names: FTL_INDICES, privileges: ['all'] }],
 };
 
 /**
- * Logstash: adds documents and nothing else. It may create no index, so that a line that comes before FTL has created the inbox waits
- * instead of landing in an index with the wrong settings.
+ * Logstash may only add documents. It may not create an index, so a line that arrives before FTL has created the inbox waits instead of
+ * landing in an index with the wrong settings.
  */
 export const LOGSTASH_ROLE = {
   cluster: ['monitor'],
@@ -46,8 +46,8 @@ export const READER_ROLE = {
 };
 
 /**
- * Gives each service its user, with the least that it needs. Idempotent: a second run sets the same again, so that a password changed
- * in the environment is changed in the cluster.
+ * Creates a user with minimal privileges for each service. A second run applies the same settings again, so a password that was changed in
+ * the environment is also changed in the cluster.
  */
 export async function secureCluster(endpoint: Endpoint, passwords: Passwords, waiting: Waiting): Promise<void> {
   const steps = [

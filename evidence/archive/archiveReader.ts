@@ -52,7 +52,7 @@ export class ArchiveReader implements Disposable {
     if (size > maxBytes) {
       throw new EvidenceError('too_large', `${name} has ${size} bytes, more than the limit of ${maxBytes}.`);
     }
-    // Collecting the pieces first would need twice the memory.
+    // Allocate the whole buffer at once, because collecting the pieces first would need twice the memory.
     const bytes = Buffer.alloc(size);
     let at = 0;
     for await (const piece of this.pieces(name)) {
@@ -85,7 +85,7 @@ async function notOpened(path: string, cause: unknown): Promise<EvidenceError> {
   if (problem !== null) {
     return new EvidenceError('unreadable', `${problem}. ${SPECIFY}`, { cause });
   }
-  // The directory of a ZIP file is at its end, so the beginning tells whether the rest is lost.
+  // The directory of a ZIP file is at its end, so check the first bytes to distinguish a truncated ZIP file from another format.
   const reason = (await beginsLikeZip(path))
     ? 'is incomplete or damaged. Copy or download it again.'
     : `is not a ZIP file. ${SPECIFY}`;
@@ -111,12 +111,12 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, Entry>> {
       if (entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength > MAX_ENTRY_BYTES) {
         throw damaged(`the directory entry of ${fileName.slice(0, 100)} is too long`);
       }
-      // Where upper and lower case are the same, one file would replace the other when the archive is unpacked.
+      // Ignore case, because on a case-insensitive file system one file would replace the other when the archive is unpacked.
       if (names.has(fileName.toLowerCase())) {
         throw damaged(`${fileName} appears twice`);
       }
       names.add(fileName.toLowerCase());
-      // Other programs may use the name in the file's own header, or ignore a Unicode name in an extra field.
+      // All copies of the name must agree, because other programs may use the local header's name, or ignore a Unicode extra field.
       const { fileName: localName } = await zip.readLocalFileHeaderPromise(entry);
       if (!localName.equals(entry.fileNameRaw) || !localName.equals(Buffer.from(fileName))) {
         throw damaged(`${fileName} has two names`);

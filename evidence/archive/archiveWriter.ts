@@ -43,7 +43,7 @@ export class ArchiveWriter {
       const stream = Readable.from(counted(), { objectMode: false });
       stream.once('end', () => done.resolve());
       stream.once('error', (error) => {
-        // yazl does not forward errors of its sources.
+        // Destroy the output here, because yazl does not forward errors of its sources.
         (this.#zip.outputStream as Readable).destroy(error);
         done.reject(error);
       });

@@ -35,7 +35,7 @@ export class Certificates {
     const used = new Set<string>();
     for (const [fingerprint, identity] of this.#found) {
       const base = certificatePrefix(identity.mspId, identity.commonName ?? fingerprint);
-      // An identity can have several certificates. Some file systems do not distinguish upper and lower case.
+      // Add the fingerprint if the name is taken, because an identity can have several certificates. Ignore case, as some file systems do.
       const path = used.has(base.toLowerCase()) ? `${base}-${fingerprint.slice(0, 16)}` : base;
       used.add(base.toLowerCase());
       await writer.add(`${path}.pem`, { kind: 'certificate', msp: identity.mspId }, [identity.pem ?? '']);

@@ -179,7 +179,8 @@ class Export {
 
   /** Yields the unsigned records: those from logs and blocks, and those of nodes whose stream is not in the file. */
   async *#otherRecords(keys: readonly TraceKey[]): AsyncGenerator<string, void> {
-    // Records about a block belong to all its transactions. With limited visibility, the store shows different fields for each.
+    // A block's records belong to all its transactions, and are written once. With limited visibility they are written once per
+    // transaction, because the store shows different fields for each.
     const isSame = (this.#options.visibility ?? null) === null;
     const written = new Set<string>();
     for (const key of keys) {

@@ -24,7 +24,7 @@ export async function keyTransactions(
     for (const { txId, block, index } of page.items) {
       transactions.push({ channel, txId, block: { number: block, index, hash: null } });
     }
-    // A file for a user with limited visibility states only once what is hidden.
+    // Skip the gaps of hidden versions, because a file for a user with limited visibility has one general note about hidden data.
     for (const gap of page.gaps.filter(({ kind }) => kind !== 'hidden')) {
       gaps.add(english(gapText(gap)));
     }

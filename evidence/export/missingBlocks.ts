@@ -13,7 +13,7 @@ export async function missingBlocks(options: PlanOptions, modules: PlanModules):
   const writer: BlockWriter = {
     async add(_path, _attributes, content) {
       for await (const _ of content) {
-        // Only reading the headers shows where they end.
+        // Read and discard the content, because only reading the headers shows where they end.
       }
     },
     miss: (what, text) => void missing.set(text, { what, text }),

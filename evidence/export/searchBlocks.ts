@@ -81,12 +81,12 @@ class Search {
     if (first === undefined || last === undefined) {
       return;
     }
-    // The blocks between an organisation's blocks belong to other organisations.
+    // Read the whole range only for a period. The blocks between an organisation's blocks belong to other organisations.
     const isRange = this.#selection.subject.kind === 'period' && last - first < this.#maxBlocks;
     for (const number of isRange ? numbersFrom(first, last) : numbers) {
       const block = await this.#modules.blocks.block(channel, number);
       const hash = hashes.get(number) ?? null;
-      // The source may belong to another network, so its other blocks must not get into the file.
+      // Stop unless the source has the block that the store names. It may belong to another network, whose blocks must not get in.
       if (hashes.has(number) && (block === null || (hash !== null && !hasHeaderHash(block, hash)))) {
         return;
       }
@@ -119,7 +119,7 @@ class Search {
       }
       const transactions = transactionsOf(block);
       if (!(await this.#list(channel, transactions))) {
-        // While a period lasts, the ledger is always a little ahead of the store.
+        // Report no gap at the end of a period that is still running, because the ledger is always a little ahead of the store.
         if (side === 'start' || this.#selection.to <= now.getTime() * 1000) {
           this.result.missing.push(notInStore(channel));
         }

@@ -146,7 +146,7 @@ describe.each([
       const outcome = await outcomeOf(evidence);
       expect(outcome !== 'same' || isStated, `${path.join('.')} = ${JSON.stringify(value)}`).toBe(true);
     };
-    // Every field that a proof is about gets its turn. The many stated ones are sampled.
+    // Test every field that a proof covers. The many fields that are only stated are sampled.
     for (const name of names.filter((one) => !STATED.test(one))) {
       await fc.assert(
         fc.asyncProperty(fc.nat(), fc.nat(), (which, how) => check(name, which + name.length, how + name.length)),

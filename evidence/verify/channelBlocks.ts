@@ -22,16 +22,16 @@ export interface CheckedBlock {
   /** It has all its transactions, and they match the hash in its header. */
   readonly isWhole: boolean;
   readonly isConfiguration: boolean;
-  /** Null unless they satisfy the configuration that the block was made under. */
+  /** Null unless the block's signatures satisfy the configuration that the block was made under. */
   readonly signatures: BlockSignatures | null;
-  /** The configuration block before this one, if the organisations approved the update as that one requires. */
+  /** The number of the previous configuration block, if the organisations approved this update as that configuration requires. */
   readonly approvedUnder: number | null;
 }
 
 export interface BlockSignatures {
   readonly configuration: number;
   readonly signers: readonly Signer[];
-  /** True if no CA has certified any of the signers as a client, an administrator or a peer. */
+  /** False if a CA has certified any of the signers as a client, an administrator or a peer. */
   readonly areOrderers: boolean;
 }
 
@@ -76,7 +76,7 @@ export class ChannelBlocks {
         `The configuration in ${part.path} exceeds the limit of ${LIMITS.configurationBytes} bytes.`,
       );
     }
-    // Without any transaction, a block does not name its channel.
+    // Only transactions name a block's channel, so assume the expected channel for a reduced block that has none left.
     const named = block.channel ?? (isWhole ? null : this.channel);
     if (number !== part.number || named !== this.channel) {
       this.#report.fail('wrong_block', `${part.path} contains block ${number} of ${named ?? 'no channel'}.`);
@@ -131,7 +131,7 @@ export class ChannelBlocks {
     return matches && malformed === null;
   }
 
-  /** No hash covers what is left of a reduced block, so a configuration in it could be anything. */
+  /** Refuses a configuration block with omitted transactions. No hash covers what is left, so its configuration could be forged. */
   #checkReduction(block: BlockView, omitted: readonly number[]): boolean {
     const name = `${block.number} of ${this.channel}`;
     if (block.number === 0 || block.envelopes.some(isConfigEnvelope) || lastConfigOf(block) === block.number) {
@@ -172,7 +172,7 @@ export class ChannelBlocks {
   async #signatures(block: BlockView, configuration: Configuration | null): Promise<BlockSignatures | null> {
     const name = `block ${block.number} of ${this.channel}`;
     try {
-      // Each signature covers the rest of this metadata.
+      // Limit the bytes to verify, because each signature covers the rest of this metadata.
       if ((block.metadata[0]?.length ?? 0) * block.signatures.length > LIMITS.signedBytes) {
         throw new EvidenceError('too_large', `The signatures of ${name} are larger than any that orderers write.`);
       }

@@ -92,7 +92,7 @@ describe('trust', () => {
   });
 
   it('lists the CA that signed a reduced block which no chain links with its configuration', async () => {
-    // Such a header makes the blocks before it authentic.
+    // The header of the reduced block makes the blocks before it authentic.
     const { evidence, last } = await exported();
     const { number, previousHash, dataHash, metadata } = last;
     const reduced = BlockView.fromParts({

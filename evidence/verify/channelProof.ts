@@ -36,7 +36,7 @@ export class ChannelProof {
         this.#confirmed.add(number);
       }
     }
-    // A late block can make an early configuration authentic, and that one the blocks that were signed under it.
+    // Repeat until nothing changes: a late block can authenticate an early configuration, which authenticates the blocks signed under it.
     for (let hasGrown = true; hasGrown; ) {
       hasGrown = false;
       for (const { number, signatures } of blocks.checked.values()) {
@@ -149,7 +149,7 @@ export class ChannelProof {
       }
       // Even if nothing is proved about this block, its header may be what makes earlier blocks authentic.
       this.#authorities.under(this.#trustIn(configuration), { areOrderers: true })(signers);
-      // A header does not name its channel, and the same orderers sign the headers of all channels.
+      // Require a whole or linked block, because a header does not name its channel, and the same orderers sign for all channels.
       if (isWhole || isLinked) {
         proved.push({ number, names, isRuleProved: this.isAuthentic(configuration) });
       }

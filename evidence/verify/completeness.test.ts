@@ -31,7 +31,7 @@ afterAll(async () => {
   folder.remove();
 });
 
-/** Leaves out transactions, and the certificates, which would betray that. */
+/** Leaves out transactions. It also removes the certificates, because they would reveal the omission. */
 function without(isDropped: (trace: Trace) => boolean, ...blocks: number[]): EvidenceFiles {
   const evidence = new EvidenceFiles(files);
   evidence.editTraces((trace) => (isDropped(trace) || blocks.includes(trace.block?.number ?? -1) ? null : trace));

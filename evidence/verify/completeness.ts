@@ -44,8 +44,8 @@ export class Completeness {
   }
 
   /**
-   * @param listedBlocks those of the listed transactions
-   * @param mayHaveNoBlocks even an honest exporter may have no signed block of this channel
+   * @param listedBlocks the numbers of the blocks that contain the listed transactions
+   * @param mayHaveNoBlocks whether even an honest exporter may have no signed block of this channel
    */
   report(listedBlocks: readonly number[], mayHaveNoBlocks: boolean, proof: ChannelProof, report: Report): void {
     const { channel } = proof;

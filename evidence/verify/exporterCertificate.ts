@@ -40,7 +40,7 @@ export function exporterAuthority(
   let vouching: { readonly signer: Signer; readonly restOn: RestOn } | null = null;
   for (const { bundle, restOn } of [...configurations, ...trust.blocks.flatMap(trustedConfigurationIn)]) {
     const signer = signerIn(pem, bundle, trust);
-    // Block 0 and a CA certificate know nothing of a later revocation.
+    // One revocation overrides all other sources, because block 0 and a CA certificate cannot show a later revocation.
     if (signer === 'revoked') {
       return null;
     }

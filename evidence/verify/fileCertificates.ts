@@ -106,7 +106,7 @@ export class FileCertificates {
     }
   }
 
-  /** Only at the end of a channel is it known which of its configurations are valid. */
+  /** Decides the membership of the nodes' certificates. Call it after a channel's last block, when its valid configurations are known. */
   finishChannel(proof: ChannelProof): void {
     for (const [certificate, all] of this.#nodes) {
       const findings = all.splice(0).filter(({ configuration }) => proof.identifiesSigners(configuration));

@@ -39,7 +39,7 @@ export class HeaderChain {
     this.#links.set(number, link);
     this.#starts = null;
     this.#last = Math.max(this.#last, number);
-    // Repeated lines take no memory, but time.
+    // Count the lines too, because repeated lines take no memory but still cost time.
     if (Math.max(this.#links.size, this.#lines) > LIMITS.headers) {
       throw new EvidenceError('too_large', `The file has more than ${LIMITS.headers} headers of ${this.#channel}.`);
     }

@@ -59,7 +59,7 @@ export class PartReader {
         [pending, size, start] = [[], 0, end + 1];
       }
     }
-    // Other programs would read the rest as one more line.
+    // Refuse bytes after the last line break, because other programs would read them as one more line.
     if (size > 0) {
       throw new EvidenceError(
         'bad_archive',

@@ -76,7 +76,8 @@ export async function verifyChannel(
   for (const part of blockParts.toSorted((one, other) => (one.number ?? 0) - (other.number ?? 0))) {
     const bytes = await reader.bytes(part, LIMITS.blockBytes);
     await check(bytes, part);
-    // Decoders refer to their last input, so a large block would stay in memory beside the next. Only configurations are needed later.
+    // Free a large block's buffer, because decoders refer to their last input, which would stay in memory beside the next block. Only
+    // configuration blocks are needed later.
     if (bytes !== null && bytes.length > LIMITS.configurationBytes) {
       (bytes.buffer as ArrayBuffer).transfer(0);
     }

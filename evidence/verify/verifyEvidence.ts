@@ -126,7 +126,7 @@ async function verifyChannels(modules: ChannelModules): Promise<{
   const configurations: VouchingConfiguration[] = [];
   for (const channel of new Set([...listedOf.keys(), ...partsOf.keys()])) {
     const listed = listedOf.get(channel);
-    // Such a channel could only serve to bring in the CAs of its configuration.
+    // Refuse a channel without listed transactions, because it could only serve to bring in the CAs of its configuration.
     if (listed === undefined) {
       modules.report.fail('other_subject', `The file has blocks of ${channel}, but lists none of its transactions.`);
       continue;
@@ -145,7 +145,7 @@ async function verifyChannels(modules: ChannelModules): Promise<{
 /** Names everything in the file that is not proved. */
 function reportClaims({ subject, missing }: Manifest, trust: Trust, report: Report): void {
   for (const { what, text } of missing) {
-    // Whether a block is there does not depend on what the exporter says.
+    // Skip the exporter's notes about missing blocks, because the verifier checks for itself which blocks are there.
     if (what !== 'block') {
       report.add('missing', what, `The exporter says: ${text}`);
     }

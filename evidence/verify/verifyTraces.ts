@@ -12,7 +12,7 @@ import { inSentence, type Report, transactionName, type ProofStatus } from './re
 import type { KnownTransaction } from './verifyChannel.ts';
 
 const Text = z.string().nullable();
-/** `z.array` would describe each of millions of wrong elements. */
+/** A custom check, because `z.array` would create an error for each of millions of invalid elements. */
 const List = z.custom<unknown[]>(Array.isArray);
 const Ids = z.custom<string[]>((value) => Array.isArray(value) && value.every((one) => typeof one === 'string'));
 
@@ -165,12 +165,12 @@ function compareContents(trace: TraceLine, { inBlock, isProved }: KnownTransacti
   }
 }
 
-/** A difference is never called proved. It makes the file wrong unless an honest trace can have it. */
+/** Returns the status of a difference between a trace and its block: `failed`, unless an honest trace can differ in that way. */
 function statusOfDifference(field: keyof Contents, trace: TraceLine, signed: Contents): ProofStatus {
   const hasReadBlock = trace.readWriteSets.length > 0 || trace.configUpdate !== undefined;
   // Nodes also log endorsers whose response was not used, chaincodes that others called, and the author of an update as its creator.
   const logsMayDiffer = field === 'endorsers' || field === 'chaincode' || signed.type === 'CONFIG';
-  // A trace combines all transactions with its ID.
+  // A trace with duplicates may differ too, because it combines all transactions with its ID.
   if (trace.duplicates.length > 0 || (logsMayDiffer && !hasReadBlock)) {
     return field === 'endorsers' ? 'stated' : 'missing';
   }
@@ -217,7 +217,7 @@ function compareKey({ txId, readWriteSets, duplicates }: TraceLine, name: KeyInC
 function parse(line: string): TraceLine {
   try {
     const content: unknown = JSON.parse(line);
-    // With a field twice, other programs could read another value than the one that was compared.
+    // The line must round-trip, because with a duplicate field other programs could read a different value than the verifier.
     if (JSON.stringify(content) === line) {
       return TraceLine.parse(content);
     }

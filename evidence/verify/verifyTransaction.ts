@@ -68,7 +68,7 @@ export function reportTransaction(
   reportSignatures(listed, found, proof, report);
 }
 
-/** An ID can be on the ledger more than once, and the exporter chooses which blocks to show. */
+/** Reports possible other copies of a transaction. An ID can occur twice in the ledger, and the exporter chooses the blocks to show. */
 function reportOtherCopies(
   { transaction, block, ownsId }: FoundTransaction,
   proof: ChannelProof,
@@ -120,7 +120,7 @@ function reportSignatures(
       report.fail('transaction_signature', `${name} is not signed as its block says: ${signatures.reason}.`);
       return;
     }
-    // Anybody can break a signature in a reduced block, or remove a CA from a configuration that no hash covers.
+    // Require authentic blocks, because anybody can break a signature in a reduced block, or remove a CA from an unhashed configuration.
     const isProved = proof.isAuthentic(block) && proof.isAuthentic(signatures.configuration);
     report.add(
       isProved ? 'proved' : 'stated',
@@ -265,7 +265,7 @@ export function reportAbsent(
       (count) => `${count} transactions were queries, and queries are not written to blocks. ${FTL_ALONE}`,
     );
   } else {
-    // Most periods have proposals that were never submitted. Whether a period lacks blocks is decided from the blocks.
+    // In a period, this is not a gap, because most periods have proposals that were never submitted. `Completeness` finds missing blocks.
     report.addTo(
       why.isAlone ? 'missing' : 'stated',
       'no_block',

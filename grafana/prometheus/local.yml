@@ -14,7 +14,7 @@ rule_files: ['rules/*.yml']
 #         - targets: ['127.0.0.1:9093']
 
 scrape_configs:
-  # What `ftl network create` wrote of its nodes.
+  # The targets that `ftl network create` wrote for its nodes.
   - job_name: fabric
     file_sd_configs:
       - files: ['../../ftl-data/network/connections/prometheus-*.json', 'targets/*.json', 'targets/*.yml']
@@ -22,7 +22,7 @@ scrape_configs:
       - { source_labels: [node], target_label: instance }
 
   - job_name: ftl
-    # As soon as there is an account:
+    # Uncomment this once FTL has an account:
     # authorization: { credentials_file: secrets/ftl-token }
     static_configs:
       - targets: ['127.0.0.1:3850']

@@ -1,4 +1,4 @@
-# For the chain of elk/docker-compose.yml. Without containers: local.yml beside this file. What it means: docs/operate/monitoring.md.
+# For elk/docker-compose.yml. Without containers, use local.yml beside this file. See docs/operate/monitoring.md.
 global:
   scrape_interval: 15s
   scrape_timeout: 10s
@@ -28,11 +28,11 @@ scrape_configs:
 
   # FTL: collector, server, and what it finds in the traces.
   - job_name: ftl
-    # secrets/README.md says how to make it. An FTL without sign-in ignores it.
+    # secrets/README.md says how to create the token. An FTL without sign-in ignores it.
     authorization: { credentials_file: secrets/ftl-token }
     static_configs:
       - targets: ['ftl:3850']
-    # A collector that runs apart tells where `ftl collect --metrics` says: add HOST:PORT.
+    # For a separate collector, add the HOST:PORT of its `ftl collect --metrics` to the targets.
     # Behind a proxy that ends TLS:
     # scheme: https
     # tls_config:

@@ -27,7 +27,7 @@ export async function chaosStatus(folder: NetworkFolder, layout: Layout): Promis
     if (pid !== null && (await isPaused(pid))) {
       paused.push(name);
     }
-    // A process that FTL has stopped has no PID file.
+    // A leftover PID file means a kill or a crash, because FTL removes the file when it stops a process.
     if (pid === null && existsSync(pidFile)) {
       killed.push(name);
     }

@@ -102,7 +102,7 @@ async function changeCuts(
   const deadline = Date.now() + APPLY_MS;
   while (appliedRevision(file) < revision) {
     const pid = await runningProcess(pidFile);
-    // The node applies the file when it runs again.
+    // Do not wait for a stopped or paused node. It applies the file when it runs again.
     if (pid === null || (await isPaused(pid))) {
       return;
     }

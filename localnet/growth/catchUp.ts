@@ -24,7 +24,7 @@ export async function catchUp(
   context: StartContext,
 ): Promise<void> {
   const { connections, signal } = context;
-  // The metric needs no access to the channel, which the peer grants to its organisation only after the blocks that add it.
+  // Read the height from a metric, because the peer gives its own organisation access only after committing the blocks that add it.
   const ask = (): Promise<number | null> =>
     channelMetric(`${HOST}:${peer.operationsPort}`, 'ledger_blockchain_height', channelId, ASK_MS);
   await awaitHeight(ask, { host: peer.host, channelId, height }, context);

@@ -51,7 +51,7 @@ export async function completeOrdererChange(context: StartContext): Promise<Layo
   }
   const { host, change } = changing.orderer;
   await (change === 'joining' ? admit : retire)(changing, context);
-  // The user may have changed the file in the meantime.
+  // Read the layout again, because the user may have changed the file in the meantime.
   const current = context.folder.read();
   const after = withOrderer(current, host, change === 'joining' ? 'serving' : 'removed');
   // The client files list a new orderer only from now on, and never list an orderer that is removed before this point.

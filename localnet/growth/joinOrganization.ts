@@ -17,7 +17,7 @@ export async function joinOrganization(
   context: StartContext,
 ): Promise<Layout> {
   const { folder, layout, onProgress } = context;
-  // The peers start before the channels change, because a port may be in use.
+  // Start the peers first, so that a port that is in use causes a failure before any channel has changed.
   await startPeers(organization.peers, packages, context);
   for (const channel of layout.channels) {
     onProgress(`adding ${organization.name} to the configuration of channel ${channel.name}`);
@@ -25,7 +25,7 @@ export async function joinOrganization(
   }
   const peers = organization.peers as readonly [PeerLayout, ...PeerLayout[]];
   await connectPeers(organization, peers, layout.channels, packages, context);
-  // The user may have changed the file in the meantime.
+  // Read the layout again, because the user may have changed the file in the meantime.
   const current = folder.read();
   const after = withMember(current, organization.name);
   for (const file of updateClientFiles(folder, withoutJoining(current), after)) {

@@ -135,7 +135,7 @@ type Nodes<P> = Pick<OrganizationLayout<P>, 'peers' | 'orderers'>;
 
 async function withPorts(layout: Layout, nodes: Nodes<PortRequest>): Promise<Nodes<number>> {
   const organization = { name: '', mspId: '', domain: '', users: 0, joining: false, ...nodes };
-  // A node of the network may be stopped, so that its port looks free.
+  // Reserve the network's own ports, because the port of a stopped node looks free.
   const reserved = new Set([
     ...portRequests(layout).map(([, port]) => port),
     ...layout.removedOrderers.map(({ port }) => port),

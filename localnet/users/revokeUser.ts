@@ -46,7 +46,8 @@ export async function revokeUser(
     publishRevocations(organization, context),
   );
   const pending = new Set(unconfirmed);
-  // A peer's local MSP decides who installs chaincode and joins channels, and is read only at the start.
+  // Restart the peers for a revoked administrator. The local MSP decides who installs chaincode and joins channels, and a peer reads it
+  // only at start-up.
   for (const { host } of certificate.subject.organizationalUnits.includes('admin') ? organization.peers : []) {
     const pid = await runningProcess(folder.node(host).pid);
     if (pid !== null && (await isPaused(pid))) {

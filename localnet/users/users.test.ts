@@ -49,7 +49,7 @@ describe('users of a local network', () => {
     await expect(add('ann')).rejects.toMatchObject({ code: 'exists' });
   });
 
-  it('gives a revoked user a new certificate, and a later peer the revocation of the old one', async () => {
+  it('gives a revoked user a new certificate, and a peer that is added later refuses the old certificate', async () => {
     const { user } = await add('bob', { organization: 'Org2MSP' });
     const [paths, { domain }] = [folder.organization(user.organization), user.organization];
     const old = certificateOf(folder, user);

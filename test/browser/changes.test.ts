@@ -31,7 +31,7 @@ test.for([
   expect(await page.locator('.change-mark[data-weakened="true"]').getAttribute('aria-label')).toContain(weakened);
   for (const name of links) {
     await page.getByRole('link', { name, exact: true }).click();
-    // Audit opens with the report, which has links of the same names and may still change its address.
+    // Wait for each page, because Audit opens with the report, which has links of the same names and may still change its URL.
     await page.locator(name === links[0] ? 'main:has(h1):not(:has(.network-verdict))' : '.changes-page').waitFor();
   }
   await page.waitForURL(/from=2026-11-01&to=2026-11-30/);

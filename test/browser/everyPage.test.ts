@@ -130,7 +130,7 @@ test.concurrent.for([
           .catch(() => problems.push(`${path} is wider than ${width} px`));
       }
       problems.push(...(await accessibilityProblems(page)).map((problem) => `${path}: ${problem}`));
-      // An element with a positive tabindex would come before the link that skips the menu.
+      // No element may have a positive tabindex, because it would come before the link that skips the menu.
       const early = page.locator('[tabindex]:not([tabindex="0"], [tabindex="-1"])').first();
       await early.waitFor({ state: 'detached', timeout: 20_000 }).catch(() => problems.push(`${path}: tab order`));
     }

@@ -264,7 +264,7 @@ test('the verdict turns grey when the server takes requests and does not respond
   await verdictOf(page).and(page.locator('[data-state="ok"]')).waitFor();
   // The chart's legend marks the transactions that were valid, which says nothing about the present.
   await page.locator('main li[data-outcome="valid"]').getByText('✔').waitFor();
-  // Until a request hangs, the response to an earlier one can make the verdict green again.
+  // Wait until a request hangs, because the response to an earlier request can make the verdict green again.
   let isHanging = false;
   await page.route('**/api/v1/status', () => {
     isHanging = true;

@@ -49,7 +49,7 @@ function delayed({ id, record }: StoredRecord, ms: number): StoredRecord {
 }
 
 test('shows on the overview whether ledgers agree, why latency rose and which function fails most', async () => {
-  // The list draws only the rows that fit.
+  // Use a tall window, because the list draws only the rows that fit.
   await using opened = await openPage(browser, ftl.url, { viewport: { width: 1440, height: 1200 } });
   const { page, complaints } = opened;
   await page.goto(ftl.url);

@@ -181,7 +181,7 @@ test('reads a date in the selected time zone, and keeps the zone in a shared URL
     await box.press('Enter');
   };
   await day('2026-11-21');
-  // The date does not change the total, so the total cannot show that the search was applied.
+  // Wait for the title, because the date does not change the total, which therefore cannot show that the search was applied.
   await expect.poll(() => page.title()).toContain('since:2026-11-21');
   const all = await expectTotal('limit=1');
   await page.getByRole('button', { name: /^Settings/ }).click();

@@ -69,7 +69,7 @@ test('a healthy network under steady load shows no alarm', async () => {
     await page.goto(`${ftl.url}/?live=1`);
     await page.locator('.results .row').first().waitFor();
     const end = performance.now() + WATCHED_MS;
-    // A slow machine gets more time for its transactions.
+    // Keep watching for up to a minute longer if a slow machine has not produced enough transactions yet.
     for (; performance.now() < end + (hasSeenLoad() ? 0 : 60_000); await page.waitForTimeout(LOOK_MS)) {
       const answer = await fetch(`${ftl.url}/api/v1/traces?sort=startedAt&order=desc&limit=200`);
       seen = TraceList.parse(await answer.json()).items;
@@ -141,7 +141,7 @@ test.each([
 );
 
 test('lists ended incidents on the alerts page', async () => {
-  // The test's own connections reconnect with a delay.
+  // Wait for the test's own connections, which reconnect with a delay.
   await network.up();
   await page.goto(`${ftl.url}/alerts`);
   const ended = page.locator('[data-group="over"]');

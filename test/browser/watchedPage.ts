@@ -19,7 +19,7 @@ export async function openPage(
 ): Promise<WatchedPage> {
   const complaints: string[] = [];
   const viewport = { width: 1440, height: 900 };
-  // Without a GPU, an animated placeholder takes a third of a core.
+  // Turn animations off, because without a GPU an animated placeholder takes a third of a core.
   const reducedMotion = 'reduce';
   const context = await browser.newContext({ viewport, reducedMotion, timezoneId: 'UTC', locale: 'en-GB', ...options });
   // Use the same timeout as `expect.poll`.

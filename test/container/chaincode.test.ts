@@ -16,7 +16,7 @@ import { type ChaincodeEngine, startChaincodeEngine } from '../kit/container/cha
 import { needs } from '../kit/setup/needs.ts';
 
 const BUILDER = fileURLToPath(new URL('../chaincode/builder', import.meta.url));
-/** The suite may get hardly any CPU time. */
+/** A very long timeout, because the suite may get hardly any CPU time. */
 const LONG_MS = 1_800_000;
 const PATIENT = {
   executeTimeoutMs: LONG_MS,

@@ -17,7 +17,7 @@ import { tracesAt } from '../kit/processes/tracesAt.ts';
 import { needs } from '../kit/setup/needs.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
-/** The suite may get hardly any CPU time. */
+/** A very long timeout, because the suite may get hardly any CPU time. */
 const PATIENT = { timeout: 1_800_000, interval: 500 };
 /** These ports are above the ports of the suites that run at the same time, and below the ephemeral range. */
 const PORTS = '32000-32699';

@@ -33,7 +33,7 @@ async function buildImage(): Promise<void> {
   const registry = await startPackageRegistry();
   try {
     writeFileSync(join(folder, 'npmrc'), `registry=${registry.url}\nupdate-notifier=false\n`);
-    // The registry packs the packages again, so their hashes differ.
+    // Remove the integrity hashes, because the test registry repacks the packages, which changes their hashes.
     const lock = readFileSync(join(CHECKOUT, 'package-lock.json'), 'utf8');
     writeFileSync(join(folder, 'lock'), lock.replaceAll(/\n *"integrity": "[^"]*",?/g, ''));
     await podman.run(

@@ -36,7 +36,7 @@ it('sends a wrong password three times in five minutes, and resumes when CouchDB
     path: `org.couchdb.user:${name}`,
     body,
   });
-  // CouchDB caches that it has no such user.
+  // Poll until the new user works, because CouchDB caches that it has no such user.
   await expect.poll(() => clientOf(ADDRESS, { username: name, password }).request(PING)).toBeDefined();
   vi.advanceTimersByTime(10_000);
   await Promise.all(pings());

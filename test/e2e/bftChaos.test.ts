@@ -21,7 +21,7 @@ const FAULTS = [
   { fault: 'freeze', ofLeader: true },
   { fault: 'kill', ofLeader: false },
 ] as const;
-/** A shorter freeze is not an incident by itself. */
+/** The duration of each fault. A shorter freeze would not be an incident by itself. */
 const FAULT_MS = 10_000;
 const seeds = simulationSeeds(3);
 
@@ -51,7 +51,7 @@ it('four BFT orderers lose nothing and keep equal ledgers under kills and freeze
       const other = orderers.hosts.find((one) => one !== host) as string;
       faulty.push(host);
       await orderers.disturb(host, fault, () => Promise.all([delay(FAULT_MS), orderers.inBlocksOf(other)]));
-      // A second fault would cost the quorum until this orderer votes again.
+      // Wait until this orderer votes again, because a second fault before that would cost the quorum.
       await orderers.inBlocksOf(host);
       await orderers.inBlocksOf(host);
     }

@@ -108,7 +108,7 @@ it('reports each Byzantine behaviour of an orderer as an incident, and commits a
     } else if (misbehaviour !== 'withhold') {
       await replaced(name);
     }
-    // A censor would not join the next complaint.
+    // Make the censoring orderer honest again, because it would not join the next complaint.
     if (misbehaviour === 'censor') {
       await network('chaos', 'restart', name);
     }

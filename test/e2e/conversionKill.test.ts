@@ -43,7 +43,7 @@ test.each([
   expect((await store.backlog()).transactions).toBeGreaterThan(30);
   await copy.append((await store.exportRecords(null)).records);
   expect(await readEverything(store)).toEqual(await readEverything(copy));
-  // Format 1 has no index of keys.
+  // Check a lookup that needs the index of keys, which format 1 lacks and the conversion must build.
   const [lost] = (await store.traces({ txId: '5b3da9543b46' })).items;
   const trace = await store.trace({ channel: 'mychannel', txId: lost?.txId ?? '' });
   expect(trace?.conflictingWrites).toMatchObject([{ txId: expect.stringMatching(/^16baba19d6e6/) as string }]);

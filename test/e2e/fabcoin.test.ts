@@ -105,7 +105,7 @@ it('names the winner of a double spend of the load, and tabulates the stages of 
   expect(endorsers).toHaveLength(1);
   expect(findings.find(({ code }) => code === 'mvcc_conflict')?.message).toContain(`Transaction ${winner} wrote`);
   expect(await traceOf(winner)).toMatchObject({ function: 'spend', code: 'VALID' });
-  // The load may have tried to steal the same coin before.
+  // Exclude the attempted thefts, because the load may have tried to steal the same coin before.
   await expect
     .poll(async () => (await search('function=spend&code=ENDORSEMENT_POLICY_FAILURE')).length)
     .toBe(outcomes['ENDORSEMENT_POLICY_FAILURE']);

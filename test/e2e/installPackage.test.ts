@@ -126,7 +126,7 @@ test(
     for (const path of ['bin', 'build/prepare.js', '.gitignore', '.npmrc']) {
       cpSync(join(CHECKOUT, path), join(sources, path), { recursive: true });
     }
-    // The whole build, and the packages that it needs, take minutes. The test of the container image runs it on bare sources.
+    // Use a stub build, because the real build and its packages take minutes. The test of the container image runs the real build.
     const manifest = JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')) as object;
     const outline = { ...manifest, dependencies: {}, peerDependencies: {}, devDependencies: { vite: '*' } };
     writeFileSync(join(sources, 'package.json'), JSON.stringify(outline));

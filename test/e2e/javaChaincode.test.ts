@@ -19,7 +19,7 @@ beforeAll(async () => {
   bed = await ChaincodeBed.start({ runtime: { environment, installTimeoutMs: LONG_MS } });
   const home = join(bed.folder, 'maven');
   await makeMavenHome(home);
-  // A peer that is root builds as another user.
+  // Make the folder writable for all, because a peer that runs as root builds as another user.
   chmodSync(home, 0o777);
   environment['MAVEN_USER_HOME'] = home;
   built = await bed.install({ label: 'notes', type: 'java', path: JAVA_CHAINCODE });

@@ -142,7 +142,7 @@ describe('a connection', () => {
     const pids = [await network.pidOf(PEER1), await network.pidOf(network.ordererHost)];
     const before = pids.map(openFiles);
     const WHOLE = Number.MAX_SAFE_INTEGER;
-    // TLS alone takes some 2 kB each way.
+    // These byte counts fall within and after the TLS handshake, which takes some 2 kB each way.
     const cuts = [1, 300, 1500, 2500, 3200, 4000, 5000, 7000].flatMap((bytes) => [
       { up: bytes, down: WHOLE },
       { up: WHOLE, down: bytes },

@@ -126,7 +126,7 @@ const ENDORSED_AND_REJECTED: Shape = {
  * core/endorser).
  */
 const UNRECORDED: Partial<Readonly<Record<Kind, readonly [RegExp, Shape]>>> = {
-  // Go peers were recorded at level info, at which they do not say whether they endorsed.
+  // The recordings cannot show this case, because at level info Go peers do not log whether they endorsed.
   'endorsed and not sent': [NOTHING, { code: null, duplicates: [], findings: ['never_ordered warning'] }],
   'other arguments than were endorsed': [/^INVALID_ENDORSER_TRANSACTION$/, invalid('INVALID_ENDORSER_TRANSACTION')],
   'a transaction ID of its own choice': [/^BAD_PROPOSAL_TXID$/, invalid('BAD_PROPOSAL_TXID')],

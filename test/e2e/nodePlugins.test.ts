@@ -84,7 +84,7 @@ describe('the example plugins of the documentation', () => {
       status: 500,
       message: 'endorsing with plugin failed: clients of Org1MSP are served elsewhere',
     });
-    // The endorsement policy in the chaincode definition would be satisfied.
+    // One endorsement satisfies the policy in the chaincode definition, so only the plugin can invalidate this transaction.
     const route = { ...one, endorsers: [one.client], orderer: connections.broadcaster };
     await expect(submit(request, route, AbortSignal.timeout(30_000))).rejects.toMatchObject({
       code: 'not_valid',

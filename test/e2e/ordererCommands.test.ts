@@ -92,7 +92,7 @@ it('commits every transaction of a load while orderers are added, killed, paused
   await leaderOtherThan(third);
   await network('chaos', 'heal');
 
-  // The genesis block and the load have started with this orderer alone.
+  // Remove orderer0, the only orderer that the genesis block names and that the load started with.
   await interrupted('removing', 'remove-orderer', 'orderer0');
   expect(await network('remove-orderer', 'orderer0')).toMatch(/Removed orderer0\.example\.com\.\n$/);
   const last = await leaderOtherThan();

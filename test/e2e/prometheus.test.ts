@@ -114,7 +114,7 @@ describe('a real Prometheus and Alertmanager', () => {
 
   it('fills every table of single transactions from FTL’s API', async () => {
     expect(TABLES.length).toBeGreaterThan(0);
-    // FTL's orderer loses nothing that it has accepted.
+    // The table of lost transactions stays empty, because FTL's orderer loses nothing that it has accepted.
     const lost = TABLES.find(({ panel }) => panel.endsWith(': Lost'))!;
     expect(await rowsOf(ftl.url, lost)).toEqual([]);
     for (const table of TABLES.filter((one) => one !== lost)) {

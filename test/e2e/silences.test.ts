@@ -42,7 +42,7 @@ test('a silence from the terminal holds back the alert of a crashing orderer unt
 
   const ftl = spawnServing([
     'start',
-    // Without a collector, old logs raise no alerts.
+    // Follow the logs, because old logs raise no alerts unless a collector is running.
     '--logs',
     ...LOGS,
     '--store',

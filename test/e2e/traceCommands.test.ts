@@ -40,7 +40,7 @@ describe('ftl traces', () => {
     expect(idsOf(valid)).not.toContain(HOSTILE);
     const all = await traces('--json', '--state', 'valid,invalid,rejected,lost,query,unknown,in_progress');
     expect(idsOf(all)).toEqual(idsOf(await traces('--json')));
-    // The sample records have no hashes.
+    // The finding `records_unchecked` appears because the sample records have no hashes.
     expect((await traces('--state', 'valid')).stdout).toMatch(
       /^\S+ {2}\w{12} {2}valid +4 {2}basic\.CreateAsset {2}records_unchecked$/m,
     );

@@ -40,7 +40,7 @@ async function untilStored(store: TraceStore, records: number, ended: Promise<Fi
 }
 
 test('loses and duplicates no record when collectors are killed with kill -9 and restarted', async () => {
-  // More than the killed collectors can write, which is a batch of 5,000 each.
+  // Write more records than the killed collectors can store. Each of them stores one batch of 5,000.
   const logs = writeOwnLogs(join(folder, 'killed'), 5000 * KILLS + 1000);
   const expected = await expectedContents(logs);
   const place = storePlace(inject('elasticsearchUrl'));

@@ -45,7 +45,7 @@ export function storePlace(clusterUrl: string): StorePlace {
       return store;
     },
     async destroy() {
-      // On a second call, the prefix may already belong to another place.
+      // Do nothing on a second call, because the prefix may already belong to another place.
       if (isDestroyed) {
         return;
       }

@@ -232,7 +232,7 @@ test('gives the same statistics and pages as SQLite for thousands of traces', as
   await connection.close();
   const all = await sqlite.statistics({});
   expect(countsOf(sampled)).toEqual(countsOf(all));
-  // Some clients are not in the sample.
+  // Check only the commit edges, because some clients are not in the sample.
   const timed = sampled.edges.filter(({ point, medianUs }) => point === 'commit' && medianUs !== null);
   expect(timed.length).toBeGreaterThan(0);
   const [expected, found] = await Promise.all(

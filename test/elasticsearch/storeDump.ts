@@ -35,7 +35,7 @@ export async function restoreStore(ask: Ask, format: number, prefix: string): Pr
   for (const index of Object.keys(await ask<object>('GET', `${prefix}-*/_alias`))) {
     await ask('DELETE', index);
   }
-  // The cluster answers 404 if no earlier test has used the prefix.
+  // Ignore the 404 that the cluster returns if no earlier test has used the prefix.
   await ask('DELETE', `_index_template/${prefix}-*`).catch(() => undefined);
   for (const [path, body] of Object.entries(dump.templates)) {
     await ask('PUT', path, body);

@@ -14,7 +14,10 @@ const IDS = [1, 2, 3, 4];
 const QUORUM = 3;
 const DECISIONS_PER_LEADER = 2;
 const PEER = 'peer0.org1.example.com';
-/** The second and third orderers lead the first two new views. The rarer kind comes first, because a killed orderer stays blacklisted. */
+/**
+ * The implementation of each orderer. The second and third orderers lead the first two new views. The rarer implementation leads first,
+ * because a killed orderer stays blacklisted.
+ */
 const MIXES: Readonly<Record<string, readonly Maker[]>> = {
   'one of our BFT orderers with three of Go': ['go', 'ours', 'go', 'go'],
   'two of our BFT orderers with two of Go': ['go', 'ours', 'go', 'ours'],
@@ -69,7 +72,7 @@ describe.each(cases)('%s', { timeout: 240_000, ...bft.options }, (_, tools, mix)
         const leaders = leadersAfter(await lastDecision());
         return (await waiting()).every((host) => !leaders.includes(host));
       });
-      // An orderer that started slowly is on the blacklist, which holds only one orderer.
+      // An orderer that started slowly is blacklisted. Killing the leader frees it, because the blacklist holds only one orderer.
       if ((await waiting()).length > 0) {
         await killLeader();
       }

@@ -121,7 +121,7 @@ describe.each(bft.cases)(
       await orderers.update(GO_1, consenterChange(orderers.consenter(removed), false));
       await orderers.grows(OURS_1, 3);
       await orderers.compareLedgers();
-      // Go's orderers set this metric only when they start.
+      // Check only FTL's orderer, because Go's orderers set this metric only when they start.
       await expect
         .poll(() => orderers.metric(OURS_1, 'cluster_size'), { timeout: 30_000 })
         .toBe(orderers.members.length);

@@ -29,7 +29,7 @@ const HOST_IMAGE = 'host';
 
 /** The settings that the official image's `orderer.yaml` has in addition to the environment variables. */
 const ORDERER_YAML = {
-  // Variables apply only to the sections that the file has.
+  // These sections must exist, because environment variables override only the sections that the file has.
   General: { TLS: { Enabled: false }, Cluster: { SendBufferSize: 100 } },
   Operations: { ListenAddress: '127.0.0.1:8443' },
   Metrics: { Provider: 'disabled' },
@@ -139,7 +139,7 @@ export class DockerTestNetwork implements Disposable {
     await this.#connect();
   }
 
-  /** Its containers remove themselves when they stop. */
+  /** Starts the chaincode containers, which remove themselves when they stop. */
   async startChaincode(): Promise<void> {
     for (const [org, id] of this.#packageIds) {
       const variables = ['CHAINCODE_SERVER_ADDRESS=0.0.0.0:9999', `CHAINCODE_ID=${id}`, `CORE_CHAINCODE_ID_NAME=${id}`];
@@ -218,7 +218,7 @@ export class DockerTestNetwork implements Disposable {
   /** Deletes containers, volumes and keys. */
   async down(): Promise<void> {
     this[Symbol.dispose]();
-    // The script leaves the services running.
+    // Remove the chaincode containers first, because `network.sh down` leaves them running.
     await this.#engine.run('rm', '--force', ...ORGS.map(chaincodeOf));
     await this.script('network.sh', 'down');
   }

@@ -185,7 +185,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     expect(JSON.parse(updates)).toMatchObject({
       items: [{ signers: ['Org1MSP/Admin'], revoked: [{ name: 'alice' }, { name: 'alice' }] }, { block: 0 }],
     });
-    // For some seconds the client could still succeed at another peer, and the trace is in progress.
+    // Poll, because the trace stays in progress for the few seconds in which the client could still succeed at another peer.
     const refusals = () => found('finding=endorsement_failed&state=rejected');
     await until('FTL has the refusal', async () => (await refusals()).length > 0);
     const [refused] = await refusals();

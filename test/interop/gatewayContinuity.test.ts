@@ -75,7 +75,7 @@ describe.each(await GoTools.all())("FTL's peers with three Go Raft orderers ($re
   it('commit transactions while the orderer that delivered their blocks is down', async () => {
     const ended = subscribedTo() as OrdererLayout;
     await network.stopNode(ended.host);
-    // If it was the leader, Go's other two refuse or lose transactions until they have elected one.
+    // Retry, because if the stopped orderer was the leader, the other two refuse or lose transactions until they have elected a new one.
     await until('a transaction is committed', async () => {
       const commit = await contract.submitAsync('put', { arguments: [`key${keys++}`, '1'] });
       return (await commit.getStatus({ deadline: Date.now() + 5000 })).successful;

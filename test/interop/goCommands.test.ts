@@ -183,7 +183,7 @@ describe.each(cases)("Go's commands drive FTL's network (%s)", (_, tools, materi
       /BAD_REQUEST.*error applying config update to existing channel 'mychannel': error authorizing update/,
     );
     await network.ordererAdmin.run(...update);
-    // The orderer answers before it has written the block.
+    // Poll, because the orderer answers before it has written the block.
     await expect.poll(async () => batchSize(await currentConfig(network, peer1))['max_message_count']).toBe(7);
   });
 

@@ -110,7 +110,7 @@ async function scrape(network: InteropNetwork, kind: (typeof KINDS)[number]): Pr
 async function live(network: InteropNetwork): Promise<void> {
   const peer = network.peerOf(PEER);
   await invoke(network, [PEER], 'assets', ['CreateAsset', 'bus', 'ann', '10']);
-  // FTL's peer ends the stream of a chaincode that is silent for this long, and would then miss the late write.
+  // Send a query during the slow call. Otherwise FTL's peer would end the silent chaincode's stream, and miss the late write.
   const proposals = async () => (await scrape(network, 'peer')).get('endorser_proposals_received{}');
   const before = await proposals();
   const readMeanwhile = async (): Promise<void> => {

@@ -81,7 +81,7 @@ describe.each(all)("Discovery at FTL's and Go's peers of one channel ($release)"
     expect(ours).toMatchObject({ msps: { Org1MSP: {} }, orderers: { OrdererMSP: { endpoint: [{}] } } });
   });
 
-  // Go's source has this check, but its peer never enables it, and its `discover` would not pass it.
+  // Go's source has a check of the TLS binding, but its peer never enables that check, and its `discover` would fail it.
   it.each([OURS, GO])('does not bind a request to a TLS certificate without mutual TLS (%s)', async (host) => {
     const organization = network.organization('Org1');
     const paths = network.folder.organization(organization);

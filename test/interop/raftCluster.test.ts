@@ -162,9 +162,9 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       );
       await orderers.ordersForAll(10);
       await orderers.grows(FIRST, 3);
-      // Go's followers deliver nothing.
+      // Include the removed orderer only if it is FTL's, because Go's followers deliver no blocks.
       await orderers.compareLedgers(pair === 'ours' ? Object.keys(makers) : orderers.members);
-      // Go sets its gauge when it applies the change, and not when a snapshot takes it past the change.
+      // Skip Go orderers that received a snapshot, because Go sets this gauge only when it applies the change itself.
       const counting = orderers.members.filter(
         (host, index) => makers[host] === 'ours' || snapshotsOf(host) === snapshotsBefore[index],
       );

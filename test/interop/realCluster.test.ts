@@ -76,7 +76,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
           nodes: nodes.map(releaseOf),
           isOpen: to === null,
         }))
-        // A busy machine does make transactions slow.
+        // Ignore incidents about slowness, because a busy machine really does make transactions slow.
         .filter(({ kind }) => !kind.endsWith('_slow'))
     );
   }

@@ -24,7 +24,7 @@ async function record(network: InteropNetwork, host: string, name: string): Prom
   cpSync(globSync(join(msp, 'keystore', '*'))[0] as string, join(target, 'key.pem'));
   cpSync(globSync(join(msp, 'signcerts', '*'))[0] as string, join(target, 'certificate.pem'));
   cpSync(tls.certificate, join(target, 'tls.pem'));
-  // etcd allocates 64 MB for each file.
+  // Trim the trailing zeros, because etcd preallocates 64 MB for each file.
   for (const path of globSync(join(target, 'etcdraft/wal/*/{*-*.wal,*.tmp}'))) {
     truncateSync(path, readFileSync(path).findLastIndex((byte) => byte !== 0) + 4096);
   }

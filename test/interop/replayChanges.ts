@@ -23,7 +23,7 @@ export const CHANGES: readonly Change[] = [
     title: 'an owner in lower case',
     from: '.owner = newOwner',
     to: '.owner = newOwner.toLowerCase()',
-    // No asset is pink.
+    // A transfer of the pink assets is not affected, because no asset is pink.
     concerns: ([name, what, owner]) => name?.startsWith('Transfer') === true && what !== 'pink' && owner !== 'cem',
     field: 'owner',
   },

@@ -83,7 +83,7 @@ export async function writeSampleLedger(tools: GoTools, samples: Samples, target
   const configured = JSON.parse(
     readFileSync(join(samples.private.folder, 'collections_config.json'), 'utf8'),
   ) as object[];
-  // The peers do not gossip, and the other samples would make the private data expire with their blocks.
+  // Turn off dissemination, because the peers do not gossip, and expiry, because the other samples' blocks would expire the data.
   const collections = configured.map((one) =>
     Object.assign(one, { requiredPeerCount: 0, maxPeerCount: 0, blockToLive: 0 }),
   );

@@ -50,7 +50,7 @@ describe.each(await GoTools.all())('a committer and its endorsers beside a Go pe
       collections,
       JSON.stringify([
         { name: 'kept', ...MEMBERS },
-        // Peers do not pull data that expires so soon.
+        // Push the data to all peers, because peers do not pull data that expires so soon.
         { name: 'brief', ...MEMBERS, blockToLive: 3, maxPeerCount: 3 },
       ]),
     );

@@ -171,7 +171,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
         expect(other.length).toBeGreaterThan(10);
         expect(other).toEqual(hashes.slice(0, other.length));
       }
-      // Only peers have commit hashes.
+      // Compare only the block hashes, because orderers have no commit hashes.
       const blockHashes = hashes.map((both) => both.replace(/ .*/u, ' '));
       for (const host of ORDERERS) {
         await expect.poll(async () => (await readLedger(network.folder.node(host).data)).hashes).toEqual(blockHashes);

@@ -114,7 +114,7 @@ describe.each(cases)(
       await network.deployCCAAS();
       await expectLines(working(2, 5, NO_CALLS));
       await expectSubmitted(6);
-      // A peer logs no error if the service starts while the peer is still trying to connect.
+      // An ended warning is optional, because a peer logs no error if the service starts while the peer is still trying to connect.
       expect((await incidents()).filter(({ to, severity }) => to === null || severity !== 'warning')).toEqual([]);
     });
 

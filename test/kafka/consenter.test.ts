@@ -53,7 +53,7 @@ describe('orderers on a real broker', () => {
     await deleteTopic(broker, topic);
     await Promise.all(cluster.nodes.map((node) => failsWith(node, 'no longer exists')));
     let topicId = '';
-    // Kafka refuses the name until it has finished the deletion.
+    // Retry, because Kafka refuses the topic's name until it has finished the deletion.
     await until(async () => ({ topicId } = await describeTopic(topic).catch(() => ({ topicId: '' }))).topicId !== '');
     await Promise.all(cluster.nodes.map((node) => failsWith(node, `was created again: its ID is ${topicId}`)));
     channel.adopted.push(topicId);

@@ -47,7 +47,7 @@ it('a local network on Kafka deploys a chaincode, has no leader to kill, rejoins
   expect(await up('first', { brokers }, [{ name: 'assets', port: 0 }])).toMatch(/^0: /);
   expect(await network('first', 'chaos', 'kill', 'leader', channel)).toMatch(/^[1-9].*on Kafka has no leader/s);
   expect(await network('first', 'add-orderer')).toMatch(/^0: /);
-  // The genesis block does not name the other orderer.
+  // orderer0 must rejoin from a later configuration block, because the genesis block does not name the other orderer.
   expect(await upWithoutDataOf('orderer0')).toMatch(/^0: /);
   expect(await network('first', 'remove-orderer', 'orderer0')).toMatch(/^0: /);
   await expect

@@ -140,7 +140,7 @@ class Place {
     ];
     const child = spawn(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), ...args, ...some], {
       cwd: this.root,
-      // Tests that are cut off leave their files behind.
+      // Keep temporary files inside the copy, because tests that are cut off leave their files behind.
       env: { ...process.env, TMPDIR: join(this.root, 'temporary') },
       stdio: 'ignore',
       detached: true,

@@ -86,7 +86,7 @@ async function start(go: GoTools, maker: Maker) {
     const answers: Promise<unknown>[] = [];
     const send = (number: number): void => {
       for (const envelope of waiting.splice(0, number)) {
-        // An orderer refuses a transaction that the others have ordered already.
+        // Tolerate refusals, because an orderer refuses a transaction that the others have ordered already.
         answers.push(Promise.allSettled(orderers.map(({ stream }) => stream.send(envelope))));
       }
     };

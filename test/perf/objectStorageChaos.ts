@@ -28,7 +28,7 @@ await using network = await LiveNetwork.start({
     ...s3.peerSettings({ fileSize: '32 KB', localSize: 0 }),
     'ledger.state.stateDatabase': 'memory',
     'ftl.state.checkpointInterval': '1s',
-    // No other peer has the private data of the emptied peer's approvals.
+    // Do not wait for missing private data, because no other peer has the private data of the emptied peer's approvals.
     'peer.gossip.pvtData.pullRetryThreshold': '0s',
   },
 });

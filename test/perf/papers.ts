@@ -45,7 +45,7 @@ async function outputOf(command: string): Promise<string | null> {
   interrupted.signal.addEventListener('abort', stop);
   const [output] = await Promise.all([text(child.stdout), once(child, 'exit')]);
   interrupted.signal.removeEventListener('abort', stop);
-  // Nodes have process groups of their own. A folder without a layout has no nodes yet.
+  // Stop the networks separately, because nodes have their own process groups. Ignore folders without a layout, which have no nodes.
   await Promise.allSettled(
     globSync('*/network', { cwd: folder }).map((path) => downNetwork(new NetworkFolder(join(folder, path)))),
   );

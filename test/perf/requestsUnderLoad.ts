@@ -20,7 +20,7 @@ const { values, positionals } = parseArgs({
 const folder = mkdtempSync(join(tmpdir(), 'ftl-perf-requests-'));
 const log = join(folder, 'peer0.log');
 
-/** A server that is blocked for seconds may close an idle connection just when it is used again. */
+/** Uses a new connection each time, because a server that is blocked for seconds may close an idle one just as it is reused. */
 const get = async (url: string): Promise<string> => (await fetch(url, { headers: { connection: 'close' } })).text();
 
 async function isDone(url: string): Promise<boolean> {

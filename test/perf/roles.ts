@@ -116,7 +116,7 @@ try {
   await network.close();
 }
 
-/** Invalid transactions would cost an endorser less. */
+/** Counts the valid transactions, to check the measurement: invalid transactions would cost an endorser less. */
 async function validCount(): Promise<number> {
   const { data } = network.folder.node(network.hosts[1] as string);
   await using ledger = await PeerLedger.open({ folder: new LedgerFolders(data).ledgers, channelId: CHANNEL });

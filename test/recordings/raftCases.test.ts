@@ -74,7 +74,7 @@ describe("the Raft core on etcd's case files", () => {
   });
 
   it.each(wanted.filter((name) => name.startsWith('quorum/')))('reproduces the results of %s', (name) => {
-    // A configuration without voters exists only as one half of a joint one.
+    // Skip configurations without voters, which exist only as one half of a joint configuration.
     const commands = commandsOf(name).filter(({ options }) => options.has('cfg'));
     expect(commands.length).toBeGreaterThan(10);
     for (const command of commands) {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 const IN_MEMORY = '/dev/shm';
 const MIN_BYTES = 6 * 2 ** 30;
 
-/** Tests run programs from their folders, and write up to 3 GB. */
+/** Whether /dev/shm can hold the tests' folders. Tests run programs from those folders, and write up to 3 GB. */
 function isMemoryUsable(): boolean {
   try {
     const { bavail, bsize } = statfsSync(IN_MEMORY);

@@ -65,7 +65,7 @@ async function runSuite(
     TEST_OUTCOMES: report,
     TEST_SCRATCH: folder.path,
     TMPDIR: folder.path,
-    // Tests start thousands of processes, each of which would compile the same modules.
+    // Share a compile cache, because tests start thousands of processes, each of which would compile the same modules.
     NODE_COMPILE_CACHE: join(ROOT, '.cache/compiled'),
   });
   if (!existsSync(report)) {

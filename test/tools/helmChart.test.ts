@@ -102,7 +102,7 @@ describe('the Helm chart, rendered', () => {
 
   it('makes FTL name Helm values instead of flags when it refuses to start', async () => {
     const environment = { FTL_FROM_CHART: 'true', FTL_LOGS: 'none.log', FTL_INBOX: 'true', FTL_PORT: '0' };
-    // FTL would read the ftl.yaml that other tests write to the folder.
+    // Use an empty folder, because FTL would otherwise read the ftl.yaml that other tests write.
     const cwd = mkdtempSync(join(folder, 'empty-'));
     const { stderr } = await runFtl(['start', '--no-open'], { cwd, environment });
     expect(stderr).toContain('config.inbox=true needs a store in Elasticsearch');

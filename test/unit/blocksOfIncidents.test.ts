@@ -100,7 +100,7 @@ describe.for(['fabric-incidents', 'fabric-incidents-bft', 'fabric-incidents-v2.5
     for (const [n, { from, to }] of terms.entries()) {
       expect(Math.abs(secondsBetween(expected.leaders[n]!.from, from))).toBeLessThan(0.1);
       const end = ENDS[recording]?.[n];
-      // A leader's last heartbeat is a little before its end.
+      // Allow 1.5 s, because a leader's last heartbeat is a little before the end of its term.
       const isRight =
         end === undefined ? to === null : Math.abs(secondsBetween(`${from.slice(0, 11)}${end}Z`, to)) < 1.5;
       expect(isRight, `${from} to ${to}`).toBe(true);

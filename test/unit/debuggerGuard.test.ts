@@ -102,7 +102,7 @@ process.kill(process.ppid, 'SIGUSR1');`,
   it.for([
     ['directly', 'node main.js'],
     ['through npm', 'true && node main.js'],
-  ] as const)('is blocked or handled in chaincode that starts %s', async ([name, start]) => {
+  ] as const)('chaincode that starts %s blocks or handles SIGUSR1', async ([name, start]) => {
     const build = join(folder.path, name);
     mkdirSync(join(build, 'code'), { recursive: true });
     writeFileSync(join(build, 'code/package.json'), JSON.stringify({ scripts: { start } }));

@@ -29,7 +29,7 @@ describe('what happened', () => {
 
   it('chaincode-timeout: shows the reason that the endorser logged', async () => {
     const found = await importCase(['chaincode-timeout']);
-    // Only the client's SDK knows whether other peers endorsed the transaction.
+    // The state is unknown, because only the client's SDK knows whether other peers endorsed the transaction.
     expect(found.trace('3bb5700d').state).toBe('unknown');
     expect(messagesOf(found.trace('3bb5700d'))).toContain('timeout expired while executing transaction');
     expect(codesOf(found.trace('1da5783e'))).toEqual(['endorsement_failed', 'outcome_unknown', 'slow_stage']);
@@ -88,7 +88,7 @@ describe('what happened', () => {
   it('no-raft-leader: reports the refusal, and the period without a leader', async () => {
     const found = await importCase(['no-raft-leader']);
     const gateway = found.trace('1a5eefdc');
-    // The log ends before the gateway's next attempt.
+    // The outcome is unknown, because the log ends before the gateway's next attempt.
     expect(gateway.findings).toMatchObject([{ code: 'outcome_unknown', severity: 'warning' }]);
     expect(messagesOf(gateway)).toMatch(/rejected it with status 503 .*no Raft leader/);
     for (const id of ['1a5eefdc', 'db5a5767']) {

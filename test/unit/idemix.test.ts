@@ -124,7 +124,7 @@ describe('a channel with an Idemix MSP', () => {
     ]);
   });
 
-  it('is the only kind that accepts its members: elsewhere an Idemix creator is invalid, as in Go', async () => {
+  it('marks an Idemix creator as invalid on a channel without an Idemix MSP, as Go does', async () => {
     const { result } = await checkTransaction(envelope(6), ChannelBundle.fromBlock(block(0)));
     expect(result.code).toBe(Code.BAD_CREATOR_SIGNATURE);
   });

@@ -75,34 +75,37 @@ async function follower() {
 test.for([
   ['a running crash loop', MINUTE],
   ['days of single crashes', 20 * MINUTE],
-] as const)('finds the incidents of %s from recent facts as from all, and takes in a late one', async ([, pause]) => {
-  const look = await follower();
-  const all: StoredRecord[] = [];
-  let rounds = 0;
-  const now = () => rounds * pause + MINUTE / 2;
-  const crashes = (length: number) => {
-    const records = Array.from({ length }, () => round(++rounds, rounds * pause)).flat();
-    all.push(...records);
-    return look(records, now());
-  };
-  await crashes(210);
-  const first = await crashes(1);
-  await crashes(90);
-  const later = await crashes(1);
-  expect(first.factsRead).toBeLessThan(800);
-  expect(later.factsRead).toBe(first.factsRead);
-  const lookAtOnce = await follower();
-  expect(later.incidents).toEqual((await lookAtOnce(all, now())).incidents);
-  expect(later.incidents.map(({ relapses }) => relapses)).toContain(rounds - 1);
-  expect(later.incidents.map(({ transactions }) => transactions.rejected)).toContain(Math.ceil(rounds / 10));
+] as const)(
+  'finds the same incidents of %s from recent facts as from all facts, also when a fact arrives late',
+  async ([, pause]) => {
+    const look = await follower();
+    const all: StoredRecord[] = [];
+    let rounds = 0;
+    const now = () => rounds * pause + MINUTE / 2;
+    const crashes = (length: number) => {
+      const records = Array.from({ length }, () => round(++rounds, rounds * pause)).flat();
+      all.push(...records);
+      return look(records, now());
+    };
+    await crashes(210);
+    const first = await crashes(1);
+    await crashes(90);
+    const later = await crashes(1);
+    expect(first.factsRead).toBeLessThan(800);
+    expect(later.factsRead).toBe(first.factsRead);
+    const lookAtOnce = await follower();
+    expect(later.incidents).toEqual((await lookAtOnce(all, now())).incidents);
+    expect(later.incidents.map(({ relapses }) => relapses)).toContain(rounds - 1);
+    expect(later.incidents.map(({ transactions }) => transactions.rejected)).toContain(Math.ceil(rounds / 10));
 
-  const calm = await look([], now() + 10 * MINUTE);
-  expect(calm.incidents.filter(({ to }) => to === null).flatMap(({ nodes }) => nodes)).toEqual([
-    expect.stringContaining(P3),
-  ]);
-  const late = await look(crash(P1, 5 * pause + 30_000).map(record), now() + 11 * MINUTE);
-  expect(late.incidents).toHaveLength(calm.incidents.length + 1);
-});
+    const calm = await look([], now() + 10 * MINUTE);
+    expect(calm.incidents.filter(({ to }) => to === null).flatMap(({ nodes }) => nodes)).toEqual([
+      expect.stringContaining(P3),
+    ]);
+    const late = await look(crash(P1, 5 * pause + 30_000).map(record), now() + 11 * MINUTE);
+    expect(late.incidents).toHaveLength(calm.incidents.length + 1);
+  },
+);
 
 const election = (n: number): Given[] =>
   [O1, 'orderer2.example.com'].map((name, index) => ({
@@ -118,7 +121,7 @@ const silentRestart = (n: number): Given[] => crash(P2, n * MINUTE).slice(1);
 test.for([
   ['elections', election, 550],
   ['restarts without a logged reason', silentRestart, 1100],
-] as const)('counts hours of %s from recent facts as from all', async ([, event, length]) => {
+] as const)('gives the same counts for hours of %s from recent facts as from all facts', async ([, event, length]) => {
   const [look, lookAtOnce] = [await follower(), await follower()];
   const rounds = Array.from({ length }, (_, n) => event(n).map(record));
   const now = (length - 0.5) * MINUTE;

@@ -135,7 +135,7 @@ describe.for(INCIDENT_RECORDINGS)('%s', (folder) => {
         .flatMap(idsOf)
         .filter((id) => report.known.has(id)),
     );
-    // Incidents of the truth may overlap.
+    // A transaction may be tied to any incident that affected it, because the true incidents may overlap.
     const right = [...affected].filter((id) =>
       truth.some((real, index) => idsOf(real).includes(id) && tied[index]!.has(id)),
     );

@@ -61,7 +61,7 @@ test("gives the transactions of FTL's own cluster the outcomes that their client
   const created = items.filter((one) => one.function === 'CreateAsset');
   const counts = [...Map.groupBy(created, ({ state }) => state)].map(([state, all]) => [state, all.length]);
   expect(Object.fromEntries(counts)).toEqual({ valid: 129, rejected: 15 });
-  // Blocks that deposed leaders created would give duplicates and diverging hashes.
+  // Expect no duplicates or diverging hashes, which would appear if the blocks of deposed leaders were counted.
   const findings = created.filter(({ state }) => state === 'valid').flatMap((one) => one.findings);
   expect([...new Set(findings.map(({ code }) => code))]).toEqual(['slow_stage']);
 });

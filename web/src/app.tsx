@@ -227,7 +227,7 @@ function NetworkPages() {
       <LiveUpdates />
       {isWall ? <WallBar /> : <TopBar />}
       <OpenNotice />
-      {/* Anew in another language or time zone: what was put into words before is drawn again. */}
+      {/* The key remounts the page when the language or time zone changes, so that all texts are formatted again. */}
       <main id="content" key={`${currentLanguage()} ${zone}`} className={isWall ? 'wall-main' : undefined}>
         <PrintedNetwork />
         <TroubleNotice />

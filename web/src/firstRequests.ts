@@ -29,5 +29,5 @@ if (!isComparisonShown() && currentPath().slice(networkAddress().length).length 
   // Failures are reported when the page is rendered.
   void Promise.allSettled([requestFigures(), requestEarly(paths.status()), import('./overview/overviewPage.tsx')]);
 }
-// The first use loads the browser's time zones, which takes some 50 ms that all pages would otherwise wait for.
+// Load the browser's time zones early. Their first use takes some 50 ms, which all pages would otherwise wait for.
 new Intl.DateTimeFormat('en').resolvedOptions();

@@ -12,9 +12,9 @@ spec:
     - name: default
       count: 3
       config:
-        # A record must not make an index of an alias' name, which would have no mapping.
+        # Prevents a record from creating an index with the name of an alias, which would have no mapping.
         action.auto_create_index: '-ftl-records,-ftl-traces,+*'
-        # No change of the host's settings is asked for; with it Elasticsearch maps its files into memory and is faster.
+        # Memory mapping is off, so that the host's settings need no change. Elasticsearch is faster with it.
         node.store.allow_mmap: false
       podTemplate:
         spec:

@@ -106,7 +106,7 @@ groups:
 
   - name: ftl-gossip
     rules:
-      # Only if peers gossip at all. A peer that has never received a message lacks the first metric but has the second.
+      # Fires only if peers gossip at all. A peer that has never received a message lacks the first metric but has the second.
       - alert: FtlPeerSilentInGossip
         expr: |
           (
@@ -206,7 +206,7 @@ groups:
           description_zh: '这是第 95 百分位数。请在节点仪表板上查看哪个步骤变慢：验证（CPU、背书策略）、状态数据库或区块存储（磁盘）。'
           runbook_url: http://localhost:3850/runbooks/FtlCommitSlow
 
-      # Errors that a chaincode returns count as failures, so the peer's usual share is normal, unless almost all fail.
+      # Compares with the peer's usual failure ratio, because chaincode errors count as failures too. Above 90 %, it always fires.
       - alert: FtlEndorsementsFail
         expr: |
           (

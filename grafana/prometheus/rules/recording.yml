@@ -8,7 +8,7 @@ groups:
         expr: max by (channel) (ledger_blockchain_height)
 
       # Block height of a peer. For an unreachable peer, the last known height, so that a peer that hangs does not disappear.
-      # Peers that are not targets any more do disappear, and channels that a peer has left.
+      # A peer does disappear when it is no longer a target, or has left the channel.
       - record: node_channel:ledger_blockchain_height:last
         expr: |
           ledger_blockchain_height{kind="peer"} and on (node, msp) up{kind="peer"} == 1

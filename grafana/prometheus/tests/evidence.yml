@@ -1,9 +1,9 @@
-# What FTL finds in traces.
+# Tests of the alerts about FTL's findings in traces.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
 tests:
-  # The first finding makes the series. It stays for an hour.
+  # The first finding creates the series, and the alert fires for an hour.
   - name: FtlLedgersDiverge
     interval: 1m
     input_series:
@@ -25,7 +25,7 @@ tests:
         eval_time: 80m
         exp_samples: []
 
-  # One more than there were.
+  # An existing counter increases by one.
   - name: FtlLedgersDiverge again
     interval: 1m
     input_series:
@@ -42,7 +42,7 @@ tests:
         eval_time: 140m
         exp_samples: []
 
-  # Networks may have equal channels.
+  # Two networks may have channels of the same name.
   - name: FtlLedgersDiverge in one of two networks
     interval: 1m
     input_series:
@@ -92,7 +92,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  # How many there were before does not matter.
+  # Only an increase counts, not the number of earlier transactions.
   - name: FtlNeverOrdered
     interval: 1m
     input_series:
@@ -128,7 +128,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  # FTL is restarted, its counters begin at zero, and the first finding brings the one that there was before to one again.
+  # A restart resets FTL's counters, and the first finding after it brings a counter back to its old value of 1.
   - name: FtlLedgersDiverge and FtlRecordsAltered after a restart of FTL
     interval: 1m
     input_series:

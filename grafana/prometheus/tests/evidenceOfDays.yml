@@ -1,9 +1,9 @@
-# Courses of days. Their own interval: all rules are evaluated at each, and by the minute these would take longer than all other tests.
+# Scenarios that last for days. They are evaluated hourly, because at one-minute steps they would take longer than all other tests.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1h
 
 tests:
-  # It has left the network.
+  # A peer that is a week behind has left the network.
   - name: FtlPeerBehindInTraces after a week
     interval: 1h
     input_series:

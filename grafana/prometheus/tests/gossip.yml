@@ -1,4 +1,4 @@
-# What peers hear of each other.
+# Tests of the alerts about gossip between peers.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
@@ -20,7 +20,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  # A peer that is alone has nobody to hear.
+  # A single peer has no other peer to receive messages from.
   - name: FtlPeerSilentInGossip of a single peer
     interval: 1m
     input_series:
@@ -86,7 +86,7 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  # Without gossip each takes blocks for itself.
+  # Without gossip, each peer pulls its own blocks and reports itself as the leader.
   - name: FtlOrganisationWithTwoLeaders without gossip
     interval: 1m
     input_series:
@@ -97,7 +97,7 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  # It has never heard anything: then Go has no counter.
+  # A Go peer that has never received a message does not export the counter.
   - name: FtlPeerSilentInGossip from the start
     interval: 1m
     input_series:

@@ -1,9 +1,9 @@
-# Who is behind, by the height of its ledgers.
+# Tests of the alerts about nodes whose ledger height is behind.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
 tests:
-  # It keeps up, stays where it is, and has caught up again.
+  # The peer keeps up, then stops committing, and then catches up.
   - name: FtlPeerBehind
     interval: 1m
     input_series:
@@ -25,7 +25,7 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  # One that hangs answers no scrape: what counts is where it was last seen.
+  # A peer that hangs answers no scrape, so its last known height counts.
   - name: FtlPeerBehind of a peer that does not answer
     interval: 1m
     input_series:
@@ -46,7 +46,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  # One that was taken off the targets is nobody’s business.
+  # A peer that was removed from the targets raises no alert.
   - name: FtlPeerBehind of a peer that is watched no more
     interval: 1m
     input_series:
@@ -63,7 +63,7 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  # peer1 is behind as well, but still takes blocks.
+  # peer1 is behind as well, but still commits blocks.
   - name: FtlPeerStuck
     interval: 1m
     input_series:
@@ -110,7 +110,7 @@ tests:
           - { labels: '{node="peer0"}', value: 40 }
           - { labels: '{node="peer1"}', value: 0 }
 
-  # It was quiet for a while, the peer ends, and then the others go on: it is down, not stuck.
+  # The peer stops while the channel is idle, and then the others commit blocks. The peer is down, not stuck.
   - name: FtlPeerStuck of a peer that does not answer
     interval: 1m
     input_series:
@@ -130,7 +130,7 @@ tests:
         eval_time: 32m
         exp_samples: []
 
-  # The hosts of two organisations have the same name. The one of Org2 is slow, that of Org1 has not had a block for an hour and needs none.
+  # Two organisations have a peer of the same name. Org2's peer is slow. Org1's has had no block for an hour, but lacks none.
   - name: FtlPeerStuck where two organisations name a peer alike
     interval: 1m
     input_series:
@@ -147,7 +147,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  # It leaves the channel (`peer node unjoin`) and runs on.
+  # The peer leaves the channel (`peer node unjoin`) and keeps running.
   - name: FtlPeerBehind of a peer that has left the channel
     interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-# Which node does not answer.
+# Tests of the alerts about nodes that do not respond.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
@@ -73,7 +73,7 @@ tests:
         eval_time: 32m
         exp_samples: []
 
-  # They answer, but nobody said what they are: no alert about nodes can come.
+  # The targets respond, but lack the labels that identify them, so no alert about nodes can fire.
   - name: FtlNoNodes where the targets have no labels
     interval: 1m
     input_series:
@@ -87,7 +87,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="FtlNoNodes"}', value: 1 }
 
-  # The job has another name: what counts is the labels.
+  # The job has another name, which is fine because the rules select by labels.
   - name: FtlNoNodes where the job is called otherwise
     interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-# Who orders.
+# Tests of the alerts about the ordering service.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
@@ -26,7 +26,7 @@ tests:
         eval_time: 25m
         exp_samples: []
 
-  # The leader goes, and nothing is sent for a while: nobody says that it leads, and three of four do without it. Then another goes.
+  # The leader stops on an idle channel. No orderer claims to lead, but three of four are a quorum. Then a second orderer stops.
   - name: FtlOrdererWithoutLeader of a BFT channel
     interval: 1m
     input_series:
@@ -55,7 +55,7 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  # The third is somebody else’s, and may lead.
+  # The third consenter is not monitored, and may be the leader.
   - name: FtlOrdererWithoutLeader where not all are watched
     interval: 1m
     input_series:
@@ -70,7 +70,7 @@ tests:
         eval_time: 20m
         exp_samples: []
 
-  # Of the three consenters of `theirs` one is watched; that as many orderers are watched as it has is chance. `ours` is complete.
+  # Only one of the three consenters of `theirs` is monitored, although three orderers are. All consenters of `ours` are monitored.
   - name: FtlOrdererWithoutLeader where others order too
     interval: 1m
     input_series:
@@ -88,7 +88,7 @@ tests:
         eval_time: 30m
         exp_samples: []
 
-  # Two of three end; the third says for hours that it does not lead.
+  # Two of three orderers stop, and the third reports for hours that it is not the leader.
   - name: FtlOrdererWithoutLeader for hours
     interval: 1m
     input_series:

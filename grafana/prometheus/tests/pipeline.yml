@@ -1,4 +1,4 @@
-# The way of log lines into the store.
+# Tests of the alerts about the path of log lines into the store.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
@@ -99,7 +99,7 @@ tests:
         eval_time: 50m
         exp_samples: []
 
-  # One before the restart of FTL and one after it.
+  # One dead letter occurs before the restart of FTL, and one after it.
   - name: FtlDeadLetters after a restart
     interval: 1m
     input_series:
@@ -118,7 +118,7 @@ tests:
         eval_time: 50m
         exp_samples: []
 
-  # What vanished while FTL was down is counted before the first scrape.
+  # Files that vanished while FTL was down are counted before the first scrape.
   - name: FtlRecordsDropped at a start
     interval: 1m
     input_series:
@@ -139,7 +139,7 @@ tests:
         eval_time: 50m
         exp_samples: []
 
-  # Now and then is no matter: a node that is restarted.
+  # An occasional error, as when a node restarts, raises no alert.
   - name: FtlSourceFails
     interval: 1m
     input_series:
@@ -177,7 +177,7 @@ tests:
         eval_time: 50m
         exp_samples: []
 
-  # It is the page that looks in vain.
+  # The server's reads fail, while the collector has no write errors.
   - name: FtlStoreFails where the store cannot be read
     interval: 1m
     input_series:

@@ -3,7 +3,7 @@ rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
 tests:
-  # peer2 loses 6 GB an hour: less than a day’s worth is left.
+  # peer2 loses 6 GB of free space an hour, so its disk will be full within a day.
   - name: FtlDiskFilling
     interval: 1m
     input_series:
@@ -57,7 +57,7 @@ tests:
         eval_time: 25m
         exp_samples: []
 
-  # peer1’s days are fewer than seven, which is another alert.
+  # peer1's certificate expires in less than seven days, which is a different alert.
   - name: FtlCertificateExpires30d
     interval: 1m
     input_series:
@@ -92,7 +92,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  # A node that was started while somebody copied a few gigabytes: a quarter of an hour tells nothing of a day.
+  # The node starts while somebody copies a few gigabytes. A quarter of an hour is too short to predict a day.
   - name: FtlDiskFilling after a start
     interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-# What becomes of proposals and transactions.
+# Tests of the alerts about the outcomes of proposals and transactions.
 rule_files: ['../rules/*.yml']
 evaluation_interval: 1m
 
@@ -24,7 +24,7 @@ tests:
         eval_time: 50m
         exp_samples: []
 
-  # peer1 always refuses 30 %, peer2 its one proposal: too few to tell.
+  # peer1 always refuses 30 % of its proposals. peer2 refuses its only proposal, which is too few for an alert.
   - name: FtlEndorsementsFail
     interval: 1m
     input_series:
@@ -46,7 +46,7 @@ tests:
         eval_time: 45m
         exp_samples: []
 
-  # On the other channel one in sixty fails.
+  # On the other channel, one transaction in sixty fails.
   - name: FtlConflicts
     interval: 1m
     input_series:
@@ -86,7 +86,7 @@ tests:
         eval_time: 45m
         exp_samples: []
 
-  # The first timeout makes the series; those of peer1 are old.
+  # The first timeout creates the series. The timeouts of peer1 are old.
   - name: FtlChaincodeTimeouts
     interval: 1m
     input_series:
@@ -188,7 +188,7 @@ tests:
         exp_samples:
           - { labels: 'channel:ledger_transaction_count:conflict_ratio5m{channel="mychannel"}', value: 0.25 }
 
-  # A Go peer has no counter of successes before the first.
+  # A Go peer does not export the counter of successful proposals until the first success.
   - name: FtlEndorsementsFail of a peer that has refused all since its start
     interval: 1m
     input_series:
@@ -207,7 +207,7 @@ tests:
         eval_time: 50m
         exp_samples: []
 
-  # peer1 joins late and commits in ten minutes what went wrong in a year.
+  # peer1 joins late, and commits a year's invalid transactions in ten minutes.
   - name: FtlTransactionsInvalid and FtlConflicts of a peer that catches up
     interval: 1m
     input_series:
@@ -234,7 +234,7 @@ tests:
         exp_samples:
           - { labels: 'channel:ledger_transaction_count:rate5m{channel="mychannel"}', value: 1 }
 
-  # All are behind the orderers: then what they commit counts nevertheless.
+  # If all peers are behind the orderers, their commits still count.
   - name: recording rules of transactions where no peer keeps up
     interval: 1m
     input_series:
@@ -249,7 +249,8 @@ tests:
         exp_samples:
           - { labels: 'channel_code:ledger_transaction_count:rate5m{channel="mychannel", validation_code="VALID"}', value: 1 }
 
-  # One before the restart and one after it, and it was down for longer than the rule looks back. Its start is told by the process.
+  # One timeout occurs before the restart and one after it. The peer is down for longer than the rule's window, so only the process's start
+  # time shows the restart.
   - name: FtlChaincodeTimeouts after a restart
     interval: 1m
     input_series:
@@ -272,7 +273,7 @@ tests:
         eval_time: 55m
         exp_samples: []
 
-  # A quick restart, and again one.
+  # The peer restarts quickly, and the chaincode fails to start once more.
   - name: FtlChaincodeDoesNotStart after a restart
     interval: 1m
     input_series:
@@ -291,7 +292,7 @@ tests:
         eval_time: 45m
         exp_samples: []
 
-  # All of them between two scrapes, and never again.
+  # All invalid transactions are committed between two scrapes, and no more follow.
   - name: FtlTransactionsInvalid at once
     interval: 1m
     input_series:
@@ -315,7 +316,7 @@ tests:
         eval_time: 35m
         exp_samples: []
 
-  # The peer was down for a while, and its first blocks have them.
+  # The peer was down for a while, and its first blocks after the start contain the invalid transactions.
   - name: FtlTransactionsInvalid after a start
     interval: 1m
     input_series:

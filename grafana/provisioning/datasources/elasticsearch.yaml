@@ -1,6 +1,7 @@
 # For records in Elasticsearch (docs/operate/several-machines.md). Every viewer of Grafana can query as this user, so it must be read-only.
 # Grafana's environment needs ELASTICSEARCH_USER and ELASTICSEARCH_PASSWORD of a user with the cluster privilege `monitor` that may
-# read only ftl-records, and GF_ELASTICSEARCH_CA, the authority's certificate as text (its image reads a file, where GF_ELASTICSEARCH_CA__FILE names one). Without them the data source is there and refuses; nothing else asks it.
+# read only ftl-records. It also needs GF_ELASTICSEARCH_CA with the CA's certificate as text, which Grafana's image can read from the file
+# in GF_ELASTICSEARCH_CA__FILE. Without these variables, only this data source fails, and nothing else queries it.
 apiVersion: 1
 
 datasources:

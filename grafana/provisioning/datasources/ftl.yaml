@@ -1,6 +1,6 @@
-# FTL's API, for the dashboard of transactions. Grafana asks it by the plugin Infinity, which it does not come with; its environment says so:
-# GF_PLUGINS_PREINSTALL=yesoreyeram-infinity-datasource@3.11.1. GRAFANA_FTL_TOKEN is a token of FTL with the scope `read`, or any word if FTL needs no
-# sign-in. Where the plugin is not there, that dashboard stays empty and all others work.
+# FTL's API, for the dashboard of transactions. It needs the Infinity plugin, which Grafana installs if its environment has
+# GF_PLUGINS_PREINSTALL=yesoreyeram-infinity-datasource@3.11.1. GRAFANA_FTL_TOKEN is an FTL token with the scope `read`, or any word if FTL
+# needs no sign-in. Without the plugin, that dashboard stays empty and all others work.
 apiVersion: 1
 
 datasources:
@@ -11,7 +11,7 @@ datasources:
     url: http://ftl:3850
     jsonData:
       auth_method: bearerToken
-      # Nobody can have Grafana ask anything else.
+      # Users cannot make Grafana send requests to any other host.
       allowedHosts: ['http://ftl:3850']
       customHealthCheckEnabled: true
       customHealthCheckUrl: http://ftl:3850/healthz

@@ -7,10 +7,10 @@ datasources:
     access: proxy
     url: http://prometheus:9090
     jsonData:
-      # As often as prometheus.yml scrapes.
+      # The scrape interval of prometheus.yml.
       timeInterval: 15s
       httpMethod: POST
-      # A dot on a panel is a transaction; FTL's page goes by its ID. Prometheus keeps them with `--enable-feature=exemplar-storage`.
+      # Links each exemplar to its transaction's page in FTL. Prometheus keeps exemplars with `--enable-feature=exemplar-storage`.
       exemplarTraceIdDestinations:
         - name: tx_id
           url: http://localhost:3850/trace/$${__value.raw}

@@ -159,7 +159,7 @@ it("lets no sequence of requests, honest or not, change the supply of a currency
       }
       const own = attempts.slice(-steps.length);
       const { transactions } = await ledger.block(...own.map(({ draft }) => envelopeOf(draft)));
-      // A transaction of the other chaincode is valid if it writes no coin. It is not a request then.
+      // Count only Fabcoin's transactions. A transaction of the other chaincode is valid if it writes no coin, but is not a request.
       const valid = own.filter(
         ({ draft }, tx) => transactions[tx]?.codeName === 'VALID' && draft.parts.chaincode === FABCOIN,
       );

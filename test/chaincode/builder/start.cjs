@@ -1,6 +1,6 @@
 'use strict';
 
-// What an external builder's `run` has to do for a contract: from chaincode.json to the variables that its shim reads.
+// The `run` step of an external builder: converts chaincode.json to the environment variables that the contract's shim reads.
 const { readFileSync, writeFileSync } = require('node:fs');
 const { join } = require('node:path');
 

@@ -179,7 +179,7 @@ export function generatedMonth(seed: number): { readonly acts: readonly Act[]; r
   const free = draw.shuffled(clients);
   const chosen = Array.from({ length: PLANTED }, (_, n) => {
     const kind = KINDS[n % KINDS.length]!;
-    // An application that runs all day has no odd hour.
+    // Do not plant `odd_hour` on a service, because no hour is unusual for an application that runs all day.
     const index = free.findIndex(({ type }) => kind !== 'odd_hour' || type !== 'service');
     const client = free.splice(index, 1)[0]!;
     if (kind === 'return') {

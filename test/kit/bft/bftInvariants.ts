@@ -86,7 +86,7 @@ export class BftInvariants {
     const views = genuine.map(({ rawViewData }) => decodeViewData(rawViewData).nextView);
     for (const view of new Set(views)) {
       const signers = new Set(genuine.filter((_, at) => views[at] === view).map(({ signer }) => signer));
-      // No configuration has fewer consenters than the first.
+      // Use the first configuration's quorum as a lower bound, because no later configuration has fewer consenters.
       if (signers.size >= quorumSize((this.#configs[0] as BftConfig).nodes.length)) {
         this.#convinced.add(`${id}/${view}`);
       }
@@ -94,7 +94,7 @@ export class BftInvariants {
   }
 
   sent(id: number, message: Message): void {
-    // A leader is the first to act on its new view.
+    // Count a sent message as received by its sender, because a leader is the first to act on its own new view.
     this.received(id, message);
     if (this.#liars.has(id)) {
       return;

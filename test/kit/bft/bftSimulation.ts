@@ -128,7 +128,7 @@ export class BftSimulation {
     this.#pausedUntil.clear();
     this.#filter.clear();
     this.#crashPoint = null;
-    // Silence is the worst that a liar can do to a quorum.
+    // Mute some liars, because silence is the worst that a liar can do to a quorum.
     this.#muted = [...this.faults.keys()].filter(() => this.dice.chance(0.4));
     this.#scenario.observe?.(this.#network.round, 0, 'healed');
   }
@@ -242,7 +242,7 @@ export class BftSimulation {
     }
   }
 
-  /** One source is enough, because a block has its signatures. Liars serve no blocks. */
+  /** Returns the blocks that a consenter can pull. One source is enough, because blocks carry their signatures. Liars serve none. */
   #pull(to: SimulatedConsenter): readonly Decision[] {
     const sources = this.consenters
       .filter((from) => from !== to && !this.faults.has(from.id))

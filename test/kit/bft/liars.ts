@@ -89,7 +89,7 @@ function replay({ dice, heard, members, send }: LiarContext): Liar {
   };
 }
 
-/** Two liars would echo each other's locks for ever. */
+/** The messages that a liar has already answered. Without this set, two liars would echo each other's locks for ever. */
 const answered = new WeakSet<Message>();
 
 /** A liar that sends each consenter different proposals, votes, view data and new-view messages. */

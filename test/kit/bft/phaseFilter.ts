@@ -23,7 +23,7 @@ export class PhaseFilter {
     this.#dice = dice;
   }
 
-  /** View data has one receiver, so it is dropped by its sender. */
+  /** Whether a message is dropped. View data has only one receiver, so it is filtered by its sender instead. */
   drops(type: Message['type'], from: number, to: number, round: number): boolean {
     const blocked = this.#blocked.get(type);
     return (

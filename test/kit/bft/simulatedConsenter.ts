@@ -128,7 +128,7 @@ export class SimulatedConsenter {
     for (const record of ready.save) {
       this.#unsynced.push(() => this.#saved.push(record));
     }
-    // The log deletes whole files, so superseded records often remain.
+    // Drop superseded records only sometimes, because the real log deletes whole files, so such records often remain.
     if (ready.supersedes && this.#surroundings.dice.chance(0.7)) {
       this.#unsynced.push(() => this.#saved.splice(0, this.#saved.length - ready.save.length));
     }

@@ -27,7 +27,7 @@ export class CouchDbServer implements AsyncDisposable {
     writeFileSync(this.#path('vm.args'), VM_ARGS);
     writeFileSync(this.#path('password'), `${COUCHDB_ADMIN.password}\n`);
     const sections = [
-      // The Snappy of conda-forge's build damages documents with short repetitions, such as nested arrays.
+      // Turn compression off, because Snappy in conda-forge's build damages documents with short repetitions, such as nested arrays.
       `[couchdb]\nfile_compression = none\nsingle_node = true\ndatabase_dir = ${data}\nview_index_dir = ${data}`,
       '[cluster]\nn = 1\nq = 1',
       `[chttpd]\nbind_address = 127.0.0.1\nport = ${port}`,

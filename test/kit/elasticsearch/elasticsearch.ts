@@ -26,10 +26,10 @@ const NOBODY = 65_534;
 const LONGEST_START_MS = 180_000;
 const QUICK_SERVER = [
   ...QUICK_JAVA,
-  // With one compiler the default is 48 MiB. Filling it causes full collections, which discard compiled code.
+  // Enlarge the code cache. With one compiler it has 48 MiB, and filling it causes full collections, which discard compiled code.
   '-XX:ReservedCodeCacheSize=256m',
   '-XX:-UseCodeCacheFlushing',
-  // Otherwise loading its classes causes four full collections.
+  // With a smaller metaspace, loading the server's classes causes four full collections.
   '-XX:MetaspaceSize=512m',
   // Skipping bytecode verification is safe, because the archive's checksum is pinned.
   '-XX:+UnlockDiagnosticVMOptions',
@@ -40,7 +40,7 @@ const QUICK_SERVER = [
 const QUICK_SETTINGS = {
   // Mapped files are slow without the optimising compiler, and closing one interrupts every thread.
   'node.store.allow_mmap': false,
-  // Tests create and delete many indices.
+  // Save work for each index, because tests create and delete many indices.
   'gateway.write_dangling_indices_info': false,
   'logger.org.elasticsearch.cluster': 'WARN',
 };

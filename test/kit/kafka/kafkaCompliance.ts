@@ -17,7 +17,7 @@ export function kafkaCompliance(
     beforeEach(() => {
       openPartition = newTopic();
     });
-    // These tests do not repeat a refused message, so the orderer must wait long enough for its topic.
+    // Use a long `retryMs`, so that the orderer waits for its topic, because these tests do not resend a refused message.
     consenterCompliance(
       'one orderer',
       (folder, network) => openOrderer(folder, network, { retryMs: 4000 }, { openPartition }),

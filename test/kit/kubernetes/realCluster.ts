@@ -39,7 +39,7 @@ export class RealCluster implements AsyncDisposable {
 
   private constructor() {
     this.#stack.defer(() => rmSync(this.work, { recursive: true, force: true }));
-    // The cluster's users have no rights on this machine.
+    // Let everybody enter the folder, because the cluster's users have no rights on this machine.
     chmodSync(this.work, 0o755);
     this.folder = process.env['CLUSTER_FOLDER'] || join(this.work, 'cluster');
   }

@@ -29,7 +29,7 @@ export function ftlOf(lines: readonly string[]): Partial<FtlFields>[] {
   if (dead.length > 0) {
     throw new Error(`${dead[0]?.code}: ${dead[0]?.reason}`);
   }
-  // `entries` writes every line as a warning.
+  // Drop the records of unrecognised warnings, because `entries` writes every line as a warning.
   return records
     .filter(({ ftl }) => ftl.event !== 'unrecognised')
     .map(({ ftl: { version: _version, source: _source, ...rest } }) => rest);

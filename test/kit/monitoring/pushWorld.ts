@@ -63,7 +63,7 @@ export class PushWorld {
 
   constructor(receiver: Partial<Receiver> = {}) {
     this.#receiver = receiver;
-    // A timeout would revive a dead server.
+    // Disable timers, because a timeout would revive a server that the test treats as dead.
     const timers = vi.spyOn(BACKGROUND_CLOCK, 'after').mockReturnValue({ cancel() {} });
     onTestFinished(() => {
       timers.mockRestore();

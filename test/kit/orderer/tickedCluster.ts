@@ -109,7 +109,7 @@ export class TickedCluster implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     const { nodes } = this.cluster;
-    // A leader that still hears its followers would wait for a successor.
+    // Cut all nodes off first, because a leader that still hears its followers would wait for a successor before it stops.
     nodes.forEach((node) => node.cut());
     await Promise.all(nodes.map((node) => this.skip(node, 20)));
     await this.during(nodes, this.cluster.close());

@@ -48,7 +48,7 @@ export async function followProfile(
     const outside = () => ask<Traces>('traces?channel=-');
     await expect.poll(async () => (await outside()).items.length, PATIENTLY).toBeGreaterThanOrEqual(awaited);
     const { items } = await outside();
-    // Only FTL uses this identity.
+    // `User1` must appear nowhere, because only FTL itself uses this identity.
     for (const path of ['traces', 'nodes', 'incidents']) {
       expect(JSON.stringify(await ask(path))).not.toContain('User1');
     }

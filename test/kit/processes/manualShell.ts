@@ -137,7 +137,7 @@ export class ManualShell {
         .replaceAll('127.0.0.1:9092', 'kafka.invalid:9092')
         .replaceAll(/(?:0\.0\.0\.0|127\.0\.0\.1):\d{4}\b(?!\/)/g, '127.0.0.1:0')
         .replaceAll(/\b([a-zA-Z]*[pP]ort): \d+/g, '$1: 0')
-        // The recorded transactions get older every day.
+        // Extend the retention, because the recorded transactions get older every day and would expire.
         .replaceAll(/\b(retention[:= ]+)\d+d\b/g, (_, key: string) => `${key}9999d`)
         .replaceAll(/(?<![\w.$}/])\/(?=(?:var|backup|etc)\/)/g, `${this.folder}/`)
     );

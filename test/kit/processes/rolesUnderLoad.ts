@@ -159,7 +159,7 @@ export class RolesUnderLoad {
   /** @returns the final height, once all peers have it */
   async stopOrdering(): Promise<number> {
     const orderer = this.connections.organization('Orderer').orderers[0]?.host as string;
-    // A transaction whose client gave up may still be ordered.
+    // Kill the orderer, because a transaction whose client gave up could otherwise still be ordered.
     await killNode({ name: orderer, pid: this.folder.node(orderer).pid });
     return this.level();
   }
@@ -213,7 +213,7 @@ export class RolesUnderLoad {
     const proposal = createProposal({ channelId: CHANNEL, chaincode: 'assets', args, transient }, this.#user);
     const envelope = await gateway.endorse(proposal, await signProposal(proposal, this.#user), this.#user, CALL);
     await gateway.submit(proposal, envelope, CALL);
-    // Without the result of its creation, the client would not know whether its asset exists.
+    // Wait longer for a creation, because without its result the client would not know whether its asset exists.
     const limit = args[0] === 'CreateAsset' ? { timeoutMs: PATIENCE_MS } : CALL;
     return (await gateway.commitStatus(proposal, this.#user, limit)).code === 0;
   }

@@ -30,7 +30,7 @@ export function guardRun(): void {
 
 if (import.meta.main) {
   const id = process.argv[2] ?? '';
-  // A shorter text could be in the environment of any process.
+  // Require a whole UUID, because a shorter text could be in the environment of any process.
   assert.match(id, /^[\da-f-]{36}$/);
   await text(process.stdin);
   while ((await endProcessesWith(id, GRACE_MS)).length > 0) {

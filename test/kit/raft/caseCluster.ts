@@ -161,7 +161,7 @@ export class CaseCluster {
     node.shownRole = roleLine(raft);
     const ready = raft.ready();
     if (ready === null) {
-      // etcd reports a change of role in a Ready. The core has getters for it.
+      // Print a Ready for a change of role, as etcd does. The core reports its role through getters instead.
       return changedRole === null ? [] : readyLines(NOTHING, changedRole);
     }
     if (ready.snapshot !== null) {

@@ -70,7 +70,7 @@ export function progressLine(id: number, { state, match, next, paused, recentAct
 export function expectedLines(expected: string): readonly string[] {
   return (
     expected
-      // etcd leaves these two syncs to its caller.
+      // Expect a sync for snapshots and configuration changes, which etcd leaves to its caller.
       .replaceAll(
         /MustSync=false(?=:(?:\n[^>].*)*?\n *(?:Snapshot Index|CommittedEntries:(?:\n *\d+\/.*)*?\n.*EntryConfChange))/g,
         'MustSync=true',

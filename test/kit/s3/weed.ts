@@ -37,7 +37,7 @@ export class Weed {
   /** SIGKILL, because it takes 30 seconds to stop after SIGTERM. */
   async kill(): Promise<void> {
     await Promise.all([this.isRunning ? once(this.#child, 'exit') : null, this.#guard.kill()]);
-    // SeaweedFS has no option to put these files elsewhere.
+    // Remove the socket files from /tmp, because SeaweedFS has no option to put them elsewhere.
     for (const [name, { grpc }] of Object.entries(this.#services)) {
       rmSync(`/tmp/seaweedfs-${name}-grpc-${grpc}.sock`, { force: true });
     }

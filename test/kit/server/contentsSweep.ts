@@ -144,7 +144,7 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
   const ofOrg1 = { known: { ...known, txId: txIdAt(LAST_BLOCK) }, tried: {}, bodyFor };
   const calls = SWEPT.flatMap((one) => {
     const own = callsOf(one, { known, tried, bodyFor }).concat(one.path.includes('{txId}') ? callsOf(one, ofOrg1) : []);
-    // A cache that both networks share would show here.
+    // Call both networks, to reveal a cache that they share.
     if (one.scope !== 'server' && user === 'otherNetwork') {
       return [under('/networks/trade', own[0]!)].concat(own.map((call) => under('/networks/food', call)));
     }

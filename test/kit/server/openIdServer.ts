@@ -105,7 +105,7 @@ export async function openIdServer(
         jwks: { keys: [{ ...privateKey.export({ format: 'jwk' }) }] },
         features: {
           devInteractions: { enabled: false },
-          // The provider's own page loads a font from another host.
+          // Replace the provider's sign-out page, because it loads a font from another host.
           rpInitiatedLogout: { logoutSource: (context, form) => void (context.body = signOutPage(form)) },
         },
         interactions: { url: (_context, { uid }) => `/login/${uid}` },

@@ -15,7 +15,7 @@ if (report !== null) {
   if (isOfCheckout(process.argv[1] ?? '')) {
     resolveImportsQuickly();
   }
-  // The program sees the environment that it was given.
+  // Remove the guard's option, so that the program sees the environment that it was given.
   const own = (process.env['NODE_OPTIONS'] ?? '').replace(option, '').trim();
   if (own === '') {
     delete process.env['NODE_OPTIONS'];

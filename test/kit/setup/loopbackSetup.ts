@@ -14,7 +14,7 @@ preload.searchParams.set('report', REPORT);
 const option = `--import=${preload.href}`;
 guardLoopback(addRefused, option);
 separateCompileCaches();
-// For programs that are started synchronously.
+// Pass the guard on through the environment too, for programs that are started synchronously.
 process.env['NODE_OPTIONS'] = withOption(process.env['NODE_OPTIONS'], option);
 
 /** How long to wait for programs that were asked to stop and are slow to exit. */

@@ -19,7 +19,7 @@ const QUOTES = /“([^”]*)”/g;
 export function chineseMessage({ message, translations }: Told, names: readonly string[] = []): string {
   const chinese = translations?.['zh-CN'] ?? '';
   expect(valuesOf(chinese), chinese).toEqual(valuesOf(message));
-  // Names in Fabric's log are quoted only in Chinese.
+  // A quoted name need not be quoted in English, because names from Fabric's log get quotation marks only in Chinese.
   for (const [, quoted] of chinese.matchAll(QUOTES)) {
     expect(message).toContain(quoted);
   }

@@ -39,7 +39,7 @@ export async function withServer<T>(
 }
 
 export async function get({ url }: Server, path: string): Promise<{ readonly status: number; readonly text: string }> {
-  // After a long blocking step, the server closes a kept-alive connection that it mistakes for idle.
+  // Use a new connection, because after a long blocking step the server closes a kept-alive connection that it mistakes for idle.
   const response = await fetch(url + path, { headers: { connection: 'close' } });
   return { status: response.status, text: await response.text() };
 }

@@ -139,9 +139,9 @@ describe('a chaincode that breaks the rules', () => {
   });
 
   test.each([
-    ['no message', () => Buffer.from('ffffffffff', 'hex')],
+    ['bytes that are not a message', () => Buffer.from('ffffffffff', 'hex')],
     ['a message of an unknown type', () => new peer.ChaincodeMessage().serializeBinary()],
-  ])('ends its stream with %s, and its transactions with it', async (_what, bytes) => {
+  ])('ends the stream and the transactions of a chaincode that sends %s', async (_what, bytes) => {
     await registered();
     const answer = bed.invoke('x', []);
     await shim.expect(Type.TRANSACTION);

@@ -36,15 +36,18 @@ it('local.yml reads what `ftl network create` writes by default', () => {
 const valuesIn = (text: string) => (text.match(/\{\{.*?\}\}/g) ?? []).toSorted();
 
 describe('each alert', () => {
-  it.each(ALERTS.map((rule) => [rule.alert, rule]))('%s is tested: quiet, firing, quiet again', (name) => {
-    const courses = tests.map(({ promql_expr_test: steps }) =>
-      steps
-        .filter(({ expr }) => expr.includes(`alertname="${name}"`) && expr.includes('alertstate="firing"'))
-        .map(({ exp_samples: samples }) => (samples.length > 0 ? 'F' : '-'))
-        .join(''),
-    );
-    expect(courses.filter((course) => /^-+F+-+$/.test(course)).length).toBeGreaterThan(0);
-  });
+  it.each(ALERTS.map((rule) => [rule.alert, rule]))(
+    '%s has a test in which it starts quiet, fires, and becomes quiet again',
+    (name) => {
+      const courses = tests.map(({ promql_expr_test: steps }) =>
+        steps
+          .filter(({ expr }) => expr.includes(`alertname="${name}"`) && expr.includes('alertstate="firing"'))
+          .map(({ exp_samples: samples }) => (samples.length > 0 ? 'F' : '-'))
+          .join(''),
+      );
+      expect(courses.filter((course) => /^-+F+-+$/.test(course)).length).toBeGreaterThan(0);
+    },
+  );
 
   it.each(ALERTS.map((rule) => [rule.alert, rule]))(
     '%s has a severity, a summary, a remedy and a runbook',

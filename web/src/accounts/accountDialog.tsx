@@ -98,7 +98,7 @@ function AccountForm({ account, isLast, onClose }: Props) {
       </fieldset>
       {!isAdministrator && <LimitFields limits={limits} onChange={setLimits} />}
       <RightCheckbox right="contents" checked={contents} onChange={setContents} />
-      {/* Not hidden, because the button would move away under the click that ends the typing of a limit. */}
+      {/* Disabled instead of hidden, because hiding it would move the button away from under the click that ends the typing of a limit. */}
       <RightCheckbox
         right="rawLogs"
         checked={offersRawLogs && rawLogs}

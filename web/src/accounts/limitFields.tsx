@@ -79,7 +79,7 @@ function NamesField({ label, names, known, onChange, hint }: NamesProps) {
     const all = chosen.flatMap((name) => (name === other && isOther ? splitList(name) : name));
     onChange(chosen.length === 0 ? null : [...new Set(all)]);
   };
-  // An empty field means everything, so a name that was typed without Enter must not get lost.
+  // Add a name that was typed without Enter when the field loses focus, because an empty field would allow everything.
   const leave = () => {
     if (other !== '' && names === null) {
       choose([other]);

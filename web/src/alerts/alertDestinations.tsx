@@ -23,7 +23,7 @@ export function AlertDestinations({ destinations }: { readonly destinations: Des
       <h2 id="h-alert-destinations">{text('notifications')}</h2>
       <ul className="alert-history">
         {destinations.map((destination, index) => (
-          // Two webhooks may have the same address without their paths.
+          // The index is the key, because two webhooks may have the same address once their paths are removed.
           // oxlint-disable-next-line react/no-array-index-key
           <Destination key={index} {...destination} />
         ))}

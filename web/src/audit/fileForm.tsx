@@ -115,7 +115,7 @@ async function readFile(file: File | undefined): Promise<{ readonly read: Reader
     return 'tooLarge';
   }
   try {
-    // The parser for YAML is needed only here.
+    // Import the reader lazily, because no other page needs its YAML parser.
     const { readRegisterFile } = await import('./model/readRegisterFile.ts');
     const bytes = new Uint8Array(await file.arrayBuffer());
     return { read: (msp) => readRegisterFile(bytes, msp) };

@@ -21,7 +21,8 @@ import { blockTexts } from './texts.ts';
 export function BlockHeader({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const { channel, number, txCount, hidden } = block;
-  // The search omits transactions that no record names, and finds a duplicate ID only in its first block.
+  // Link to the search only if it finds all transactions. It omits those that no record names, and finds a duplicate ID only in its first
+  // block.
   const isListed = useBlockTransactions(channel, number).data?.length === txCount;
   const search = isListed ? searchOf('total', { channel, block: String(number) }) : null;
   return (
@@ -137,7 +138,7 @@ export function BlockNavigation({ channel, number }: { readonly channel: string;
   const channels = useChannels();
   const height = channels.data?.items.find((one) => one.channel === channel)?.height;
   const previous = number > 0 && (height === undefined || number <= height) ? blockPath(channel, number - 1) : null;
-  // While the height is unknown, the next block may exist.
+  // Offer the next block while the height is unknown, because that block may exist.
   const next = height === undefined || number + 1 < height ? blockPath(channel, number + 1) : null;
   useEffect(() => {
     const press = (event: KeyboardEvent) => {

@@ -52,7 +52,7 @@ export function useBlockUpdates(channel: string, number: number): void {
   const load = useEffectEvent(() => void queries.invalidateQueries({ queryKey: ['block'] }, { cancelRefetch: false }));
   const stream = useTraceEvents({ channel, block: number }, { onTrace: () => load(), onGap: () => load() });
   useEffect(() => {
-    // The block may have changed after it was loaded and before the stream started.
+    // Refetch when the stream opens, because the block may have changed since it was loaded.
     if (stream === 'open') {
       load();
     }

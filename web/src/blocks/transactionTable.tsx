@@ -83,7 +83,7 @@ export function TransactionTable({ block }: { readonly block: BlockDetails }) {
   );
 }
 
-/** The block's own list is unknown, so some of its transactions may be unknown too. */
+/** Says that the block's transaction list was not collected, so some transactions may be missing from the table. */
 function NotListed({ block, known }: { readonly block: BlockDetails; readonly known: number }) {
   const text = blockTexts.useText();
   const { channel, number, txCount } = block;

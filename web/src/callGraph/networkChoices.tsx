@@ -25,7 +25,7 @@ export function NetworkChoices({ channel, show, range, put, onRange }: Props) {
   const text = networkTexts.useText();
   const channels = useChannels();
   const names = (channels.data?.items ?? []).map((one) => one.channel);
-  // The selected value is always among the options.
+  // Add the selected channel to the options if the list lacks it.
   const listed = channel === null || names.includes(channel) ? names : [...names, channel];
   return (
     <div className="network-choices">

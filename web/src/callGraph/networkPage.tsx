@@ -175,7 +175,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
       ({ kind, channels: joined }) =>
         kind !== 'client' && (channel === null || kind !== 'peer' || joined.some((one) => one.channel === channel)),
     );
-    // A monitored node without any records may be the very one that the user is looking for.
+    // Include monitored nodes without any records, because the user may be looking for exactly such a node.
     const others = [...health.values()].filter(({ id }) => !(known ?? []).some((one) => one.id === id));
     return participantsOf([...told, ...others], allEdges ?? []);
   }, [known, health, allEdges, channel]);

@@ -49,7 +49,7 @@ export function TimeSlider({ reach, steps, onSteps, counts, playing, onPlay, now
             const chosen = step >= first && step < end;
             const height = (count: number) => (count === 0 ? 0 : Math.max(1.5, (count / most) * HEIGHT));
             return (
-              // oxlint-disable-next-line react/no-array-index-key -- A bar is its step.
+              // oxlint-disable-next-line react/no-array-index-key -- The index is the step, which identifies the bar.
               <g key={step} className={chosen ? 'chosen' : ''}>
                 <rect x={step + 0.1} width={0.8} y={HEIGHT - height(all)} height={height(all)} className="bar" />
                 <rect

@@ -19,7 +19,7 @@ import { inboxTexts } from './texts.ts';
 import { searchIn } from '../shared/range/searchFor.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 
-/** The search lists the rest. */
+/** The maximum number of entries in each list of details. The rest are only counted here, and the search lists them. */
 const MAX_LISTED = 6;
 
 interface Props {

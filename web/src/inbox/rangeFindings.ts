@@ -23,7 +23,7 @@ export function useRangeFindings(range: PageRange | null) {
     },
     enabled: range !== null,
     placeholderData: keepPreviousData,
-    // The stream does not refetch statistics, and a range of a week moves only every few hours.
+    // Poll, because the live stream does not refetch these statistics, and a range of a week moves only every few hours.
     refetchInterval: range?.kind === 'live' && 30_000,
   });
 }

@@ -14,7 +14,7 @@ interface Props {
   readonly onRetry: () => void;
 }
 
-/** Traces also link to keys that were only read, so a key without a history is not a failure. */
+/** Shows an error, or a neutral notice for a key without a history, because traces also link to keys that were only read. */
 export function KeyError({ name: { channel, namespace, key }, error, onRetry }: Props) {
   const text = keyTexts.useText();
   const noneVisible = useNoneVisible();

@@ -28,7 +28,7 @@ export function KeyPage() {
   const put = usePutAddress();
   const only = (['versions', 'failed'] as const).find((one) => one === params.get('only')) ?? null;
   const listed = useKeyHistory(name, { block, only, limit: PAGE });
-  // Failed attempts can fill a whole page, and the values of the fields need the versions.
+  // Load the versions separately, because the fields' values come from them, and failed attempts can fill a whole page.
   const versions = useKeyHistory(name, { block, only: 'versions', limit: PAGE });
   useEffect(() => {
     document.title = `FTL: ${keyLabel(name.key)}`;

@@ -55,7 +55,7 @@ function NodeView({ id }: { readonly id: string }) {
   const monitoring = useMonitoring();
   const node = nodes.data?.items.find((one) => one.id === id);
   const isHidden = isMonitoringHidden(node);
-  // Only the list of nodes distinguishes hidden nodes from nodes that are not monitored.
+  // Wait for the list of nodes, because only that list distinguishes hidden nodes from nodes that are not monitored.
   const known = nodes.isPending ? undefined : health.data;
   const noneVisible = useNoneVisible();
   const kind = health.data?.kind ?? (node?.kind === 'orderer' ? 'orderer' : 'peer');

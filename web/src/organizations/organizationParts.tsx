@@ -33,7 +33,7 @@ export function WithOrganizations({ children }: LoaderProps) {
   if (nodes.data === undefined && nodes.isError) {
     return <ErrorNotice error={nodes.error} onRetry={() => void nodes.refetch()} />;
   }
-  // An organisation may be known only from certificates.
+  // Wait for the certificates too, because an organisation may be known only from certificates.
   if (nodes.data === undefined || certificates.isPending) {
     return <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />;
   }

@@ -40,7 +40,7 @@ export function AxisMarks({ axis, now }: { readonly axis: TimeWindow; readonly n
               data-kind={incident.kind}
               style={stretchOf(period, axis)}
             >
-              {/* Often too narrow for a finger. The lists of incidents have the same links. */}
+              {/* For the mouse only, because a band is often too narrow for a finger. The lists of incidents have the same links. */}
               <Link to={incidentPath(incident.id)} title={words} tabIndex={-1} aria-hidden="true" />
             </span>
           )

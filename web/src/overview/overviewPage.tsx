@@ -30,7 +30,7 @@ export function OverviewPage() {
   if (error?.problem.code === 'network_not_found') {
     return <ErrorNotice error={error} onRetry={() => void status.refetch()} />;
   }
-  // The error alone is not enough, because each retry after a failed first request clears it.
+  // Count the errors instead of reading `error`, because each retry after a failed first request clears it.
   const isUnknown = isOutdated || (data === undefined && status.errorUpdateCount > 0);
   if (data?.about === 'nothing_read' && !isUnknown) {
     return <NothingYet />;

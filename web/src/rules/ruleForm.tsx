@@ -72,7 +72,7 @@ export function RuleForm({ draft, decider, onClose }: Props) {
         </>
       )}
       {draft.replaces !== undefined && isChanged && <Alert type="warning" title={text('replacesFindings')} />}
-      {/* It stays mounted, so that a change of the search keeps the name. */}
+      {/* The form stays mounted while it is hidden, so that the typed name survives a change of the search. */}
       <div hidden={outcome === undefined}>
         {decider.mayDecide ? (
           <SaveForm draft={{ ...draft, search, threshold }} decider={decider} onClose={onClose} />

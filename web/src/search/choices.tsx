@@ -52,7 +52,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   const links: readonly Choice[] = [
     ...keys,
     ...(meant === null ? [] : [{ to: searchPath(meant), label: words('choiceSearch', { search: userText(meant) }) }]),
-    // A list of IDs is already a search for those transactions.
+    // Link to single IDs only within free text, because a plain list of IDs is already a search for those transactions.
     ...(pasted.blockHash === null && isText ? txIds : []).map((id) => ({
       to: tracePath(undefined, id),
       label: words('choiceTransaction', { id: shortTxId(id) }),
@@ -82,7 +82,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
     ...codes.map((code) => ({ to: searchPath(`code:${code}`), label: words('choiceCode', { code }) })),
   ];
   const isLooking = blockHash !== null && hashed.isFetching;
-  // If a transaction with this ID is listed, the note would be misread as saying that it is in no block.
+  // Say that no block has this hash only if the list is empty. Beside a transaction with this ID, the note would be misread.
   const isNowhere = isEmpty && pasted.blockHash !== null && hashed.data?.length === 0;
   if (links.length === 0 && !isLooking && !isNowhere) {
     return null;

@@ -61,7 +61,7 @@ function OutsideRange({ text }: { readonly text: string }) {
   const words = searchTexts.useText();
   const hasRange = ['since', 'until'].some((key) => tokenValue(text, key) !== undefined);
   const anyTime = withToken(withToken(text, 'since', null), 'until', null);
-  // Without a time range, the query does not depend on the current time.
+  // Pass 0 as the current time, because a query without a time range does not depend on it.
   const { data: newest } = useNewest(hasRange ? apiQuery(parseQuery(anyTime), 0) : null);
   return newest == null ? null : (
     <p>

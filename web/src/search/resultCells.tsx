@@ -25,7 +25,7 @@ export function Peers({ row }: { readonly row: TraceSummary }) {
   );
 }
 
-/** Next to a valid transaction, this finding's code would be mistaken for the transaction's outcome. */
+/** Rewords `not_committed_by`, because next to a valid transaction that code would be mistaken for the transaction's outcome. */
 const shortTitle = (code: string) => (code === 'not_committed_by' ? 'missing on a peer' : code.replaceAll('_', ' '));
 
 const RANK = { critical: 0, error: 1, warning: 2, info: 3 };

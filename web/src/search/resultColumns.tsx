@@ -145,7 +145,7 @@ function Who({ row, names }: CellProps & Pick<RowContext, 'names'>) {
       <IdentityLink id={creator}>{name}</IdentityLink>
     );
   }
-  // Without its block, a log may name only the organisation of the creator.
+  // Fall back to the organisation, because without the block, a log may name only the creator's organisation.
   const client = participants.find((id) => commonName(id) === 'client' && id !== 'client');
   return client === undefined ? (
     <span className="muted">{text('unknown')}</span>

@@ -31,7 +31,7 @@ export function ResultsHead({ search, conditions, sorting, listed, added }: Prop
   const text = searchTexts.useText();
   const counted = useTotal(conditions).data;
   const isStopped = counted?.isExact === false && counted.count < MAX_TOTAL;
-  // The list may have searched further than the count.
+  // Use the list's length if the count stopped early and the list has searched further.
   const total = isStopped && listed.count >= counted.count ? listed : counted;
   const timeless = ['since', 'until', 'incident'].reduce((rest, key) => withToken(rest, key, null), search);
   const mayOperate = useMayOperate();

@@ -64,7 +64,7 @@ interface NameFilterProps {
 function NameFilter({ label, placeholder, options, values, titleOf, onChange }: NameFilterProps) {
   const [first] = values;
   const value = values.length > 1 ? values.join(', ') : first;
-  // The selected value is always among the options.
+  // Add the selected value to the options if the list lacks it.
   const shown = value === undefined || options.includes(value) ? options : [...options, value];
   return (
     <Select

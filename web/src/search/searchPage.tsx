@@ -44,7 +44,7 @@ export function SearchPage() {
   const [params, setParams] = useSearchParams();
   const navigate = useNavigate();
   const text = params.get('q') ?? '';
-  // The stream cannot select the transactions of an incident.
+  // A search by incident cannot be live, because the stream cannot select the transactions of an incident.
   const canBeLive = tokenValue(text, 'incident') === undefined;
   const live = canBeLive && params.get('live') === '1';
   const sort = SORTS.find((one) => one === params.get('sort')) ?? 'startedAt';
@@ -65,7 +65,7 @@ export function SearchPage() {
   const canBeSearch = parsed.problems.length === 0 && (parsed.filter.text?.length ?? 0) <= MAX_SEARCH_TEXT;
   const explanation = asked.data !== undefined && (asked.data.causes.length > 0 || !canBeSearch) ? asked.data : null;
   const isSearch = explanation === null && !asked.isLoading;
-  // If an invalid filter were ignored, the list would contain transactions that the user did not ask for.
+  // Do not search with an invalid filter. Ignoring it would list transactions that the user did not ask for.
   const isValid = isSearch && parsed.problems.length === 0;
   const list = useTraces(organizations === null || !isValid ? null : key, () => ({
     ...apiQuery(parsed, Date.now()),
@@ -101,7 +101,7 @@ export function SearchPage() {
   const update = (received: readonly TraceSummary[], isMatching?: boolean) =>
     setLiveState((state) => {
       const next = received.reduce((known, row) => receive(known, row, { onScreen, isMatching }), state);
-      // An empty list has no position to preserve.
+      // Show new rows at once if the list is empty, because there is no scroll position to preserve.
       return empty ? admit(next) : next;
     });
   const updateKnown = (received: readonly TraceSummary[]) =>
@@ -145,7 +145,7 @@ export function SearchPage() {
     // If the request fails, the text is still searched for.
     const answer = question.enabled && txId !== undefined ? await queries.fetchQuery(question).catch(() => null) : null;
     const hasCause = answer !== null && answer.causes.length > 0;
-    // A whole ID may also be the hash of a block.
+    // A full ID may also be the hash of a block, so open the trace only if such a transaction exists.
     if (!hasCause && txId !== undefined && others.length === 0 && (blockHash === null || (await isTransaction(txId)))) {
       void navigate(tracePath(undefined, txId));
     } else {
@@ -158,7 +158,7 @@ export function SearchPage() {
     setLiveState(NO_LIVE);
     void list.refetch();
   };
-  // New rows belong at the top only if the newest come first.
+  // Add new rows at the top only if the newest come first. In any other order, reload the list.
   const showNew = () => (isNewestFirst ? setLiveState(admit) : reload());
 
   return (
@@ -194,7 +194,7 @@ export function SearchPage() {
             </ul>
           </div>
         )}
-        {/* A live row may be the first use of the name. */}
+        {/* Hide the notices about unknown names once live rows arrive, because such a row may be the first use of a name. */}
         {liveState.admitted.length === 0 && <NameNotices notices={list.data?.[0]?.notices} />}
         {explanation === null && <Choices text={text} isEmpty={hasNoMatch} />}
         {missing.length > 0 && (

@@ -15,7 +15,7 @@ export function SignedInPage() {
   }, [text]);
   return (
     <Notice symbol="✓" title={name === null ? text('notNeeded') : text('signedInAs', { name: userText(name) })}>
-      {/* Not a link of the router, because the first page may be the one of all networks. */}
+      {/* A plain link instead of the router's, because the start page may be the comparison of all networks. */}
       <a href={withBasePath('/')}>{text('open')}</a>
     </Notice>
   );

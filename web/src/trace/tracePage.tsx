@@ -28,7 +28,7 @@ export function TracePage() {
     if (trace.error.status === 409) {
       return <Candidates error={trace.error} asked={txId} />;
     }
-    // The server rejects beginnings of IDs that are too short.
+    // A 400 also means not found, because the server rejects ID prefixes that are too short.
     if (trace.error.status === 404 || trace.error.status === 400) {
       return <NotFound asked={txId} channel={channel} />;
     }

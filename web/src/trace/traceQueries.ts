@@ -14,7 +14,7 @@ const SETTLED_MS = 500;
 const AGAIN_MS = 2000;
 /** Milliseconds for which a trace stays in memory after the user left it. In a large network, it has hundreds of kilobytes. */
 const KEPT_MS = 20_000;
-/** Applications send their spans some seconds after the transaction, and the server does not report them as a change. */
+/** How long to poll for spans. Applications send them some seconds after the transaction, and the server reports no change for them. */
 const SPANS_ARRIVE_MS = 60_000;
 const SPANS_AGAIN_MS = 5000;
 /** Minimum number of characters by which the server finds a transaction ID. */
@@ -48,7 +48,7 @@ export function useTraceUpdates(txId: string): void {
     onGap: () => load(),
   });
   useEffect(() => {
-    // The trace may have changed after it was loaded and before the stream started.
+    // Refetch when the stream opens, because the trace may have changed since it was loaded.
     if (stream === 'open') {
       load();
     }

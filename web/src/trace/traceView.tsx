@@ -42,11 +42,11 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
   const file = useContext(OpenedFile);
   const linked = useContext(AreLinked);
   const healthHere = useHealthNow();
-  // A file may come from another network with nodes of the same names.
+  // Show no health for a trace from a file, which may come from another network with nodes of the same names.
   const health = file === null ? healthHere : NO_HEALTH;
   const tab = TABS.find((one) => one === params.get('tab')) ?? 'commits';
 
-  // In a large network, the timeline and the tables have thousands of elements, and are below the first screen.
+  // Render the timeline and the tables later. They are below the first screen, and have thousands of elements in a large network.
   const isRestShown = useDeferredValue(true, false);
 
   const walk = useSteps(trace, selected);

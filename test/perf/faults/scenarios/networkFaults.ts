@@ -18,7 +18,7 @@ function onLink(disturb: (link: Link, context: ScenarioContext) => Promise<void>
   };
 }
 
-/** The connections that the node opens itself still work. */
+/** Drops a share of the packets to a node's port. The connections that the node opens itself still work. */
 function dropIncoming(share: number, choose: (context: ScenarioContext) => Promise<string> | string): Scenario['run'] {
   return async (context) => {
     const node = await choose(context);

@@ -47,7 +47,7 @@ const freeze: Disturbance = async (context, name) => {
   await pause(context, name, context.hold());
 };
 
-/** The pauses are shorter than Raft's election timeout. */
+/** Pauses a process repeatedly, each time for less than Raft's election timeout. */
 const starve: Disturbance = async (context, name) => {
   const [stoppedMs, runningMs] = [context.draw.between(2400, 3800), context.draw.between(80, 200)];
   context.note(`${name} is stopped for ${stoppedMs} ms and runs for ${runningMs} ms, in turn`);

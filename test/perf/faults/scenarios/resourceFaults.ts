@@ -30,7 +30,7 @@ function disturbLink(choose: LinkChoice, delayMs: readonly [min: number, max: nu
     }
     await context.hold();
     link.heal();
-    // Go's peer panics if it cannot commit to its state database.
+    // Start the peer again, because Go's peer panics if it cannot commit to its state database.
     await context.network.processes.start(place.node as string);
     return place;
   };

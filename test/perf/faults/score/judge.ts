@@ -53,7 +53,7 @@ const textOf = ({ title, cause }: Diagnosis): string => `${title}. ${cause}`;
 const harmedBy = cached(({ affected }: Fault) => Object.values(affected).flat());
 const shortIdsOf = cached((txIds: readonly string[]) => new Set(txIds.map(shortId)));
 
-/** A replay compares each incident with each fault at each step. */
+/** Caches a result per object, because a replay compares each incident with each fault at each step. */
 function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const known = new WeakMap<Key, Value>();
   return (key) => known.get(key) ?? known.set(key, compute(key)).get(key)!;

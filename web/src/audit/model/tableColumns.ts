@@ -84,7 +84,7 @@ function isHeading(cells: readonly string[], next: readonly string[] | undefined
   return (
     // A table without names is a list of organisations, unless an unknown column may contain the names.
     (isKnown ? hasNames || columns.includes('msp') : hasNames && next !== undefined) &&
-    // Rows such as `identity,ann` also begin with a known word, but several such rows begin with the same word.
+    // Rows such as `identity,ann` also begin with a known word, so a cell that repeats in the next row is not a heading.
     cells.every((cell, n) => kindOfName(cell) === null && (cell === '' || cell !== next?.[n]))
   );
 }

@@ -69,7 +69,7 @@ export function layoutNetwork(participants: readonly Participant[]): {
 
   let top = (height - middleHeight) / 2;
   for (const [msp, own] of ordering) {
-    // Organisations of orderers may have peers elsewhere in the graph, and a hull around both would cover other nodes.
+    // Give the orderers their own hull, because a hull that also included their organisation's peers would cover other nodes.
     const hull = hullOf(msp, 'orderers');
     own.forEach((participant, row) => placed.push({ participant, x: 0, y: top + row * pitch.row, hull }));
     top += own.length * pitch.row + BAND_GAP;

@@ -54,7 +54,7 @@ export function waysOf(calls: readonly Call[]): Way[] {
     .slice(0, MAX_LINES)
     .map(({ key, kind, from, to, points, errors, medianUs, parts }): Way => {
       const sample = `${medianUs === null ? '000×' : '0.00 ms'}${errors === 0 ? '' : ' ✘ 00 %'}`;
-      // The kind of a pair's busiest call may change, which must not cause the graph to be redrawn.
+      // A pair gets a fixed kind, because the kind of its busiest call may change, which must not cause a redraw.
       return parts === undefined
         ? { key, kind, from, to, gossip: points.includes('gossip'), sample }
         : {
@@ -104,7 +104,7 @@ export function networkPictureOf(participants: readonly Participant[], ways: rea
   }
 }
 
-/** The trace points that the routes expect. A commit would be drawn as a mark under its node. */
+/** The trace point to route for each kind of call. Blocks use `deliver`, because a commit would be drawn as a mark under its node. */
 const POINTS: Readonly<Record<CallKind, 'endorse' | 'broadcast' | 'deliver'>> = {
   proposals: 'endorse',
   ordering: 'broadcast',

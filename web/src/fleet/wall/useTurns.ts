@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import type { ListedNetwork } from '../../shared/api/types.ts';
 import { enterNetwork, networkAddress } from '../../shared/fleet/networkAddress.ts';
 
-/** This state persists when another network is shown. */
+/** Whether the rotation is paused. It is kept outside React, so that it persists when another network is shown. */
 let isHeld = false;
 
 /**

@@ -37,7 +37,7 @@ export function WallBar() {
   const at = items.findIndex(({ path }) => path === networkAddress());
   const current = items[at];
   const newestAt = current?.figures?.newestAt ?? null;
-  // While a collector is running, the verdict already distinguishes an idle network from a stopped one.
+  // By default, warn of old data only without a running collector. With one, the verdict distinguishes idle from stopped networks.
   const { data: status } = useStatus();
   const mayBeOld = params.has('old') || (status !== undefined && status.about !== 'now');
   const isOld = mayBeOld && newestAt !== null && now - Date.parse(newestAt) > oldMs;

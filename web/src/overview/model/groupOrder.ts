@@ -8,7 +8,10 @@ interface Group {
   readonly chaincode?: string | null;
 }
 
-/** Matches system chaincodes and no chaincode. A deployment calls them more often than a new application calls its own. */
+/**
+ * Whether a group has a system chaincode or no chaincode. Without failures, such groups come last, because a deployment makes more of these
+ * calls than a new application makes to its own chaincode.
+ */
 const isOfPlatform = ({ chaincode }: Group): boolean => chaincode === null || SYSTEM_CHAINCODES.has(chaincode);
 
 /** Sorts by failures, descending. In a tie, the group with fewer transactions comes first, because its failure rate is higher. */

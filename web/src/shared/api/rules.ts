@@ -11,7 +11,7 @@ export type RulePreviewQuery = z.infer<typeof schemas.PreviewQuery>;
 export type NewRule = z.infer<typeof schemas.NewRule>;
 
 const AGAIN_MS = 15_000;
-/** An acknowledgement changes the list too. */
+/** The key begins with `decisions`, so that an acknowledgement refetches the list of rules too. */
 const KEY = ['decisions', 'rules'];
 
 export function useRules(enabled = true) {

@@ -24,7 +24,7 @@ export function ActivityChart({ actor, activity: { buckets, bucketMs, firstAt, l
   const highest = Math.max(...buckets.map(({ transactions }) => transactions));
   const marked = new Set(unusual.map(({ at }) => Math.floor(Date.parse(at) / bucketMs) * bucketMs));
   const timeOf = (millis: number) => formatDateTime(isoOf(millis)).slice(0, bucketMs < MINUTE_MS ? 19 : 16);
-  // The first and the last bar may reach beyond what was counted.
+  // Clamp a bar's time range, because the first and the last bar may reach beyond the counted period.
   const barAt = (at: number) => {
     const start = Math.max(at, Date.parse(firstAt!));
     return during(start, Math.min(at + bucketMs, Date.parse(lastAt!) + 1) - start);

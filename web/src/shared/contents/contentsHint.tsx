@@ -7,7 +7,7 @@ interface Props {
   readonly chaincode?: string | null | undefined;
 }
 
-/** People copy the flag into a shell, so it names a chaincode only if Fabric allows that name. */
+/** The names that Fabric allows. Other names are left out of the suggested flag, because people copy it into a shell. */
 const CHAINCODE_NAME = /^\w[\w-]*$/;
 
 /** Says why there are no contents, and what would show them. */

@@ -77,7 +77,7 @@ export function subjectWords(
     }
     default: {
       const finding = networkFindings.find(({ id }) => id === subject.id);
-      // The finding may have been resolved since the decision.
+      // Fall back to the ID, because the finding may have been resolved since the decision.
       return finding === undefined
         ? { kind, title: subject.id, path: findingsPath() }
         : {

@@ -13,7 +13,7 @@ export function HistoryNotice() {
     return null;
   }
   const { message, translations, reading } = completeness;
-  // Not a live region: its figures change every few seconds.
+  // This is not an ARIA live region, because screen readers would announce its figures every few seconds.
   return (
     <p className="history-notice" role="note">
       {reading !== null && <progress max={100} value={reading.percent} aria-hidden="true" />}

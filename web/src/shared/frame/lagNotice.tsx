@@ -21,7 +21,7 @@ export function LagNotice() {
     summarising?.seconds != null && text('waitingFor', { duration: duration(summarising.seconds) }),
     text(reading === null ? 'listsBehind' : 'allBehind'),
   ];
-  // Not a live region: its figures change every few seconds.
+  // This is not an ARIA live region, because screen readers would announce its figures every few seconds.
   return (
     <p className="lag-notice" role="note">
       <b>

@@ -96,6 +96,6 @@ export function useZoneInAddress(): void {
     if (isMissing) {
       put({ [ZONE_PARAMETER]: zone });
     }
-    // oxlint-disable-next-line react/exhaustive-deps -- `put` is another function in each drawing.
+    // oxlint-disable-next-line react/exhaustive-deps -- `put` is a new function in each render.
   }, [isMissing, zone]);
 }

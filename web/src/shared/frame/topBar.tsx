@@ -38,7 +38,7 @@ export function TopBar() {
           ))}
         </nav>
         <div className="preferences">
-          {/* That page has a larger one. */}
+          {/* The transactions page has its own, larger search box. */}
           {pathname !== '/transactions' && <FindBox />}
           <TimePicker />
           <LanguageSwitch />
@@ -56,7 +56,7 @@ function SubPages({ section }: { readonly section: Section }) {
   const { pathname } = useLocation();
   const isAdministrator = useSession().data?.role === 'administrator';
   const kept = useKeptChoice();
-  // Other pages add the kept time range when they are opened.
+  // Only links to a search need the kept time range. Other pages add it themselves when they are opened.
   const addressOf = (path: string) => (isSearch(path) ? addressWith(path, kept) : path);
   return (
     <nav className="sub-nav section-pages" aria-label={text('pagesOf', { section: text(section.name) })}>

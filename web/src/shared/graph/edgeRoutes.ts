@@ -72,7 +72,7 @@ export function routeEdges(
   const lines: Line[] = [];
   /** One entry for each of `lines`. */
   const placed: { readonly route: Route; readonly box: Box }[] = [];
-  // With hundreds of edges, a tidy graph is impossible, so do not try for seconds.
+  // Skip the tidying for hundreds of edges, where it would take seconds and still fail.
   const tidy = edges.length <= 160;
   const bends = new Map<string, Set<number>>();
   /** Height of the labels that are already under a node, in pixels. */
@@ -238,7 +238,7 @@ function shiftsOf(width: number, height: number): [right: number, down: number, 
   ];
 }
 
-/** The two directions do not share a bend, but the horizontal curve looks the same in both. */
+/** Identifies a bend between two nodes. Its sign depends on the edge's direction, except for `SWEEP`, which is the same both ways. */
 const keyOf = (bend: number, turn: number) => (bend === SWEEP ? SWEEP : bend * turn);
 
 /** Positions of the organisations' names, at the upper left of their hulls. */

@@ -21,7 +21,7 @@ interface Props {
   readonly onAll: (open: boolean) => void;
 }
 
-/** With more buttons, their contents would push the graph off the screen. */
+/** With more buttons than this, they omit their contents, which would push the graph off the screen. */
 const MAX_DETAILED_BUTTONS = 5;
 
 /** Buttons that unfold and fold the groups of a large graph, also by keyboard. */

@@ -112,8 +112,8 @@ export function GraphCanvas(props: Props) {
     };
   }, [graph]);
 
-  // Drawing an element again takes as long as drawing it, so a full drawing has its appearance and states from the beginning.
-  // oxlint-disable-next-line react/exhaustive-deps -- Changes of both are drawn on their own, below.
+  // A full drawing includes the appearance and states from the start, because updating an element takes as long as drawing it.
+  // oxlint-disable-next-line react/exhaustive-deps -- Changes of `data` and `states` are drawn separately below.
   const whole = useMemo(() => wholeDrawing(options, data, states), [options]);
 
   // Draws only the changes, one after the other.

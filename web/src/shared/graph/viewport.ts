@@ -32,7 +32,7 @@ export async function fitReadably(graph: Graph): Promise<boolean> {
   return true;
 }
 
-/** Returns the shift towards the top left box, where reading begins, within the drawing. Its corner and middle may be empty. */
+/** Returns the shift that shows the top left box, where reading begins. The drawing's own corner and middle may be empty. */
 function shiftToStart(graph: Graph): [number, number] {
   const boxes = graph.getNodeData().map(({ id }) => graph.getViewportByCanvas(graph.getElementPosition(id)));
   const [first = [0, 0]] = boxes.toSorted((a, b) => a[0] + a[1] - (b[0] + b[1]));

@@ -88,7 +88,7 @@ export class LiveStream {
     const isUsed = traces !== undefined || this.#listeners.size > 0;
     const isNeeded = this.#isVisible && isUsed;
     if (!isUsed) {
-      // The next page may belong to another network, which has different event IDs.
+      // Forget the last event ID, because the next page may belong to another network, which has different IDs.
       this.#lastId = '';
     }
     const events = traces === undefined ? NOTICES : (['trace', ...NOTICES] as const);

@@ -8,10 +8,10 @@ import { refetchFailed } from './refetchFailed.ts';
 /** First elements of the query keys that a notice invalidates. */
 const CONCERNED: Readonly<Record<LiveNotice, readonly string[]>> = {
   nodes: ['nodes', 'monitoring', 'health', 'watched'],
-  // Each open incident has an alert. The notice `incidents` comes with almost every block, which is too often for the inbox.
+  // The inbox follows `alerts`, because each open incident has an alert, and `incidents` comes with almost every block.
   alerts: ['alerts', 'inbox'],
   incidents: ['incidents'],
-  // These are read together with the metrics, so the age of heights and the time of the last check change too.
+  // Heights and health are read together with the metrics, so their age and the time of the last check change too.
   metrics: ['metrics', 'monitoring', 'health', 'logspec'],
   statistics: [
     'statistics',

@@ -23,7 +23,7 @@ export function LogView({ end, ...subject }: LogSubject) {
   const [only, setOnly] = useState<NonNullable<LogQuery['only']> | ''>('');
   const [search, setSearch] = useState('');
   const [typed, setTyped] = useState('');
-  // A cursor is exact where many lines have the same time.
+  // The position can be a cursor, because a time is ambiguous when many lines share it.
   const [place, setPlace] = useState<Pick<LogQuery, 'at' | 'cursor'> | null>(null);
   const showAround = ({ id }: Pick<Line, 'id'>) => {
     setPlace({ cursor: id });

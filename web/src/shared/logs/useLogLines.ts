@@ -17,7 +17,7 @@ export function useLogLines(query: Omit<LogQuery, 'limit'>, enabled = true) {
     getNextPageParam: ({ next }) => next,
     placeholderData: keepPreviousData,
     enabled,
-    // Lines must not move while somebody reads them.
+    // Never refetch, because lines must not move while somebody reads them.
     staleTime: 'static',
     gcTime: 0,
   });

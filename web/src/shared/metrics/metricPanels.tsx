@@ -32,7 +32,7 @@ export function MetricPanels({ panels, window, stepMs, mark, markName, children 
   const shown = panels.filter(({ lines }) => lines.some(hasValues));
   const silent = panels.filter((panel) => !shown.includes(panel));
   const steps = Math.max(1, Math.round((window.to - window.from) / stepMs));
-  // The hovered time may have left the range as time passes.
+  // Ignore a hovered time that has left the range as time passed.
   const here = at === null || at < window.from || at > window.to ? null : at;
   const position = here === null ? steps : Math.round((here - window.from) / stepMs);
   return (
@@ -98,7 +98,7 @@ function Panel({ panel, window, stepMs, mark, at, onAt }: PanelProps) {
   const text = metricsTexts.useText();
   const palette = PALETTES[useDark() ? 'dark' : 'light'];
   const unit = unitName(panel.unit);
-  // The last block height stays valid after a node has died, but the last rate does not.
+  // Treat rates separately, because the last block height stays valid after a node has died, but the last rate does not.
   const isRate = panel.unit === 'perSecond' || panel.unit === 'cores';
   const { times, values } = aligned(panel.lines);
   const index = at === null ? null : nearest(times, at);

@@ -9,7 +9,7 @@ export function basePathOf(script: string, page: string): string {
 
 export const BASE_PATH = basePathOf(import.meta.url, globalThis.location?.pathname ?? '');
 
-/** A path of the server as the browser has to request it. Links of the router need none of this. */
+/** Adds the base path to a server path, as the browser has to request it. The router's links do not need this. */
 export const withBasePath = (path: string): string => BASE_PATH + path;
 
 /** The path in the address bar, as the server knows it. */

@@ -1,4 +1,4 @@
-/** Shorter charts would show only noise. */
+/** The minimum time range of a chart. Shorter charts would show only noise. */
 const MIN_RANGE_MS = 2 * 60_000;
 
 export interface TimeWindow {

@@ -10,7 +10,7 @@ type Props = Omit<LinkProps, 'to'> & { readonly count: number; readonly search: 
  * Without a search it is no link. test/browser/figures.test.ts compares each `data-figure` with its list.
  */
 export function Figure({ count, search, children, ...link }: Props) {
-  // Within a translated sentence, an element gets an empty list of children.
+  // Count the children, because an element within a translated sentence gets an empty list of children.
   const shown = Children.count(children) === 0 ? formatCount(count) : children;
   return search === null ? (
     shown

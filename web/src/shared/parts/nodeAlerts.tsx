@@ -5,7 +5,7 @@ import { partsTexts } from './texts.ts';
 
 interface Props {
   readonly id: string;
-  /** The page lists the node's incidents, which their alerts would repeat. */
+  /** Whether the page already lists the node's incidents. Their alerts are then left out. */
   readonly showsIncidents?: boolean;
 }
 

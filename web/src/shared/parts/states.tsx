@@ -55,7 +55,7 @@ export function ErrorNotice({ error: { problem }, onRetry, children }: ErrorNoti
   }
   return (
     <Notice symbol="✘" title={title} role="alert">
-      {/* The detail repeats the issues in one line. */}
+      {/* Omit the detail if there are issues, because it only repeats them in one line. */}
       {detail && !problem.issues && <p lang={detailLanguage}>{detail}</p>}
       {problem.issues && <ParameterIssues issues={problem.issues} />}
       <Button type="primary" onClick={onRetry}>
@@ -105,7 +105,7 @@ export function Candidates({ error, asked }: { readonly error: ApiError; readonl
   );
 }
 
-/** Shorter beginnings of IDs find nothing. */
+/** The minimum length of an ID prefix. Shorter prefixes find nothing. */
 const MIN_PREFIX_LENGTH = 8;
 
 export function NotFound({ asked, channel }: { readonly asked: string; readonly channel: string | undefined }) {

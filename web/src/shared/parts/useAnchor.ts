@@ -15,6 +15,6 @@ export function useAnchor(usual = ''): void {
     }
     observer.observe(document.body);
     return () => done.abort();
-    // oxlint-disable-next-line react/exhaustive-deps -- A link scrolls. A filter, which replaces the entry of the history, does not.
+    // oxlint-disable-next-line react/exhaustive-deps -- Scroll after a link, but not after a filter has replaced the history entry.
   }, [pathname, entry]);
 }

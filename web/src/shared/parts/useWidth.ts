@@ -10,7 +10,7 @@ function useLength(box: RefObject<HTMLElement | null>, side: 'width' | 'height')
     if (box.current === null) {
       return undefined;
     }
-    // A screenshot of the whole page collapses the window for a moment, which must not discard what is drawn.
+    // Ignore a size of 0, because a full-page screenshot collapses the window for a moment, which must not discard the drawing.
     const observer = new ResizeObserver(([entry]) =>
       setLength((last) => Math.floor(entry?.contentRect[side] ?? 0) || last),
     );

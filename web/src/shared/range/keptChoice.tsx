@@ -27,13 +27,13 @@ export function KeepChoice({ children }: { readonly children: ReactNode }) {
   // No range is added to a search, because a search for an ID or an incident must find it regardless of time.
   const isMissing = hasRange && isLink && !isSearch(pathname) && !isChosen(shown) && isChosen(choice);
   if (seen !== location) {
-    // A report writes its default period into its address, which is not a choice of the user.
+    // Do not keep a report's range, because a report writes its default period into its URL without any choice by the user.
     const isKept =
       hasRange && !pathname.startsWith('/reports/') && (isChosen(shown) || !(isLink || isSearch(pathname)));
     setKept({ choice: isKept ? shown : choice, seen: location });
   }
   const keep = (next: RangeChoice) => setKept({ choice: next, seen: location });
-  // oxlint-disable-next-line react/jsx-no-constructed-context-values -- It is drawn again only when the address changes.
+  // oxlint-disable-next-line react/jsx-no-constructed-context-values -- This component renders again only when the URL changes.
   return <KeptChoice value={{ choice, keep, isMissing }}>{children}</KeptChoice>;
 }
 

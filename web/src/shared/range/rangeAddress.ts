@@ -55,6 +55,6 @@ export function readAgainst(params: Params, { from, to }: TimeWindow): Against {
   return params.get('against') === 'week' || to - from > AGAINST.day ? 'week' : 'day';
 }
 
-/** The range as search filters. It starts at a bar boundary, so `since:1h` would list more transactions than the chart counts. */
+/** The range as search filters with absolute times. It starts at a bar boundary, so `since:1h` would list more than the chart counts. */
 export const searchTimes = ({ kind, from, to }: PageRange): Readonly<Record<string, string>> =>
   kind === 'live' ? { since: isoOf(from) } : { since: isoOf(from), until: isoOf(to) };

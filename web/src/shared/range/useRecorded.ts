@@ -14,7 +14,7 @@ export function useRecorded() {
   });
 }
 
-/** Retention may have left only sums. */
+/** Returns the time range of the expired transactions, for a store in which retention has left only sums. */
 async function readExpired(signal: AbortSignal): Promise<Recorded | null> {
   const { expired } = await getJson<Statistics>(paths.statistics({}), signal);
   return expired === undefined

@@ -24,7 +24,7 @@ export function AccountMenu({ isComparison }: { readonly isComparison: boolean }
   if (session == null || session.name === null || session.role === null) {
     return null;
   }
-  // Account pages belong to no network, but show the navigation of a network.
+  // On the comparison page, link to the first network's account pages, because account pages show the navigation of a network.
   const base = isComparison ? networks.data?.items[0]?.path : undefined;
   const pageLink = (page: string, label: string) => ({
     key: page,

@@ -20,7 +20,7 @@ export function useSession() {
       },
       staleTime: Infinity,
       gcTime: Infinity,
-      // Somebody may have signed in elsewhere, for example at an OpenID provider in another tab.
+      // Refetch on focus while signed out, because the user may have signed in elsewhere, such as at an OpenID provider in another tab.
       refetchOnWindowFocus: ({ state }) => (state.data?.role === null ? 'always' : false),
     },
     serverQueries,

@@ -12,7 +12,7 @@ export function pageAfterSignIn(address: string, basePath = BASE_PATH): string {
     return first;
   }
   const { origin, pathname, search, hash } = new URL(asked, current.origin);
-  // Browsers take a path that begins with two slashes for another host.
+  // Refuse a path that begins with two slashes, because browsers read it as the name of another host.
   const isOwn = origin === current.origin && `${pathname}/`.startsWith(first) && !pathname.startsWith('//');
   return isOwn && pathname !== signIn ? pathname + search + hash : first;
 }

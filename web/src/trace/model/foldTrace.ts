@@ -194,7 +194,7 @@ function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTr
   const reachedBy = (point: Edge['point']) =>
     new Set(between.flatMap(({ call, to }) => (call.point === point ? to : [])));
   const [delivered, gossiped] = [reachedBy('deliver'), reachedBy('gossip')];
-  // A box needs one kind of line that says where its block came from. Its commits are in its caption.
+  // Draw only one kind of line to show where a box's block came from. The box's caption already shows its commits.
   const drawn = between.filter(({ call, from, to }) =>
     call.point === 'commit'
       ? from !== to && !delivered.has(to) && !gossiped.has(to)

@@ -190,7 +190,7 @@ function tookOf({ durationUs }: Edge, how: 'after' | 'in'): string {
   return durationUs === null ? '' : text(how, { duration: formatDuration(durationUs) });
 }
 
-/** The delay of a peer that was catching up does not show how long the transaction took. */
+/** Describes a commit's delay. Catch-up commits are worded differently, because their delay is not part of the transaction's time. */
 function behindFirst({ delayUs, catchUp }: Commit): string {
   if (delayUs === null) {
     return '';

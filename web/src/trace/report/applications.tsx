@@ -8,7 +8,7 @@ import { foldSpans } from '../spans/foldSpans.ts';
 import { spanTexts } from '../spans/texts.ts';
 import { useSpans } from '../traceQueries.ts';
 
-/** More spans would fill several pages. */
+/** The maximum number of spans in the report. More would fill several pages. */
 const MAX_SPANS = 50;
 
 /** Shows the applications' spans of the transaction. Renders nothing if there are none. */

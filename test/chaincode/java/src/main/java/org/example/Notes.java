@@ -11,7 +11,7 @@ import org.hyperledger.fabric.contract.annotation.Transaction;
 public final class Notes implements ContractInterface {
     @Transaction
     public void put(Context context, String key, String value) {
-        // With the default charset, as much chaincode does.
+        // Use the default charset on purpose, because many chaincodes do.
         context.getStub().putState(key, value.getBytes());
     }
 
