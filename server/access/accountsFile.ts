@@ -2,7 +2,7 @@ import { chownSync, closeSync, existsSync, mkdirSync, openSync, type Stats, stat
 import { dirname, resolve } from 'node:path';
 import { asStoreError, Database } from '#store/sqlite/database.ts';
 import { type FileFormat, formatOf, isCurrent, migrate, openConvertedCopy } from '#store/sqlite/fileFormat.ts';
-import { isWriteRefused, StoreError } from '#store/errors.ts';
+import { StoreError } from '#store/errors.ts';
 import { AccountsFileError } from './accountsFileError.ts';
 import { format1 } from './migrations/format1.ts';
 import { format2 } from './migrations/format2.ts';
@@ -122,15 +122,20 @@ export class AccountsFile {
   }
 
   /**
-   * Copies the file to a new one, also while others write to it.
+   * Copies the file to a new one, also while others write to it. The copy keeps the format, so that an older FTL can restore it.
    * @throws AccountsFileError
    */
   backUp(path: string): void {
     this.#guarded(() => {
-      const db = this.#database(false);
-      if (db === null || existsSync(path)) {
-        throw new StoreError('cannot_open', db === null ? `${this.path} does not exist.` : `${path} exists already.`);
+      if (!existsSync(this.path)) {
+        throw new StoreError('cannot_open', `${this.path} does not exist.`);
       }
+      if (existsSync(path)) {
+        throw new StoreError('cannot_open', `${path} exists already.`);
+      }
+      using db = new Database(this.path, { readOnly: true, busyTimeoutMs: this.#busyTimeoutMs });
+      // This throws for the file of another program, and for a newer format.
+      formatOf(db, ACCOUNTS_FORMAT);
       createPrivately(path);
       db.prepare('VACUUM INTO ?').run(path);
     });
@@ -181,7 +186,7 @@ export class AccountsFile {
    * A file that replaces the open one, for example a restored backup, is opened. If the file is deleted, the open one is still read. An
    * emptied file counts as none and gets no new schema, which would hide the loss.
    */
-  #database(create: boolean): Database | null {
+  #database(toWrite: boolean): Database | null {
     if (this.#isClosed) {
       throw new StoreError('closed', `${this.path} is closed.`);
     }
@@ -190,14 +195,14 @@ export class AccountsFile {
       this.#disconnect();
       return null;
     }
-    if (this.#open !== null && (file === undefined || !isOutdated(this.#open, file))) {
+    if (this.#open !== null && (file === undefined || !isOutdated(this.#open, file, toWrite))) {
       return this.#open.db;
     }
-    if (file === undefined && (!create || this.#wasOpened)) {
+    if (file === undefined && (!toWrite || this.#wasOpened)) {
       return null;
     }
     this.#disconnect();
-    const db = openAccounts(this.path, this.#waitMs);
+    const db = openAccounts(this.path, this.#waitMs, toWrite);
     const id = db.get("SELECT value FROM meta WHERE name = 'id'")?.[0] as string;
     this.#open = { db, file: file ?? statSync(this.path), id };
     this.#wasOpened = true;
@@ -206,27 +211,23 @@ export class AccountsFile {
 }
 
 /** Whether the file must be reopened. A temporary copy is outdated by every change, so that a revoked token stops working. */
-const isOutdated = (open: { readonly db: Database; readonly file: Stats }, file: Stats): boolean =>
-  file.ino !== open.file.ino || (open.db.isCopy && file.mtimeMs !== open.file.mtimeMs);
+const isOutdated = (open: { readonly db: Database; readonly file: Stats }, file: Stats, toWrite: boolean): boolean =>
+  file.ino !== open.file.ino || (open.db.isCopy && (toWrite || file.mtimeMs !== open.file.mtimeMs));
 
-/** An older file that cannot be converted, such as a read-only backup, is read through a converted copy. */
-function openAccounts(path: string, busyTimeoutMs: number): Database {
+/**
+ * An older file is converted by the first write. Until then it is read through a converted copy, so that a command such as `ftl user list`
+ * does not lock out an older FTL that still uses the file.
+ */
+function openAccounts(path: string, busyTimeoutMs: number, toWrite: boolean): Database {
   createPrivately(path);
   // The file has no write-ahead log, because the log would be applied to a backup that replaces the file.
   using closing = new DisposableStack();
   const db = closing.use(new Database(path, { busyTimeoutMs, cacheKiB: 1024 }));
-  try {
-    if (!isCurrent(db, ACCOUNTS_FORMAT)) {
-      migrate(db, ACCOUNTS_FORMAT);
+  if (!isCurrent(db, ACCOUNTS_FORMAT)) {
+    if (!toWrite && formatOf(db, ACCOUNTS_FORMAT) > 0) {
+      return openConvertedCopy(path, ACCOUNTS_FORMAT);
     }
-  } catch (error) {
-    const refusal = asStoreError(error, path);
-    if (!isWriteRefused(refusal) || formatOf(db, ACCOUNTS_FORMAT) === 0) {
-      throw error;
-    }
-    const copy = openConvertedCopy(path, ACCOUNTS_FORMAT);
-    copy.refuseWrites(refusal);
-    return copy;
+    migrate(db, ACCOUNTS_FORMAT);
   }
   closing.move();
   return db;

@@ -67,6 +67,18 @@ it('backs up a read-only accounts file of format 1', () => {
   expect(new Accounts(open('backup'), now).list()).toHaveLength(2);
 });
 
+it('keeps the format of a file that is only read or backed up, so that an older FTL can still open it', () => {
+  const formatOf = (name: string) => {
+    using db = new DatabaseSync(join(folder.path, name));
+    return db.prepare('PRAGMA user_version').get()?.['user_version'];
+  };
+  const file = open('kept', BYTES);
+  expect(new Accounts(file, now).list()).toHaveLength(2);
+  file.backUp(join(folder.path, 'kept backup'));
+  expect([formatOf('kept'), formatOf('kept backup')]).toEqual([1, 1]);
+  expect([file.probe(), formatOf('kept')]).toEqual([null, 3]);
+});
+
 it.each(['', 'raw_logs'])('converts an accounts file of format 2 that already has the extra right "%s"', (right) => {
   const file = open(`format 2 ${right}`, BYTES);
   {
@@ -76,6 +88,7 @@ it.each(['', 'raw_logs'])('converts an accounts file of format 2 that already ha
         ALTER TABLE token ADD COLUMN ${column} INTEGER NOT NULL DEFAULT 1; PRAGMA user_version = 2`);
     }
   }
+  expect(file.probe()).toBeNull();
   const rights = 'SELECT contents, raw_logs, user_version FROM account, pragma_user_version';
   expect(file.read((db) => db.get(rights))).toEqual([1, Number(right !== ''), 3]);
 });
