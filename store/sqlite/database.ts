@@ -317,7 +317,7 @@ const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?')
  * read-only medium does not allow.
  * @throws StoreError `cannot_open` if the log is not empty, because its contents could not be read
  */
-function needsImmutable(path: string, timeout: number): boolean {
+export function needsImmutable(path: string, timeout: number): boolean {
   const db = new DatabaseSync(path, { readOnly: true, timeout });
   try {
     db.prepare('PRAGMA schema_version').get();

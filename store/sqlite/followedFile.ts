@@ -63,8 +63,15 @@ export class FollowedFile {
     if (this.#db !== null && this.#isInPlace(this.#db)) {
       return false;
     }
-    this.#letGo();
-    this.#reopen(now);
+    if (this.#db?.isCopy === true && identityAt(this.path) === this.#file) {
+      // Another process has converted the file or writes to it. The file was not replaced, so there is no copying to wait for.
+      const opened = this.#modules.open();
+      this.#letGo();
+      this.#use(opened);
+    } else {
+      this.#letGo();
+      this.#reopen(now);
+    }
     return true;
   }
 
@@ -133,8 +140,13 @@ export class FollowedFile {
     if (file !== this.#file) {
       this.#removeLog();
     }
-    this.#db = this.#modules.open();
+    const opened = this.#modules.open();
     this.#file = file;
+    this.#use(opened);
+  }
+
+  #use(db: Database): void {
+    this.#db = db;
     this.#log = identityAt(`${this.path}-wal`);
     this.#modules.onReopened();
   }

@@ -231,8 +231,6 @@ test('replaces its copy with the file once another process has converted the fil
   const reader = await open({ readOnly: true });
   await (await open()).append([], new Map([['newer', '1']]));
   now.mockReturnValue(1000);
-  await expect(reader.checkpoints('newer')).rejects.toMatchObject({ code: 'gone' });
-  now.mockReturnValue(3000);
   expect(await reader.checkpoints('newer')).toEqual(new Map([['newer', '1']]));
 });
 
@@ -244,6 +242,21 @@ test('reads an older store in a folder that cannot be written, and leaves no fil
     using _ = unprivileged(folder.path, path);
     expect(await (await open({ readOnly: true })).info()).toMatchObject({ records: 663, traces: 71 });
     expect(readdirSync(folder.path)).toEqual(['ftl.db']);
+  } finally {
+    chmodSync(folder.path, 0o755);
+  }
+});
+
+test('backs up a store in a folder that cannot be written', needs('posix'), async () => {
+  unpackStore('sqlite-8', path);
+  const target = temporaryFolder();
+  onTestFinished(target.remove);
+  chmodSync(path, 0o444);
+  chmodSync(folder.path, 0o555);
+  try {
+    using _ = unprivileged(folder.path, path, target.path);
+    await copyStoreFile(path, join(target.path, 'backup.db'));
+    expect(formatOfStore(join(target.path, 'backup.db'))).toBe(8);
   } finally {
     chmodSync(folder.path, 0o755);
   }
