@@ -17,6 +17,7 @@ import { saveEnd, saveSilence } from '#server/silences/changeSilences.ts';
 import { readSilences } from '#server/silences/savedSilences.ts';
 import { MATCH_FIELDS, NewSilence, type Silence, SilenceEnd } from '#server/silences/schemas.ts';
 import { trailDetail } from '#server/silences/trailDetail.ts';
+import { StoreError } from '#store/errors.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { withAccounts } from './access/openAccounts.ts';
 import { optionsOf, STORE_OPTIONS } from './commandOptions.ts';
@@ -93,7 +94,8 @@ async function change(
     if (error instanceof ApiProblem && error.details.issues !== undefined) {
       command.error(issueText(error.details.issues, 'error', (path) => `${flagOf(path.replace('match.', ''))}:`));
     }
-    throw error;
+    // The API hides the path of the store. On this machine, the store's own error says more.
+    throw error instanceof ApiProblem && error.cause instanceof StoreError ? error.cause : error;
   }
 }
 
