@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { BoundedMap } from './boundedMap.ts';
 
-it('evicts the entry that was set longest ago, and is restored from its entries', () => {
+it('evicts the least recently set entry, and can be rebuilt from its entries', () => {
   const map = new BoundedMap<string, number>(2, [
     ['z', 0],
     ['a', 1],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inBatches } from './inBatches.ts';
 
-test('gives every item once, and lets waiting callbacks run between the batches', async () => {
+test('yields every item once, and lets waiting callbacks run between the batches', async () => {
   const seen: unknown[] = [];
   for await (const batch of inBatches([1, 2, 3, 4, 5], 2)) {
     seen.push(batch);

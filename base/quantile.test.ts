@@ -13,7 +13,7 @@ test('takes the lower of two middle values unless the method is higher', () => {
   expect(values).toEqual([40, 10, 30, 20]);
 });
 
-test('chooses the neighbour that the method names when a quantile falls between two values', () => {
+test('picks the lower or higher value according to the method when a quantile falls between two values', () => {
   const values = [6, 5, 4, 3, 2, 1];
   expect([quantile(values, 0.75), quantile(values, 0.75, 'lower'), quantile(values, 0.25, 'higher')]).toEqual([
     5, 4, 3,

@@ -12,7 +12,7 @@ it('cancels the timeout when the promise settles first', async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('returns the result of onTimeout when the time is over', async () => {
+it('returns the result of onTimeout when the timeout expires', async () => {
   const result = orTimeout(NEVER, 100, () => 'late');
   vi.advanceTimersByTime(100);
   expect(await result).toBe('late');

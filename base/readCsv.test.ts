@@ -9,7 +9,7 @@ function quoted(text: string): string {
 }
 
 describe('cellsOf', () => {
-  it.each(DELIMITERS)('returns the original texts of any three quoted cells that %j separates', (delimiter) => {
+  it.each(DELIMITERS)('returns the original texts of any three quoted cells separated by %j', (delimiter) => {
     for (const one of TEXTS) {
       for (const two of TEXTS) {
         for (const three of TEXTS) {
@@ -28,7 +28,7 @@ describe('cellsOf', () => {
     expect(cellsOf('a,', ',')).toEqual(['a', '']);
   });
 
-  it.each(['"a', 'a,"b', '"a""', '"a"b', '"a" ,b', '"a";b'])('rejects a wrong quotation mark in %s', (line) => {
+  it.each(['"a', 'a,"b', '"a""', '"a"b', '"a" ,b', '"a";b'])('rejects a misplaced quotation mark in %s', (line) => {
     expect(cellsOf(line, ',')).toBeUndefined();
   });
 

@@ -8,11 +8,11 @@ test.each([
   ['http://ann:12?x@host', 'http://ann:***/***@host'],
   ['http://ann:12#x@host', 'http://ann:***/***@host'],
   ['http://host:12/x', 'http://host:12/x'],
-])('a message shows %s as %s', (given, shown) => {
+])('shows the URL %s as %s in messages', (given, shown) => {
   const url = new URL(given);
   expect(withoutPasswordOf(url, url.href)).toBe(shown);
 });
 
-test('masks the port in the error of a socket if it might begin a password', () => {
+test('masks the port in a socket error if the port might be the start of a password', () => {
   expect(withoutPasswordOf(new URL('http://ann:12/x@host'), 'ECONNREFUSED ::1:12')).toBe('ECONNREFUSED ::1:***');
 });

@@ -75,7 +75,7 @@ it.each([
   expect(existsSync(path)).toBe(false);
 });
 
-it('changes the block validation policy with the consenters, and does not reuse an ID', () => {
+it('updates the block validation policy when the consenters change, and does not reuse a consenter ID', () => {
   const last = consenterProfile(folder, allOrderers(layout)[3] as NetworkOrderer);
   const three = consenterChange(last, false)(bundleOf('fixed').config) as Config;
   const four = consenterChange(last, true, 5)(three) as Config;

@@ -12,7 +12,7 @@ function peerSections(text: string, path = '/network') {
     .map(([, config]) => parse(config).peer);
 }
 
-it('peers with gossip bootstrap with the others of their organisation and elect a leader', () => {
+it('configures gossiping peers to bootstrap from the other peers of their organisation and to elect a leader', () => {
   const organizations = '[{ name: Orderer, orderers: 1 }, { name: Org1, peers: 3 }, { name: Org2, peers: 1 }]';
   const [first, second, , alone] = peerSections(`{ gossip: true, organizations: ${organizations} }`);
   expect(second.gossip).toMatchObject({

@@ -59,7 +59,7 @@ function clientOf(behaviours: Behaviour[]) {
   return { asked, askedAlone, send, resume: resumed.resolve };
 }
 
-it('sends to all orderers of a BFT channel, and to one of another channel', async () => {
+it('sends to all orderers of a BFT channel, and to a single orderer of any other channel', async () => {
   const { asked, send } = clientOf(['accepts', 'accepts', 'accepts', 'accepts']);
   await send();
   await send(0, 'raft');

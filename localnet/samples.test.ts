@@ -7,7 +7,7 @@ import { namedBy } from './samples.ts';
 
 const withFabcoin = (text: string) => layoutWith(readLayout(text, true, 'fabcoin'), ({ number }) => number);
 
-it('gives Fabcoin its plugin, any peer as endorser and the first organisation as bank, also after saving', () => {
+it('gives Fabcoin its plugin, any peer as endorser and the first organisation as bank, and keeps them after saving', () => {
   const layout = withFabcoin('');
   expect(layout.chaincodes).toMatchObject([
     { name: 'fabcoin', validationPlugin: 'fabcoin', policy: "OR('Org1MSP.peer','Org2MSP.peer')", collections: [] },
@@ -16,7 +16,7 @@ it('gives Fabcoin its plugin, any peer as endorser and the first organisation as
   expect(layoutWith(readLayout(stringify(layoutInput(layout))), ({ number }) => number)).toEqual(layout);
 });
 
-it("adds Fabcoin to a layout's chaincodes unless it is one of them, and keeps the layout's policies", () => {
+it("adds Fabcoin to a layout's chaincodes unless it is already listed, and keeps the layout's policies", () => {
   expect(withFabcoin('chaincodes: [{ name: assets }]').chaincodes.map(({ name }) => name)).toEqual([
     'assets',
     'fabcoin',
@@ -32,13 +32,13 @@ it.each(['path: x', 'initRequired: true', 'validationPlugin: vscc'])('rejects th
   expect(() => readLayout(`chaincodes: [{ name: cash, sample: fabcoin, ${key} }]`)).toThrow(/fabcoin allows no/);
 });
 
-it('finds the organisations that a policy names, and takes all for an implicit policy', () => {
+it('finds the organisations that a policy names, and returns all organisations for an implicit meta policy', () => {
   const all = [{ mspId: 'Org1MSP' }, { mspId: 'MSP' }];
   expect(namedBy("OR('Org1MSP.admin')", all)).toEqual([all[0]]);
   expect(namedBy('MAJORITY Admins', all)).toEqual(all);
 });
 
-it("accepts only a chaincode's own operations in the mix of a load", () => {
+it("accepts only the chaincode's own operations in a load's operation mix", () => {
   expect(mixFor({ sample: 'fabcoin' }, 'mint=1,conflict=2')).toEqual({ mint: 1, conflict: 2 });
   expect(() => mixFor({ sample: 'fabcoin' }, 'create')).toThrow(/create is not an operation. Use mint, spend/);
   expect(() => mixFor({}, 'mint')).toThrow(/mint is not an operation. Use create/);

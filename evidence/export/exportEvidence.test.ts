@@ -13,7 +13,7 @@ const folder = temporaryFolder();
 afterAll(folder.remove);
 
 describe.each(['v2.5.9', 'v3.1.5'] as const)('the network of Go Fabric %s', (version) => {
-  it('exports a period as a whole and by organisation, and verifies it against the genesis block', async () => {
+  it('exports a period for all organisations and for one, and verifies both against the genesis block', async () => {
     await using recorded = await recordedEvidence(version, folder.path);
     const trust = { certificates: [], blocks: [BlockView.fromBytes(realBlock(0, version))] };
     for (const subject of [{ kind: 'period' }, { kind: 'organization', msp: 'Org2MSP' }] as const) {
@@ -72,7 +72,7 @@ describe('an export', () => {
     });
   });
 
-  it('reports that the blocks are missing if it has none', async () => {
+  it('reports missing blocks if the export contains no blocks', async () => {
     await using recorded = await recordedEvidence('v3.1.5', folder.path);
     Object.assign(recorded.blocks, { block: () => Promise.resolve(null) });
     const { path, manifest } = await recorded.write('blockless.zip', { subject });
@@ -84,7 +84,7 @@ describe('an export', () => {
     ]);
   });
 
-  it('writes no file for too many transactions or for none', async () => {
+  it('writes no file if too many transactions match, or none', async () => {
     await using recorded = await recordedEvidence('v3.1.5', folder.path);
     const few = recorded.write('many.zip', { subject: { kind: 'period' }, mostTransactions: 10 });
     await expect(few).rejects.toMatchObject({ code: 'too_large' });

@@ -103,7 +103,7 @@ describe.each([
     honest = await new EvidenceFiles(files).verified(folder.path, trust);
   });
 
-  it('verifies as correct without a change', () => {
+  it('verifies an unchanged export as correct', () => {
     expect(honest.result).toBe('correct');
   });
 
@@ -125,7 +125,7 @@ describe.each([
     return keepsAll && verification.result === 'correct' ? 'same' : 'lowered';
   }
 
-  it('is refused or proves less after a change of any manifest or trace field that it does not mark as only stated', async () => {
+  it('refuses the export or proves less after a change to any manifest or trace field that is not marked as only stated', async () => {
     const original = documentOf(new EvidenceFiles(files));
     const fields = Map.groupBy(leavesOf(original, []), fieldOf);
     const names = [...fields.keys()].filter((one) => !SIGNED_AGAIN.test(one));
@@ -157,7 +157,7 @@ describe.each([
     await fc.assert(fc.asyncProperty(stated, fc.nat(), fc.nat(), check), { numRuns: 5 * RUNS_PER_FIELD });
   });
 
-  it('is refused or proves less after a change of any byte that a signature or a hash of the network covers', async () => {
+  it('refuses the export or proves less after a change to any byte that a signature or hash of the network covers', async () => {
     const { parts } = new EvidenceFiles(files).manifest;
     const paths = parts.filter(({ kind }) => ['block', 'headers', 'records', 'certificate'].includes(kind));
     const change = fc.tuple(fc.constantFrom(...paths), fc.noBias(fc.nat()), fc.integer({ min: 1, max: 255 }));

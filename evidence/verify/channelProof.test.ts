@@ -65,7 +65,7 @@ async function exported({
 }
 
 describe('trust', () => {
-  it("confirms the orderers' CA, and vouches for the other CAs in the configuration that their block covers", async () => {
+  it('confirms a trusted orderer CA, and marks the other CAs of a configuration that the orderers signed as vouched for', async () => {
     const { evidence, byCa } = await exported();
     const verification = await evidence.verified(folder.path, byCa('OrdererMSP'));
     expect(verification.result).toBe('correct');
@@ -75,13 +75,13 @@ describe('trust', () => {
     ]);
   });
 
-  it('says without any trust that the proofs depend on CAs which only the file names', async () => {
+  it("says that the proofs depend on the file's own CAs if the user supplies no trust anchors", async () => {
     const verification = await (await exported()).evidence.verified(folder.path);
     expect(codesOf(verification, 'stated')).toContain('no_trust');
     expect(verification.authorities.map(({ trust }) => trust)).toEqual(['unconfirmed', 'unconfirmed']);
   });
 
-  it("marks the CA of a member that orders its own ledger as the orderers'", async () => {
+  it("marks a member's CA as an orderer CA if that member also orders the blocks", async () => {
     const member = makeOrganization('Org2MSP', 'orderer');
     const { evidence } = await exported({ ordering: member, blockSigner: member.node });
     const { authorities } = await evidence.verified(folder.path);
@@ -91,7 +91,7 @@ describe('trust', () => {
     ]);
   });
 
-  it('lists the CA that signed a reduced block which no chain links with its configuration', async () => {
+  it("lists the CA of a reduced block's signer even if no header chain links the block to its configuration", async () => {
     // The header of the reduced block makes the blocks before it authentic.
     const { evidence, last } = await exported();
     const { number, previousHash, dataHash, metadata } = last;
@@ -109,7 +109,7 @@ describe('trust', () => {
     expect(authorities).toContainEqual(expect.objectContaining({ msp: 'OrdererMSP', actsForOrderers: true }));
   });
 
-  it('does not accept a client of a trusted CA as the orderer of a configuration that it wrote itself', async () => {
+  it("does not accept a client of a trusted CA as an orderer, although the client's forged configuration says so", async () => {
     const { evidence, byCa } = await exported({ ordering: org1, blockSigner: org1.client });
     expect(codesOf(await evidence.verified(folder.path, byCa('Org1MSP')), 'failed')).toEqual(['untrusted_orderer']);
     const untrusted = await evidence.verified(folder.path);
@@ -157,12 +157,15 @@ describe("a node's records", () => {
     ['a client of the channel', org1.client, 'failed', 'record_signer'],
     ['a peer of another CA with the same name', namesake.other, 'failed', 'record_signer'],
     ['a peer of an unknown organisation', makeOrganization('Org9MSP', 'peer').node, 'stated', 'node_not_known'],
-  ] as const)('count according to their signer: %s', async (_name, recorder, status, code) => {
-    const { evidence, byBlock } = await exported({ recorder });
-    const verification = await evidence.verified(folder.path, byBlock);
-    expect(codesOf(verification, status)).toContain(code);
-    expect(codesOf(verification, 'proved').includes('records_signed')).toBe(status === 'proved');
-  });
+  ] as const)(
+    "accepts or rejects a node's records according to their signer: %s",
+    async (_name, recorder, status, code) => {
+      const { evidence, byBlock } = await exported({ recorder });
+      const verification = await evidence.verified(folder.path, byBlock);
+      expect(codesOf(verification, status)).toContain(code);
+      expect(codesOf(verification, 'proved').includes('records_signed')).toBe(status === 'proved');
+    },
+  );
 
   it('does not prove records after the last seal, because anybody can continue the chain there', async () => {
     const { evidence, byBlock } = await exported({ recorder: org1.other });

@@ -128,7 +128,7 @@ const timeOfBlock = async (block: number): Promise<number> =>
 const iso = (time: number): string => new Date(time).toISOString();
 
 describe('an honest period with a rejected proposal', () => {
-  it('proves a period with only a rejected proposal complete by the blocks around it', async () => {
+  it('uses the surrounding blocks to prove a period complete that has only a rejected proposal', async () => {
     const next = await timeOfBlock(4);
     const verification = await verifiedWithProposal('mychannel', iso(next - 20), iso(next - 10));
     expect(verification).toMatchObject({ result: 'correct', transactions: 1 });
@@ -149,13 +149,13 @@ describe('an honest period with a rejected proposal', () => {
   });
 });
 
-it('does not accept another year that only the traces support', async () => {
+it('does not accept a period that was moved to another year, even if the trace timestamps were changed to match', async () => {
   const evidence = about({ from: '2020-01-01T00:00:00Z', to: '2021-01-01T00:00:00Z' })();
   evidence.editTraces((trace) => ({ ...trace, startedAt: '2020-06-01T00:00:00.000000Z' }));
   expect(codesOf(await evidence.verified(folder.path, trust), 'missing')).toContain('outside_subject');
 });
 
-it('shows the code of an invalid transaction that the exporter lists as in no block', async () => {
+it('shows the validation code of an invalid transaction although the exporter claims that it is in no block', async () => {
   const evidence = new EvidenceFiles(files);
   evidence.editTraces((trace) => (invalid(trace) ? { ...trace, state: 'unknown', code: null, block: null } : trace));
   const { statements } = await evidence.verified(folder.path, trust);
@@ -164,7 +164,7 @@ it('shows the code of an invalid transaction that the exporter lists as in no bl
   );
 });
 
-it("refuses an organisation's file without its invalid transactions", async () => {
+it("refuses an organisation's file that omits its invalid transactions", async () => {
   const evidence = await exported({ ...period, kind: 'organization', msp: 'Org1MSP' });
   expect((await evidence.verified(folder.path, trust)).result).toBe('correct');
   evidence.editTraces((trace) => (invalid(trace) ? null : trace));

@@ -32,7 +32,7 @@ describe("the exporter's certificate", () => {
     expect(vouches(member, false, { blocks: [genesis] })).toEqual(['Org1MSP', 'ca.org1.example.com', 0]);
   });
 
-  it('does not accept the name once a configuration revokes the certificate, whatever else the user trusts', () => {
+  it("does not accept the exporter's name once a configuration revokes the certificate, whatever else the user trusts", () => {
     const holder = issue(ca, { name: 'Former employee', units: ['client'] });
     const pem = Buffer.from(holder.pem).toString();
     const orderers = makeOrganization('OrdererMSP', 'orderer');

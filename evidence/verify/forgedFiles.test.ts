@@ -15,7 +15,7 @@ it.each([
   ['another network whose reduced block 0 has the trusted header', 'forged-network.zip', 'reduced_configuration'],
   ['one transaction listed 500 times', 'one-tx-counted-500.zip', 'listed_twice'],
   ["a node's records signed with a key of another CA", 'records-of-unknown-key.zip', 'record_signer'],
-])('refuses %s, and calls nothing in it proved or trusted', async (_name, file, code) => {
+])('refuses %s, and reports nothing in the file as proved or trusted', async (_name, file, code) => {
   const verification = await verifyEvidence(evidenceVector(`forged/${file}`), { trust });
   expect(verification).toMatchObject({ result: 'wrong', authorities: [] });
   expect(codesOf(verification, 'failed')).toContain(code);
@@ -42,7 +42,7 @@ describe('a file that would exhaust the memory', () => {
   });
 });
 
-it('refuses a trace that has a field twice, because programs differ in which one they read', async () => {
+it('refuses a trace with a duplicate field, because programs differ in which value they read', async () => {
   const evidence = new EvidenceFiles(await EvidenceFiles.read(evidenceVector('reduced-1.zip')));
   evidence.edit(TRACES, (text) => text.replace('{', '{"creator":"Org2MSP/other",'));
   await expect(evidence.verified(folder.path)).rejects.toMatchObject({ code: 'bad_archive' });

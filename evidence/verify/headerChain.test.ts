@@ -4,7 +4,7 @@ import { LIMITS } from '../format.ts';
 import { HeaderChain } from './headerChain.ts';
 import { Report } from './report.ts';
 
-it('refuses a list that repeats one header more often than a channel may have headers', async () => {
+it('refuses a header list that exceeds the maximum number of headers by repeating one header', async () => {
   const lines = Array.from({ length: LIMITS.headers + 1 }, () => `0,,${'a'.repeat(64)}`);
   await expect(new HeaderChain('mychannel', new Report()).addLines(Readable.from(lines))).rejects.toMatchObject({
     code: 'too_large',

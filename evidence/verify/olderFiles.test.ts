@@ -14,7 +14,7 @@ it("proves an older file's transaction and the records that its nodes signed", a
   );
 });
 
-it('accepts an older file of a period, but does not call it complete without the blocks around it', async () => {
+it('accepts an older file of a period, but does not call it complete without the surrounding blocks', async () => {
   const trust = { certificates: [], blocks: [BlockView.fromBytes(realBlock(0, 'v2.5.9'))] };
   const verification = await verifyEvidence(evidenceVector('period-1.zip'), { trust });
   expect(verification.result).toBe('correct');

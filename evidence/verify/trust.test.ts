@@ -20,7 +20,7 @@ const write = (name: string, content: string | Uint8Array): string => {
 describe('the blocks and certificates that users trust', () => {
   const [one, other] = [authority('ca.one'), authority('ca.other')];
 
-  it('reads trust from CA certificates, MSP folders and configuration blocks', () => {
+  it('reads trust anchors from CA certificates, MSP folders and configuration blocks', () => {
     write('org/msp/cacerts/ca.pem', other.pem);
     const { certificates, blocks } = readTrust([
       write('ca.pem', one.pem),
@@ -41,7 +41,7 @@ describe('the blocks and certificates that users trust', () => {
     ['an empty folder', () => join(write('empty/file', ''), '..')],
     ['other text', () => write('text', 'trust me')],
     ['nothing', () => join(folder.path, 'none')],
-  ])('refuses to take trust from %s', (_name, path) => {
+  ])('refuses to read trust anchors from %s', (_name, path) => {
     expect(() => readTrust([path()])).toThrow(expect.objectContaining({ code: 'bad_trust' }));
   });
 

@@ -120,7 +120,7 @@ describe("a Go peer's folder", () => {
     expect(followed).toEqual([2, 3, 4, 5, 6]);
   });
 
-  it('is never written to', async () => {
+  it("never writes to the Go peer's folder", async () => {
     const { channel, blocks } = vendoredBlocks('v2.5.9');
     goPeer(channel, blocks, 7);
     const before = listing();
@@ -133,7 +133,7 @@ describe("a Go peer's folder", () => {
     expect(existsSync(join(ledger.folder, 'index', channel))).toBe(false);
   });
 
-  it('stays readable after tampering, and reports where the chain breaks', async () => {
+  it('still reads a tampered ledger, and reports where the chain breaks', async () => {
     const { channel, blocks } = vendoredBlocks('v2.5.9');
     const third = common.Block.deserializeBinary(blocks[3]?.bytes as Uint8Array);
     third.getHeader()?.setDataHash(new Uint8Array(32));
@@ -144,7 +144,7 @@ describe("a Go peer's folder", () => {
     await store.close();
   });
 
-  it('is rejected if it has a block out of sequence, a missing file or no ledger', async () => {
+  it('rejects a folder that has a block out of sequence, a missing file or no ledger', async () => {
     const { channel, blocks } = vendoredBlocks('v2.5.9');
     await expect(openGoLedger(folder)).rejects.toMatchObject({ code: 'missing_file' });
     const chain = goPeer(

@@ -186,7 +186,7 @@ describe('folders that fabric-ca-client has written', () => {
     expect(startWith(folder.path)).toBe(folder.requireIdentity().certificate.fingerprint);
   });
 
-  it("renews an orderer's TLS certificate with its key and subject, and names a key as that client does", async () => {
+  it("renews an orderer's TLS certificate with the same key and subject, and names key files as fabric-ca-client does", async () => {
     folder = new IdentityFolder(join(temporary.path, 'tls'));
     const before = folder.requireIdentity();
     await reenrollIdentity(folder, {}, modules);

@@ -17,7 +17,7 @@ import {
 } from '#test/kit/channel/ownChannel.ts';
 
 describe('bundles of recorded channels', () => {
-  it.each(VERSIONS)('match the genesis block of %s', (version) => {
+  it.each(VERSIONS)('matches the recorded genesis block of %s', (version) => {
     const bundle = ChannelBundle.fromBlock(recordedBlock(version, 0));
     expect(bundle.channelId).toBe('mychannel');
     expect(bundle.sequence).toBe(0);
@@ -35,7 +35,7 @@ describe('bundles of recorded channels', () => {
     bundle.requireSupported('orderer');
   });
 
-  it('expose batch settings, endpoints and anchor peers', () => {
+  it('exposes batch settings, endpoints and anchor peers', () => {
     const bundle = ChannelBundle.fromBlock(recordedBlock('v3.1.5', 0));
     expect(bundle.orderer?.batchSize).toEqual({
       maxMessageCount: 10,
@@ -58,7 +58,7 @@ describe('bundles of recorded channels', () => {
     expect(bundle.orderer?.capabilities.expirationCheck).toBe(true);
   });
 
-  it('apply block 67 to a new bundle and stay unchanged', async () => {
+  it('returns a new bundle when block 67 is applied, and leaves the original bundle unchanged', async () => {
     const genesis = ChannelBundle.fromBlock(recordedBlock('v3.1.5', 0));
     const before = encodeConfig(genesis.config);
     const next = await genesis.apply(recordedEnvelope('v3.1.5', 67));
@@ -69,7 +69,7 @@ describe('bundles of recorded channels', () => {
     expect(encodeConfig(genesis.config)).toEqual(before);
   });
 
-  it('can be created only from configuration blocks', () => {
+  it('creates a bundle only from a configuration block', () => {
     expect(thrownBy(() => ChannelBundle.fromBlock(recordedBlock('v3.1.5', 4)))).toMatchObject({ code: 'wrong_type' });
     expect(thrownBy(() => ChannelBundle.fromConfigEnvelope('mychannel', new Uint8Array(0)))).toMatchObject({
       code: 'missing',
@@ -179,7 +179,7 @@ describe('an invalid configuration', () => {
       },
     ],
     ['a policy without content', 'bad_policy', null, (r) => (r.groups.Application.policies.Readers.policy = null)],
-  ])('is refused: %s', (_, code, path, edit) => {
+  ])('refuses an invalid configuration: %s', (_, code, path, edit) => {
     const edited = copy(tree);
     edit(edited.channel_group);
     const bytes = encodeFromJson('common.Config', edited);
@@ -189,7 +189,7 @@ describe('an invalid configuration', () => {
     expect(error.path === null ? null : error.path.replace(/^\[\w+\] \/Channel\//u, '')).toBe(path);
   });
 
-  it('is refused if it has unknown values or sections', () => {
+  it('refuses a configuration that has unknown values or sections', () => {
     const { config } = ChannelBundle.fromBlock(recordedBlock('v3.1.5', 0));
     const root = config.channelGroup as NonNullable<typeof config.channelGroup>;
     const value = { version: 0, value: new Uint8Array(0), modPolicy: 'Admins', unknown: new Uint8Array(0) };
@@ -243,11 +243,11 @@ describe('a fully signed configuration update', () => {
       'unsupported_capability',
       (r) => (r.values.Capabilities.value.capabilities.V9_9 = {}),
     ],
-  ])('is rejected: %s', async (_, code, edit) => {
+  ])('rejects a fully signed but invalid update: %s', async (_, code, edit) => {
     await expect(channel.change(edit)).rejects.toMatchObject({ code });
   });
 
-  it('may change the consensus type only with the required capability', async () => {
+  it('allows a change of the consensus type only with the required capability', async () => {
     const next = await channel.change(toBft);
     expect(next.orderer?.consensusType).toBe('BFT');
     const old = new OwnChannel((config) => {
@@ -261,7 +261,7 @@ describe('a fully signed configuration update', () => {
     expect(thrownBy(() => old.bundle.validateTransition(after))).toMatchObject({ code: 'consensus_type_changed' });
   });
 
-  it('may remove one organisation and add another', async () => {
+  it('allows one update to remove an organisation and add another', async () => {
     const next = await channel.change((root) => {
       const { groups } = root.groups.Application;
       groups.Renamed = groups.Org2MSP;
@@ -272,7 +272,7 @@ describe('a fully signed configuration update', () => {
 });
 
 describe('hostile bytes', () => {
-  it('cause a typed error and leave the bundle unchanged', async () => {
+  it('throws a typed error for hostile bytes, and leaves the bundle unchanged', async () => {
     const genesis = ChannelBundle.fromBlock(recordedBlock('v3.1.5', 0));
     const before = encodeConfig(genesis.config);
     const recorded = recordedEnvelope('v3.1.5', 67);

@@ -36,7 +36,7 @@ describe('block 67 of the recorded channel, which adds Org3', () => {
     return encodeFromJson('common.Envelope', tree);
   }
 
-  it('equals the result of applying its update to the configuration of block 0', async () => {
+  it('computes the configuration of block 67 by applying its update to block 0', async () => {
     await expect(genesis.validator.validate(recorded)).resolves.toBeUndefined();
     const proposed = await genesis.validator.proposeConfigUpdate(lastUpdate);
     expect(proposed.config?.sequence).toBe(1);
@@ -46,7 +46,7 @@ describe('block 67 of the recorded channel, which adds Org3', () => {
     expect(updateOfEnvelope(lastUpdate).signatures).toHaveLength(2);
   });
 
-  it('cannot be applied twice', async () => {
+  it('refuses to apply the same update twice', async () => {
     const next = await genesis.apply(recorded);
     expect(await refusal(next.apply(recorded))).toEqual({ code: 'wrong_sequence', path: null });
     expect(await refusal(next.validator.proposeConfigUpdate(lastUpdate))).toEqual({
@@ -55,7 +55,7 @@ describe('block 67 of the recorded channel, which adds Org3', () => {
     });
   });
 
-  it('needs both signatures', async () => {
+  it('requires both signatures on the update that adds Org3', async () => {
     for (const left of [0, 1]) {
       const envelope = tampered((update) => {
         update.signatures = [update.signatures[left]];
@@ -71,7 +71,7 @@ describe('block 67 of the recorded channel, which adds Org3', () => {
     expect((await refusal(genesis.validator.proposeConfigUpdate(twice))).code).toBe('policy_not_satisfied');
   });
 
-  it('is rejected after tampering', async () => {
+  it('rejects an update that was tampered with', async () => {
     const envelope = tampered((update) => {
       update.config_update.write_set.groups.Application.groups.Org3MSP.mod_policy = 'Readers';
     });
@@ -129,11 +129,11 @@ describe('block 67 of the recorded channel, which adds Org3', () => {
       },
     ],
     ['nothing to write', 'empty_update', null, (one) => (one.config_update.write_set = one.config_update.read_set)],
-  ])('is refused with %s', async (_, code, path, edit) => {
+  ])('refuses an update with %s', async (_, code, path, edit) => {
     expect(await refusal(genesis.validator.proposeConfigUpdate(tampered(edit)))).toEqual({ code, path });
   });
 
-  it('is refused if its configuration is not the result of its update', async () => {
+  it('refuses a configuration that is not the result of its update', async () => {
     const { config } = recorded;
     const group = config?.channelGroup as ConfigGroup;
     const values = new Map(group.values);

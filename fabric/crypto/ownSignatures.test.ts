@@ -18,7 +18,7 @@ describe('the cache of signatures created by this process', () => {
   const [own, other] = [signerOf('peer0'), signerOf('peer1')];
   const { publicKey } = own.certificate;
 
-  it('matches only if key, message, signature and digest are all equal', () => {
+  it('finds a cached signature only if key, message, signature and digest are all equal', () => {
     const signature = own.signSync(message);
     expect(isOwnSignature(publicKey, message, signature)).toBe(false);
     rememberSignature(own, message, signature);
@@ -29,7 +29,7 @@ describe('the cache of signatures created by this process', () => {
     expect(isOwnSignature(publicKey, message, own.signSync(message))).toBe(false);
   });
 
-  it('evicts a signature on a slot collision, and never mixes up their messages', () => {
+  it('evicts a signature on a slot collision, and never mixes up the messages of the two signatures', () => {
     const [first, second] = [Buffer.from('one signature'), Buffer.from('two signature')];
     const later = Buffer.from('endorsed later');
     rememberSignature(own, message, first);

@@ -18,7 +18,7 @@ describe('PEM', () => {
     ['with headers', pem.replace('-----\n', '-----\nProc-Type: 4\nDEK-Info: x\n\n')],
     ['after a block that is none', `-----BEGIN CERTIFICATE-----\n####\n-----END CERTIFICATE-----\n${pem}`],
     ['after a beginning without end', `-----BEGIN OTHER-----\n${pem}`],
-  ])('is read %s', (_, text) => {
+  ])('reads a PEM block %s', (_, text) => {
     expect(read(text)).toEqual({ type: 'CERTIFICATE', same: true });
   });
 
@@ -29,11 +29,11 @@ describe('PEM', () => {
     ['that begins within a line', `x${pem}`],
     ['without padding', pem.replace(/=+\n/, '\n')],
     ['of nothing', ''],
-  ])('is refused %s', (_, text) => {
+  ])('refuses a PEM block %s', (_, text) => {
     expect(read(text)).toBeNull();
   });
 
-  it('is read with an empty body, and the trailing text is returned', () => {
+  it('reads a PEM block with an empty body, and returns the trailing text', () => {
     const block = decodePem(Buffer.from('-----BEGIN X-----\n-----END X-----\nrest'));
     expect([block?.type, block?.bytes.length, Buffer.from(block?.rest ?? []).toString()]).toEqual(['X', 0, 'rest']);
   });

@@ -32,14 +32,14 @@ function requests(
 const expected = (count: number): boolean[] => Array.from({ length: count }, (_, index) => index % 7 !== 3);
 
 describe('verification threads', () => {
-  it('return the same results as a single thread, for batches of any size', async () => {
+  it('returns the same results as a single thread, for batches of any size', async () => {
     stop = startVerificationThreads(2);
     for (const count of [1, 5, 6, 31, 32, 33, 500]) {
       expect(await verifyBatch(requests(count), { inFlight: 200 })).toEqual(expected(count));
     }
   });
 
-  it('check Ed25519, other digests, garbage, and messages too large for their memory', async () => {
+  it("checks Ed25519, other digests, garbage, and messages too large for a thread's memory", async () => {
     stop = startVerificationThreads(1);
     const ed = generateKeyPairSync('ed25519');
     const message = Buffer.from('message');
@@ -64,7 +64,7 @@ describe('verification threads', () => {
     expect(results).toEqual(repeated.map(([, valid]) => valid));
   });
 
-  it('leave a single signature to the calling thread, unless it is slow to verify', async () => {
+  it('verifies a single signature on the calling thread, unless it is slow to verify', async () => {
     const here: number[] = [];
     const threads = new VerificationThreads(
       { threads: 1 },
@@ -83,13 +83,13 @@ describe('verification threads', () => {
     expect(here).toHaveLength(3);
   });
 
-  it('use the right key when there are more keys than fit into an arena', async () => {
+  it('uses the right key when there are more keys than fit into an arena', async () => {
     stop = startVerificationThreads(2);
     const keys = Array.from({ length: 100 }, pair);
     expect(await verifyBatch(requests(700, keys), { inFlight: 300 })).toEqual(expected(700));
   });
 
-  it('complete pending requests through the fallback when they stop', async () => {
+  it('completes pending requests on the calling thread when the verification threads stop', async () => {
     const threads = new VerificationThreads(
       { threads: 2 },
       { alone: ({ key, message, signature }) => verifySignature(key, message, signature) },

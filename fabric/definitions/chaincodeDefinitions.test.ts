@@ -49,7 +49,7 @@ const legacy = (fields: Readonly<Record<number, string>>): Values =>
 
 describe('a definition', () => {
   // The layout follows Fabric's core/chaincode/lifecycle/serializer.go and lifecycle.go.
-  it('is read from the keys that the lifecycle chaincode writes', async () => {
+  it('reads a definition from the keys that the lifecycle chaincode writes', async () => {
     const own = peer.ApplicationPolicy.deserializeBinary(Uint8Array.of(0x12, 1, 0x41));
     const collections = [{ name: 'open' }, { name: 'closed', policy: own }, { name: 'open', policy: own }];
     const found = await definitionsIn(written({ ...parts, collections })).find('basic');
@@ -67,7 +67,7 @@ describe('a definition', () => {
     expect(policies).toEqual([null, own.serializeBinary()]);
   });
 
-  it('may lack fields that were never written', async () => {
+  it('accepts a definition with fields that were never written', async () => {
     const values = written(parts);
     for (const field of ['Sequence', 'EndorsementInfo', 'ValidationInfo', 'Collections']) {
       values.delete(`${LIFECYCLE_NAMESPACE}/namespaces/fields/basic/${field}`);
@@ -81,7 +81,7 @@ describe('a definition', () => {
     });
   });
 
-  it('comes from the legacy lifecycle, unless the 2.0 lifecycle has redefined the chaincode', async () => {
+  it('returns the legacy definition, unless the 2.0 lifecycle has redefined the chaincode', async () => {
     const old = legacy({ 1: 'old', 2: '0.9', 3: 'escc', 4: 'vscc', 5: 'policy' });
     expect(await definitionsIn(old).find('old')).toEqual({
       sequence: 0,
@@ -108,7 +108,7 @@ describe('a definition', () => {
     ['bytes where a number must be', 'fields/basic/Sequence', bytes.serializeBinary()],
     ['another type', 'metadata/basic', other.serializeBinary()],
     ['bytes that are no message', 'fields/basic/Collections', Uint8Array.of(255)],
-  ])('with %s is reported as corrupt state', async (_what, key, value) => {
+  ])('reports corrupt state for a definition with %s', async (_what, key, value) => {
     const values = written(parts).set(`${LIFECYCLE_NAMESPACE}/namespaces/${key}`, value);
     await expect(definitionsIn(values).find('basic')).rejects.toMatchObject({ code: 'state_unreadable' });
     const broken = new Map([[`${LEGACY_NAMESPACE}/old`, Uint8Array.of(255)]]);
@@ -116,14 +116,14 @@ describe('a definition', () => {
   });
 
   // Go refuses a proto3 string that is not UTF-8 (Fabric, core/common/ccprovider/ccprovider.pb.go).
-  it.each([1, 2, 3, 4])('is reported as corrupt if legacy field %i is not UTF-8', async (field) => {
+  it.each([1, 2, 3, 4])('reports corrupt state if field %i of a legacy definition is not UTF-8', async (field) => {
     const broken = new Map([[`${LEGACY_NAMESPACE}/old`, Uint8Array.of(field * 8 + 2, 1, 255)]]);
     await expect(definitionsIn(broken).find('old')).rejects.toMatchObject({ code: 'state_unreadable' });
   });
 });
 
 describe('definitions', () => {
-  it('are cached until a block writes to either lifecycle namespace', async () => {
+  it('caches definitions until a block writes to either lifecycle namespace', async () => {
     const { state, counted } = stateOf(written(parts));
     const definitions = new ChaincodeDefinitions(state);
     const readsAfter = async (...namespaces: string[]): Promise<number> => {
@@ -137,7 +137,7 @@ describe('definitions', () => {
     expect(await readsAfter(LEGACY_NAMESPACE)).toBe(3);
   });
 
-  it('are not cached for undefined chaincode names', async () => {
+  it('does not cache lookups of undefined chaincode names', async () => {
     const { state, counted } = stateOf(new Map());
     const definitions = new ChaincodeDefinitions(state);
     // Concurrent lookups share one read.
@@ -147,7 +147,7 @@ describe('definitions', () => {
     expect(counted.reads).toBe(2);
   });
 
-  it('are read again after a failed read', async () => {
+  it('reads a definition again after a failed read', async () => {
     const { state } = stateOf(written(parts));
     let isDown = true;
     const getMany: DefinitionState['getMany'] = (keys) =>

@@ -21,7 +21,7 @@ function withPrincipal(classification: number, principal: Uint8Array): Collectio
 }
 
 describe('the organisations whose peers should have a collection', () => {
-  it('are those that the policy names in any principal', () => {
+  it("lists every organisation that a principal of the collection's policy names", () => {
     const { ORGANIZATION_UNIT, IDENTITY, ANONYMITY, ROLE } = msp.MSPPrincipal.Classification;
     const unit = new msp.OrganizationUnit();
     unit.setMspIdentifier('Org1MSP');
@@ -38,7 +38,7 @@ describe('the organisations whose peers should have a collection', () => {
     expect(answers).toEqual([...Array(3).fill('true,false'), ...Array(3).fill('false,false')]);
   });
 
-  it('include only the owner if the collection is implicit', async () => {
+  it('lists only the owning organisation for an implicit collection', async () => {
     expect(await isEligible('Org1MSP', '_implicit_org_Org1MSP', notAsked)).toBe(true);
     expect(await isEligible('Org2MSP', '_implicit_org_Org1MSP', notAsked)).toBe(false);
     expect(await isEligible('Org1MSP', 'few', async () => ofOrg1)).toBe(true);
@@ -71,7 +71,7 @@ it('a signer is a member of a collection if it satisfies the member policy', asy
 });
 
 describe('the collections of a definition', () => {
-  it('are read as they were written', () => {
+  it('reads back the collections that were written', () => {
     const policy = new peer.ApplicationPolicy();
     policy.setSignaturePolicy(signedByAny('peer', ['Org1MSP']));
     const fields = {
@@ -93,7 +93,7 @@ describe('the collections of a definition', () => {
     expect(Buffer.from(byName.get('few')?.endorsementPolicy ?? [])).toEqual(Buffer.from(policy.serializeBinary()));
   });
 
-  it('keep an endorsement policy that has only unknown fields, and entries of an unknown kind', () => {
+  it('keeps an endorsement policy that has only unknown fields, and collection entries of an unknown kind', () => {
     const named = Uint8Array.of(0x0a, 1, 0x61);
     // The endorsement policy (field 8) contains only the unknown field 9.
     const policy = Uint8Array.of(0x42, 2, 0x48, 1);

@@ -97,7 +97,7 @@ describe('the keepalive ping policy', () => {
     expect((await answers.next()).done).toBe(true);
   });
 
-  it('answers pings that keep the minimum interval', async () => {
+  it('answers pings that respect the minimum interval', async () => {
     const caller = await call(await serve(10));
     for (let i = 0; i < 8; i++) {
       expect(await caller.ping()).toBe(true);

@@ -129,7 +129,7 @@ describe('a gRPC server with a time shift', () => {
     expect(await call(await serve(valid, { timeShiftMs: SHIFT_MS }), as(own))).not.toBe(true);
   });
 
-  it('verifies expired clients against the roots in force', async () => {
+  it('verifies an expired client certificate against the current root certificates', async () => {
     const server = await serve(valid, mutual);
     server.updateClientRoots([namesake.certificatePem]);
     expect(await call(server, as(expired))).toBe('refused');
@@ -138,7 +138,7 @@ describe('a gRPC server with a time shift', () => {
 });
 
 describe('an HTTPS server with a time shift', () => {
-  it('answers only clients that are valid now or were at the shifted time', async () => {
+  it('answers only clients whose certificate is valid now or was valid at the shifted time', async () => {
     const tls = {
       ...pem(valid),
       clientAuthRequired: true,

@@ -281,7 +281,7 @@ describe('connections', () => {
     expect(await status(say(elsewhere, 'hello'))).toMatch(/^UNAVAILABLE/);
   });
 
-  it('accepts only clients of the current roots when mutual TLS is required', async () => {
+  it('accepts only clients certified by the current root CAs when mutual TLS is required', async () => {
     const server = await serve({
       tls: { ...tls, clientRoots: [authority.certificatePem], requireClientCertificate: true },
     });

@@ -44,10 +44,13 @@ async function verdictOf({ config, version, idBytes, message, signature, princip
 }
 
 describe('an Idemix MSP', () => {
-  it.each(Object.entries(CASES))("gives Go's verdict on the cases of the group %s", async (group, cases) => {
-    // Sample fewer configurations, because each costs as much time as several identities.
-    const chosen = sampled(Object.entries(cases), group === 'configuration' ? 3 : 1);
-    const verdicts = await Promise.all(chosen.map(async ([name, one]) => [name, await verdictOf(one)]));
-    expect(verdicts).toEqual(chosen.map(([name]) => [name, VERDICTS[group]?.[name]]));
-  });
+  it.each(Object.entries(CASES))(
+    'returns the same result as Go for the test cases of the group %s',
+    async (group, cases) => {
+      // Sample fewer configurations, because each costs as much time as several identities.
+      const chosen = sampled(Object.entries(cases), group === 'configuration' ? 3 : 1);
+      const verdicts = await Promise.all(chosen.map(async ([name, one]) => [name, await verdictOf(one)]));
+      expect(verdicts).toEqual(chosen.map(([name]) => [name, VERDICTS[group]?.[name]]));
+    },
+  );
 });

@@ -47,7 +47,7 @@ describe('ProofQueue', () => {
     expect(seen.stopped).toBe(2);
   });
 
-  it('gives no verdict for a job whose thread fails, and continues on a new thread', async () => {
+  it('returns no result for a job whose thread fails, and continues on a new thread', async () => {
     const { queue, seen } = queueOf(1);
     const [crashed, next] = [queue.verify(job('crash'), 'internal'), queue.verify(job('next'), 'internal')];
     await expect(crashed).rejects.toThrow('the thread that verifies Idemix signatures failed');

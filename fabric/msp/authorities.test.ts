@@ -51,13 +51,16 @@ describe('a CA', () => {
     ['started later', { notBefore: day('2024-01-01T00:00:02') }, 'untrusted'],
     ['had just not expired', { notBefore: day('2020-01-01T00:00:00'), notAfter: day('2024-01-01T00:00:01') }, null],
     ['had expired', { notBefore: day('2020-01-01T00:00:00'), notAfter: day('2024-01-01T00:00:00') }, 'untrusted'],
-  ])("is checked at the start of a member certificate's validity: the CA %s", (_what, options, code) => {
-    const root = authority('root', options);
-    const peer = issue(root, { units: ['peer'], notBefore: day('2024-01-01T00:00:00') });
-    expect(errorOf(setup([root]), peer)).toBe(code);
-  });
+  ])(
+    "checks a CA's validity at the time when the member certificate became valid: the CA %s",
+    (_what, options, code) => {
+      const root = authority('root', options);
+      const peer = issue(root, { units: ['peer'], notBefore: day('2024-01-01T00:00:00') });
+      expect(errorOf(setup([root]), peer)).toBe(code);
+    },
+  );
 
-  it('cannot issue member certificates if it has intermediate CAs below it', () => {
+  it('rejects member certificates from a CA that has intermediate CAs below it', () => {
     const root = authority('root');
     const upper = issue(root, { name: 'upper', ca: true });
     const lower = issue(upper, { name: 'lower', ca: true });
@@ -66,7 +69,7 @@ describe('a CA', () => {
     expect(byEach).toEqual(['untrusted', 'untrusted', null]);
   });
 
-  it('for TLS is rejected, with the MSP ID, if its certificate is not a CA certificate', () => {
+  it('rejects a TLS root that is not a CA certificate, and reports the MSP ID', () => {
     const root = authority('root');
     const key = makeKey();
     const member = issue(null, { key, extensions: [subjectKeyIdentifierExtension(key)] });
@@ -76,7 +79,7 @@ describe('a CA', () => {
   });
 
   // Go, crypto/x509/constraints.go: a name that cannot be compared with the constraints violates them.
-  it('with excluded names rejects names that cannot be compared, also below an intermediate', () => {
+  it('rejects excluded and malformed names under a CA with name exclusions, even through an intermediate CA', () => {
     const excluded = [general(0x82, 'bad.example'), general(0x86, 'bad.example')].map((one) =>
       derEncode(DER.sequence, one),
     );
@@ -98,7 +101,7 @@ describe('a CA', () => {
     expect([links, others]).toEqual([[null, null], Array(4).fill('untrusted')]);
   });
 
-  it("for TLS is checked for revocation and against its issuer's validity period", () => {
+  it("checks an intermediate TLS CA for revocation and against its issuer's validity period", () => {
     const [root, tls] = [authority('root'), authority('tls')];
     const middle = issue(tls, { ca: true });
     const more = { tlsRootCerts: [tls.pem], tlsIntermediateCerts: [middle.pem] };
@@ -114,7 +117,7 @@ describe('a CA', () => {
 });
 
 describe('certificate chains', () => {
-  it('are built with at most 100 signature checks', () => {
+  it('checks at most 100 signatures while building a chain', () => {
     const root = authority('root');
     const leaf = issue(root);
     const others = Array.from({ length: 100 }, () => authority('root'));
@@ -123,7 +126,7 @@ describe('certificate chains', () => {
   });
 
   // Go, crypto/x509/verify.go, `alreadyInChain`.
-  it('never repeat a certificate with the same name, key and alternative names', () => {
+  it('never builds a chain that repeats a certificate with the same name, key and alternative names', () => {
     const key = makeKey();
     const root = authority('root', { key });
     const leaf = issue(root);
@@ -182,7 +185,7 @@ describe('certificate chains', () => {
         return chainsOf(issue(middle), [root], [middle]);
       },
     ],
-  ])('are rejected with a reason if %s', (_what, reason, make) => {
+  ])('rejects a chain with a reason if %s', (_what, reason, make) => {
     expect(make()).toEqual({ chains: [], reason });
   });
 });

@@ -30,7 +30,7 @@ const names = (...list: string[]) => ({
 });
 
 describe('certificate chains', () => {
-  it('lead from a member through intermediates to a root', () => {
+  it('builds a chain from a member through intermediates to a root', () => {
     const middle = issue(root, { name: 'middle', ca: true });
     const leaf = issue(middle, { units: ['peer'] });
     const owner = setup([root], { intermediateCerts: [middle.pem] });
@@ -47,7 +47,7 @@ describe('certificate chains', () => {
     ['RSA', 'P-256'],
     ['Ed25519', 'Ed25519'],
     ['RSA', 'Ed25519'],
-  ] as const)('are valid with %s CAs and %s members', async (ca, member) => {
+  ] as const)('accepts chains with %s CAs and %s members', async (ca, member) => {
     const top = authority('top', { algorithm: ca });
     const holder = issue(top, { units: ['client'], algorithm: member });
     const owner = setup([top]);
@@ -65,7 +65,7 @@ describe('certificate chains', () => {
     expect(await identity.verify(Buffer.from('what was not'), signer.signSync(message))).toBe(false);
   });
 
-  it('accept Ed25519 members only with channel capability V3_0, and RSA members never', async () => {
+  it('accepts Ed25519 members only with channel capability V3_0, and never accepts RSA members', async () => {
     const [ed, rsa] = (['Ed25519', 'RSA'] as const).map((algorithm) => issue(root, { units: ['peer'], algorithm })) as [
       Holder,
       Holder,
@@ -77,14 +77,14 @@ describe('certificate chains', () => {
     );
   });
 
-  it('are untrusted if they lead to an unknown root, even one with the same name', () => {
+  it('does not trust a chain to an unknown root, even if that root has the name of a known root', () => {
     const stranger = authority('root');
     expect(errorOf(setup([root]), issue(stranger, { units: ['peer'] }))).toBe('untrusted');
     expect(errorOf(setup([root]), issue(authority('other'), { units: ['peer'] }))).toBe('untrusted');
     expect(errorOf(setup([root]), issue(null, { ca: false, extensions: [], units: ['peer'] }))).toBe('untrusted');
   });
 
-  it('are rejected if a certificate has more than one chain', () => {
+  it('rejects a certificate that has more than one chain', () => {
     const key = makeKey();
     const middle = issue(root, { name: 'middle', ca: true, key });
     const again = issue(root, { name: 'middle', ca: true, key });
@@ -95,7 +95,7 @@ describe('certificate chains', () => {
     expect(errorOf(twice, issue(middle, { units: ['peer'] }))).toBeNull();
   });
 
-  it('respect the path length limits of CAs', () => {
+  it('respects the path length limits of CAs', () => {
     const top = authority('top', { maxPathLength: 1 });
     const one = issue(top, { name: 'one', ca: true });
     const two = issue(one, { name: 'two', ca: true });
@@ -105,7 +105,7 @@ describe('certificate chains', () => {
     expect(errorOf(deep, issue(two, { units: ['peer'] }))).toBe('untrusted');
   });
 
-  it('accept expired members, unless a validation time is given', () => {
+  it('accepts expired member certificates, unless a validation time is given', () => {
     const holder = issue(root, { units: ['peer'], notAfter: new Date('2024-02-01T00:00:00Z') });
     const owner = setup([root]);
     expect(errorOf(owner, holder)).toBeNull();
@@ -117,7 +117,7 @@ describe('certificate chains', () => {
     expect(identity.expiresAt.toISOString()).toBe('2024-02-01T00:00:00.000Z');
   });
 
-  it("require CAs to be valid at the start of the certificate's validity", () => {
+  it("requires CAs to be valid at the start of the certificate's validity", () => {
     expect(errorOf(setup([root]), issue(root, { units: ['peer'], notBefore: new Date('2020-01-01T00:00:00Z') }))).toBe(
       'untrusted',
     );
@@ -126,7 +126,7 @@ describe('certificate chains', () => {
     expect(errorOf(setup([short]), issue(short, late))).toBe('untrusted');
   });
 
-  it('require a suitable key usage and no unknown critical extension', () => {
+  it('requires a suitable key usage and no unknown critical extension', () => {
     const owner = setup([root]);
     const usage = (...oids: string[]) => issue(root, { units: ['peer'], more: [extendedKeyUsageExtension(oids)] });
     // Go requires the TLS server usage by default, and Fabric keeps that default.
@@ -139,7 +139,7 @@ describe('certificate chains', () => {
     expect(errorOf(owner, issue(root, { units: ['peer'], ca: true }))).toBe('ca_as_identity');
   });
 
-  it('enforce the name constraints of CAs', () => {
+  it('enforces the name constraints of CAs', () => {
     const value = derEncode(DER.sequence, subtree(0xa0, 'org1.example.com'), subtree(0xa1, 'bad.org1.example.com'));
     const narrow = authority('narrow', { more: [{ oid: '2.5.29.30', critical: true, value }] });
     const owner = setup([narrow]);
@@ -153,7 +153,7 @@ describe('certificate chains', () => {
     expect(errorOf(owner, issue(narrow, { name: 'peer 0', units: ['peer'] }))).toBeNull();
   });
 
-  it('treat the high-S and low-S forms of a certificate as one identity', () => {
+  it('treats the high-S and low-S forms of a certificate as one identity', () => {
     const twin = withHighS(peer.certificate, 'P-256');
     expect(twin.fingerprint).not.toBe(peer.certificate.fingerprint);
     const owner = setup([root]);

@@ -44,7 +44,7 @@ const ofSize = (size: number) => ({ pem: Buffer.concat([peer.pem, Buffer.alloc(s
 describe('hostile identities', () => {
   const valid = serialized(peer);
 
-  it('are parsed or cause an MspError when bytes are changed', () => {
+  it('parses an identity or throws MspError when its bytes are changed', () => {
     const met = new Set<string | null>();
     fc.assert(
       fc.property(changes, (edits) => {
@@ -55,7 +55,7 @@ describe('hostile identities', () => {
     expect([...met]).toEqual(expect.arrayContaining(['bad_pem', 'bad_certificate', 'unknown_msp']));
   });
 
-  it('are invalid once the signed part of a certificate is changed', () => {
+  it('rejects an identity once the signed part of its certificate is changed', () => {
     const tbs = peer.certificate.raw.subarray(0, peer.certificate.raw.length - 75);
     fc.assert(
       fc.property(changes, (edits) => {
@@ -70,7 +70,7 @@ describe('hostile identities', () => {
     );
   });
 
-  it('are rejected if they are truncated or random bytes', () => {
+  it('rejects truncated identities and random bytes', () => {
     for (let length = 0; length < valid.length; length += 3) {
       expect(codeOf(() => owner.deserializeIdentity(valid.subarray(0, length)))).not.toBeNull();
     }
@@ -84,7 +84,7 @@ describe('hostile identities', () => {
     );
   });
 
-  it('are handled at any size, and are not cached if too large', () => {
+  it('handles identities of any size, and does not cache oversized identities', () => {
     const fresh = new X509Msp(definition([root]), '3.0');
     const certificate = { pem: Buffer.from(encodePem('CERTIFICATE', Buffer.alloc(70_000, 0x30))) };
     expect(codeOf(() => fresh.deserializeIdentity(serialized(certificate)))).toBe('bad_certificate');
@@ -95,7 +95,7 @@ describe('hostile identities', () => {
     expect(sizes).toEqual([0, 0, 1]);
   });
 
-  it('cannot grow the identity cache beyond its limit', () => {
+  it('keeps the identity cache within its limit', () => {
     const fresh = new X509Msp(definition([root]), '3.0');
     for (let index = 0; index < 2_100; index++) {
       codeOf(() => fresh.deserializeIdentity(serialized({ pem: Buffer.from(`no certificate ${index}`) })));
@@ -104,7 +104,7 @@ describe('hostile identities', () => {
     expect(codeOf(() => fresh.deserializeIdentity(valid).validate())).toBeNull();
   });
 
-  it('are refused if their MSP is not in the channel', () => {
+  it('refuses an identity whose MSP is not in the channel', () => {
     const { msps } = vendoredChannel('v3.1.5');
     expect(codeOf(() => msps.deserializeIdentity(valid))).toBe('unknown_msp');
     expect(codeOf(() => msps.deserializeIdentity(serialized(peer, 'Org1MSP')))).toBe('untrusted');
@@ -112,7 +112,7 @@ describe('hostile identities', () => {
 });
 
 describe('hostile configurations', () => {
-  it('yield an MSP or an MspError when bytes are changed', () => {
+  it('builds an MSP or throws MspError when bytes of the configuration are changed', () => {
     const config = mspConfigOf(definition([root], { revocationLists: [revocationList(root, [peer])] }));
     const bytes = config.getConfig_asU8();
     const met = new Set<string | null>();
@@ -127,7 +127,7 @@ describe('hostile configurations', () => {
     expect([...met]).toEqual(expect.arrayContaining(['bad_config', 'bad_crl']));
   });
 
-  it('cause only typed errors in the parsers of certificates and revocation lists', () => {
+  it('throws only typed errors when parsing hostile certificates and revocation lists', () => {
     const list = revocationList(root, [peer]);
     fc.assert(
       fc.property(changes, fc.nat(), (edits, end) => {

@@ -32,7 +32,7 @@ describe('the definition of an MSP', () => {
     expect(readMspConfig(mspConfigOf(definition))).toEqual(definition);
   });
 
-  it("is encoded in Fabric's protobuf fields", () => {
+  it("encodes an MSP definition in Fabric's protobuf fields", () => {
     const config = mspConfigOf(whole);
     expect(config.getType()).toBe(0);
     const message = msp.FabricMSPConfig.deserializeBinary(config.getConfig_asU8());
@@ -49,7 +49,7 @@ describe('the definition of an MSP', () => {
   });
 
   // Fabric, msp/mspimplsetup.go, `setupCrypto`.
-  it('defaults to SHA2 and SHA256 if it names no hash functions', () => {
+  it('defaults to SHA2 and SHA256 if the definition names no hash functions', () => {
     const message = new msp.FabricMSPConfig();
     const read = (): readonly string[] => {
       const config = new msp.MSPConfig();
@@ -65,7 +65,7 @@ describe('the definition of an MSP', () => {
   it.each([
     [1, 'expected an MSP with X.509 certificates, not Idemix'],
     [2, 'unknown MSP type 2'],
-  ])('of type %i is refused', (type, message) => {
+  ])('refuses an MSP definition of type %i', (type, message) => {
     const config = new msp.MSPConfig();
     config.setType(type);
     expect(() => readMspConfig(config)).toThrow(
@@ -74,7 +74,7 @@ describe('the definition of an MSP', () => {
   });
 });
 
-it('an MspError names its MSP if that is known', () => {
+it('names the MSP in an MspError if the MSP is known', () => {
   const errors = [new MspError('untrusted', 'OrgMSP', 'a reason'), new MspError('untrusted', null, 'a reason')];
   expect(errors.map(({ message, mspId }) => [message, mspId])).toEqual([
     ['MSP OrgMSP: a reason', 'OrgMSP'],

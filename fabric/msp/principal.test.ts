@@ -67,7 +67,7 @@ const table = (one: X509Msp) =>
 
 describe('roles', () => {
   it.each(['1.4.3', '3.0'] as const)(
-    'in MSP version %s come from NodeOUs, and admin also from the admin list',
+    'takes roles from NodeOUs in MSP version %s, and the admin role also from the admin list',
     (version) => {
       expect(table(owner(version))).toEqual({
         client: 'member client',
@@ -81,7 +81,7 @@ describe('roles', () => {
   );
 
   it.each(['1.4.3', '3.0', '1.3', '1.0'] as const)(
-    'are limited to member and listed admin without NodeOUs (%s)',
+    'grants only the member role, and the admin role to listed admins, without NodeOUs (%s)',
     (version) => {
       const plain = 'member';
       expect(table(owner(version, false))).toEqual({
@@ -95,7 +95,7 @@ describe('roles', () => {
     },
   );
 
-  it.each(['1.1', '1.3'] as const)('in MSP version %s come from NodeOUs only for clients and peers', (version) => {
+  it.each(['1.1', '1.3'] as const)('takes only the client and peer roles from NodeOUs in MSP version %s', (version) => {
     expect(table(owner(version))).toEqual({
       client: 'member client',
       peer: 'member peer',
@@ -106,7 +106,7 @@ describe('roles', () => {
     });
   });
 
-  it("are denied with Go's error messages", () => {
+  it("denies roles with Go's error messages", () => {
     expect(reasonOf(owner('3.0'), 'peer', role('admin'))).toBe(
       'The identity is not an admin under this MSP [OrgMSP]: The identity does not contain OU [ADMIN], MSP: [OrgMSP]',
     );
@@ -115,11 +115,11 @@ describe('roles', () => {
     );
   });
 
-  it('are denied to members of another MSP', () => {
+  it('denies roles to members of another MSP', () => {
     expect(reasonOf(owner('3.0'), 'peer', role('peer', 'OtherMSP'))).toBe('a member of MSP OrgMSP, not of OtherMSP');
   });
 
-  it('are denied if the role number is unknown', () => {
+  it('denies a role whose number is unknown', () => {
     const message = new msp.MSPRole();
     message.setMspIdentifier('OrgMSP');
     message.setRole(9 as 0);
@@ -131,7 +131,7 @@ describe('principals other than roles', () => {
   const one = owner('3.0');
   const chain = Buffer.from(one.authorities.chainIdentifier(one.authorities.roots), 'hex');
 
-  it('match an organisational unit only with its certifying chain', () => {
+  it('matches an organisational unit only if the certifying chain also matches', () => {
     expect(satisfies(one, 'peer', unit('sales', chain))).toBe(true);
     expect(satisfies(one, 'peer', unit('sales', new Uint8Array(32)))).toBe(false);
     expect(satisfies(one, 'peer', unit('marketing', chain))).toBe(false);
@@ -142,7 +142,7 @@ describe('principals other than roles', () => {
     );
   });
 
-  it('match an identity principal only if the identity is the same and is valid', () => {
+  it('matches an identity principal only if the identity is the same and is valid', () => {
     const identity = (person: Person, mspId?: string) =>
       principal(Kind.IDENTITY, serialized(people[person], ...(mspId === undefined ? [] : [mspId])));
     expect(satisfies(one, 'peer', identity('peer'))).toBe(true);
@@ -152,7 +152,7 @@ describe('principals other than roles', () => {
     expect(satisfies(one, 'peer', principal(Kind.IDENTITY, Uint8Array.of(1, 2, 3)))).toBe(false);
   });
 
-  it('require all parts and MSP version 1.3 when combined', () => {
+  it('requires MSP version 1.3 for a combined principal, and requires all its parts to match', () => {
     const both = combined(role('peer'), combined(role('member'), unit('sales', chain)));
     expect([satisfies(one, 'peer', both), satisfies(one, 'client', both)]).toEqual([true, false]);
     expect(satisfies(owner('1.3'), 'peer', both)).toBe(true);
@@ -160,7 +160,7 @@ describe('principals other than roles', () => {
     expect(reasonOf(one, 'peer', combined())).toContain('combined principal is empty');
   });
 
-  it('throw too_large when nested too deeply', () => {
+  it('throws too_large for principals that are nested too deeply', () => {
     let nested = role('peer');
     for (let level = 0; level < 500; level++) {
       nested = combined(nested);
@@ -168,14 +168,14 @@ describe('principals other than roles', () => {
     expect(() => reasonOf(one, 'peer', nested)).toThrow(expect.objectContaining({ code: 'too_large' }));
   });
 
-  it('treat X.509 identities as nominal, never as anonymous', () => {
+  it('treats X.509 identities as nominal, never as anonymous', () => {
     expect(reasonOf(one, 'peer', anonymity(1))).toContain('X.509 certificates are not anonymous');
     expect(satisfies(one, 'peer', anonymity(0))).toBe(true);
     expect(reasonOf(one, 'peer', anonymity(7))).toContain('unknown anonymity type');
     expect(reasonOf(owner('1.1'), 'peer', anonymity(0))).toContain('V1_3');
   });
 
-  it('deny unknown kinds and random bytes with a reason', () => {
+  it('denies principals of unknown kinds and random bytes with a reason', () => {
     fc.assert(
       fc.property(fc.nat(8), fc.uint8Array({ maxLength: 40 }), (kind, bytes) => {
         const reason = reasonOf(one, 'peer', principal(kind, bytes));

@@ -28,7 +28,7 @@ describe('MSP folders of a real network', () => {
   const org1 = new X509Msp(readMspFolder(join(VECTORS, 'Org1MSP'), 'Org1MSP'), '1.4.3');
   const orderers = new X509Msp(readMspFolder(join(VECTORS, 'OrdererMSP'), 'OrdererMSP'), '1.4.3');
 
-  it('give peers, clients, admins and orderers their roles', () => {
+  it('gives peers, clients, admins and orderers their roles', () => {
     expect([
       rolesIn(org1, 'peer0.org1.example.com-cert.pem'),
       rolesIn(org1, 'User1@org1.example.com-cert.pem'),
@@ -37,7 +37,7 @@ describe('MSP folders of a real network', () => {
     ]).toEqual(['member peer', 'member client', 'member admin', 'member orderer']);
   });
 
-  it('reject TLS certificates and members of other organisations', () => {
+  it('rejects TLS certificates and members of other organisations', () => {
     for (const name of [
       'peer0.org2.example.com-cert.pem',
       'peer0.org1.example.com-tls.pem',
@@ -49,7 +49,7 @@ describe('MSP folders of a real network', () => {
     expect(() => org1.deserializeIdentity(peer)).toThrow(expect.objectContaining({ code: 'unknown_msp' }));
   });
 
-  it("match the MSP definition in the network's channel configuration", () => {
+  it('reads the same MSP definition from the folder as from the channel configuration', () => {
     const folder = readMspFolder(join(VECTORS, 'Org1MSP'), 'Org1MSP');
     const inChannel = mspConfigs(vendoredChannel('v3.1.5').root).map(readMspConfig);
     expect(inChannel.find(({ mspId }) => mspId === 'Org1MSP')).toEqual(folder);
@@ -66,7 +66,7 @@ describe('MSP folders', () => {
     writeFileSync(join(folder, name), contents);
   };
 
-  it('provide the signing key', async () => {
+  it('loads the signing key from an MSP folder', async () => {
     put('cacerts/ca.pem', root.pem);
     put('signcerts/peer.pem', peer.pem);
     expect(() => readSigner(folder, 'OrgMSP')).toThrow(expect.objectContaining({ code: 'bad_folder' }));
@@ -80,7 +80,7 @@ describe('MSP folders', () => {
     expect(await identity.verify(Buffer.from('m'), await signer.sign(Buffer.from('m')))).toBe(true);
   });
 
-  it('may configure organisational units and their CAs', () => {
+  it('reads organisational units and their CAs from an MSP folder', () => {
     put(
       'config.yaml',
       [
@@ -108,7 +108,7 @@ describe('MSP folders', () => {
     });
   });
 
-  it('are refused without root CAs or with an invalid config.yaml', () => {
+  it('refuses an MSP folder without root CAs or with an invalid config.yaml', () => {
     expect(() => readMspFolder(join(temporary, 'nowhere'), 'X')).toThrow(
       expect.objectContaining({ code: 'bad_folder' }),
     );

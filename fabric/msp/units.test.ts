@@ -23,7 +23,7 @@ const reasonOf = (owner: ReturnType<typeof setup>, role: 'admin' | 'peer' | 'ord
   owner.deserializeIdentity(serialized(client)).satisfies(rolePrincipal('OrgMSP', role));
 
 describe('NodeOUs', () => {
-  it('are required only if they are enabled and at least one is defined', () => {
+  it('requires a NodeOU only if NodeOUs are enabled and at least one is defined', () => {
     const admins = [client.pem];
     expect(errorOf(setup([root]), plain)).toBe('wrong_unit');
     expect(errorOf(setup([root], { admins, nodeUnits: none }), plain)).toBeNull();
@@ -43,12 +43,12 @@ describe('NodeOUs', () => {
     ],
     ['1.3', true, ['This identity is not an admin', 'the orderer role needs NodeOUs and channel capability V1_4_3']],
     ['3.0', false, ['This identity is not an admin', 'the orderer role needs NodeOUs and channel capability V1_4_3']],
-  ])('identify administrators and orderers from version 1.4.3 on: %s, %s', (version, enable, reasons) => {
+  ])('identifies administrators and orderers by NodeOU from version 1.4.3 on: %s, %s', (version, enable, reasons) => {
     const owner = setup([root], { admins: enable ? [] : [peer.pem], nodeUnits: { ...NODE_UNITS, enable } }, version);
     expect([reasonOf(owner, 'admin'), reasonOf(owner, 'orderer')]).toEqual(reasons);
   });
 
-  it('are reported as disabled, or as undefined for a role', () => {
+  it('reports that NodeOUs are disabled, or that no NodeOU is defined for a role', () => {
     const off = setup([root], { nodeUnits: null, admins: [peer.pem] });
     expect(reasonOf(off, 'peer')).toContain('NodeOUs not activated. Cannot tell apart identities.');
     const withoutPeers = setup([root], { nodeUnits: { ...NODE_UNITS, peer: null } });
@@ -57,19 +57,19 @@ describe('NodeOUs', () => {
     );
   });
 
-  it('give no role to a revoked certificate', () => {
+  it('gives no role to a revoked certificate', () => {
     const owner = setup([root], { revocationLists: [revocationList(root, [client])] });
     expect(owner.deserializeIdentity(serialized(client)).satisfies(rolePrincipal('OrgMSP', 'client'))).toContain(
       'revoked',
     );
   });
 
-  it('require listed administrators to be clients in MSP version 1.3', () => {
+  it('requires listed administrators to be clients in MSP version 1.3', () => {
     expect(setup([root], { admins: [client.pem] }, '1.3').admins).toHaveLength(1);
     expect(() => setup([root], { admins: [peer.pem] }, '1.3')).toThrow(expect.objectContaining({ code: 'bad_config' }));
   });
 
-  it('list at most 20 unknown units in the error, each truncated', () => {
+  it('lists at most 20 unknown units in the error, each truncated', () => {
     const units = Array.from({ length: 25 }, (_, index) => `${index} ${'x'.repeat(80)}`);
     const owner = setup([root]);
     expect(() => owner.deserializeIdentity(serialized(issue(root, { units }))).validate()).toThrow(

@@ -176,12 +176,12 @@ describe('setting up an MSP', () => {
 describe('revocation', () => {
   const other = issue(root, { units: ['peer'] });
 
-  it('matches by serial number and CA key, as soon as the list is configured', () => {
+  it('revokes certificates by serial number and CA key as soon as the revocation list is configured', () => {
     const owner = setup([root], { revocationLists: [revocationList(root, [peer])] });
     expect([errorOf(owner, peer), errorOf(owner, other)]).toEqual(['revoked', null]);
   });
 
-  it('accepts lists in PEM', () => {
+  it('accepts revocation lists in PEM format', () => {
     const text = Buffer.from(revocationList(root, [peer]))
       .toString('base64')
       .replaceAll(/(.{64})/g, '$1\n');
@@ -189,24 +189,24 @@ describe('revocation', () => {
     expect(errorOf(setup([root], { revocationLists: [pem] }), peer)).toBe('revoked');
   });
 
-  it("ignores lists signed with another key in the CA's name", () => {
+  it("ignores revocation lists signed with another key in the CA's name", () => {
     const forged = revocationList({ certificate: root.certificate, privateKey: makeKey() }, [peer]);
     expect(errorOf(setup([root], { revocationLists: [forged] }), peer)).toBeNull();
   });
 
-  it('ignores lists of another CA', () => {
+  it('ignores the revocation lists of another CA', () => {
     const stranger = authority('root');
     expect(errorOf(setup([root], { revocationLists: [revocationList(stranger, [peer])] }), peer)).toBeNull();
   });
 
-  it('of an intermediate authority makes the MSP unusable', () => {
+  it('makes the MSP unusable if an intermediate CA is revoked', () => {
     const middle = issue(root, { ca: true });
     expect(() =>
       setup([root], { intermediateCerts: [middle.pem], revocationLists: [revocationList(root, [middle])] }),
     ).toThrow(expect.objectContaining({ code: 'revoked' }));
   });
 
-  it('invalidates all members if a list lacks the authority key identifier, as in Fabric', () => {
+  it('invalidates all members if a revocation list lacks the authority key identifier, as in Fabric', () => {
     expect(errorOf(setup([root], { revocationLists: [revocationList(root, [peer], [])] }), other)).toBe('bad_crl');
   });
 
@@ -223,7 +223,7 @@ describe('organisational units', () => {
   const algorithm: Algorithm = 'P-256';
   const withUnits = (...units: string[]) => issue(root, { units, algorithm });
 
-  it('must give a member exactly one role', () => {
+  it("requires a member's organisational units to give it exactly one role", () => {
     const owner = setup([root]);
     expect(['client', 'peer', 'admin', 'orderer'].map((name) => errorOf(owner, withUnits(name)))).toEqual([
       null,
@@ -242,7 +242,7 @@ describe('organisational units', () => {
     expect(errorOf(setup([root], {}, '1.0'), withUnits('sales'))).toBeNull();
   });
 
-  it('can be restricted to one CA', () => {
+  it('can restrict an organisational unit to one CA', () => {
     const second = authority('second');
     const nodeUnits = { ...NODE_UNITS, peer: { name: 'peer', certificate: root.pem } };
     const owner = setup([root, second], { nodeUnits });
@@ -252,7 +252,7 @@ describe('organisational units', () => {
     expect(() => setup([root], { nodeUnits: stranger })).toThrow(expect.objectContaining({ code: 'bad_config' }));
   });
 
-  it('can be required of every member', () => {
+  it('can require an organisational unit of every member', () => {
     const middle = issue(root, { name: 'middle', ca: true });
     const more = { intermediateCerts: [middle.pem], units: [{ name: 'sales', certificate: middle.pem }] };
     const owner = setup([root], more);

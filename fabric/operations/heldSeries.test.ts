@@ -11,7 +11,7 @@ async function valuesOf(histogram: Histogram<'channel'>): Promise<unknown> {
 }
 
 describe('held metric series', () => {
-  it('give the same counter values as prom-client', async () => {
+  it('gives the same counter values as prom-client', async () => {
     const [ours, theirs] = [new Registry(), new Registry()];
     const of = { name: 'some_count', help: 'Some.', labelNames: ['channel', 'type'] as const };
     const held = new HeldCounter({ ...of, registers: [ours] });
@@ -35,7 +35,7 @@ describe('held metric series', () => {
     expect((await ours.getMetricsAsJSON())[0]?.values).toEqual((await theirs.getMetricsAsJSON())[0]?.values);
   });
 
-  it('give the same histogram values as prom-client', async () => {
+  it('gives the same histogram values as prom-client', async () => {
     const [ours, theirs] = [new Registry(), new Registry()];
     const of = { name: 'some_time', help: 'Some.', labelNames: ['channel'] as const, buckets: BUCKETS };
     const held = new HeldHistogram({ ...of, registers: [ours] });
@@ -53,7 +53,7 @@ describe('held metric series', () => {
     expect(await ours.metrics()).toBe(await theirs.metrics());
   });
 
-  it("work with prom-client's initial series for metrics without labels", async () => {
+  it("works with prom-client's initial series for metrics without labels", async () => {
     const registry = new Registry();
     const series = new HeldHistogram({ name: 'a', help: 'A.', buckets: BUCKETS, registers: [registry] });
     const count = new HeldCounter({ name: 'b', help: 'B.', registers: [registry] });
@@ -64,7 +64,7 @@ describe('held metric series', () => {
     expect(await registry.getSingleMetricAsString('a')).toContain('a_sum 3');
   });
 
-  it('report each observation to an observing registry', async () => {
+  it('reports each observation to an observing registry', async () => {
     const registry = new ObservedRegistry();
     const seen: unknown[] = [];
     registry.onObserved = (_, labels, value) => seen.push([labels, value]);
@@ -87,7 +87,7 @@ describe('held metric series', () => {
     ]);
   });
 
-  it('are created once for the same labels', () => {
+  it('creates only one series for the same labels', () => {
     let made = 0;
     const by = new ByLabels((channel, type) => `${channel} ${type} ${++made}`);
     expect([by.of('a', 'b'), by.of('a', 'c'), by.of('a', 'b')]).toEqual(['a b 1', 'a c 2', 'a b 1']);

@@ -93,7 +93,7 @@ async function answer(asked: MspCase): Promise<MspCase['go']> {
 }
 
 describe('results recorded from Go Fabric', () => {
-  it('match for MSPs, identities, principals and policies', async () => {
+  it("matches Go's results for MSPs, identities, principals and policies", async () => {
     const ours = await Promise.all(msps.map(answer));
     expect(ours).toEqual(msps.map(({ go }) => go));
     const members = msps.flatMap(({ go }) => go.identities ?? []).filter((one) => one !== null);
@@ -102,7 +102,7 @@ describe('results recorded from Go Fabric', () => {
     ).toEqual([true, true, true]);
   });
 
-  it('match byte for byte for parsed policy texts', () => {
+  it('parses policy texts to the same bytes as Go', () => {
     const ours = policies.map(({ text }) => {
       const envelope = unless(PolicyError, () => parsePolicy(text));
       return { text, go: envelope === null ? null : Buffer.from(envelope.serializeBinary()).toString('base64') };

@@ -200,7 +200,7 @@ const list = fc.tuple(rule, fc.array(rule, { maxLength: 3 })).map(
 );
 
 describe('parser and printer', () => {
-  it('agree: parse(print(x)) = x', () => {
+  it('parses a printed policy back to the same policy', () => {
     fc.assert(
       fc.property(list, (one) => {
         const parsed = parsePolicy(printPolicyRule(one));
@@ -211,7 +211,7 @@ describe('parser and printer', () => {
     );
   });
 
-  it('succeed or throw PolicyError for arbitrary text', () => {
+  it('parses arbitrary text or throws PolicyError', () => {
     const pieces = fc.constantFrom(
       'OR(',
       'AND(',

@@ -87,7 +87,7 @@ describe('implicit meta policies', () => {
     ['All', [A, C], false],
     ['All', [A, B, C], true],
     ['Missing', [A, B, C], false],
-  ] as const)('evaluate %s over three organisations', async (name, signers, satisfied) => {
+  ] as const)('evaluates the implicit meta policy %s over three organisations', async (name, signers, satisfied) => {
     const policy = three.policyOrReject(`/Channel/Application/${name}`);
     const result = await policy.evaluate(signed(...signers));
     expect(result.satisfied).toBe(satisfied);
@@ -95,7 +95,7 @@ describe('implicit meta policies', () => {
     expect(result.refusal === null).toBe(satisfied);
   });
 
-  it('are satisfied if there are no subgroups', async () => {
+  it('treats an implicit meta policy as satisfied if there are no subgroups', async () => {
     const none = channel();
     const answers = ['Any', 'All', 'Majority'].map((name) =>
       none.policyOrReject(`Application/${name}`).evaluateIdentities([]),
@@ -103,7 +103,7 @@ describe('implicit meta policies', () => {
     expect(answers.map(({ satisfied }) => satisfied)).toEqual([true, true, true]);
   });
 
-  it('need both of two subgroups for a majority', async () => {
+  it('needs both of two subgroups for a majority', async () => {
     const policy = channel('A', 'B').policyOrReject('/Channel/Application/Majority');
     expect([(await policy.evaluate(signed(A))).satisfied, (await policy.evaluate(signed(A, B))).satisfied]).toEqual([
       false,
@@ -111,7 +111,7 @@ describe('implicit meta policies', () => {
     ]);
   });
 
-  it('evaluate nested groups, and report the satisfying identities', async () => {
+  it('evaluates nested groups, and reports the satisfying identities', async () => {
     const result = await three.policyOrReject('/Channel/Any').evaluate(signed(C));
     expect(result).toMatchObject({
       satisfied: true,
@@ -132,12 +132,12 @@ describe('implicit meta policies', () => {
     ]);
   });
 
-  it('report subgroups sorted by name', () => {
+  it('reports subgroups sorted by name', () => {
     const { reason } = channel('B', 'C', 'A').policyOrReject('/Channel/Application/All').evaluateIdentities([]);
     expect([...reason.matchAll(/(\w): OR/g)].map(([, name]) => name)).toEqual(['A', 'B', 'C']);
   });
 
-  it('report at most 10 subgroups and 50 principals', () => {
+  it('reports at most 10 subgroups and 50 principals', () => {
     const names = Array.from({ length: 12 }, (_, index) => `Org${String(index).padStart(2, '0')}`);
     const { reason, unsatisfied } = channel(...names)
       .policyOrReject('/Channel/Application/All')
@@ -152,7 +152,7 @@ describe('implicit meta policies', () => {
   });
 
   // Go, common/policies/implicitmeta.go: the threshold stays zero.
-  it('with an unknown rule report the satisfied subgroups as the reason for failing', () => {
+  it('reports the satisfied subgroups as the reason when a policy with an unknown rule fails', () => {
     const message = parseImplicitMeta('ANY Peers');
     message.setRule(7 as 0);
     const own = { A: organization('A') };
@@ -165,7 +165,7 @@ describe('implicit meta policies', () => {
     });
   });
 
-  it('are parsed from the notation of configuration files', () => {
+  it('parses implicit meta policies from the notation of configuration files', () => {
     const errors = ['ANY', 'ANY  Readers', 'SOME Readers', ''].map((text) => {
       try {
         return parseImplicitMeta(text).getSubPolicy();
@@ -181,7 +181,7 @@ describe('implicit meta policies', () => {
     ]);
   });
 
-  it('with an unknown rule are satisfied only if no subgroup is, as in Go', () => {
+  it('treats a policy with an unknown rule as satisfied only if no subgroup is satisfied, as Go does', () => {
     const message = new common.ImplicitMetaPolicy();
     message.setRule(7 as 0);
     message.setSubPolicy('Peers');
@@ -256,7 +256,7 @@ const bytes = (build: (policy: peer.ApplicationPolicy) => void) => {
 
 describe('application policies', () => {
   const context = { policies: channel('A', 'B', 'C'), msps };
-  it('are signature policies, or refer to a policy of the channel', async () => {
+  it('reads an application policy as a signature policy or as a reference to a channel policy', async () => {
     const own = applicationPolicy(
       bytes((one) => one.setSignaturePolicy(parsePolicy("OR('B.peer')"))),
       context,
@@ -278,11 +278,11 @@ describe('application policies', () => {
     ],
     ['neither', bytes(() => {}), 'unsupported'],
     ['garbage', Uint8Array.of(0xff), 'malformed'],
-  ])('refuse %s', (_, policy, code) => {
+  ])('refuses an application policy that is %s', (_, policy, code) => {
     expect(() => applicationPolicy(policy, context)).toThrow(expect.objectContaining({ name: 'PolicyError', code }));
   });
 
-  it('are signature policies at the key level', async () => {
+  it('evaluates a key-level policy as a signature policy', async () => {
     const policy = keyLevelPolicy(parsePolicy("AND('A.peer', 'C.peer')").serializeBinary(), msps);
     expect((await policy.evaluate(signed(peers.A, peers.C))).satisfied).toBe(true);
     expect((await policy.evaluate(signed(peers.A))).satisfied).toBe(false);
@@ -300,7 +300,7 @@ describe('the list of valid signers', () => {
   const [a, b] = signed(A, B) as [SignedData, SignedData];
   const bad = { ...a, data: Buffer.from('something else') };
 
-  it('is in signing order, without duplicates', async () => {
+  it('lists valid signers in signing order, without duplicates', async () => {
     expect(await labels([b, a, b])).toEqual([['B/peer0', 'A/peer0'], ['2: B/peer0 signed more than once']]);
   });
 

@@ -111,7 +111,7 @@ describe('signature policy evaluation', () => {
     );
   });
 
-  it('is greedy: the order of identities can decide', () => {
+  it('assigns identities greedily, so their order can change the result', () => {
     const [a, b] = PRINCIPALS as [msp.MSPPrincipal, msp.MSPPrincipal];
     const policy = compile(parsePolicy("AND('A.peer', 'B.peer')"));
     const both = person('both', [a, b]);

@@ -4,7 +4,7 @@ import { VERSIONS, vendoredBlocks } from '#test/kit/blocks/recordedBlocks.ts';
 
 describe('a decoded and re-encoded block', () => {
   for (const version of VERSIONS) {
-    it(`has the same bytes for every block of ${version}`, () => {
+    it(`re-encodes every block of ${version} to the same bytes`, () => {
       for (const { bytes } of vendoredBlocks(version).blocks) {
         const view = BlockView.fromBytes(bytes);
         const again = BlockView.fromParts(view);

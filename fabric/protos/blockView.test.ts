@@ -139,7 +139,7 @@ describe('blocks of real networks', () => {
 describe('a block from another source', () => {
   const recorded = vendoredBlocks('v3.1.5').blocks.find(({ number }) => number === 4)?.bytes as Uint8Array;
 
-  it("has no validation codes in an orderer's copy", () => {
+  it("returns no validation codes for an orderer's copy of a block", () => {
     const message = common.Block.deserializeBinary(recorded);
     const metadata = message.getMetadata() as common.BlockMetadata;
     const [signatures] = metadata.getMetadataList_asU8();
@@ -173,7 +173,7 @@ describe('a block from another source', () => {
     ]);
   });
 
-  it('identifies its signers by consenter ID with BFT', () => {
+  it('identifies the signers of a BFT block by consenter ID', () => {
     const identifier = new common.IdentifierHeader();
     identifier.setIdentifier(3);
     const signature = new common.MetadataSignature();
@@ -189,7 +189,7 @@ describe('a block from another source', () => {
     expect(block.lastConfig).toBeNull();
   });
 
-  it('is refused above the size limit, or if its number is not a safe integer', () => {
+  it('refuses a block that exceeds the size limit or whose number is not a safe integer', () => {
     expect(() => BlockView.fromBytes(recorded, { maxBytes: 1000 })).toThrow(
       expect.objectContaining({ code: 'too_large' }),
     );

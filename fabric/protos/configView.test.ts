@@ -54,7 +54,7 @@ describe('a real channel configuration (v3.1.5, etcdraft)', () => {
     ]);
   });
 
-  it('reads batches, capabilities and policies as configtx.yaml had them', () => {
+  it('reads batch settings, capabilities and policies as they were set in configtx.yaml', () => {
     expect(genesis.batch).toEqual({
       maxMessageCount: 10,
       absoluteMaxBytes: 10 * 1024 * 1024,

@@ -288,7 +288,7 @@ describe('decoding as Go does', () => {
 });
 
 describe('the fields of a generated class', () => {
-  it('are discovered by probing the class', () => {
+  it('discovers the fields of a generated class by probing it', () => {
     expect([...messageFields(common.SignaturePolicy)]).toEqual([
       [1, { wire: 0, message: null, isMap: false, isRepeated: false, others: [2] }],
       [2, { wire: 2, message: common.SignaturePolicy.NOutOf, isMap: false, isRepeated: false, others: [1] }],
@@ -297,7 +297,7 @@ describe('the fields of a generated class', () => {
     expect(messageFields(orderer.etcdraft.BlockMetadata).get(1)).toMatchObject({ wire: 0, isRepeated: true });
   });
 
-  it('have numbers below 32, to fit the mask that detects duplicate message fields', () => {
+  it('finds only field numbers below 32, which fit the mask that detects duplicate message fields', () => {
     for (const type of Object.values(TYPES)) {
       expect(Math.max(0, ...messageFields(type as MessageType<object>).keys())).toBeLessThan(32);
     }

@@ -42,7 +42,7 @@ const call = (name: string, set: (asked: InstanceType<typeof lifecycle.CommitCha
 };
 
 describe('chaincode definitions', () => {
-  it('are found in the commit transactions of real networks, but not in approvals', () => {
+  it('finds chaincode definitions in the commit transactions of real networks, but not in approvals', () => {
     const common = { name: 'basic', version: '1.0', initRequired: false, validationPlugin: 'vscc' };
     const byDefault = {
       expression: '/Channel/Application/Endorsement',
@@ -65,7 +65,7 @@ describe('chaincode definitions', () => {
     expect(definitionsIn('v2.5.9')).toEqual([{ number: 3, sequence: 1, policy: byDefault, ...common }]);
   });
 
-  it('take unchanged, and therefore unwritten, fields from the arguments of the call', () => {
+  it("takes fields from the call's arguments if they are unchanged and therefore not in the write set", () => {
     const written = namespace([['namespaces/fields/cc/Sequence', sequence(3)]]);
     const invocation = call('CommitChaincodeDefinition', (asked) => {
       asked.setName('cc');
@@ -100,7 +100,7 @@ describe('chaincode definitions', () => {
     }
   });
 
-  it('ignore unrelated keys, and require a numeric sequence', () => {
+  it('ignores unrelated keys, and requires a numeric sequence', () => {
     expect(
       definitionsWritten(
         namespace([

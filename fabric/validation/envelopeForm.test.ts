@@ -55,7 +55,7 @@ describe('the form of envelopes', () => {
     expect(transactionsNotWellFormed(blockOf(list))).toBe(reason);
   });
 
-  it('detects a duplicate payload, whatever the first one contains', () => {
+  it('detects a duplicate payload field, whatever the first payload contains', () => {
     expect(transactionsNotWellFormed(blockOf([`${disguised} 0a8101 ${'41'.repeat(129)} 120142`]))).toContain('encoded');
     expect(transactionsNotWellFormed(blockOf([`0a8101 ${'41'.repeat(129)} 120142`]))).toBeNull();
   });

@@ -71,7 +71,7 @@ it('reports a killed node as killed, but not a stopped one', async () => {
   });
 });
 
-it('a paused node can be resumed, and stopped', async () => {
+it('can resume or stop a paused node', async () => {
   const one = await start(ONE);
   const pid = (await runningProcess(one.pid)) as number;
   await expect(resumeNode(one)).rejects.toThrow(/is not paused/);

@@ -34,7 +34,7 @@ afterAll(() => {
 
 const last = ({ organizations }: Layout) => organizations.at(-1) as OrganizationLayout;
 
-it('a new organisation joins no channel yet, and has ports that no other node has', async () => {
+it('adds a new organisation with unused ports, and does not yet add it to any channel', async () => {
   const grown = await withNewOrganization(layout, 'Org3', 2);
   expect(last(grown)).toMatchObject({ name: 'Org3', mspId: 'Org3MSP', joining: true, peers: [{}, {}] });
   expect(grown.channels).toEqual(layout.channels);

@@ -91,7 +91,7 @@ it('a new orderer does not get the name of a removed orderer', async () => {
   );
 });
 
-it('peers use a remaining orderer in place of the address of a removed orderer', () => {
+it('redirects peers from the address of a removed orderer to a remaining orderer', () => {
   expect(ordererOverrides(folder, layout)).toEqual([]);
   expect(ordererOverrides(folder, withOrderer(layout, HOSTS[0], 'removed'))).toMatchObject([
     { from: addresses[0], to: addresses[1] },

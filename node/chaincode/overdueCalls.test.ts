@@ -40,7 +40,7 @@ it('reports once when several calls are overdue, and again when the last of them
   expect(told.slice(2)).toEqual(['assets ended b 6000', 'tokens ended c 6000']);
 });
 
-it('reports again while other calls are still waiting', () => {
+it('repeats the report while overdue calls are still waiting', () => {
   const { told, calls } = watched();
   calls.begin(call('a'));
   vi.advanceTimersByTime(30_000);

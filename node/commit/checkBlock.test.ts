@@ -38,6 +38,6 @@ it.each<readonly [what: string, transactions: readonly CheckedTransaction[], cod
     [Code.VALID, Code.VALID],
   ],
   ['none', [], []],
-])('duplicate IDs: %s', async (_what, transactions, codes) => {
+])('checks for duplicate transaction IDs: %s', async (_what, transactions, codes) => {
   expect((await checkBlock(transactions, modules)).map(({ code }) => code)).toEqual(codes);
 });

@@ -48,7 +48,7 @@ it('records everything that the pipeline determined about a block', () => {
   });
 });
 
-it('counts checks that run at the same time once', () => {
+it('counts the duration of concurrent checks only once', () => {
   const durations = { verify: 20, signatures: 30, mvcc: 12 };
   expect(commitRecord({ ...block, durations }, { at: '', self }).ftl.duration_us).toBe(42);
 });

@@ -34,7 +34,7 @@ describe('a block with the codes of a committer', () => {
     expect(transactions).toContainEqual(expect.objectContaining({ codeName: 'MVCC_READ_CONFLICT', reason: null }));
   });
 
-  it('is not written if the commit hash differs, a code is missing, or hashes or the orderers’ signatures are wrong', async () => {
+  it('does not write the block if the commit hash differs, a code is missing, or hashes or the orderers’ signatures are wrong', async () => {
     await using endorser = await endorserBefore(conflicting.number);
     const { number, previousHash, dataHash, data, metadata, transactionsFilter: codes, commitHash } = conflicting;
     const parts = { number, previousHash, dataHash, data, metadata };

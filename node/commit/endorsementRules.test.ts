@@ -49,12 +49,12 @@ describe('the endorsement policy of a chaincode', () => {
     ['nothing is defined', null, 'not defined'],
     ['no plugin is named', { ...definition, validationPlugin: '' }, 'does not specify a validation plugin'],
     ['there is no policy', { ...definition, validationParameter: new Uint8Array(0) }, 'has no endorsement policy'],
-  ])('cannot be determined where %s', async (_what, found, reason) => {
+  ])('cannot determine the endorsement policy if %s', async (_what, found, reason) => {
     expect(await endorsementRules('cc', definitionsOf(found), bundleOf([], []))).toContain(reason);
   });
 
   // Fabric, core/chaincode/lifecycle/deployedcc_infoprovider.go and txvalidator/v20/plugindispatcher.
-  it('comes from a bare signature policy in a legacy definition, which also applies to its collections', async () => {
+  it('uses the bare signature policy of a legacy definition for the chaincode and its collections', async () => {
     const rules = await rulesOf({ legacy: true, validationParameter: bare });
     expect(printed(rules.policy)).toBe("OR('Org1MSP.peer')");
     expect(rules.collectionPolicy('any')).toBeNull();
@@ -66,7 +66,7 @@ describe('the endorsement policy of a chaincode', () => {
     });
   });
 
-  it('is decided by its plugin, which receives the parameter unchanged', async () => {
+  it('passes the validation parameter unchanged to a custom plugin, and rejects an unknown plugin', async () => {
     const mine: ValidationPlugin = { validate: () => null };
     const rules = await rulesOf({ legacy: true, validationPlugin: 'mine', validationParameter: bare }, undefined, {
       mine,
@@ -125,7 +125,7 @@ describe('policies that come from the channel', () => {
   });
 });
 
-it('an error names its block if the block is known', () => {
+it('names the block in an error if the block is known', () => {
   const errors = [7, null].map((block) => new CommitError('fork', block, 'a reason'));
   expect(errors.map(({ block, message }) => [block, message])).toEqual([
     [7, 'block 7: a reason'],

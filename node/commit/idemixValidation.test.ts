@@ -28,7 +28,7 @@ const { bundle } = channel;
 
 describe('an Idemix creator', () => {
   it.each(Object.entries(CREATORS))(
-    'gets the same result in a block and a proposal: %s',
+    'gives an Idemix creator the same result in a block and in a proposal: %s',
     async (_, [signer, isValid]) => {
       const { envelope } = await endorsedWrite('assets', signer, []);
       const { result } = await checkTransaction(EnvelopeView.fromBytes(envelope), bundle);
@@ -49,7 +49,7 @@ describe('an Idemix creator', () => {
     },
   );
 
-  it('is refused before its credential has been verified, and wherever a node requires a certificate', () => {
+  it('refuses an Idemix creator whose credential is not verified yet, and wherever a node requires a certificate', () => {
     const { identity } = borrowedSigner();
     expect(() => bundle.mspManager.deserializeIdentity(identity).validate()).toThrow('has not been verified');
     expect(() => bundle.mspManager.certifiedIdentity(identity)).toThrow('not checked here');
@@ -84,7 +84,7 @@ describe('Idemix endorsers', () => {
   const evaluator = new PolicyEvaluator(bundle);
 
   it.each(Object.entries(ENDORSERS))(
-    'count towards a policy as in Go Fabric: %s',
+    'counts Idemix endorsers towards a policy as Go Fabric does: %s',
     async (_, [chaincode, signers, isSatisfied]) => {
       const { envelope } = await endorsedWrite(chaincode, channel.org1User, signers);
       const { endorsers } = await checkTransaction(EnvelopeView.fromBytes(envelope), bundle);
@@ -106,25 +106,25 @@ const forged = ({ groups }: Tree) => {
 describe('a configuration update', () => {
   const admin = borrowedSigner(MATERIAL.admin.idBytes);
 
-  it("of an Idemix organisation needs its administrator's signature", async () => {
+  it("requires the administrator's signature to update an Idemix organisation", async () => {
     expect((await channel.change(openReaders, [admin])).sequence).toBe(bundle.sequence + 1);
     await expect(channel.change(openReaders, [borrowedSigner()])).rejects.toMatchObject({
       code: 'policy_not_satisfied',
     });
   });
 
-  it('is refused with an invalid issuer key', async () => {
+  it('refuses an update with an invalid Idemix issuer key', async () => {
     await expect(channel.change(forged, [admin])).rejects.toThrow('the proof in the issuer public key is invalid');
   });
 
-  it('to V3_0 is refused while the channel has an Idemix MSP', async () => {
+  it('refuses an update to V3_0 while the channel has an Idemix MSP', async () => {
     const upgraded = channel.change(({ values }: Tree) => {
       values.Capabilities.value.capabilities = { V3_0: {} };
     });
     await expect(upgraded).rejects.toThrow('only with a channel capability from V1_1 to V2_0');
   });
 
-  it("does not count an anonymous signature for the tracer's bundle", async () => {
+  it("does not count Idemix signatures in the tracer's bundle, which skips Idemix", async () => {
     const skipping = ChannelBundle.fromConfig('mychannel', bundle.config, { skipsIdemix: true });
     const envelope = await channel.envelope(channel.updateTo(openReaders), [admin]);
     await expect(skipping.validator.proposeConfigUpdate(envelope)).rejects.toMatchObject({

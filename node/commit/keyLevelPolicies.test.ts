@@ -37,7 +37,7 @@ const everything = viewOf({
 
 // Fabric, core/common/validation/statebased/v20.go.
 describe('keys whose policies are evaluated', () => {
-  it('include all keys that get a value or metadata, in the order public keys, private values, private metadata', () => {
+  it('lists all keys that get a value or metadata, in this order: public keys, private values, private metadata', () => {
     expect([...writtenKeys(everything)].map(nameOf)).toEqual([
       ': ns/a',
       ': ns/b',
@@ -52,7 +52,7 @@ describe('keys whose policies are evaluated', () => {
     ]);
   });
 
-  it('are only the first key of each kind if no key has its own policy', () => {
+  it('evaluates only the first written key of each kind if no key has its own policy', () => {
     expect([...someWrittenKeys(everything)].map(nameOf)).toEqual([
       ': ns/a',
       'one: ns$$hone/a',
@@ -64,7 +64,7 @@ describe('keys whose policies are evaluated', () => {
     expect([...someWrittenKeys(viewOf({}))]).toEqual([]);
   });
 
-  it('get a new policy only if their metadata is written', () => {
+  it('lists a key as having a new policy only if its metadata is written', () => {
     expect([...keysWithNewMetadata(everything)].map(nameOf)).toEqual([
       ': ns/c',
       ': ns/d',
@@ -96,7 +96,7 @@ function stateOf(metadata: Readonly<Record<string, Uint8Array | null>>, asked: S
 describe('policies of keys', () => {
   const written = viewOf({ writes: PLAIN.map((key) => ({ key, value: '1' })) });
 
-  it('are read from the state, ignoring empty values and metadata with other names', async () => {
+  it('reads key-level policies from the state, and ignores empty values and metadata with other names', async () => {
     const policies = await KeyLevelPolicies.load(
       stateOf({ a: entry(policy), b: null, c: entry(policy, 'OTHER'), d: entry(new Uint8Array(0)) }),
       [written],
@@ -109,7 +109,7 @@ describe('policies of keys', () => {
     expect(policies.policyOf(publicKey('a', 'other'))).toBeNull();
   });
 
-  it('that cannot be read fail only the lookups of their own keys', async () => {
+  it('fails only the lookup of the affected key if a key-level policy is unreadable', async () => {
     const policies = await KeyLevelPolicies.load(stateOf({ a: entry(Uint8Array.of(255)), b: Uint8Array.of(255) }), [
       written,
     ]);
@@ -119,7 +119,7 @@ describe('policies of keys', () => {
     expect(policies.policyOf(publicKey('c'))).toBeNull();
   });
 
-  it('are looked up once per key, and not in namespaces that never had a key-level policy', async () => {
+  it("looks up each key's policy once, and skips namespaces that never had a key-level policy", async () => {
     const asked: StateKey[] = [];
     const elsewhere = ReadWriteSetView.fromBytes(
       readWriteSet([{ namespace: 'other', writes: [{ key: 'a', value: '1' }] }]),
@@ -130,7 +130,7 @@ describe('policies of keys', () => {
     expect(asked.map(({ key }) => key)).toEqual(PLAIN);
   });
 
-  it('block further writes to a key once a transaction of the block has set them', async () => {
+  it("blocks further writes to a key once a transaction in the block has set the key's policy", async () => {
     const policies = await KeyLevelPolicies.load(stateOf({}), []);
     policies.noteUpdates(viewOf({ writes: [{ key: 'a', value: '1' }] }));
     expect([policies.isEmpty, policies.wasUpdated(publicKey('a'))]).toEqual([true, false]);

@@ -6,7 +6,7 @@ import type { PreparedBlock } from '#node/ledger/peerLedger.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { ShadowLedger } from './shadowLedger.ts';
 
-it('knows only the transactions of the blocks that it has replayed, as the peer did at that height', async () => {
+it('finds only transactions of the blocks replayed so far, as the peer did at that height', async () => {
   const place = new Map([
     ['first', { block: 0, index: 0 }],
     ['second', { block: 1, index: 0 }],

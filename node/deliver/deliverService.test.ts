@@ -70,12 +70,12 @@ describe('a seek', () => {
     ['more than there is, without waiting', { from: 3, to: 7, failIfNotReady: true }, [3, 4, 'status 404']],
     ['the next block, without waiting', { from: 'next_commit', failIfNotReady: true }, ['status 404']],
     ['another channel', { channelId: 'other' }, ['status 404']],
-  ])('for %s', async (_, request, expected) => {
+  ])('answers a seek for %s', async (_, request, expected) => {
     const { service } = rig();
     expect(await answered(service, anybody, [await seek(request)])).toEqual(expected);
   });
 
-  it('can follow another seek on the same stream, unless that seek failed', async () => {
+  it('accepts another seek on the same stream, unless the previous seek failed', async () => {
     const { service } = rig();
     const requests = [await seek({ from: 0, to: 1 }), await seek({ from: 9, to: 9 }), await seek({ from: 0, to: 0 })];
     expect(await answered(service, anybody, requests)).toEqual([0, 1, SUCCESS, 'status 404']);
@@ -92,7 +92,7 @@ describe('a seek', () => {
     expect(chain.waiting).toBe(0);
   });
 
-  it('of a chain that was created from a snapshot', async () => {
+  it('returns NOT_FOUND for blocks before the snapshot that a chain was created from', async () => {
     const { blocks } = madeBlocks(8);
     const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(blocks[0] as Uint8Array));
     const chain = new MemoryChain(CHANNEL, blocks.slice(5), { firstBlock: 5, bundle });
@@ -103,7 +103,7 @@ describe('a seek', () => {
     expect(await ask({ from: 5, to: 'newest' })).toEqual([5, 6, 7, SUCCESS]);
   });
 
-  it('gets only headers and signatures on request, which is not recorded as a delivery, but complete configuration blocks', async () => {
+  it('sends only headers and signatures on request and records no delivery for them, but sends configuration blocks in full', async () => {
     const { service, sent } = rig(2);
     const blocks: BlockView[] = [];
     const request = await seek({ from: 0, to: 1, headersOnly: true }, org1.node);
@@ -119,7 +119,7 @@ describe('a seek', () => {
     expect(blocks[1]?.signers[0]?.mspId).toBe('OrdererMSP');
   });
 
-  it('is counted, and traced with the identity of the client', async () => {
+  it("counts a seek, and traces it with the client's identity", async () => {
     const { service, sent, registry } = rig(3);
     await answered(service, anybody, [await seek({ from: 0, to: 2 })], callContext({ address: '10.0.0.7:1234' }));
     // Deliveries to listening applications are not steps of a transaction's trace.
@@ -138,7 +138,7 @@ describe('a seek', () => {
 });
 
 describe('a bad request', () => {
-  it('that is not an envelope ends the call, as gRPC does in Go', async () => {
+  it('ends the call if a request is not an envelope, as gRPC does in Go', async () => {
     const { service } = rig();
     const answers = answered(service, anybody, [Uint8Array.of(0x0a, 0x7f)]);
     await expect(answers).rejects.toMatchObject({ status: 'INTERNAL' });
@@ -159,14 +159,14 @@ describe('a bad request', () => {
     ],
     ['a seek that is none', (whole) => edit(whole, (payload) => payload.setData(Buffer.from([0x0a, 0x50])))],
     ['a seek without start and stop', (whole) => edit(whole, (payload) => payload.setData(''))],
-  ])('with %s gets BAD_REQUEST', async (_, damage) => {
+  ])('answers BAD_REQUEST to a request with %s', async (_, damage) => {
     const { service, refused } = rig();
     const whole = common.Envelope.deserializeBinary(await seek({}));
     expect(await answered(service, anybody, [damage(whole)])).toEqual(['status 400']);
     expect(refused).toHaveLength(1);
   });
 
-  it("is refused if the client's clock is too far off", async () => {
+  it("refuses a request if the client's clock is too far off", async () => {
     const { service, clock } = rig(1, { timeWindowMs: 60_000 });
     const ask = async (at: number) =>
       answered(service, anybody, [await seek({ from: 0, to: 0, at: new Date(clock.now + at) })]);
@@ -176,7 +176,7 @@ describe('a bad request', () => {
     expect(await ask(61_000)).toEqual(['status 400']);
   });
 
-  it('that is bound to another TLS connection', async () => {
+  it('refuses a request that is bound to another TLS certificate', async () => {
     const { service } = rig(1, { mutualTls: true });
     const certificate = { der: Buffer.from('certificate'), hash: Buffer.alloc(32, 7) };
     const ask = async (tlsCertHash: Uint8Array | undefined, context = callContext({ certificate })) =>
@@ -200,7 +200,7 @@ function orderer(service: DeliverService, request: Uint8Array) {
 }
 
 describe('access', () => {
-  it("is granted to the channel's readers", async () => {
+  it("grants access to the channel's readers", async () => {
     const { service, refused } = rig(1);
     expect(await orderer(service, await seek({ from: 0, to: 0 }))).toEqual([0, SUCCESS]);
     expect(await orderer(service, await seek({ from: 0, to: 0 }, orderers.node))).toEqual([0, SUCCESS]);
@@ -208,14 +208,14 @@ describe('access', () => {
     expect(refused[0]).toContain('ANY Readers is not satisfied');
   });
 
-  it('is denied for a forged signature', async () => {
+  it('denies access for a forged signature', async () => {
     const { service } = rig(1);
     const whole = common.Envelope.deserializeBinary(await seek({ from: 0, to: 0 }));
     whole.setSignature(org1.client.signSync(Buffer.from('something else')));
     expect(await orderer(service, whole.serializeBinary())).toEqual(['status 403']);
   });
 
-  it('is checked once, and again when the configuration changes', async () => {
+  it('checks access once, and again when the configuration changes', async () => {
     const { service, chain, more } = rig(3);
     let asked = 0;
     let answer: string | null = null;
@@ -236,7 +236,7 @@ describe('access', () => {
     expect(await all).toEqual([0, 1, 2, 3, 'status 403']);
   });
 
-  it("ends when the client's certificate expires", async () => {
+  it("ends access when the client's certificate expires", async () => {
     const { service, chain, more, clock } = rig(1);
     const notAfter = new Date(Math.ceil(clock.now / 1000) * 1000 + 3_600_000);
     const holder = issue(authority('somebody'), { name: 'short-lived', notAfter });
@@ -261,7 +261,7 @@ describe('access', () => {
 });
 
 describe('a chain that has failed', () => {
-  it('is unavailable unless the client requests best effort', async () => {
+  it('reports a failed chain as unavailable, unless the client requests best effort', async () => {
     const { service, chain } = rig(2);
     chain.failure = 'no leader';
     expect(await answered(service, anybody, [await seek({ from: 0, to: 1 })])).toEqual(['status 503']);
@@ -272,7 +272,7 @@ describe('a chain that has failed', () => {
     ]);
   });
 
-  it('ends the calls of waiting clients', async () => {
+  it('ends the calls of waiting clients when the chain fails', async () => {
     const { service, chain } = rig(1, { failurePollMs: 5 });
     const all = answered(service, anybody, [await seek({ from: 0 })]);
     await until(() => chain.waiting === 1);
@@ -283,7 +283,7 @@ describe('a chain that has failed', () => {
 });
 
 describe('readers', () => {
-  it('that are slow have only one block read ahead for them, and do not delay other readers', async () => {
+  it('reads only one block ahead for a slow reader, and does not delay other readers', async () => {
     const { service, chain } = rig(5);
     const slow = service.handle(anybody, requestsOf(await seek({ from: 0, to: 4 })), callContext());
     await slow.next();
@@ -293,7 +293,7 @@ describe('readers', () => {
     expect(await outcome(slow)).toEqual([1, 2, 3, 4, SUCCESS]);
   });
 
-  it('share encoded blocks', async () => {
+  it('shares encoded blocks between readers', async () => {
     const { service } = rig(1);
     const bytes = async () => {
       const answers = service.handle(anybody, requestsOf(await seek({ from: 0, to: 0 })), callContext());
@@ -302,7 +302,7 @@ describe('readers', () => {
     expect(await bytes()).toBe(await bytes());
   });
 
-  it.each([0, 1, 2, 3])('that disconnect after %i blocks leak no resources', async (taken) => {
+  it.each([0, 1, 2, 3])('leaks no resources when a reader disconnects after %i blocks', async (taken) => {
     const { service, chain } = rig(3);
     const call = new AbortController();
     const context = callContext({ signal: call.signal });

@@ -132,7 +132,7 @@ describe('the discovery service', () => {
     expect(identities?.map((one) => one.getIdentity_asU8())).toEqual([org2.node.identity]);
   });
 
-  it('lists all peers that it knows for administrators of its organisation', async () => {
+  it('lists all known peers to administrators of its own organisation', async () => {
     const peers = {
       Org1MSP: ['alive peer.Org1MSP,'],
       Org2MSP: ['alive peer.Org2MSP,'],
@@ -212,7 +212,7 @@ const refusal = async (bytes: Uint8Array, options = {}, certificate: CallContext
     );
 
 describe('a request', () => {
-  it('is refused if it is malformed or has no client identity', async () => {
+  it('refuses a request that is malformed or has no client identity', async () => {
     expect(await refusal(Buffer.from([1, 2, 3]))).toMatch(/^failed parsing request: /);
     const empty = new discovery.SignedRequest();
     expect(await refusal(empty.serializeBinary())).toBe('access denied, no authentication info in request');
@@ -222,7 +222,7 @@ describe('a request', () => {
     expect(await refusal(empty.serializeBinary())).toBe("access denied, client identity wasn't supplied");
   });
 
-  it('must name the TLS certificate of its connection if client certificates are required', async () => {
+  it("requires a request to name its connection's TLS certificate if client certificates are required", async () => {
     const certificate = { der: org1.client.certificate.raw, hash: Buffer.from('hash') };
     const bytes = await request(org1.client, [configQuery(CHANNEL)], certificate.hash);
     const mutualTls = true;

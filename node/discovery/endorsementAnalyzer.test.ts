@@ -245,7 +245,7 @@ describe('planning an endorsement', () => {
     expect(await layouts({ peers, chaincodes }, ['cc', { collections, noPrivateReads: true }])).toEqual(['0+6']);
   });
 
-  it('reads the implicit collection of an organisation', async () => {
+  it('plans endorsers from the owning organisation for an implicit collection', async () => {
     const chaincodes = { cc: { policy: 'AND(0,6)' } };
     expect(await layouts({ chaincodes }, ['cc', { collections: ['_implicit_org_Org12MSP'] }])).toEqual(['12']);
   });
@@ -340,7 +340,7 @@ describe('key-level policies that clients send', () => {
   });
 });
 
-it('plans a chaincode of lscc with its bare signature policy and the peers that announce its version', async () => {
+it('plans a legacy (lscc) chaincode with its bare signature policy and the peers that announce its version', async () => {
   const chaincodes = { old: { policy: signaturePolicy('OR(0,2)').serializeBinary(), legacy: '7' } };
   const analyzer = analyzerOf({ chaincodes, installed: (organization) => ({ old: organization === 2 ? 7 : 1 }) });
   expect(printed(await analyzer.plan(CHANNEL, interestIn(['old'])))).toEqual(['2']);

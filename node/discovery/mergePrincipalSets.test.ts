@@ -19,7 +19,7 @@ function merged(one: readonly PrincipalSet[], other: readonly PrincipalSet[]): r
 }
 
 describe('merging the combinations of two policies', () => {
-  it('counts the signature of a peer as that of a member, but only once', () => {
+  it("lets a peer's signature satisfy a member principal, but counts it only once", () => {
     const sets = merged(
       [
         [member1, member2, member2],

@@ -38,7 +38,7 @@ it('lists a sample of the majorities of many organisations, and a different samp
   expect(calls[0]).not.toEqual(calls[1]);
 });
 
-it('stops at nested rules with too many combinations', () => {
+it('stops at the limit when nested rules have too many combinations', () => {
   const rule = { n: 50, rules: all(50).map((first) => ({ n: 5, rules: all(10).map((index) => first * 10 + index) })) };
   expect(principalSets(rule, one)).toHaveLength(MAX_SETS);
 });

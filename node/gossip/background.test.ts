@@ -3,7 +3,7 @@ import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';
 import { Background } from './background.ts';
 
 describe('work in the background', () => {
-  test('is repeated after each run, whether or not the run fails', async () => {
+  test('repeats background work after each run, whether or not the run fails', async () => {
     const clock = new VirtualClock();
     const errors: unknown[] = [];
     const background = new Background(clock, (error) => errors.push(error));

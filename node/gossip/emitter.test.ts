@@ -5,7 +5,7 @@ import { Emitter } from './emitter.ts';
 describe('messages that are passed on', () => {
   const OPTIONS = { latencyMs: 10, burst: 3, iterations: 1 };
 
-  test('are sent at once after a pause, then in a batch after a delay or when the batch is full', async () => {
+  test('sends a message at once after a pause, and later messages in a batch after a delay or when the batch is full', async () => {
     const clock = new VirtualClock();
     const emitter = new Emitter(OPTIONS, clock);
     const sent: number[] = [];
@@ -26,7 +26,7 @@ describe('messages that are passed on', () => {
     expect(sent).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
-  test('are sent as many times as configured, or never', async () => {
+  test('sends each message the configured number of times, which may be zero', async () => {
     const clock = new VirtualClock();
     let sent = 0;
     new Emitter({ ...OPTIONS, iterations: 3 }, clock).add(() => sent++);
@@ -35,7 +35,7 @@ describe('messages that are passed on', () => {
     expect(sent).toBe(3);
   });
 
-  test('are dropped on stop', async () => {
+  test('drops queued messages on stop', async () => {
     const clock = new VirtualClock();
     const emitter = new Emitter(OPTIONS, clock);
     let sent = 0;

@@ -52,19 +52,22 @@ describe("with Fabric's default intervals, gossip and private data end at once f
   test.each([
     ['the same', 1],
     ['another', 2],
-  ])('of %s organisation whose certificate expires', async (_, index) => {
-    const network = new Simulation({ peers: [2, 1] });
-    const [peer, excluded] = [network.peers[0]!, network.peers[index]!];
-    network.trust.expiry.set(excluded.identity.pkiId, new Date(network.clock.now() + SETTLED_MS));
-    await Promise.all(network.peers.map((one) => one.start()));
-    await network.clock.run(SETTLED_MS - 1);
-    expect(isListed(peer, excluded)).toBe(true);
-    await network.clock.run(1);
-    expect([isListed(peer, excluded), peer.others.includes(excluded.identity.pkiId)]).toEqual([false, false]);
-    expect(await nextMinute(network, excluded)).toEqual({ kinds: ['connection'], requests: 0 });
-  });
+  ])(
+    'stops gossip and private data at once for a peer of %s organisation whose certificate expires',
+    async (_, index) => {
+      const network = new Simulation({ peers: [2, 1] });
+      const [peer, excluded] = [network.peers[0]!, network.peers[index]!];
+      network.trust.expiry.set(excluded.identity.pkiId, new Date(network.clock.now() + SETTLED_MS));
+      await Promise.all(network.peers.map((one) => one.start()));
+      await network.clock.run(SETTLED_MS - 1);
+      expect(isListed(peer, excluded)).toBe(true);
+      await network.clock.run(1);
+      expect([isListed(peer, excluded), peer.others.includes(excluded.identity.pkiId)]).toEqual([false, false]);
+      expect(await nextMinute(network, excluded)).toEqual({ kinds: ['connection'], requests: 0 });
+    },
+  );
 
-  test('whose certificate is revoked', async () => {
+  test('stops gossip and private data at once for a peer whose certificate is revoked', async () => {
     const network = await Simulation.start({ peers: [2, 1] }, SETTLED_MS);
     const excluded = network.peers[2]!;
     network.trust.revoked.add(excluded.identity.pkiId);
@@ -72,7 +75,7 @@ describe("with Fabric's default intervals, gossip and private data end at once f
     expect(await nextMinute(network, excluded)).toEqual({ kinds: ['connection'], requests: 0 });
   });
 
-  test('whose organisation is removed from the only common channel', async () => {
+  test('stops gossip and private data at once for a peer whose organisation is removed from the only common channel', async () => {
     const network = await Simulation.start({ peers: [2, 1] }, SETTLED_MS);
     const excluded = network.peers[2]!;
     network.trust.organizations.delete('Org2');
@@ -85,7 +88,7 @@ describe("with Fabric's default intervals, gossip and private data end at once f
     ['that the channel revokes and the local MSP does not', 1, false],
     ['that this channel revokes and another one does not', 2, false],
     ['whose organisation leaves this channel and stays in another one', 2, true],
-  ])('%s, as far as they concern the channel', async (_, index, leaves) => {
+  ])("stops the channel's gossip and private data at once for a peer %s", async (_, index, leaves) => {
     const network = await Simulation.start({ peers: [2, 1] }, SETTLED_MS);
     const excluded = network.peers[index]!;
     if (leaves) {

@@ -89,7 +89,7 @@ async function goesOn(network: Simulation): Promise<boolean> {
 }
 
 describe('alive messages', () => {
-  test('are accepted only with the signature of the peer they are about', async () => {
+  test('accepts an alive message only if the peer that it describes has signed it', async () => {
     const { network, victim, member } = await withMember();
     const other = testIdentity('Org1', 'invented');
     const timestamp = { incarnation: 9n, sequence: 1n };
@@ -105,7 +105,7 @@ describe('alive messages', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('of a dead peer do not bring it back when they are repeated', async () => {
+  test('does not revive a dead peer when its alive messages are replayed', async () => {
     const { network, victim, member } = await withMember();
     const dead = new ScriptedMember('Org1', 'dead', network.links);
     const last = dead.alive();
@@ -122,7 +122,7 @@ describe('alive messages', () => {
     network.stop();
   });
 
-  test("that name the receiver's own address do not make the receiver connect to itself", async () => {
+  test('does not connect to itself when an alive message names its own address', async () => {
     const { network, victim, member } = await withMember();
     const liar = new ScriptedMember('Org1', 'liar', network.links);
     member.send(victim.address, liar.alive({ endpoint: victim.address }));
@@ -133,7 +133,7 @@ describe('alive messages', () => {
 });
 
 describe('leadership messages', () => {
-  test('count only with the signature of a peer of the organisation', async () => {
+  test('accepts leadership messages only if a peer of the organisation has signed them', async () => {
     const { network, member } = await withMember();
     const leader = network.of('Org1').find(({ leads }) => leads)!;
     const follower = network.of('Org1').find(({ leads }) => !leads)!;
@@ -155,7 +155,7 @@ describe('leadership messages', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('that are replayed do not keep a silent peer as leader', async () => {
+  test('does not keep a silent peer as leader when its leadership messages are replayed', async () => {
     const { network, member } = await withMember();
     const peers = network.of('Org1');
     await Promise.all([...peers.slice(1).map(({ address }) => member.join(address, CHANNEL)), network.clock.run(100)]);
@@ -173,7 +173,7 @@ describe('leadership messages', () => {
 });
 
 describe('blocks', () => {
-  test('with a wrong signature or number, or for another channel, are dropped', async () => {
+  test('drops blocks that have a wrong signature or number, or are for another channel', async () => {
     const { network, victim, member } = await withMember();
     const next = network.orderer.blocks.at(-1)!;
     const forged = orderedBlock('otherchannel', next, Buffer.from('forged'));
@@ -191,7 +191,7 @@ describe('blocks', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('that the orderers have signed but that do not belong to the chain do not displace the correct blocks', async () => {
+  test('does not let blocks that the orderers signed for a different chain displace the correct blocks', async () => {
     // State transfer is disabled, so that blocks can arrive only by push and pull.
     const state = { ...GO_SETTINGS.state, enabled: false };
     const network = await Simulation.start({ peers: [3], settings: { state } });
@@ -206,7 +206,7 @@ describe('blocks', () => {
     expect(await goesOn(network)).toBe(true);
   });
 
-  test('of a state transfer are taken from other peers if the first peer sends wrong blocks', async () => {
+  test('fetches blocks from other peers if the first peer sends wrong blocks in a state transfer', async () => {
     const { network, victim, member } = await withMember(3, 'Org1', { ledgerHeight: 1_000_000 });
     member.onMessage = answerWithWrongBlocks;
     victim.stop();
@@ -227,7 +227,7 @@ describe('blocks', () => {
 });
 
 describe('bytes that cannot be read', () => {
-  test('from another peer do not disconnect the peers that forward them', async () => {
+  test("does not disconnect a peer that forwards another peer's unreadable bytes", async () => {
     const { network, victim, member } = await withMember();
     // Go accepts and forwards both: a secret that is not a message, and a height above 2^53.
     const { payload, signature } = decodeEnvelope(member.alive());
@@ -251,7 +251,7 @@ describe('bytes that cannot be read', () => {
 });
 
 describe('pull answers', () => {
-  test('that nobody asked for are dropped', async () => {
+  test('drops unsolicited pull responses', async () => {
     const { network, victim, member } = await withMember();
     const block = orderedBlock(CHANNEL, network.orderer.blocks[0]!, Buffer.from('unasked'));
     const data = [unsigned(inChannel({ kind: 'block', payload: { number: 1, block: block.bytes, privateData: [] } }))];
@@ -266,7 +266,7 @@ describe('pull answers', () => {
 });
 
 describe('floods', () => {
-  test('of every kind of message leak no memory', async () => {
+  test('leaks no memory under a flood of every kind of message', async () => {
     const network = await Simulation.start({ peers: [1] });
     const [victim] = network.peers as [SimulatedPeer];
     const member = new ScriptedMember('Org1', 'hostile', network.links);

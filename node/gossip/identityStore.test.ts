@@ -33,7 +33,7 @@ describe('identities', () => {
 
   const put = ({ pkiId, bytes }: KnownIdentity): string | null => store.put(pkiId, bytes);
 
-  test('are accepted if an organisation vouches for them and they match the PKI-ID', () => {
+  test('accepts an identity if an organisation vouches for it and it matches the PKI-ID', () => {
     expect(put(OTHER)).toBe(null);
     expect(store.organizationOf(OTHER.pkiId)).toBe('Org2');
     expect(store.isOwnOrganization(OTHER.pkiId)).toBe(false);
@@ -44,7 +44,7 @@ describe('identities', () => {
     expect(put(testIdentity('Org2', 'old'))).toContain('expired');
   });
 
-  test('check signatures of known peers', async () => {
+  test('verifies signatures only for known peers', async () => {
     const data = Buffer.from('data');
     expect(await store.verify(OTHER.pkiId, sign(data))).toBe(false);
     put(OTHER);
@@ -54,7 +54,7 @@ describe('identities', () => {
     );
   });
 
-  test('are forgotten an hour after their last valid signature', async () => {
+  test('forgets an identity an hour after its last valid signature', async () => {
     put(OTHER);
     await clock.run(0.9 * HOUR);
     await store.verify(OTHER.pkiId, sign(Buffer.from('data')));
@@ -71,7 +71,7 @@ describe('identities', () => {
     expect(store.get(OTHER.pkiId)).toBe(null);
   });
 
-  test('are forgotten when they expire or are revoked', () => {
+  test('forgets an identity when it expires or is revoked', () => {
     const soon = testIdentity('Org2', 'soon');
     [OTHER, soon, testIdentity('Org2', 'valid')].forEach(put);
     trust.revoked.add(OTHER.pkiId);
@@ -79,7 +79,7 @@ describe('identities', () => {
     expect(removed).toEqual([OTHER.pkiId]);
   });
 
-  test('are removed in the millisecond in which they expire, also days after they were accepted', async () => {
+  test('removes an identity in the millisecond in which it expires, even days after it was accepted', async () => {
     const lifetime = 2 * 24 * HOUR + 1234;
     trust.expiry.set(OTHER.pkiId, new Date(clock.now() + lifetime));
     store.start();
@@ -95,14 +95,14 @@ describe('identities', () => {
     store.stop();
   });
 
-  test('are not used after they expire, even if no review has run', async () => {
+  test('does not use an expired identity, even if no review has run', async () => {
     trust.expiry.set(OTHER.pkiId, new Date(clock.now() + 1000));
     put(OTHER);
     await clock.run(1000);
     expect([store.get(OTHER.pkiId), put(OTHER)]).toEqual([null, expect.stringContaining('expired')]);
   });
 
-  test('always include the identity of this peer, no matter which peer sends it', async () => {
+  test("always keeps this peer's own identity, even if another peer sends a copy", async () => {
     expect(put(SELF)).toBe(null);
     await clock.run(3 * HOUR);
     store.review();
@@ -111,7 +111,7 @@ describe('identities', () => {
     expect(store.isInUse(SELF.pkiId)).toBe(true);
   });
 
-  test('of one organisation do not displace the identities of other organisations', () => {
+  test('does not let the identities of one organisation displace those of other organisations', () => {
     const results = Array.from({ length: 2001 }, (_, number) => put(testIdentity('Org2', `peer${number}`)));
     expect(results.filter((result) => result !== null)).toHaveLength(1);
     expect(put(testIdentity('Org1', 'peer1'))).toBe(null);

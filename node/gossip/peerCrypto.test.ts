@@ -33,23 +33,23 @@ async function verifies(holder: Holder, data = 'data'): Promise<boolean> {
 }
 
 describe('in gossip, a peer of the same organisation', () => {
-  test('is accepted under a second CA that only the channel lists', async () => {
+  test('accepts a peer of the same organisation whose CA is listed only in the channel', async () => {
     expect(crypto.identify(signerOf(renewed).identity).mspId).toBe(mspId);
     expect([await verifies(renewed), await verifies(renewed, 'other data')]).toEqual([true, false]);
   });
 
-  test('is refused under a CA that nobody lists', async () => {
+  test('refuses a peer whose CA is listed neither in the channel nor in the local MSP', async () => {
     const stranger = peerOf(authority('third'));
     expect(() => crypto.identify(signerOf(stranger).identity)).toThrow(mspId);
     expect(await verifies(stranger)).toBe(false);
   });
 
-  test('is refused if the local MSP revokes it, although the channel accepts it', async () => {
+  test('refuses a peer that the local MSP revokes, although the channel accepts it', async () => {
     expect(() => crypto.identify(signerOf(revokedLocally).identity)).toThrow('revoked');
     expect(await verifies(revokedLocally)).toBe(false);
   });
 
-  test('is not valid in a channel that revokes it, although the local MSP accepts it', () => {
+  test('refuses a peer in a channel that revokes it, although the local MSP accepts it', () => {
     const isValid = (holder: Holder): boolean => crypto.isValidIn(CHANNEL, signerOf(holder).identity);
     expect([own, renewed, revokedByChannel].map(isValid)).toEqual([true, true, false]);
     expect(crypto.isValidIn('other', signerOf(own).identity)).toBe(false);

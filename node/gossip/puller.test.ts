@@ -157,7 +157,7 @@ describe('pulling', () => {
     expect(pullers.sentTo('three', 'update')).toHaveLength(0);
   });
 
-  test('sends little more than 32 MiB at a time, and the rest later', async () => {
+  test('stops a response once it exceeds 32 MiB, and sends the remaining items later', async () => {
     const large = new Uint8Array(20 * 1024 * 1024);
     let items = 0;
     const one = pullers.add('one', {

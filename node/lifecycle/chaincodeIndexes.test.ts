@@ -48,7 +48,7 @@ function peerWith(files: readonly IndexFile[]) {
 }
 
 describe('the indexes of a chaincode', () => {
-  it('are created once it is defined and installed, and again after an upgrade and in a reopened ledger', async () => {
+  it('creates indexes once the chaincode is defined and installed, and again after an upgrade and in a reopened ledger', async () => {
     const { peer, update } = peerWith([file('a'), file('b', 'col')]);
     const both = ['cc a', 'cc$$pcol b'];
     expect(await update(defined(null))).toEqual([]);
@@ -59,7 +59,7 @@ describe('the indexes of a chaincode', () => {
     expect(await update(defined('p1', 2))).toEqual(both);
   });
 
-  it('are created although another file is refused or names an unknown collection', async () => {
+  it('creates the other indexes if one index file is refused or names an unknown collection', async () => {
     const { create, errors, update } = peerWith([file('bad'), file('lost', 'other'), file('good')]);
     create.mockRejectedValueOnce(CouchError.answered(400, 'missing_required_key', 'fields'));
     expect(await update(defined('p1'))).toEqual(['cc good']);
@@ -73,7 +73,7 @@ describe('the indexes of a chaincode', () => {
   it.each([
     CouchError.answered(503, 'required index service unavailable', 'text'),
     CouchError.answered(500, 'error_saving_ddoc', 'Unknown error while saving the design document: invalid_design_doc'),
-  ])('are created although CouchDB refuses another file with status $status', async (refusal) => {
+  ])('creates the other indexes if CouchDB refuses one index file with status $status', async (refusal) => {
     const { create, errors, update } = peerWith([file('bad'), file('good')]);
     create.mockRejectedValueOnce(refusal);
     expect(await update(defined('p1'))).toEqual(['cc good']);
@@ -87,7 +87,7 @@ describe('the indexes of a chaincode', () => {
     CouchError.answered(500, 'timeout', 'The request could not be processed in a reasonable amount of time.'),
     CouchError.answered(500, 'internal_server_error', 'No DB shards could be opened.'),
     CouchError.answered(429, 'too_many_requests', 'Try again later'),
-  ])('are created later if CouchDB is unreachable or overloaded (status $status, $error)', async (outage) => {
+  ])('creates indexes later if CouchDB is unreachable or overloaded (status $status, $error)', async (outage) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const { indexes, create, created, update } = peerWith([file('a')]);
     create.mockRejectedValueOnce(outage);
@@ -98,7 +98,7 @@ describe('the indexes of a chaincode', () => {
   });
 });
 
-it("takes index files from a service's package by name, unless an external builder has a release", async () => {
+it('reads index files from a chaincode-as-a-service package, unless an external builder has written a release folder', async () => {
   using folder = temporaryFolder();
   const write = (path: string): void => {
     mkdirSync(dirname(join(folder.path, path)), { recursive: true });

@@ -31,7 +31,7 @@ const altered = fc
   });
 
 describe('hostile arguments', () => {
-  it('always get a response', async () => {
+  it('always responds to hostile arguments', async () => {
     await fc.assert(
       fc.asyncProperty(functions, fc.oneof(fc.uint8Array({ maxLength: 200 }), altered), async (name, bytes) => {
         const { status, message, results } = await network.org1.run(name, bytes);
@@ -43,7 +43,7 @@ describe('hostile arguments', () => {
     );
   });
 
-  it('are refused if they are nested a thousand levels deep', async () => {
+  it('refuses arguments that are nested a thousand levels deep', async () => {
     let bytes: Uint8Array = new Uint8Array(0);
     for (let depth = 0; depth < 1000; depth++) {
       const length = bytes.length;

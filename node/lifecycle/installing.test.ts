@@ -41,7 +41,7 @@ class HeldBuilder implements PackageBuilder {
 }
 
 describe('a package', () => {
-  it('is installed once', async () => {
+  it('installs a package only once', async () => {
     const packages = await InstalledPackages.open({ store, builder: null });
     const told: string[] = [];
     packages.onInstall(({ packageId }) => told.push(packageId));
@@ -55,7 +55,7 @@ describe('a package', () => {
     expect(later.find(packageId)).toEqual({ packageId, label });
   });
 
-  it('that is not a valid package is refused', async () => {
+  it('refuses an invalid package', async () => {
     const packages = await InstalledPackages.open({ store, builder: null });
     await expect(packages.install(Buffer.from('no package'))).rejects.toThrow(
       /^could not parse as a chaincode install package: /,
@@ -63,7 +63,7 @@ describe('a package', () => {
     expect(packages.list()).toEqual([]);
   });
 
-  it('is built once for all concurrent installations', async () => {
+  it('builds a package once for all concurrent installations', async () => {
     const builder = new HeldBuilder();
     const packages = await InstalledPackages.open({ store, builder });
     const [first, second] = [packages.install(bytes), packages.install(bytes)];
@@ -74,7 +74,7 @@ describe('a package', () => {
     expect(builder.asked).toHaveLength(1);
   });
 
-  it('that could not be built may be installed again', async () => {
+  it('allows a package to be installed again after its build failed', async () => {
     const builder = new HeldBuilder();
     const packages = await InstalledPackages.open({ store, builder });
     const failing = packages.install(bytes);
@@ -89,7 +89,7 @@ describe('a package', () => {
     expect(await working).toMatchObject({ label: 'basic' });
   });
 
-  it('that could not be built is built again by an installation that was waiting for it', async () => {
+  it('lets a waiting installation build the package again after the first build failed', async () => {
     const builder = new HeldBuilder();
     const packages = await InstalledPackages.open({ store, builder });
     const failing = packages.install(bytes);

@@ -47,7 +47,7 @@ describe('a chaincode definition', () => {
   });
   afterAll(() => network[Symbol.asyncDispose]());
 
-  it('is installed, approved by each organisation, committed and then found by endorsers', async () => {
+  it('lets endorsers find a chaincode after it is installed, approved by each organisation and committed', async () => {
     const { org1, org2 } = network;
     const bytes = await packageOf('basic_1.0');
     const installed = await install(org1, bytes);
@@ -91,13 +91,13 @@ describe('a chaincode definition', () => {
     expect(await infoOf(org2)).toMatchObject({ packageId: null });
   });
 
-  it('gets a package from a later approval of the same definition', async () => {
+  it('assigns a package through a later approval of the same definition', async () => {
     const { org2 } = network;
     expect(await network.submit(org2, 'ApproveChaincodeDefinitionForMyOrg', approval({ packageId }))).toBe('VALID');
     expect(await infoOf(org2)).toMatchObject({ packageId });
   });
 
-  it('is returned by the queries', async () => {
+  it('returns the definition from the lifecycle queries', async () => {
     const { org1 } = network;
     const definitionArgs = new lifecycle.QueryChaincodeDefinitionArgs();
     definitionArgs.setName('basic');
@@ -141,7 +141,7 @@ describe('a chaincode definition', () => {
     ]);
   });
 
-  it('is listed with the packages that it refers to', async () => {
+  it('lists a definition with the packages that it refers to', async () => {
     const { org1 } = network;
     await install(org1, await packageOf('unused'));
     const all = await org1.run(
@@ -168,7 +168,7 @@ describe('a chaincode definition', () => {
     expect(bytes.getChaincodeInstallPackage_asU8()).toEqual(new Uint8Array(await packageOf('basic_1.0')));
   });
 
-  it('is upgraded one sequence at a time, and endorsers use the new definition', async () => {
+  it('upgrades a definition one sequence at a time, and endorsers use the new definition', async () => {
     const { org1, org2 } = network;
     const next = { sequence: 2, version: '2.0', initRequired: true };
     const changes: string[] = [];
@@ -188,7 +188,7 @@ describe('a chaincode definition', () => {
     expect(await infoOf(org2)).toMatchObject({ version: '2.0', packageId: null });
   });
 
-  it("that was committed without this organisation's approval is not endorsed by its peers", async () => {
+  it("does not endorse a chaincode whose definition was committed without this organisation's approval", async () => {
     const { org1, org2 } = network;
     await network.submit(org1, 'ApproveChaincodeDefinitionForMyOrg', approval({ name: 'alone', packageId }));
     await network.submit(org1, 'CommitChaincodeDefinition', commitment({ name: 'alone' }));
@@ -205,7 +205,7 @@ describe('a chaincode definition', () => {
 });
 
 describe('invalid calls', () => {
-  it('are refused with the error messages of a Go peer', async () => {
+  it('refuses invalid calls with the error messages of a Go peer', async () => {
     await using network = await LifecycleNetwork.start();
     const { lifecycle: chaincode, channel } = network.org1;
     const messageOf = async (...args: string[]) => {

@@ -37,7 +37,7 @@ const RECORDED = {
 };
 
 describe.each(VERSIONS)('the lifecycle transactions of a network of Go peers, %s', (version) => {
-  it('produce the same read-write sets in our implementation, byte for byte', async () => {
+  it('produces the same read-write sets as the Go peers, byte for byte', async () => {
     const chain = recordedChain(version);
     using folder = temporaryFolder();
     await using channel = await TestPeerChannel.open(folder.path, chain.channel);

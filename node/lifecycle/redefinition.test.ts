@@ -76,7 +76,7 @@ describe('a definition that follows another definition', () => {
     });
   });
 
-  it('may be approved again with different content, but not with the same content, until it is committed', async () => {
+  it('allows an uncommitted definition to be approved again with different content, but not with the same content', async () => {
     const { org1 } = network;
     const next = { sequence: 2, version: '2.0', collections: [kept] };
     await network.submit(org1, 'ApproveChaincodeDefinitionForMyOrg', approval(next));
@@ -92,7 +92,7 @@ describe('a definition that follows another definition', () => {
     expect([latest.getSequence(), latest.getSource()?.getLocalPackage()?.getPackageId()]).toEqual([2, 'basic:1']);
   });
 
-  it('has the collections of its definition and of every organisation', async () => {
+  it("lists a chaincode's defined collections and the implicit collection of every organisation", async () => {
     const { channel } = network.org1;
     const state = channel.ledger.state;
     expect(await channel.collectionNames('basic', state)).toEqual(
@@ -109,7 +109,7 @@ describe('a definition that follows another definition', () => {
 });
 
 describe('state in the ledger', () => {
-  it('from lscc is not run, and can be defined again with the same collections', async () => {
+  it('does not run a legacy (lscc) chaincode, and allows it to be defined again with the same collections', async () => {
     await using network = await LifecycleNetwork.start();
     const { org1, org2 } = network;
     for (const one of network.peers) {
@@ -135,7 +135,7 @@ describe('state in the ledger', () => {
     expect(await endorsementInfo()).toMatchObject({ endorsementPlugin: 'escc' });
   });
 
-  it('that no lifecycle chaincode wrote is reported', async () => {
+  it('reports lifecycle state that the lifecycle chaincode cannot have written', async () => {
     await using network = await LifecycleNetwork.start();
     const { org1 } = network;
     await write(org1, '_lifecycle', 'namespaces/fields/basic/Sequence', Buffer.from([0x12, 0x00]));

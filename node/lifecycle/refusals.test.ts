@@ -159,7 +159,7 @@ describe('an invalid definition', () => {
     }
   });
 
-  it('sequence numbers other than the next one', async () => {
+  it('refuses sequence numbers other than the next one', async () => {
     const { org1 } = network;
     const approve = await org1.run('ApproveChaincodeDefinitionForMyOrg', approval({ sequence: 0 }));
     expect(approve.message).toMatch(/: requested sequence is 0, but first definable sequence number is 1$/);
@@ -178,7 +178,7 @@ describe('an invalid definition', () => {
     }
   });
 
-  it('queries for items that do not exist', async () => {
+  it('refuses queries for items that do not exist', async () => {
     const { org1 } = network;
     const { lifecycle } = peer;
     const definition = new lifecycle.QueryChaincodeDefinitionArgs();
@@ -210,7 +210,7 @@ describe('an invalid definition', () => {
     });
   });
 
-  it('channel functions that are called outside any channel', async () => {
+  it('refuses channel functions that are called outside any channel', async () => {
     const outside = 'outside any channel';
     expect(await network.org1.run('ApproveChaincodeDefinitionForMyOrg', approval(), outside)).toMatchObject({
       status: 500,
@@ -219,7 +219,7 @@ describe('an invalid definition', () => {
     });
   });
 
-  it('callers without access', async () => {
+  it('refuses callers without access', async () => {
     const { org1 } = network;
     const localMsp = setup([authority('somebody else')], { mspId: 'Org1MSP' });
     const channels = { channel: () => org1.channel };

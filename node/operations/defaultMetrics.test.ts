@@ -29,12 +29,12 @@ const valueOf = (text: string, series: string): number =>
       ?.slice(series.length + 1),
   );
 
-it("match prom-client's in name, type and help text", async () => {
+it('exports default metrics with the same names, types and help texts as prom-client', async () => {
   const theirs = declared((register) => collectDefaultMetrics({ register }));
   expect(described(declared(declareDefaultMetrics))).toEqual(described(theirs));
 });
 
-it('report open files and handles', async () => {
+it('reports open files and handles', async () => {
   const registry = declared(declareDefaultMetrics);
   const before = await exposition(registry);
   const servers = Array.from({ length: 5 }, () => createServer().listen(0, '127.0.0.1'));
@@ -50,7 +50,7 @@ it('report open files and handles', async () => {
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
 });
 
-it('count every garbage collection', async () => {
+it('counts every garbage collection', async () => {
   const registry = declared(declareDefaultMetrics);
   let collections = 0;
   const observer = new PerformanceObserver((list) => (collections += list.getEntries().length));

@@ -12,7 +12,7 @@ const refusal = (spec: string): string => {
 };
 
 describe('a logging specification', () => {
-  it('is written back as Fabric does: sorted, with the default level last', () => {
+  it('prints a logging specification as Fabric does: sorted, with the default level last', () => {
     expect(written('')).toBe('info');
     expect(written('WARNING')).toBe('warn');
     expect(written('debug:gossip,endorser=warn:ledger.=ERROR')).toBe('endorser=warn:gossip=warn:ledger.=error:debug');
@@ -32,7 +32,7 @@ describe('a logging specification', () => {
     expect(info('gossip')).toBe(false);
   });
 
-  it("is refused with Fabric's words, and nothing changes", () => {
+  it("refuses an invalid logging specification with Fabric's message, and changes no level", () => {
     expect(refusal('nonsense')).toBe("invalid logging specification 'nonsense': bad segment 'nonsense'");
     expect(refusal('Debug')).toBe("invalid logging specification 'Debug': bad segment 'Debug'");
     expect(refusal('constructor')).toBe("invalid logging specification 'constructor': bad segment 'constructor'");

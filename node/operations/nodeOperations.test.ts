@@ -383,7 +383,7 @@ describe('StatsD', () => {
     expect(written.map(([level, , message]) => `${level} ${message}`)).toEqual(['warn failed to send metrics']);
   });
 
-  it('sends the metrics from an outage once the server is back', async () => {
+  it('sends the metrics collected during an outage once the server is back', async () => {
     const probe = createServer();
     const port = await listening(probe, 0);
     await new Promise((resolve) => {

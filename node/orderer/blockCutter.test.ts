@@ -25,12 +25,12 @@ describe('a message', () => {
     expect(lastCut(cutterOf(3, 100), sizes)).toEqual({ batches, pending });
   });
 
-  it('of exactly the preferred size stays pending, unless the maximum message count is one', () => {
+  it('keeps a message of exactly the preferred size pending, unless the maximum message count is one', () => {
     expect(lastCut(cutterOf(3, 100), [100])).toEqual({ batches: [], pending: true });
     expect(lastCut(cutterOf(1, 100), [100])).toEqual({ batches: [[100]], pending: false });
   });
 
-  it('of zero bytes counts towards the message count', () => {
+  it('counts a message of zero bytes towards the message count', () => {
     expect(lastCut(cutterOf(2, 100), [0, 0])).toEqual({ batches: [[0, 0]], pending: false });
   });
 });
@@ -42,7 +42,7 @@ describe('any messages', () => {
     bytes: fc.integer({ min: 1, max: 120 }),
   });
 
-  it('are batched as a simple reference model predicts', () => {
+  it('batches any messages as a simple reference model predicts', () => {
     fc.assert(
       fc.property(runs, ({ sizes, count, bytes }) => {
         const cutter = cutterOf(count, bytes);
@@ -53,7 +53,7 @@ describe('any messages', () => {
     );
   });
 
-  it('each go into exactly one batch, in order, with no empty batch and at most two batches per call', () => {
+  it('puts each message into exactly one batch, in order, with no empty batch and at most two batches per call', () => {
     fc.assert(
       fc.property(runs, ({ sizes, count, bytes }) => {
         const numbered = sizes.map((size) => ({ size }));

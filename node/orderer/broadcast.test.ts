@@ -79,7 +79,7 @@ function signerOf(holder: Holder): Signer {
 }
 
 describe('a message is refused', () => {
-  it('without a header', async () => {
+  it('refuses a message without a header', async () => {
     const envelope = new common.Envelope();
     expect(await answer(envelope.serializeBinary())).toEqual({
       status: 'BAD_REQUEST',
@@ -89,14 +89,14 @@ describe('a message is refused', () => {
     expect(await answer(envelope.serializeBinary())).toMatchObject({ status: 'BAD_REQUEST' });
   });
 
-  it('for a channel that does not exist', async () => {
+  it('refuses a message for a channel that does not exist', async () => {
     expect(await answer(network.transaction({ channelId: 'elsewhere' }))).toEqual({
       status: 'BAD_REQUEST',
       info: 'channel does not exist',
     });
   });
 
-  it('of a type that only an orderer may create', async () => {
+  it('refuses a message of a type that only an orderer may create', async () => {
     expect(await answer(envelopeOf({ type: common.HeaderType.CONFIG }))).toEqual({
       status: 'BAD_REQUEST',
       info: 'message is of type that cannot be processed directly',
@@ -107,7 +107,7 @@ describe('a message is refused', () => {
     });
   });
 
-  it('above AbsoluteMaxBytes, whatever its unknown fields contain', async () => {
+  it('refuses a message above AbsoluteMaxBytes, whatever its unknown fields contain', async () => {
     const large = network.transaction({ bytes: 100_000 });
     const view = EnvelopeView.fromBytes(large);
     expect(await answer(large)).toEqual({
@@ -123,12 +123,12 @@ describe('a message is refused', () => {
     expect(Buffer.compare(last?.data[0] as Uint8Array, small)).toBe(0);
   });
 
-  it('with an invalid signature', async () => {
+  it('refuses a message with an invalid signature', async () => {
     const other = makeOrganization('Org1MSP', 'peer').client;
     expect(await answer(envelopeOf({ signer: other }))).toEqual({ status: 'FORBIDDEN', info: denied });
   });
 
-  it('from a creator that the channel does not know, or without a creator', async () => {
+  it('refuses a message from a creator that the channel does not know, or without a creator', async () => {
     const stranger = makeOrganization('Org9MSP', 'peer').client;
     expect(await answer(network.transaction({ creator: stranger }))).toEqual({ status: 'FORBIDDEN', info: denied });
     const impostor = makeOrganization('Org1MSP', 'peer').client;
@@ -140,7 +140,7 @@ describe('a message is refused', () => {
     });
   });
 
-  it('of a client whose certificate has expired', async () => {
+  it('refuses a message from a client whose certificate has expired', async () => {
     const before = now;
     now = new Date('2054-01-01T00:00:00Z');
     expect(await answer(network.transaction())).toEqual({
@@ -152,7 +152,7 @@ describe('a message is refused', () => {
     now = before;
   });
 
-  it('of a client whose certificate was revoked', async () => {
+  it('refuses a message from a client whose certificate was revoked', async () => {
     const ca = authority('ca.Org1MSP');
     const [good, revoked] = ['good', 'revoked'].map((name) => issue(ca, { name, units: ['client'] }));
     const config = mspConfigOf(
@@ -172,7 +172,7 @@ describe('a message is refused', () => {
     expect(refused).toEqual({ status: 'FORBIDDEN', info: denied });
   });
 
-  it('as expired if its creator is both unknown and expired, because expiry is checked first', async () => {
+  it('refuses a message as expired if its creator is both unknown and expired, because expiry is checked first', async () => {
     const ca = authority('ca');
     const holder = issue(ca, { notAfter: new Date('2025-01-01T00:00:00Z') });
     const keyPem = holder.privateKey.export({ format: 'pem', type: 'pkcs8' });
@@ -182,7 +182,7 @@ describe('a message is refused', () => {
 });
 
 describe('a stream', () => {
-  it('ends with the first answer other than SUCCESS, and nothing after it is ordered', async () => {
+  it('ends the stream at the first response other than SUCCESS, and orders no later message', async () => {
     const good = Array.from({ length: 6 }, () => network.transaction());
     const bad = network.transaction({ channelId: 'elsewhere' });
     const answers = await broadcast(orderer, [...good.slice(0, 3), bad, ...good.slice(3)]);
@@ -195,7 +195,7 @@ describe('a stream', () => {
     expect(good.slice(3).filter((one) => ordered.includes(idOf(one)))).toEqual([]);
   });
 
-  it('of bytes that are not an envelope ends with INTERNAL, as with a Go server', async () => {
+  it('ends the stream with INTERNAL if a message is not an envelope, as a Go server does', async () => {
     await expect(broadcast(orderer, [Uint8Array.of(0x0a, 0xff)])).rejects.toMatchObject({
       name: 'RpcError',
       status: 'INTERNAL',
@@ -213,7 +213,7 @@ describe('a stream', () => {
     expect(ordered.slice(-60)).toEqual(ids);
   });
 
-  it('whose client disconnects keeps its accepted messages, and does not affect other streams', async () => {
+  it('keeps the accepted messages of a client that disconnects, and does not affect other streams', async () => {
     async function* cut(): AsyncGenerator<Uint8Array, void> {
       yield network.transaction();
       throw new Error('connection reset');
@@ -224,7 +224,7 @@ describe('a stream', () => {
 });
 
 describe('records', () => {
-  it('name the creator, the transaction, the client address and the result', async () => {
+  it('records the creator, the transaction, the client address and the result', async () => {
     requests.length = 0;
     responses.length = 0;
     const envelope = network.transaction();
@@ -248,7 +248,7 @@ describe('records', () => {
     expect(responses[1]).toMatchObject({ channelId: 'elsewhere', status: 400, error: 'channel does not exist' });
   });
 
-  it('of metrics have the names and labels of Fabric', async () => {
+  it("exports metrics with Fabric's names and labels", async () => {
     await broadcast(orderer, [network.transaction()]);
     const text = await registry.metrics();
     expect(text).toContain(

@@ -87,7 +87,7 @@ describe('Broadcast over gRPC', () => {
     client.close();
   });
 
-  it('serves others while a client reads no answers', async () => {
+  it('serves other clients while one client reads no responses', async () => {
     const silent = connect({ address: server.address, tlsRoots: null });
     const unread = silent.stream(PATH);
     const sending = (async () => {

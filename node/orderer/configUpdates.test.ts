@@ -34,7 +34,7 @@ const update = (options: TestChannelOptions, parts?: Parameters<OrdererNetwork['
 describe('an update of the configuration is refused', () => {
   const context = "error applying config update to existing channel 'mychannel'";
 
-  it('without the signatures that the mod_policy of its elements requires', async () => {
+  it('refuses an update without the signatures that the mod_policy of its elements requires', async () => {
     await join();
     const found = await answer(await update({ maxMessageCount: 3 }, { signers: [network.org1.client] }));
     expect(found?.status).toBe('BAD_REQUEST');
@@ -43,7 +43,7 @@ describe('an update of the configuration is refused', () => {
     );
   });
 
-  it('when it was computed for an outdated configuration', async () => {
+  it('refuses an update that was computed for an outdated configuration', async () => {
     await join();
     const stale = await update({ maxMessageCount: 4 });
     await answer(await update({ maxMessageCount: 3 }));
@@ -56,7 +56,7 @@ describe('an update of the configuration is refused', () => {
     expect(chainOf(orderer).bundle.orderer?.batchSize.maxMessageCount).toBe(3);
   });
 
-  it('from a creator that does not satisfy the Writers policy', async () => {
+  it('refuses an update from a creator that does not satisfy the Writers policy', async () => {
     await join();
     const creator = makeOrganization('Org9MSP', 'peer').client;
     expect(await answer(await update({ maxMessageCount: 3 }, { creator }))).toEqual({
@@ -67,7 +67,7 @@ describe('an update of the configuration is refused', () => {
     });
   });
 
-  it('when the resulting configuration exceeds the maximum message size', async () => {
+  it('refuses an update when the resulting configuration exceeds the maximum message size', async () => {
     await join({ absoluteMaxBytes: 6500, preferredMaxBytes: 6000 });
     expect(await answer(await update({ maxMessageCount: 3, absoluteMaxBytes: 6500, preferredMaxBytes: 6000 }))).toEqual(
       {
@@ -79,7 +79,7 @@ describe('an update of the configuration is refused', () => {
     );
   });
 
-  it('when it is invalid: no timeout, consenters of an unknown CA, or a second consenter without cluster TLS', async () => {
+  it('refuses an invalid update: no timeout, consenters of an unknown CA, or a second consenter without cluster TLS', async () => {
     await join();
     expect(await answer(await update({ batchTimeout: '0s' }))).toEqual({
       status: 'BAD_REQUEST',
@@ -101,7 +101,7 @@ describe('an update of the configuration is refused', () => {
 });
 
 describe('a consenter', () => {
-  it('may renew its certificate while it keeps the key', async () => {
+  it('lets a consenter renew its certificate with the same key', async () => {
     await join();
     const renewed = network.tlsHolder('orderer0.example.com', { key: network.server.privateKey });
     expect(await answer(await update({}, { consenters: [renewed] }))).toMatchObject({ status: 'SUCCESS' });
@@ -113,7 +113,7 @@ describe('a consenter', () => {
 });
 
 describe('messages that were checked before a new configuration took effect', () => {
-  it('are checked again: those that no longer pass are dropped, the others stay in their order', async () => {
+  it('revalidates pending messages after a configuration change, drops the invalid messages and keeps the rest in order', async () => {
     await join({ maxMessageCount: 1, batchTimeout: '1h' });
     const chain = chainOf(orderer);
     const first = await update({ maxMessageCount: 1, absoluteMaxBytes: 9000, preferredMaxBytes: 9000 });
@@ -145,7 +145,7 @@ describe('messages that were checked before a new configuration took effect', ()
 });
 
 describe('maintenance', () => {
-  it('accepts only configuration updates from orderers, one of which ends maintenance mode', async () => {
+  it('accepts only configuration updates from orderers in maintenance mode, including the update that ends it', async () => {
     await join();
     const into = await update({ maintenance: true });
     expect(await answer(into)).toEqual({ status: 'SUCCESS', info: '' });
@@ -165,7 +165,7 @@ describe('maintenance', () => {
     expect(await answer(network.transaction())).toEqual({ status: 'SUCCESS', info: '' });
   });
 
-  it('is entered by an update that changes nothing else', async () => {
+  it('enters maintenance mode only through an update that changes nothing else', async () => {
     await join();
     const context =
       'config update for existing channel did not pass maintenance checks: config transaction inspection failed';

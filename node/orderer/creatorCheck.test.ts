@@ -72,7 +72,7 @@ test.each<[given: Given, result: string]>([
   [{ maintenance: true, allowed: false }, refused('/Channel/Orderer/Writers')],
   [{ policies: [] }, 'malformed: could not find policy /Channel/Writers'],
   [{ policies: ['/Channel/Writers'], maintenance: true }, 'malformed: could not find policy /Channel/Orderer/Writers'],
-])('a message, given %j: %s', async (given, result) => {
+])('checks the creator of a message, given %j: %s', async (given, result) => {
   expect(await check(given)).toBe(result);
 });
 

@@ -53,7 +53,7 @@ async function failing(): Promise<string> {
 }
 
 describe('a ledger that cannot be written', () => {
-  it('makes the orderer refuse new messages, and keep accepted messages until there is room', async () => {
+  it('refuses new messages and keeps accepted messages until the ledger can be written again', async () => {
     orderer = await openOrderer(folder.path, network);
     await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 2 }));
     fill();
@@ -73,7 +73,7 @@ describe('a ledger that cannot be written', () => {
     expect(await orderedUpTo(orderer, idOf(last))).toEqual([...sent, last].map(idOf));
   });
 
-  it('does not keep the orderer from stopping, and the next start has the acknowledged messages', async () => {
+  it('stops although the ledger cannot be written, and has the acknowledged messages at the next start', async () => {
     orderer = await openOrderer(folder.path, network);
     await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 1 }));
     fill();
@@ -88,7 +88,7 @@ describe('a ledger that cannot be written', () => {
     expect(txIdsOf(await allBlocks(orderer))).toEqual(accepted.map(idOf));
   });
 
-  it('is also reported for a configuration block, which takes effect once there is room', async () => {
+  it('reports a failed write of a configuration block, and applies the configuration once there is room', async () => {
     orderer = await openOrderer(folder.path, network);
     await orderer.registrar.join('mychannel', network.genesis());
     fill();

@@ -56,7 +56,7 @@ describe("an orderer's ledger folder", () => {
     expect([readdirSync(path('ledger/index')), fences()]).toEqual([[], FENCES]);
   });
 
-  it('of an earlier release is refused while that release runs, then opens with all its blocks and locks out Go', async () => {
+  it("refuses an earlier release's folder while that release runs, then opens it with all its blocks and locks out Go", async () => {
     const before = await hashes();
     await orderer.close();
     makeEarlierLayout();
@@ -70,7 +70,7 @@ describe("an orderer's ledger folder", () => {
     expect([readdirSync(path('ledger/index')), fences()]).toEqual([[], FENCES]);
   });
 
-  it('continues after a block that another program has appended, and deletes its index', async () => {
+  it("continues after a block that another program has appended, and deletes that program's index", async () => {
     await orderer.close();
     cpSync(path('ledger/ftlIndex'), path('shorter'), { recursive: true });
     orderer = await openOrderer(folder.path, network);
@@ -88,7 +88,7 @@ describe("an orderer's ledger folder", () => {
     expect(existsSync(path('ledger/index/CURRENT'))).toBe(false);
   });
 
-  it("stays locked against Go if a channel's log belongs to a Go orderer with another ledger, and that log gets no fence", async () => {
+  it("keeps the folder locked against Go if a channel's log belongs to a Go orderer with another ledger, and does not fence that log", async () => {
     await orderer.close();
     removeFences();
     writeFileSync(path('pending/mychannel/0000000000000000-0000000000000000.wal'), '');

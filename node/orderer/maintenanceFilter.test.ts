@@ -100,7 +100,7 @@ it.each<readonly [from: Section, to: Section, refused: string | null]>([
     { type: 'BFT' },
     'next config attempted to change ConsensusType.Type from etcdraft to BFT, but capability is disabled',
   ],
-])('a change of the consensus from %j to %j: %s', async (from, to, refused) => {
+])('validates a change of the consensus from %j to %j: %s', async (from, to, refused) => {
   expect(await refusal(from, to)).toBe(refused);
 });
 

@@ -51,6 +51,6 @@ test.each([
   [common.HeaderType.ENDORSER_TRANSACTION, 'normal'],
   [common.HeaderType.MESSAGE, 'normal'],
   [99, 'normal'],
-])('a message of type %i is %s', (type, found) => {
+])('classifies a message of type %i as %s', (type, found) => {
   expect(processor.classify({ type })).toBe(found);
 });

@@ -20,7 +20,7 @@ it.each([
   },
 );
 
-it('durations have the buckets of Prometheus', async () => {
+it("uses Prometheus's buckets for durations", async () => {
   const registry = new Registry();
   const metrics = new OrdererMetrics(registry);
   raftMetrics(registry)('c').blockFill.observe(0.3);

@@ -34,7 +34,7 @@ const answers = () =>
   ]);
 
 // Fabric, orderer/common/multichannel/registrar.go.
-it('a channel is pending removal until its files are gone, and has failed if they cannot be deleted', async () => {
+it('reports a channel as pending removal until its files are gone, and as failed if they cannot be deleted', async () => {
   const { registrar } = orderer;
   const removed = Promise.withResolvers<void>();
   removed.promise.catch(() => {});
@@ -94,7 +94,7 @@ it.each([
   ['1', null],
   ['-1', null],
   ['9007199254740993', null],
-])('block %s of a channel with a single block is %s', async (id, number) => {
+])('resolves the block ID %s to %s in a channel with a single block', async (id, number) => {
   const found = orderer.registrar.fetchBlock('mychannel', id);
   expect(
     await found.then(

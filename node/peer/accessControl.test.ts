@@ -32,7 +32,7 @@ async function refused(check: Promise<void>): Promise<AccessError> {
 }
 
 describe('resources of the node', () => {
-  it('are open to the administrators, or the members, of its own organisation', async () => {
+  it("opens node resources to the administrators or the members of the node's own organisation", async () => {
     await access.check('snapshot/submitrequest', null, signed(signerOf('admin')));
     await access.check('cscc/GetChannels', null, signed(signerOf('client')));
     // The channel in the request makes no difference.
@@ -45,7 +45,7 @@ describe('resources of the node', () => {
     );
   });
 
-  it('are refused with different messages for signed requests and for proposals', async () => {
+  it('denies access with different messages for signed requests and for proposals', async () => {
     const during = 'during channelless check policy with policy [Admins]';
     const member = await refused(access.check('snapshot/listpending', null, signed(signerOf('client'))));
     expect(member.message).toContain(
@@ -57,7 +57,7 @@ describe('resources of the node', () => {
     );
   });
 
-  it('are closed to other organisations, unknown identities and invalid signatures', async () => {
+  it('denies node resources to other organisations, unknown identities and invalid signatures', async () => {
     const foreign = await refused(access.check('cscc/GetChannels', null, signed(channel.org2Admin)));
     expect(foreign.message).toContain('Failed deserializing proposal creator during channelless check policy');
     const stranger = signerOf('admin', authority('another root'));
@@ -72,7 +72,7 @@ describe('resources of the node', () => {
 });
 
 describe('resources of a channel', () => {
-  it('are guarded by the default policies', async () => {
+  it('guards channel resources with the default policies', async () => {
     await access.check('event/Block', guarded, signed(channel.org1User));
     await access.check('peer/Propose', guarded, signed(channel.org2Admin));
     const error = await refused(access.check('event/Block', guarded, signed(channel.ordererAdmin)));
@@ -83,7 +83,7 @@ describe('resources of a channel', () => {
     expect(String(error.cause)).toMatch(/Org1MSP/);
   });
 
-  it('are guarded by the ACLs of the configuration instead, if it has any', async () => {
+  it('guards channel resources with the ACLs of the configuration instead, if it has any', async () => {
     const bundle = await channel.change((config) => {
       config.groups.Application.values.ACLs = {
         mod_policy: 'Admins',
@@ -100,7 +100,7 @@ describe('resources of a channel', () => {
     await access.check('event/FilteredBlock', changed, signed(channel.org1User));
   });
 
-  it('need a channel, and a policy', async () => {
+  it('refuses access to a channel resource without a channel, and to a resource without a policy', async () => {
     expect(await refused(access.check('event/Block', null, signed(channel.org1User)))).toMatchObject({
       code: 'no_channel',
     });

@@ -86,7 +86,7 @@ function withMetadata(number: number, index: number, bytes: Uint8Array): Uint8Ar
 }
 
 describe('a new peer with a bucket', () => {
-  it('takes block 1 from the network, the next ones from overlapping objects, and the rest from the network', async () => {
+  it('takes block 1 from the network, the next blocks from overlapping objects, and the rest from the network', async () => {
     await using own = await newPeer(bucketWith(CHAIN.slice(0, 4), CHAIN.slice(3, 6)));
     await reached(own.channel, 5);
     expect([await own.finish(), own.skipped]).toEqual([[2, 3, 4, 5], []]);
@@ -127,7 +127,7 @@ describe('a new peer with a bucket', () => {
   });
 });
 
-it('opens a channel whose recovery needs dropped blocks when the store is back', async () => {
+it('opens a channel whose recovery needs archived blocks once the object store is back', async () => {
   const store = new MemoryObjects();
   const blockFiles = { archive: new ChunkReader(store), maxFileBytes: 1 };
   await using peer = await joinedPeer(CHAIN, { blockFiles, retryMs: 5 });

@@ -13,7 +13,7 @@ function peerHealth() {
   return { events, health: new ChannelHealth(problems) };
 }
 
-it('records channel_stopped for any failure, every minute, and its end when the channel is open again', async () => {
+it('records channel_stopped for any failure, repeats it every minute, and ends it when the channel is open again', async () => {
   const { events, health } = peerHealth();
   const channel = { channelId: 'trade', failure: null as string | null };
   health.opened(channel);

@@ -77,7 +77,7 @@ function cut(stream: ClientStream, after: number): ClientStream {
 }
 
 describe('a peer that follows an orderer', () => {
-  it('gets its chain, and serves it to other clients', async () => {
+  it("pulls the orderer's chain, and serves it to other clients", async () => {
     await using orderer = await deliveringOrderer(new MemoryChain(channelId, blocks));
     const { peer: opening } = follower([orderer.address]);
     await using peer = await opening;
@@ -105,7 +105,7 @@ describe('a peer that follows an orderer', () => {
     await server.stop();
   });
 
-  it('has the same chain, however often the stream is cut', async () => {
+  it('builds the same chain as the orderer, however often the stream is cut', async () => {
     await using orderer = await deliveringOrderer(new MemoryChain(channelId, blocks));
     let streams = 0;
     // Cut the stream after 0, 1, 2 … blocks, so that every position is tested.
@@ -123,7 +123,7 @@ describe('a peer that follows an orderer', () => {
     expect(one.ledger.commitHash).toEqual(other.ledger.commitHash);
   });
 
-  it('switches to another orderer when it serves an unsigned block', async () => {
+  it('switches to another orderer when the current orderer serves an unsigned block', async () => {
     const third = BlockView.fromBytes(blocks[3] as Uint8Array);
     const unsigned = third.withMetadata(third.metadata.map((one, index) => (index === 0 ? new Uint8Array(0) : one)));
     await using bad = await deliveringOrderer(new MemoryChain(channelId, [...blocks.slice(0, 3), unsigned.bytes]));

@@ -71,7 +71,7 @@ afterEach(() => {
 });
 
 describe('private data of a block that other peers have', () => {
-  it('is reported as missing only for valid transactions, with the sources of what was found', async () => {
+  it('reports private data as missing only for valid transactions, and names the sources of the data that was found', async () => {
     const { gatherer, stored, incomplete } = gathering(['unavailable']);
     stored.set('a', endorsedData({ few: 'a' }));
     await gather(gatherer, wanted('a'), wanted('c', { tx: 2, isValid: false }));
@@ -81,7 +81,7 @@ describe('private data of a block that other peers have', () => {
     expect(incomplete).toEqual([{ block: 10, missing: [wanted('b', { tx: 1 })], found }]);
   });
 
-  it('is requested every second until it arrives or the timeout expires', async () => {
+  it('requests private data every second until it arrives or the timeout expires', async () => {
     const soon = gathering(['not yet', 'not yet', { rwset: rwsetOf('a') }]);
     expect(await gather(soon.gatherer, wanted('a'))).toEqual({ seconds: 2, found: ['few'] });
     const never = gathering(['not yet']);
@@ -91,13 +91,13 @@ describe('private data of a block that other peers have', () => {
     expect(off.pulls).toEqual([]);
   });
 
-  it('may also arrive from an endorser while the block waits', async () => {
+  it('accepts private data that an endorser sends while the block waits', async () => {
     const { gatherer, stored } = gathering(['not yet']);
     setTimeout(() => stored.set('a', endorsedData({ few: 'a' })), 4500);
     expect(await gather(gatherer, wanted('a'))).toEqual({ seconds: 5, found: ['few'] });
   });
 
-  it('does not delay the block if no peer will have it, or if its transaction is invalid', async () => {
+  it('does not delay the block if no peer will have the private data, or if its transaction is invalid', async () => {
     const gone = gathering(['unavailable']);
     expect(await gather(gone.gatherer, wanted('a'))).toEqual({ seconds: 0, found: [] });
     const invalid = wanted('b', { tx: 1, isValid: false });
@@ -118,7 +118,7 @@ describe('private data of a block that other peers have', () => {
     expect(await gather(alone.gatherer, wanted('c'))).toEqual({ seconds: 60, found: [] });
   });
 
-  it('is not waited for when the peer stops', async () => {
+  it('stops waiting for private data when the peer stops', async () => {
     const { gatherer } = gathering(['not yet']);
     const gathered = gatherer.gather(BLOCK, [wanted('a')], []).catch((error: unknown) => error);
     await vi.advanceTimersByTimeAsync(3000);

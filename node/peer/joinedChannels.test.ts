@@ -113,7 +113,7 @@ describe('a channel that is joined by its genesis block', () => {
 });
 
 describe('a source that delivers an invalid block', () => {
-  it('requests the block again, and continues', async () => {
+  it('requests an invalid block again, and continues', async () => {
     const { blocks, channel } = recordedChain('v3.1.5');
     await using peer = await joinedPeer(blocks.slice(0, 3));
     const joined = await peer.channels.join(genesisOf(blocks));
@@ -160,7 +160,7 @@ describe('a full disk', () => {
   });
 });
 
-it('a channel whose state is lost reports the cause and the progress of the rebuild as its failure', async () => {
+it("reports the cause and the rebuild progress as the channel's failure when its state is lost", async () => {
   const { blocks, channel } = recordedChain('v3.1.5');
   const seen: unknown[] = [];
   const onRecovery = (): void => void seen.push(peer.channels.channel(channel)?.failure);

@@ -54,7 +54,7 @@ const kept = async (store: { ofTransaction(txId: string): AsyncIterable<unknown>
 };
 
 describe('private data of a block', () => {
-  it('are taken from the transient store if this organisation is a collection member, and are then removed from it', async () => {
+  it('takes private data from the transient store if this organisation is a collection member, and then removes it from that store', async () => {
     await using own = await ownPeer([
       { name: 'both', members: "OR('Org1MSP.member','Org2MSP.member')" },
       { name: 'theirs', members: "OR('Org2MSP.member')" },
@@ -81,7 +81,7 @@ describe('private data of a block', () => {
     expect(again === null ? -1 : await kept(again.transientStore, txId)).toBe(0);
   });
 
-  it('that are not available are recorded as missing, also once the organisation becomes a member', async () => {
+  it('records unavailable private data as missing, including older data once the organisation becomes a member', async () => {
     const theirs = { name: 'some', members: "OR('Org2MSP.member')" };
     await using own = await ownPeer([theirs]);
     await own.block(transaction([{ namespace: 'basic', collections: [hashed('some', 'a'), hashed(OURS, 'b')] }]));
@@ -93,7 +93,7 @@ describe('private data of a block', () => {
     expect(await privateData.missing(10)).toEqual([{ block: 2, entries: [wanted('some'), wanted(OURS)] }]);
   });
 
-  it('that cannot be read do not stop the channel, whatever the hash in the block says', async () => {
+  it('does not stop the channel for undecodable private data, even if it matches the hash in the block', async () => {
     await using own = await ownPeer([]);
     const garbage = Uint8Array.of(255, 255);
     const collection = { name: OURS, keys: ['a'], privateHash: hash('sha256', garbage, 'buffer') };
@@ -112,7 +112,7 @@ describe('private data of a block', () => {
     expect(own.peer.failures).toEqual([]);
   });
 
-  it('of a conflicting transaction are stored for other peers, but do not change the state', async () => {
+  it('stores the private data of a conflicting transaction for other peers, but does not change the state', async () => {
     await using own = await ownPeer([]);
     const reads = [{ key: 'x', version: { block: 1, tx: 0 } }];
     const conflicting = { namespace: 'basic', reads, collections: [hashed(OURS, 'a')] };
@@ -130,7 +130,7 @@ describe('private data of a block', () => {
     [1, 3],
     [2, 4],
   ] as const)(
-    'that block 3 purges are removed with a purgeInterval of %i once block %i is stored',
+    'removes private data that block 3 purges, with a purgeInterval of %i, once block %i is stored',
     async ([purgeInterval, due]) => {
       const audited: unknown[] = [];
       const audit = {
@@ -156,7 +156,7 @@ describe('private data of a block', () => {
     },
   );
 
-  it('that were never committed are dropped after the retention period', async () => {
+  it('drops private data that was never committed after the retention period', async () => {
     await using own = await ownPeer([], { transientRetention: 3 });
     await own.channel.transientStore.persist('never', 1, endorsedData({ [OURS]: 'a' }));
     for (let number = 2; number <= 6; number++) {
@@ -168,7 +168,7 @@ describe('private data of a block', () => {
 });
 
 describe('blocks for clients', () => {
-  it('come with only the private data that the client may read, or as filtered blocks', async () => {
+  it('delivers blocks with only the private data that the client may read, or as filtered blocks', async () => {
     const collections = [
       { name: 'open', members: "OR('Org1MSP.member')" },
       { name: 'closed', members: "OR('Org1MSP.member')", memberOnlyRead: true },

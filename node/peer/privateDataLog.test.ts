@@ -22,7 +22,7 @@ describe('the log of purges', () => {
     ]);
   });
 
-  it('has only counts when purgedKeyAuditLogging is off', () => {
+  it('logs only counts when purgedKeyAuditLogging is off', () => {
     const lines = linesOf((log) => {
       const audit = purgeLog(log, false);
       audit.removing('mychannel', PLACE, 'secret');

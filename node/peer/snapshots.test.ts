@@ -87,7 +87,7 @@ async function rig(count: number) {
 }
 
 describe('snapshots', () => {
-  it('are created when their block is committed, survive a restart, and can be used to join a channel', async () => {
+  it('creates a snapshot when its block is committed, keeps it across a restart, and can join a channel from it', async () => {
     await using test = await rig(10);
     const joined = await test.peer.channels.join(genesis);
     await reached(joined, 9);
@@ -128,7 +128,7 @@ describe('snapshots', () => {
     expect(other.channels.joiningFromSnapshot).toBeNull();
   });
 
-  it('of the last block are created immediately, and only once', async () => {
+  it('creates a snapshot of the last block immediately, and only once', async () => {
     await using test = await rig(5);
     await reached(await test.peer.channels.join(genesis), 4);
     const made = test.next();
@@ -141,7 +141,7 @@ describe('snapshots', () => {
     expect(await test.pending()).toEqual([]);
   });
 
-  it("hide earlier transactions from qscc, which responds with Fabric's error message", async () => {
+  it("answers qscc queries for transactions before the snapshot with Fabric's error message", async () => {
     await using test = await rig(5);
     await reached(await test.peer.channels.join(genesis), 4);
     const made = test.next();
@@ -165,7 +165,7 @@ describe('snapshots', () => {
     );
   });
 
-  it('are refused with the reason that Fabric gives', async () => {
+  it('refuses invalid snapshot requests with the reason that Fabric gives', async () => {
     await using test = await rig(5);
     await reached(await test.peer.channels.join(genesis), 4);
     await expect(test.generate(2)).rejects.toThrow(
@@ -186,7 +186,7 @@ describe('snapshots', () => {
     await expect(test.call('Generate', Uint8Array.of(0x0a, 9))).rejects.toMatchObject({ status: 'INTERNAL' });
   });
 
-  it('cannot be joined from a folder that is not a snapshot', async () => {
+  it('refuses to join from a folder that is not a snapshot', async () => {
     await using peer = await joinedPeer([]);
     await expect(peer.channels.joinBySnapshot(join(peer.folder, 'nowhere'))).rejects.toMatchObject({
       code: 'bad_snapshot',

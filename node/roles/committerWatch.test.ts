@@ -66,7 +66,7 @@ async function rig() {
 }
 
 describe('a proposal at an endorser', () => {
-  it('waits for a block that the committer got after its last answer', async () => {
+  it('holds a proposal until the endorser has a block that the committer received after its last response', async () => {
     await using own = await rig();
     own.committer.height = 6;
     const proposal = own.propose();
@@ -77,7 +77,7 @@ describe('a proposal at an endorser', () => {
     expect(proposal.refusal).toBeNull();
   });
 
-  it('does not rely on a height request that was sent before it arrived, and shares the next request with other proposals', async () => {
+  it('does not rely on a height request that was sent before the proposal arrived, and shares the next request with other proposals', async () => {
     await using own = await rig();
     const first = own.propose();
     await own.clock.run(1);
@@ -89,7 +89,7 @@ describe('a proposal at an endorser', () => {
     expect(own.committer.questions).toBe(questions + 1);
   });
 
-  it('is refused without waiting if the endorser lacks more than maxLag blocks', async () => {
+  it('refuses a proposal without waiting if the endorser is behind by more than maxLag blocks', async () => {
     await using own = await rig();
     own.committer.height = 9;
     const proposal = own.propose();
@@ -97,7 +97,7 @@ describe('a proposal at an endorser', () => {
     expect(proposal.refusal).toBe('this endorser is behind its committer committer:7051: height 5 of 9');
   });
 
-  it('is refused when a block does not arrive in time, and the next proposal does not wait for that block', async () => {
+  it('refuses a proposal when a block does not arrive in time, and the next proposal does not wait for that block', async () => {
     await using own = await rig();
     own.committer.height = 6;
     const first = own.propose();
@@ -110,26 +110,29 @@ describe('a proposal at an endorser', () => {
   it.each([
     ['down', 'connection refused', 'connection'],
     ['frozen', 'no answer for 5 s', 'timeout'],
-  ] as const)('is refused while the committer is %s, and runs when it is back', async (state, reason, kind) => {
-    await using own = await rig();
-    own.committer.state = state;
-    const first = own.propose();
-    await own.clock.run(4999);
-    expect(first.refusal).toBe('still waiting');
-    await own.clock.run(100);
-    expect(first.refusal).toContain('the committer committer:7051 has not answered for 5 s');
-    const second = own.propose();
-    await own.clock.run(0);
-    expect(second.refusal).toContain(reason);
-    expect(own.failures[0]).toEqual([reason, kind]);
-    own.committer.state = 'up';
-    await own.clock.run(6000);
-    const third = own.propose();
-    await own.clock.run(2 * ROUND_TRIP_MS);
-    expect(third.refusal).toBeNull();
-  });
+  ] as const)(
+    'refuses proposals while the committer is %s, and runs them when it is back',
+    async (state, reason, kind) => {
+      await using own = await rig();
+      own.committer.state = state;
+      const first = own.propose();
+      await own.clock.run(4999);
+      expect(first.refusal).toBe('still waiting');
+      await own.clock.run(100);
+      expect(first.refusal).toContain('the committer committer:7051 has not answered for 5 s');
+      const second = own.propose();
+      await own.clock.run(0);
+      expect(second.refusal).toContain(reason);
+      expect(own.failures[0]).toEqual([reason, kind]);
+      own.committer.state = 'up';
+      await own.clock.run(6000);
+      const third = own.propose();
+      await own.clock.run(2 * ROUND_TRIP_MS);
+      expect(third.refusal).toBeNull();
+    },
+  );
 
-  it('runs if the committer is back before the timeout', async () => {
+  it('runs a proposal if the committer is back before the timeout', async () => {
     await using own = await rig();
     own.committer.state = 'down';
     const proposal = own.propose();

@@ -263,9 +263,12 @@ ftl: { tracing: { file: records.ndjson, maxFileSize: 1 MB } }
     ["the sample's defaults in the short file of a local network", 'peer: { id: local }', false, 60_000],
     ["Go's built-in defaults in a file for Go", FOR_GO, true, 0],
     ['the values of a file for Go that has them', `${FOR_GO}\n${BOTH_KEYS}`, false, 7000],
-  ] as const)('passes blocks on and pulls private data by %s', ([, yaml, spreadBlocks, pullRetryMs]) => {
-    expect(peerSettings(core(yaml), {})).toMatchObject({ gossip: { spreadBlocks }, privateData: { pullRetryMs } });
-  });
+  ] as const)(
+    'configures block dissemination and private data pulls from %s',
+    ([, yaml, spreadBlocks, pullRetryMs]) => {
+      expect(peerSettings(core(yaml), {})).toMatchObject({ gossip: { spreadBlocks }, privateData: { pullRetryMs } });
+    },
+  );
 
   it('reads the operations and metrics settings of core.yaml and orderer.yaml', () => {
     for (const name of ['ops.crt', 'ops.key', 'ops-ca.crt']) {
@@ -378,7 +381,7 @@ describe('cluster settings', () => {
     );
   });
 
-  it('uses the time shift of the listener that other orderers call for its own calls to them', () => {
+  it("uses the TLS time shift of the cluster's listener for outgoing calls to other orderers", () => {
     const listener = 'ListenAddress: a, ListenPort: 7051, ServerCertificate: server, ServerPrivateKey: server';
     const general = { ...TLS, ORDERER_GENERAL_TLS_TLSHANDSHAKETIMESHIFT: '1s' };
     expect(cluster('TLSHandshakeTimeShift: 2s', general).timeShiftMs).toBe(1000);

@@ -25,17 +25,22 @@ it.each([
   ['chaincode.system', '.qscc', 'disable', 'disable qscc'],
   ['chaincode.system', '._lifecycle', 'false', 'disable _lifecycle'],
   ['chaincode.system', '', '{ _lifecycle: enable, cscc: enable }', 'disable qscc'],
-])('refuses %s%s: %s from file and environment, until that key is accepted', (key, rest, value, named) => {
-  const parts = `${key}${rest}`.split('.');
-  const yaml = parts.reduceRight((inner, part) => `{ ${part}: ${inner} }`, value);
-  const variable = { [`CORE_${parts.join('_').toUpperCase()}`]: value };
-  const message = new RegExp(`^${key} .*${named}.*ftl.acceptIgnored.*CORE_FTL_ACCEPTIGNORED=${key}`);
-  expect(() => core(yaml)).toThrow(message);
-  expect(() => core('', variable)).toThrow(message);
-  expect(() => core(yaml, { CORE_FTL_ACCEPTIGNORED: 'true, peer' })).toThrow(named);
-  expect(core(yaml, { CORE_FTL_ACCEPTIGNORED: key.toUpperCase() }).warnings).toEqual([expect.stringContaining(named)]);
-  expect(core(`ftl: { acceptIgnored: [${key}] }`, variable).warnings).toEqual([expect.stringContaining(named)]);
-});
+])(
+  'refuses %s%s: %s in the file and the environment, until ftl.acceptIgnored lists that key',
+  (key, rest, value, named) => {
+    const parts = `${key}${rest}`.split('.');
+    const yaml = parts.reduceRight((inner, part) => `{ ${part}: ${inner} }`, value);
+    const variable = { [`CORE_${parts.join('_').toUpperCase()}`]: value };
+    const message = new RegExp(`^${key} .*${named}.*ftl.acceptIgnored.*CORE_FTL_ACCEPTIGNORED=${key}`);
+    expect(() => core(yaml)).toThrow(message);
+    expect(() => core('', variable)).toThrow(message);
+    expect(() => core(yaml, { CORE_FTL_ACCEPTIGNORED: 'true, peer' })).toThrow(named);
+    expect(core(yaml, { CORE_FTL_ACCEPTIGNORED: key.toUpperCase() }).warnings).toEqual([
+      expect.stringContaining(named),
+    ]);
+    expect(core(`ftl: { acceptIgnored: [${key}] }`, variable).warnings).toEqual([expect.stringContaining(named)]);
+  },
+);
 
 it.each(['', ', { name: TimeWindowCheck }'])("accepts the handlers of Fabric's sample files%s", (more) => {
   const yaml = `peer:
@@ -63,12 +68,12 @@ it.each([
   ['SecurityOpt: [no-new-privileges]', true],
   ['ReadonlyRootfs: true', true],
   ['ReadonlyRootfs: false, CapDrop: [], Memory: 2147483648', false],
-])("with the sample's endpoint and %s, insists on containers: %s", (limit, insists) => {
+])("decides whether the sample's endpoint with %s requires containers: %s", (limit, insists) => {
   const config = core(`vm: { endpoint: 'unix:///absent/var/run/docker.sock', docker: { hostConfig: { ${limit} } } }`);
   expect(peerSettings(config, {}).containers?.sampleSocket === null).toBe(insists);
 });
 
-it('does not load a library of vscc that it may ignore', () => {
+it('does not load a vscc library if ftl.acceptIgnored lists the validators', () => {
   const accepted = { CORE_FTL_ACCEPTIGNORED: 'peer.handlers.validators' };
   const config = core('peer: { handlers: { validators: { vscc: { library: v.so } } } }', accepted);
   expect(peerSettings(config, {}).validationPlugins).toEqual({});

@@ -4,7 +4,7 @@ import { DAY_MS } from '#base/timeUnits.ts';
 import { issueAuthority, issueTls } from '#fabric/crypto/issueCertificates.ts';
 import { trackExpiry } from './certificateExpiry.ts';
 
-it('logs the expiry of a certificate at the start, and warns daily from its last week', () => {
+it("logs a certificate's expiry date at startup, and warns daily from the last week before it expires", () => {
   vi.useFakeTimers();
   try {
     const made = new Date('2030-01-01T00:00:00Z');

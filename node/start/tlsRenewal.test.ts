@@ -82,7 +82,7 @@ it('keeps the certificate while the files are incomplete, mismatched or not vali
   expect(await poll()).toEqual([RENEWED]);
 });
 
-it('holds a certificate back for all users of its files, and applies it as soon as the reason is gone', async () => {
+it('holds a certificate back for all users of its files, and applies it as soon as the reason for holding it is gone', async () => {
   let reason: string | null = 'not listed';
   const { first, issue, mount, poll, inForce, renewal } = followed(() => reason);
   const next = issue();

@@ -58,7 +58,7 @@ test('records the leader once per term, and records no term without a leader', (
   expect(written).toEqual(['leader 2 term 2', 'no_leader ended', 'leader 2 term 3', 'leader 0 term 4']);
 });
 
-test('records how long the leader was silent before a follower gave it up', async () => {
+test('records how long the leader was silent before a follower gave up on it', async () => {
   await ledBy(2);
   await run(5);
   events.leader(0, 2);
@@ -120,7 +120,7 @@ test('reports a removed consenter as removed, not as unreachable', async () => {
   expect(written).toEqual(['consenter_removed c/3 began a configuration update removed consenter 3']);
 });
 
-test('repeats a full disk every minute until a write works, and blames no other consenter meanwhile', async () => {
+test('reports a full disk again every minute until a write succeeds, and blames no other consenter meanwhile', async () => {
   await ledBy(1);
   events.stopped('ENOSPC');
   events.stopped('ENOSPC');

@@ -24,13 +24,13 @@ function afterFirstSuccess(): void {
   written.length = 0;
 }
 
-test('records the first success once, to end a problem of an earlier process', () => {
+test('records the first success once, to end a problem that an earlier process reported', () => {
   problems.works('b', () => PROBLEM);
   problems.works('b', () => PROBLEM);
   expect(written).toEqual(['peer_unreachable ended']);
 });
 
-test('records a lasting failure when it begins, every minute, and when it works again', () => {
+test('records a persistent failure when it begins, every minute, and when it ends', () => {
   afterFirstSuccess();
   for (let second = 0; second < 130; second += 5) {
     problems.failed('b', PROBLEM, 'refused');
@@ -45,7 +45,7 @@ test('records a lasting failure when it begins, every minute, and when it works 
   ]);
 });
 
-test('does not repeat a problem unless a new attempt fails', () => {
+test('does not report a problem again unless a new attempt fails', () => {
   afterFirstSuccess();
   problems.failed('b', PROBLEM, 'refused');
   vi.advanceTimersByTime(200_000);

@@ -94,7 +94,7 @@ const blockFields = {
   data_hash: Buffer.from(block.dataHash).toString('hex'),
 };
 
-it('report chaincode that keeps transactions waiting', async () => {
+it('reports chaincode that keeps transactions waiting', async () => {
   const overdue = { channelId: 'mychannel', chaincode: 'basic', txId: step.txId, waitedMs: 5003 };
   const records = await traced((tracer) => {
     tracer.chaincodeOverdue({ ...overdue, stage: 'began' });
@@ -126,7 +126,7 @@ describe('records of a transaction', () => {
   };
   const response = { ...request, status: 200, duration_us: 1234 };
 
-  it('name both sides by their certificates, and keep the trace context of the application', async () => {
+  it("names both sides of a call by their certificates, and keeps the application's trace context", async () => {
     const records = await traced((tracer) => {
       tracer.endorseRequest(step);
       tracer.endorseResponse(step);
@@ -149,7 +149,7 @@ describe('records of a transaction', () => {
     ]);
   });
 
-  it("mark an error that is the chaincode's own text", async () => {
+  it('marks an error message that comes from the chaincode itself', async () => {
     const failed = { ...step, packageId: 'basic:1', status: 500, error: 'too many open files' };
     const records = await traced((tracer) => {
       tracer.chaincodeInvoke({ ...failed, isReturned: true });
@@ -159,12 +159,12 @@ describe('records of a transaction', () => {
     expect(records[1]).not.toHaveProperty('stage');
   });
 
-  it('say that a channel orders by ID', async () => {
+  it('records that a channel orders by ID', async () => {
     const records = await traced((tracer) => tracer.broadcastResponse({ ...step, orderById: true }));
     expect(records).toMatchObject([{ point: 'broadcast.response', order_by_id: true }]);
   });
 
-  it('report a refused update of the configuration as an event, because it has no ID', async () => {
+  it('reports a refused configuration update as an event, because it has no transaction ID', async () => {
     const error = 'error authorizing update: policy not satisfied';
     const records = await traced((tracer) => {
       tracer.broadcastResponse({ ...step, txId: '', type: 'CONFIG_UPDATE', status: 400, error });
@@ -172,7 +172,7 @@ describe('records of a transaction', () => {
     expect(records[1]).toMatchObject({ point: 'node.event', event: 'request_refused', channel: 'mychannel', error });
   });
 
-  it('are written even if incomplete: without a channel, without a certificate, without an ID, with hostile text', async () => {
+  it('writes a record even without a channel, certificate or ID, or with hostile text', async () => {
     const nobody = IdentityView.of('Org9MSP', Buffer.from('no certificate'));
     const records = await traced((tracer) => {
       tracer.endorseRequest({ channelId: '', txId: 'x'.repeat(1000), caller: { identity: nobody, address: 'a:1' } });
@@ -190,7 +190,7 @@ describe('records of a transaction', () => {
 });
 
 describe('records of blocks and of the node', () => {
-  it('name the block, its sender and its receiver', async () => {
+  it('names the block, its sender and its receiver', async () => {
     const peer = {
       identity: IdentityView.fromBytes(organization.other.identity),
       kind: 'peer',
@@ -245,7 +245,7 @@ describe('records of blocks and of the node', () => {
     ]);
   });
 
-  it('name the private data that a block was committed without', async () => {
+  it('names the private data that was missing when a block was committed', async () => {
     const missing = ['few', 'some'].map((collection) => ({ tx: 0, namespace: 'basic', collection, eligible: true }));
     const [record, ...others] = await traced((tracer) => tracer.privateDataMissing('mychannel', block, missing));
     expect(record).toMatchObject({
@@ -262,7 +262,7 @@ describe('records of blocks and of the node', () => {
     expect(others).toEqual([]);
   });
 
-  it('record how a block travelled between peers, and which peers are alive', async () => {
+  it('records how a block travelled between peers, and which peers are alive', async () => {
     const other = { identity: IdentityView.fromBytes(organization.other.identity), address: 'b:1' };
     const records = await traced((tracer) => {
       tracer.gossipSend('mychannel', block, [other, { address: 'c:1' }]);
@@ -299,7 +299,7 @@ describe('records of blocks and of the node', () => {
     ]);
   });
 
-  it('record the block that a peer committed, and its sender', async () => {
+  it('records the block that a peer committed, and its sender', async () => {
     const committed: CommittedBlock = {
       channelId: 'mychannel',
       number: 5,
@@ -330,7 +330,7 @@ describe('records of blocks and of the node', () => {
     expect(alone).not.toHaveProperty('sender');
   });
 
-  it('never throw, and count events that cannot be recorded', async () => {
+  it('never throws, and counts events that cannot be recorded', async () => {
     const records = await traced((tracer) => {
       const unreadable = {
         get hash(): never {
@@ -344,7 +344,7 @@ describe('records of blocks and of the node', () => {
 });
 
 describe('an orderer of a cluster', () => {
-  it('names the leader that it knew at each response and late forward', async () => {
+  it('records the leader known at the time of each broadcast response and each late forward', async () => {
     const records = await traced((tracer) => {
       tracer.leaderConsensus('mychannel', 1, 2, { term: 2, consenters: 3 });
       tracer.broadcastResponse(step);
@@ -376,7 +376,7 @@ describe('an orderer of a cluster', () => {
 });
 
 describe('disabled tracing', () => {
-  it('creates no tracer', async () => {
+  it('creates no tracer when tracing is disabled', async () => {
     const tracing = openTracing({ enabled: false }, { signer: organization.node });
     expect(tracing.tracer).toBe(NO_TRACER);
     expect(tracing.writer).toBeNull();

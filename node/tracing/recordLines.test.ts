@@ -57,7 +57,7 @@ const fields = fc.record(
 ) as fc.Arbitrary<RecordFields>;
 
 describe('the line of a transaction', () => {
-  it('equals the line that pino would write, byte for byte', () => {
+  it('writes the same line as pino would, byte for byte', () => {
     fc.assert(
       fc.property(fields, text, (one, nodeName) => {
         const lines = new RecordLines('fabric-peer', nodeName);

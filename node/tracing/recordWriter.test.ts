@@ -78,7 +78,7 @@ class HeldSink implements LineSink {
 }
 
 describe('a stream of records', () => {
-  it('has ECS fields, a number and a chain on every line', async () => {
+  it('writes ECS fields, a sequence number and a chain hash on every line', async () => {
     const writer = RecordWriter.open(options(), {
       signer,
       clock: { now: () => Date.UTC(2026, 0, 2, 3, 4, 5) * 1000 + 6 },
@@ -172,7 +172,7 @@ describe('a stream of records', () => {
     expect(readFileSync(path, 'utf8').split('\n')[1]).toBe('{"@timestamp":"2026-01-0');
   });
 
-  it('on standard output names the previous stream, whose end it reads from a state file', async () => {
+  it('names the previous stream on standard output, and reads the end of that stream from a state file', async () => {
     const stateFile = join(folder, 'state.json');
     const sink = new HeldSink();
     const destination = { kind: 'stdout', stateFile } as const;
@@ -217,7 +217,7 @@ describe('a destination that does not accept writes', () => {
     });
   });
 
-  it('loses no buffered record once it accepts writes again', async () => {
+  it('loses no buffered record once the destination accepts writes again', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options(), { signer, sink });
     sink.broken = true;
@@ -230,7 +230,7 @@ describe('a destination that does not accept writes', () => {
     expect(recordsOf(sink.text)).toHaveLength(50);
   });
 
-  it('is reported once, and again when it recovers', async () => {
+  it('reports a failing destination once, and again when it recovers', async () => {
     const sink = new HeldSink();
     const told: unknown[] = [];
     const writer = RecordWriter.open(options(), { signer, sink, onTrouble: (error) => told.push(error) });
@@ -244,7 +244,7 @@ describe('a destination that does not accept writes', () => {
     expect(writer.statistics.failing).toBe(false);
   });
 
-  it('loses no records if the reason is that its file cannot be opened yet', async () => {
+  it('loses no records while the destination file cannot be opened yet', async () => {
     const first = RecordWriter.open(options(), { signer });
     seen(first, 0, 1);
     await first.close();
@@ -266,7 +266,7 @@ describe('a destination that does not accept writes', () => {
     expect(readRecords(path).map(({ ftl }) => (ftl as { tx_id?: string }).tx_id)).toEqual(['tx0', 'tx1', 'tx2', 'tx3']);
   });
 
-  it('has no room for another file: the existing files stay, and the last file grows', async () => {
+  it('keeps the existing files and appends to the last file if the next file cannot be created', async () => {
     const destination = { kind: 'file', path, maxBytes: 1000, maxFiles: 3 } as const;
     // A folder occupies the path of the next file.
     mkdirSync(`${path}.next`);
@@ -279,7 +279,7 @@ describe('a destination that does not accept writes', () => {
     expect(readRecords(path, 1)).toHaveLength(40);
   });
 
-  it('does not keep the node from stopping, even if it never recovers', async () => {
+  it('does not keep the node from stopping, even if the destination never recovers', async () => {
     const sink = new HeldSink();
     const writer = RecordWriter.open(options({ closeTimeoutMs: 1 }), { signer, sink });
     sink.broken = true;
@@ -293,7 +293,7 @@ describe('a destination that does not accept writes', () => {
 });
 
 describe('seals', () => {
-  it('sign the stream so far, and can be checked with the certificate in the first seal', async () => {
+  it('writes seals that sign the stream so far and can be checked with the certificate in the first seal', async () => {
     const writer = RecordWriter.open(options({ seal: { everyRecords: 10 } }), { signer });
     for (let from = 0; from < 40; from += 5) {
       seen(writer, from, 5);
@@ -318,7 +318,7 @@ describe('seals', () => {
     expect(last?.seal?.seq).toBe((last?.seq ?? 0) - 1);
   });
 
-  it('are not written when the only new records are seals', async () => {
+  it('writes no seal when the only new records are seals', async () => {
     const writer = RecordWriter.open(options({ seal: { everyRecords: 1 } }), { signer });
     await writer.close();
     expect(readRecords(path)).toEqual([]);

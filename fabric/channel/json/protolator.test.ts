@@ -156,7 +156,7 @@ describe('single messages', () => {
 });
 
 describe('hostile bytes', () => {
-  it('yield a typed error or JSON that can be encoded', () => {
+  it('throws a typed error for hostile bytes, or returns JSON that can be encoded', () => {
     const samples = [recordedBlock('v3.1.5', 67).bytes, recordedBlock('v3.1.5', 44).bytes];
     fc.assert(
       fc.property(
@@ -175,7 +175,7 @@ describe('hostile bytes', () => {
     );
   });
 
-  it('are refused if they are nested too deeply', () => {
+  it('refuses messages that are nested too deeply', () => {
     let policy: Uint8Array = Uint8Array.of(0x08, 0);
     for (let level = 0; level < 200; level++) {
       const outOf = new WireWriter().element(2, policy).finish();

@@ -80,7 +80,7 @@ describe('a mint of Fabcoin', () => {
 });
 
 describe('a spend of Fabcoin', () => {
-  it('joins the coins of two owners if both sign', async () => {
+  it('merges the coins of two owners if both sign', async () => {
     const inputs = await minted(coin(MAX, alice), coin(MAX, bob));
     const request = spendRequest(alice, inputs, [coin(MAX), coin(MAX - 1), coin(1)]);
     expect(await refusalOf(draft(request))).toBe(`the owner of coin ${inputs[1]} has not signed this transaction`);
@@ -111,7 +111,7 @@ describe('a spend of Fabcoin', () => {
     expect(await refusalOf(draft(request))).toMatch(/^the read set lacks a version/);
   });
 
-  it('refuses to spend a coin whose owner is not a point of the curve', async () => {
+  it('refuses to spend a coin whose owner is not a point on the curve', async () => {
     const inputs = await minted(coin(5, { owner: `02${'f'.repeat(64)}` }));
     expect(await refusalOf(draft(spendRequest(alice, inputs, [coin(5)])))).toMatch(/has not signed/);
   });

@@ -28,7 +28,7 @@ describe('a payment', () => {
     expect(pay(70, coinsOf([5, 50, 20])).outputs).toHaveLength(1);
   });
 
-  it('names the balance if it is too low, and the possible amount if it needs too many coins', () => {
+  it('reports the balance if it is too low, and the payable amount if the payment needs too many coins', () => {
     expect(() => pay(76, coinsOf([5, 50, 20]))).toThrow('cannot pay 76 USD: the wallet has 75 USD');
     expect(() => pay(101, coinsOf(Array<number>(MAX_COINS + 1).fill(2)))).toThrow('Pay at most 100 USD at a time');
   });
@@ -38,7 +38,7 @@ describe('a folder of wallets', () => {
   const base = mkdtempSync(join(tmpdir(), 'ftl-wallets-'));
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
-  it('creates a key once, readable only for its user', () => {
+  it('creates a key once, in a file that only its owner can read', () => {
     const path = join(base, 'new');
     const wallets = new WalletFolder(path);
     expect(() => wallets.open('alice')).toThrow('there is no wallet alice. Wallets: none');

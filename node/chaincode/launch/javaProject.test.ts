@@ -57,7 +57,7 @@ it('lets Maven and Gradle read sources as UTF-8', needs('posix'), async () => {
   expect(await build({ 'build.gradle': '' }, { java, gradle })).toMatch(/-Dfile\.encoding=UTF-8$/);
 });
 
-it('names the time limit, and not the project, if Maven does not finish', needs('posix'), async () => {
+it('blames the time limit rather than the project if Maven does not finish', needs('posix'), async () => {
   using folder = temporaryFolder();
   const started = join(folder.path, 'started');
   const limit = new AbortController();
@@ -81,10 +81,14 @@ it('names the missing tool in the cause of a failed installation', needs('posix'
   expect(findCause(message)).toMatchObject({ id: 'build_tool_missing', values: { tool: 'Maven' } });
 });
 
-it("builds with the installed Gradle, and without it with the project's wrapper", needs('posix'), async () => {
-  expect(await build({ 'build.gradle': '', gradlew: 'exit 1' }, { java, gradle: GRADLE })).toBeNull();
-  expect(await build({ 'build.gradle': '', gradlew: GRADLE }, { java })).toBeNull();
-});
+it(
+  "builds with the installed Gradle, or with the project's wrapper if Gradle is not installed",
+  needs('posix'),
+  async () => {
+    expect(await build({ 'build.gradle': '', gradlew: 'exit 1' }, { java, gradle: GRADLE })).toBeNull();
+    expect(await build({ 'build.gradle': '', gradlew: GRADLE }, { java })).toBeNull();
+  },
+);
 
 it('packs a Java project below src, without the output of builds', async () => {
   using folder = temporaryFolder();

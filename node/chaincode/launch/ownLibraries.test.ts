@@ -22,7 +22,7 @@ test.each([
     false,
   ],
   ['a damaged lock file', { 'package-lock.json': '{' }, true],
-])('a project with %s: own libraries %s', async (_what, files, expected) => {
+])("decides whether to link FTL's own libraries into a project with %s: %s", async (_what, files, expected) => {
   const project = mkdtempSync(join(tmpdir(), 'ftl-libraries-'));
   try {
     for (const [name, text] of Object.entries(files)) {
@@ -56,6 +56,6 @@ test.each([
   ['>=2.0.0', false],
   ['github:someone/fabric-shim', false],
   ['file:../shim', false],
-])('2.5.8 for %j: %s', (range, expected) => {
+])('decides whether version 2.5.8 satisfies the range %j: %s', (range, expected) => {
   expect(satisfies('2.5.8', range)).toBe(expected);
 });

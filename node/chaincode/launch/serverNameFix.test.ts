@@ -18,7 +18,7 @@ const server = tls.createServer({ key, cert }, (socket) => socket.end()).listen(
 });
 `;
 
-test('chaincode that names the peer by its IP address connects', async () => {
+test('lets chaincode connect when it addresses the peer by IP address', async () => {
   const certificates = new ChaincodeCertificates();
   const { key, certificate } = certificates.server(['127.0.0.1']);
   const args = [...SERVER_NAME_FIX, '-e', CLIENT, '--', key, certificate, certificates.root];

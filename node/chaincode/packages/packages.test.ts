@@ -56,7 +56,7 @@ async function nodeChaincode(): Promise<string> {
 }
 
 describe('createPackage', () => {
-  test('packs a connection as a service, the same bytes each time', async () => {
+  test('packs a connection as a chaincode-as-a-service package, with the same bytes each time', async () => {
     const first = await createPackage(service);
     expect(Buffer.from(await createPackage(service)).equals(first)).toBe(true);
     const parsed = await parsePackage(first);

@@ -26,7 +26,7 @@ describe('recent blocks', () => {
     );
   });
 
-  test('are limited to the configured number, and older blocks do not count as new', () => {
+  test('keeps only the configured number of blocks, and does not treat older blocks as new', () => {
     for (const number of [5, 7, 6, 8]) {
       expect(blocks.add(number, NOTHING)).toBe(true);
     }
@@ -35,7 +35,7 @@ describe('recent blocks', () => {
     expect(blocks.isNew(9)).toBe(true);
   });
 
-  test('report how many duplicates of each block arrived', () => {
+  test('reports how many duplicates of each block arrived', () => {
     blocks.add(1, NOTHING);
     blocks.add(1, NOTHING);
     blocks.isNew(1);
@@ -43,7 +43,7 @@ describe('recent blocks', () => {
     expect(duplicates).toEqual({ 1: 2 });
   });
 
-  test('are dropped after some time, but do not become new again', async () => {
+  test('drops blocks after some time, but does not treat them as new again', async () => {
     blocks.add(1, NOTHING);
     await clock.run(1001);
     blocks.expire();
@@ -53,7 +53,7 @@ describe('recent blocks', () => {
     expect(duplicates).toEqual({ 1: 0 });
   });
 
-  test('that were invalid are accepted again', () => {
+  test('accepts a block number again after the first block with that number was found invalid', () => {
     blocks.add(1, NOTHING);
     blocks.forget(1);
     blocks.forget(2);

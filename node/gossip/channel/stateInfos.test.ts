@@ -47,7 +47,7 @@ describe('the state info of a peer', () => {
     await infos.configure(['Org1', 'Org2']);
   });
 
-  test('is replaced by a newer message', async () => {
+  test("replaces a peer's state info with a newer message", async () => {
     expect(await infos.learn(info(OTHER, 2n))).toBe(true);
     expect(await infos.learn(info(OTHER, 2n))).toBe(false);
     expect(await infos.learn(info(OTHER, 1n))).toBe(false);
@@ -58,7 +58,7 @@ describe('the state info of a peer', () => {
     expect(await Promise.all([infos.learn(newest), infos.learn(newest)])).toEqual([true, false]);
   });
 
-  test('is dropped if its signature is invalid, it is for another channel, or it comes from a non-member', async () => {
+  test('drops state info that has an invalid signature, is for another channel, or comes from a non-member', async () => {
     const refused = [
       info(OTHER, 1n, {}, SELF.bytes),
       info(OTHER, 1n, { channelMac: channelMac(OTHER.pkiId, 'other') }),
@@ -71,14 +71,14 @@ describe('the state info of a peer', () => {
     expect(infos.all()).toEqual([]);
   });
 
-  test('is forgotten when the organisation leaves the channel', async () => {
+  test("forgets a peer's state info when its organisation leaves the channel", async () => {
     await infos.learn(info(OTHER, 1n));
     await infos.create({ ledgerHeight: 1, leftChannel: false, chaincodes: [] });
     await infos.configure(['Org1']);
     expect(infos.all().map(({ pkiId }) => pkiId)).toEqual([SELF.pkiId]);
   });
 
-  test('gets a later timestamp in each message of this peer, even within one millisecond', async () => {
+  test('gives each of its own state info messages a later timestamp, even within one millisecond', async () => {
     const properties = { ledgerHeight: 1, leftChannel: false, chaincodes: [] };
     const times = [await infos.create(properties), await infos.create(properties)];
     await clock.run(1);

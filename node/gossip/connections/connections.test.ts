@@ -75,7 +75,7 @@ describe('connections', () => {
     other = network.node('Org2', 'other');
   });
 
-  test('carry messages in both directions and in order', async () => {
+  test('carries messages in both directions and in order', async () => {
     ['a', 'b', 'c'].forEach((text) => one.send(other, text));
     await network.clock.run(100);
     other.send(one, 'd');
@@ -84,7 +84,7 @@ describe('connections', () => {
     expect(network.links.size).toBe(1);
   });
 
-  test('that two peers open to each other at once lose no message, and only one connection remains', async () => {
+  test('loses no message and keeps one connection when two peers connect to each other at the same time', async () => {
     for (let round = 0; round < 40; round++) {
       one.send(other, `${round}`);
       other.send(one, `${round}`);
@@ -96,7 +96,7 @@ describe('connections', () => {
     expect(network.links.size).toBe(1);
   });
 
-  test('switch to the newer connection when a peer restarts', async () => {
+  test('switches to the newer connection when a peer restarts', async () => {
     one.send(other, 'before');
     await network.clock.run(10_000);
     // The old connection still looks open from here.
@@ -109,7 +109,7 @@ describe('connections', () => {
     expect(network.links.size).toBe(1);
   });
 
-  test('reach a peer that has renewed its certificate', async () => {
+  test('reaches a peer that has renewed its certificate', async () => {
     one.send(other, 'before');
     await network.clock.run(100);
     other.connections.stop();
@@ -121,7 +121,7 @@ describe('connections', () => {
     expect(one.events).toEqual([`${other.recipient.pkiId} is ${renewed.recipient.pkiId}`]);
   });
 
-  test('do not give private data to another peer that answers at the address of its recipient', async () => {
+  test("does not send private data to another peer that answers at the recipient's address", async () => {
     const successor = network.node('Org2', 'successor', 'other');
     const options = { timeoutMs: 3000, required: 1 };
     const sent = one.connections.sendAcknowledged(message('private'), [other.recipient], options);
@@ -129,7 +129,7 @@ describe('connections', () => {
     expect([successor.received, await sent]).toEqual([[], [{ recipient: other.recipient, error: 'no connection' }]]);
   });
 
-  test('are not used if the answering peer is of another organisation, or is this peer itself', async () => {
+  test('does not use a connection if the answering peer belongs to another organisation, or is this peer itself', async () => {
     one.send(other, 'before');
     await network.clock.run(100);
     other.connections.stop();
@@ -145,7 +145,7 @@ describe('connections', () => {
     ]);
   });
 
-  test('drop and count the messages that a slow peer does not read', async () => {
+  test('drops and counts the messages that a slow peer does not read', async () => {
     other.onMessage = () => new Promise(() => {});
     one.send(other, 'first');
     await network.clock.run(100);
@@ -157,7 +157,7 @@ describe('connections', () => {
     expect(one.counts.overflowed).toBeGreaterThan(100);
   });
 
-  test('keep at most 64 MiB for a slow peer', async () => {
+  test('buffers at most 64 MiB for a slow peer', async () => {
     other.onMessage = () => new Promise(() => {});
     for (let count = 0; count < 70; count++) {
       one.send(other, 'more');
@@ -171,7 +171,7 @@ describe('connections', () => {
     expect(one.counts.overflowed - overflowed).toBe(2);
   });
 
-  test('report messages that cannot be read or handled, and stay open', async () => {
+  test('reports messages that cannot be read or handled, and keeps the connection open', async () => {
     one.connections.send(Buffer.from('nothing'), [other.recipient]);
     other.onMessage = () => {
       throw new Error('a fault');
@@ -183,7 +183,7 @@ describe('connections', () => {
     expect(network.links.size).toBe(1);
   });
 
-  test('are refused without a valid handshake in time', async () => {
+  test('refuses a connection that does not complete a valid handshake in time', async () => {
     const stranger = network.node('Org3', 'stranger');
     stranger.send(one, 'a');
     const link = await Promise.all([network.links.from('silent').connect('one'), network.clock.run(100)]);
@@ -201,14 +201,14 @@ describe('connections', () => {
     expect(network.links.size).toBe(0);
   });
 
-  test('identify the peer at an address, and are then closed', async () => {
+  test('identifies the peer at an address, and then closes the connection', async () => {
     const [peer] = await Promise.all([one.connections.identify('other'), network.clock.run(100)]);
     expect(peer).toMatchObject({ pkiId: other.recipient.pkiId, mspId: 'Org2', address: 'other' });
     expect(network.links.size).toBe(0);
     expect(other.events).toEqual([]);
   });
 
-  test('are closed on stop, and no new connection is opened afterwards', async () => {
+  test('closes all connections on stop, and opens no new connection afterwards', async () => {
     one.send(other, 'a');
     await network.clock.run(100);
     one.connections.stop();
@@ -222,7 +222,7 @@ describe('connections', () => {
 });
 
 describe('messages with an acknowledgement', () => {
-  test('report which recipients accepted them', async () => {
+  test('reports which recipients acknowledged a message', async () => {
     const network = new Network();
     const one = network.node('Org1', 'one');
     const accepts = network.node('Org2', 'accepts');
@@ -241,7 +241,7 @@ describe('messages with an acknowledgement', () => {
     expect(early[2]?.error).toBe('not answered yet');
   });
 
-  test('wait for room in the buffer, and are abandoned when they time out', async () => {
+  test('waits for buffer space before sending a message that needs an acknowledgement, and gives up at the timeout', async () => {
     const network = new Network();
     const one = network.node('Org1', 'one');
     const slow = network.node('Org2', 'slow');

@@ -62,7 +62,7 @@ async function ask(
 }
 
 describe('members', () => {
-  test('are dead after 25 seconds of silence, and forgotten after 500', async () => {
+  test('marks a member as dead after 25 seconds of silence, and forgets it after 500 seconds', async () => {
     const network = await Simulation.start({ peers: [2] });
     const [first] = network.peers as [SimulatedPeer];
     const observer = new ScriptedMember('Org1', 'observer', network.links);
@@ -81,7 +81,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('are dead at once when they cannot be reached', async () => {
+  test('marks a member as dead at once when it is unreachable', async () => {
     const network = await Simulation.start({ peers: [3] });
     const [first, second, third] = network.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer];
     third.stop();
@@ -90,7 +90,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('come back with a newer message', async () => {
+  test('marks a dead member as alive again when a newer message arrives', async () => {
     const network = await Simulation.start({ peers: [3] });
     const [first, , third] = network.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer];
     third.stop();
@@ -101,7 +101,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('that the configuration names are never forgotten, so that a long partition ends by itself', async () => {
+  test('never forgets members that the configuration names, so that peers reconnect after a long partition', async () => {
     const network = await Simulation.start({ peers: [2] });
     const [first, second] = network.peers as [SimulatedPeer, SimulatedPeer];
     network.links.cut(() => true);
@@ -117,7 +117,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('that are only reported dead by another peer are not passed on', async () => {
+  test("does not pass on a member that it knows only from another peer's list of dead members", async () => {
     const network = await Simulation.start({ peers: [2] });
     const [first] = network.peers as [SimulatedPeer];
     const liar = new ScriptedMember('Org1', 'liar', network.links);
@@ -137,7 +137,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('that start late soon learn of all members that they may know', async () => {
+  test('lets a peer that starts late quickly discover all members that it is allowed to know', async () => {
     const network = new Simulation({ peers: [7, 1] });
     const [late, ...others] = network.peers.toReversed() as [SimulatedPeer, ...SimulatedPeer[]];
     await Promise.all(others.map((peer) => peer.start()));
@@ -148,7 +148,7 @@ describe('members', () => {
     network.stop();
   });
 
-  test('of a third organisation, and those without an external address, are not disclosed to other organisations', async () => {
+  test('does not disclose members of a third organisation, or members without an external address, to other organisations', async () => {
     const network = new Simulation({ peers: [2, 1, 1] });
     const hidden = new Simulation({ peers: [2], settings: { externalEndpoint: '' } });
     await Promise.all([...network.peers, ...hidden.peers].map((peer) => peer.start()));
@@ -170,7 +170,7 @@ describe('members', () => {
     hidden.stop();
   });
 
-  test('receive the internal address only if they are in the same organisation', async () => {
+  test('sends the internal address only to members of the same organisation', async () => {
     const network = await Simulation.start({ peers: [2, 1] });
     const [first] = network.peers as [SimulatedPeer];
     const own = await ask(network, new ScriptedMember('Org1', 'own', network.links), first);

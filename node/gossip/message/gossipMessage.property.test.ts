@@ -45,7 +45,7 @@ const message: fc.Arbitrary<GossipMessage> = fc.record({
 });
 
 describe('gossip messages', () => {
-  test('are the same after encoding and decoding', () => {
+  test('decodes an encoded gossip message unchanged', () => {
     fc.assert(
       fc.property(message, bytes, (original, signature) => {
         const encoded = encodeEnvelope({ payload: encodeGossip(original), signature, secret: null });
@@ -54,7 +54,7 @@ describe('gossip messages', () => {
     );
   });
 
-  test('with any mutation are either decoded or refused, and cause no other error', () => {
+  test('decodes or refuses any mutated gossip message, and throws no other error', () => {
     fc.assert(
       fc.property(message, fc.nat(), fc.nat(255), fc.nat(), (original, at, byte, length) => {
         const encoded = encodeEnvelope({ payload: encodeGossip(original), signature: new Uint8Array(0), secret: null });

@@ -192,7 +192,7 @@ const EXAMPLES: readonly (readonly [GossipContent, string, () => object])[] = [
 ];
 
 describe('gossip.GossipMessage', () => {
-  test.each(EXAMPLES)('%o', (content, field, official) => {
+  test.each(EXAMPLES)('encodes and decodes %o as the official classes do', (content, field, official) => {
     const message: GossipMessage = { nonce: 12n, channel: 'mychannel', tag: TAG.CHAN_AND_ORG, content };
     const expected = made(new gossip.GossipMessage(), {
       Nonce: 12,
@@ -204,7 +204,7 @@ describe('gossip.GossipMessage', () => {
     expect(decodeGossip(expected)).toEqual(message);
   });
 
-  test('contains times and nonces exactly, up to 64 bits', () => {
+  test('preserves timestamps and nonces of up to 64 bits exactly', () => {
     const max = 2n ** 64n - 1n;
     const incarnation = 1_700_000_000_123_456_789n;
     const message: GossipMessage = {
@@ -224,14 +224,14 @@ describe('gossip.GossipMessage', () => {
     expect(decodeGossip(Buffer.from(encoded, 'hex'))).toEqual(message);
   });
 
-  test('without a known content, or with two, is refused', () => {
+  test('refuses a message that has no known content, or has two contents', () => {
     expect(() => decodeGossip(Buffer.from('0801', 'hex'))).toThrow('no content of a known kind');
     expect(() => decodeGossip(Buffer.from('6a004a00', 'hex'))).toThrow('more than one content');
   });
 });
 
 describe('gossip.Envelope', () => {
-  test('is encoded as by the official classes', () => {
+  test('encodes an envelope as the official classes do', () => {
     const secret = { payload: encodeSecret('peer0:7051'), signature: bytes('other') };
     const own = encodeEnvelope({ payload: bytes('payload'), signature: bytes('signature'), secret });
     const expected = made(new gossip.Envelope(), {
@@ -246,7 +246,7 @@ describe('gossip.Envelope', () => {
     expect(internalEndpointIn(decodeEnvelope(own))).toBe('peer0:7051');
   });
 
-  test('names no internal address if its secret is missing or malformed', () => {
+  test('returns no internal address if the secret envelope is missing or malformed', () => {
     const parts = { payload: bytes('payload'), signature: bytes('signature') };
     expect(internalEndpointIn({ ...parts, secret: null })).toBe('');
     expect(internalEndpointIn({ ...parts, secret: { payload: bytes('\u00ff'), signature: bytes('') } })).toBe('');

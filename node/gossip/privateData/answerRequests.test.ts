@@ -101,7 +101,7 @@ class Answering {
 }
 
 describe('a request for private data', () => {
-  it('gets each write set once, from endorsers or from the ledger', async () => {
+  it('returns each requested write set once, from the transient store or from the ledger', async () => {
     const peer = new Answering();
     const committed = digest({ txId: '', block: 5 });
     const unknown = [digest({ txId: '' }), digest({ txId: 'other' }), digest({ block: 4 })];
@@ -111,7 +111,7 @@ describe('a request for private data', () => {
     ]);
   });
 
-  it('gets no data of collections that the peer is not a member of, whatever collection definition came with the data', async () => {
+  it('returns no data of collections that the requester is not a member of, whatever collection definition came with the data', async () => {
     const peer = new Answering();
     const all = [digest(), digest({ block: 5 }), digest({ collection: 'former' })];
     expect(await peer.ask(org2.node, ...all)).toEqual([]);
@@ -121,13 +121,13 @@ describe('a request for private data', () => {
     expect(await peer.ask(org1.other, former)).toEqual([]);
   });
 
-  it('gets an answer even if the ledger fails', async () => {
+  it('answers a request even if the ledger fails', async () => {
     const peer = new Answering();
     expect(await peer.ask(org1.other, digest({ block: 9 }))).toEqual([]);
     expect(peer.errors).toHaveLength(1);
   });
 
-  it('is dropped if the same peer has several in progress', async () => {
+  it('drops a request if the same peer already has several requests in progress', async () => {
     const peer = new Answering();
     const asking = peer.stranger();
     for (let count = 0; count < 100; count++) {
@@ -138,7 +138,7 @@ describe('a request for private data', () => {
     await expect.poll(() => asking.received.length).toBe(5);
   });
 
-  it('gets small write sets before large ones, so that forged write sets cannot displace the real one', async () => {
+  it('returns small write sets before large ones, so that forged write sets cannot displace the real one', async () => {
     const peer = new Answering();
     const large = [1, 2].map((first) => {
       const rwset = new Uint8Array(30 * 1024 * 1024).fill(first, 0, 1);

@@ -23,7 +23,7 @@ const connected = (signer: Signer, signedBy = signer): ConnectedPeer => {
 };
 
 describe('private data of a block for another peer', () => {
-  it('has only the collections that the peer is a member of, and is read back as it was committed', async () => {
+  it('sends only the collections that the other peer is a member of, and decodes them as they were committed', async () => {
     const maker = new BlockMaker(orderers.node);
     const genesis = maker.next([genesisEnvelope(CHANNEL, channelConfig([org1, org2], orderers))]);
     const collections = [
@@ -54,7 +54,7 @@ describe('private data of a block for another peer', () => {
     ]);
   });
 
-  it('is refused if it cannot be read', () => {
+  it('refuses private data that cannot be decoded', () => {
     expect(() => readPrivateData([Uint8Array.of(255)])).toThrow('gossip.PvtDataPayload');
     expect(() => readPrivateData([Uint8Array.of(0x12, 1, 255)])).toThrow('rwset.TxPvtReadWriteSet');
     expect(readPrivateData([])).toEqual([]);

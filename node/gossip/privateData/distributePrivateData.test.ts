@@ -64,7 +64,7 @@ afterEach(() => {
 });
 
 describe('private data at its endorsement', () => {
-  it('goes to one peer of each organisation first, then to others, and never to more than the maximum', async () => {
+  it('sends private data to one peer of each organisation first, then to other peers, and never to more than the maximum', async () => {
     const two = new Endorsing();
     await two.distribute(both(1, 2));
     expect([receivers(two.ours), receivers(two.theirs), receivers([two.foreign])]).toEqual([1, 1, 0]);
@@ -84,14 +84,14 @@ describe('private data at its endorsement', () => {
     });
   });
 
-  it("stays within the organisation for an implicit collection, and follows the peer's own dissemination policy", async () => {
+  it("keeps an implicit collection's data within the organisation, and follows the peer's own dissemination policy", async () => {
     const network = new Endorsing();
     const own = implicitCollectionConfig('Org1MSP', { requiredPeerCount: 1, maximumPeerCount: 1 });
     await network.distribute(own, implicitCollectionConfig('Org2MSP'));
     expect([receivers(network.ours), receivers(network.theirs)]).toEqual([1, 0]);
   });
 
-  it('prevents the endorsement if too few peers are known or accept it', async () => {
+  it('fails the endorsement if too few peers are known or accept the private data', async () => {
     const network = new Endorsing();
     await expect(network.distribute(both(0, 1), both(6, 6))).rejects.toMatchObject({
       code: 'private_data',

@@ -97,7 +97,7 @@ afterEach(() => {
 });
 
 describe('peers that exchange private data', () => {
-  it('fetch the private data that endorsers did not send them, if they are members of the collection', async () => {
+  it('lets members of a collection fetch the private data that endorsers did not send them', async () => {
     const network = new PrivateDataNetwork([BOTH]);
     await using endorser = await network.start(org1.node);
     await using sameOrganization = await network.start(org1.other);
@@ -116,7 +116,7 @@ describe('peers that exchange private data', () => {
     expect(endorser.peer.failures).toEqual([]);
   });
 
-  it('commit without private data that they cannot fetch in time, and fetch it later', async () => {
+  it('commits a block without private data that cannot be fetched in time, and fetches the data later', async () => {
     const network = new PrivateDataNetwork([BOTH]);
     await using endorser = await network.start(org1.node);
     await using other = await network.start(org2.node);
@@ -137,7 +137,7 @@ describe('peers that exchange private data', () => {
     expect(await other.value('both', 'a')).toBe('value of a');
   });
 
-  it('fetch older data once their organisation becomes a member', async () => {
+  it("fetches older private data once the peer's organisation becomes a member", async () => {
     const theirs: TestCollection = { name: 'both', members: "OR('Org1MSP.member')" };
     const network = new PrivateDataNetwork([theirs]);
     await using endorser = await network.start(org1.node);
@@ -157,7 +157,7 @@ describe('peers that exchange private data', () => {
     expect([await other.value('both', 'a'), await other.value('both', 'b')]).toEqual(['value of a', 'value of b']);
   });
 
-  it('stop without waiting for data', async () => {
+  it('stops without waiting for private data', async () => {
     const network = new PrivateDataNetwork([BOTH]);
     const peer = await network.start(org1.node);
     network.gossip.add(org2.node);

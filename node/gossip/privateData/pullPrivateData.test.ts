@@ -86,7 +86,7 @@ afterEach(() => {
 });
 
 describe('missing private data', () => {
-  it('is requested from endorsers first, in one request, and then once from each other member', async () => {
+  it('requests missing private data from endorsers first, in one request, and then once from each other member', async () => {
     const peer = new Pulling();
     peer.add(having('b'));
     const endorser = peer.add(having('a'));
@@ -97,7 +97,7 @@ describe('missing private data', () => {
     expect(asked(peer.others)).toEqual([2, 3]);
   });
 
-  it('is accepted only if it is the expected write set, and only from the peer that was asked', async () => {
+  it('accepts only the expected write set, and only from the peer that was asked', async () => {
     const peer = new Pulling();
     const forger = peer.add(forging);
     peer.add(having('a'));
@@ -130,7 +130,7 @@ describe('missing private data', () => {
     expect(await pulled).toEqual(['found', 'found']);
   });
 
-  it('is neither requested nor awaited from members that have removed it or will do so soon', async () => {
+  it('neither asks nor waits for members that have removed the private data or will do so soon', async () => {
     const expiring = new ExpiringAccess(implicitCollectionsOnly());
     const peer = new Pulling();
     peer.add(having('a'), 20);
@@ -141,7 +141,7 @@ describe('missing private data', () => {
     expect(asked(peer.others)[0]).toBe(0);
   });
 
-  it('is given up on if all members have committed the block without it, or sent a wrong write set', async () => {
+  it('gives up if all members have committed the block without the private data, or have sent a wrong write set', async () => {
     const peer = new Pulling();
     expect(await peer.pull(['a'])).toEqual(['no peers']);
     peer.add(having(), 11);

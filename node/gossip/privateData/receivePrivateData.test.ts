@@ -71,7 +71,7 @@ class Receiving {
 }
 
 describe('private data that an endorser sends', () => {
-  it('is stored under the height of this peer, whatever the sender claims', async () => {
+  it("stores private data under this peer's ledger height, whatever height the sender claims", async () => {
     const peer = new Receiving();
     expect(await peer.send(payload())).toBeNull();
     const [stored] = peer.stored;
@@ -81,7 +81,7 @@ describe('private data that an endorser sends', () => {
     ]);
   });
 
-  it('may belong to a chaincode definition that this peer has not committed yet, but not to any other definition', async () => {
+  it('accepts private data for a collection that is not committed yet only if the attached definition makes this peer a member', async () => {
     const peer = new Receiving();
     const ours = payload({ collection: 'new', collectionConfigs: definition("OR('Org1MSP.member')") });
     const theirs = payload({ collection: 'new', collectionConfigs: definition("OR('Org2MSP.member')") });
@@ -92,7 +92,7 @@ describe('private data that an endorser sends', () => {
     expect(peer.stored).toHaveLength(1);
   });
 
-  it('is refused if it is malformed, and not stored if it comes after its transaction', async () => {
+  it('refuses malformed private data, and does not store data that arrives after its transaction', async () => {
     const peer = new Receiving();
     const malformed = [null, payload({ rwset: NOTHING }), payload({ txId: '' }), payload({ txId: `${TX_ID}\0` })];
     for (const one of malformed) {
@@ -102,7 +102,7 @@ describe('private data that an endorser sends', () => {
     expect(peer.stored).toEqual([]);
   });
 
-  it("is refused while too much of the sender's data is waiting to be written, or if the disk fails", async () => {
+  it("refuses private data while too much of the sender's data is waiting to be written, or if the disk fails", async () => {
     const peer = new Receiving();
     const disk = Promise.withResolvers<void>();
     peer.persisted = disk.promise;

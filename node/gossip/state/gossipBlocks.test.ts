@@ -50,7 +50,7 @@ describe('the blocks of a channel', () => {
     }
   }
 
-  test('come from the orderers while this peer leads, and are passed on', async () => {
+  test('pulls blocks from the orderers while this peer is the leader, and forwards them', async () => {
     order(3);
     await clock.run(1000);
     expect([chain.height, source.starts]).toEqual([1, []]);
@@ -67,7 +67,7 @@ describe('the blocks of a channel', () => {
     expect([chain.height, source.starts]).toEqual([5, [1, 4]]);
   });
 
-  test('come from other peers, in any order and not too far ahead', async () => {
+  test('accepts blocks from other peers in any order, unless they are too far ahead', async () => {
     order(8);
     const views = orderer.blocks;
     expect([3, 2, 6, 5].map((number) => blocks.offer({ view: views[number]! }))).toEqual([true, true, false, true]);
@@ -76,7 +76,7 @@ describe('the blocks of a channel', () => {
     expect(chain.height).toBe(4);
   });
 
-  test('are requested from the orderers again after an invalid block, even if the buffer was full', async () => {
+  test('requests blocks from the orderers again after an invalid block, even if the buffer was full', async () => {
     order(40);
     source.wrong.set(1, orderedBlock('otherchannel', orderer.blocks[0]!, Buffer.from('wrong')));
     blocks.leads = true;
@@ -86,7 +86,7 @@ describe('the blocks of a channel', () => {
     expect(chain.faults).toEqual([]);
   });
 
-  test('that another peer has sent are not blamed on the orderers', async () => {
+  test('does not blame the orderers for a block that another peer has sent', async () => {
     order(2);
     blocks.offer({ view: orderedBlock('otherchannel', orderer.blocks[0]!, Buffer.from('wrong')) });
     await clock.run(100);
@@ -95,7 +95,7 @@ describe('the blocks of a channel', () => {
     expect([source.rejected, chain.height]).toEqual([[], 3]);
   });
 
-  test('are still forwarded after a block that could not be checked', async () => {
+  test('keeps forwarding blocks after a block that could not be checked', async () => {
     whyNot = async ({ number }) => {
       if (number === 1) {
         throw new Error('a fault');
@@ -108,7 +108,7 @@ describe('the blocks of a channel', () => {
     expect([published, problems]).toEqual([[3], ['cannot pass on a block']]);
   });
 
-  test('end with the chain', async () => {
+  test('stops pulling blocks when the chain is stopped', async () => {
     blocks.leads = true;
     await clock.run(100);
     ending.abort();

@@ -26,7 +26,7 @@ describe('the buffer of blocks', () => {
     buffer.startAt(3);
   });
 
-  test('gives blocks in order, whatever order they come in, each once', async () => {
+  test('returns each block once and in order, whatever order the blocks arrive in', async () => {
     expect([5, 3, 2, 5, 4].map((number) => buffer.add(block(number)))).toEqual([true, true, false, false, true]);
     const taken = [];
     for (let count = 0; count < 3; count++) {
@@ -37,7 +37,7 @@ describe('the buffer of blocks', () => {
     expect(buffer.add(block(4))).toBe(false);
   });
 
-  test('waits for the next block, or for the end', async () => {
+  test('waits for the next block, and returns null on abort', async () => {
     const next = buffer.take(ending.signal);
     buffer.add(block(4));
     expect(await isDone(next)).toBe(false);
@@ -45,7 +45,7 @@ describe('the buffer of blocks', () => {
     expect(await next).toBe(null);
   });
 
-  test('has room below its size, and always while the next block is missing', async () => {
+  test('has room while it is below its size limit, and always while the next block is missing', async () => {
     buffer.add(block(4));
     buffer.add(block(5));
     expect(await isDone(buffer.room(2, ending.signal))).toBe(true);
@@ -56,7 +56,7 @@ describe('the buffer of blocks', () => {
     expect(await isDone(room)).toBe(true);
   });
 
-  test('knows the first block that is missing', () => {
+  test('reports the first missing block', () => {
     expect(buffer.firstMissing).toBe(3);
     [3, 4, 6].forEach((number) => buffer.add(block(number)));
     expect(buffer.firstMissing).toBe(5);

@@ -103,7 +103,7 @@ describe('a peer that lacks blocks', () => {
     rig.transfer.start();
   });
 
-  test('asks for them in batches, until its buffer is full', async () => {
+  test('requests missing blocks in batches until its buffer is full', async () => {
     rig.heights.set('aa', 60);
     await rig.clock.run(11_000);
     expect(rig.asked.map(([, ...range]) => range)).toEqual([
@@ -144,7 +144,7 @@ describe('a peer that lacks blocks', () => {
     expect(rig.asked.length).toBeGreaterThan(4);
   });
 
-  test('takes only blocks with the numbers that it asked for', async () => {
+  test('accepts only blocks with the numbers that it requested', async () => {
     rig.heights.set('aa', 60);
     rig.answer = () => BLOCKS.slice(20, 50);
     await rig.clock.run(15_000);
@@ -154,7 +154,7 @@ describe('a peer that lacks blocks', () => {
     expect(rig.buffer.size).toBe(0);
   });
 
-  test('does not ask a peer again whose blocks the ledger has refused', async () => {
+  test("does not ask a peer again after the ledger has refused that peer's blocks", async () => {
     rig.heights.set('aa', 60);
     await rig.clock.run(11_000);
     rig.transfer.rejected(1);
@@ -208,7 +208,7 @@ describe('a peer that is asked for blocks', () => {
     expect(await answers()).toEqual([[3]]);
   });
 
-  test('answers also if a block cannot be read', async () => {
+  test('answers even if a block cannot be read', async () => {
     rig.chain.block = () => Promise.reject(new Error('disk'));
     rig.receive('aa', message({ kind: 'stateRequest', first: 1, last: 1 }));
     expect(await answers()).toEqual([[]]);

@@ -92,7 +92,7 @@ function damage(store: MemoryObjects, key: string): void {
 }
 
 describe('the archiver of block files', () => {
-  it('uploads closed files, drops the oldest beyond the local size limit, and still serves their blocks', async () => {
+  it('uploads closed block files, deletes the oldest local copies beyond the size limit, and still serves their blocks', async () => {
     await using own = await generated();
     const first = readFileSync(join(own.files, 'blockfile_000000'));
     const localBytes = statSync(join(own.files, 'blockfile_000002')).size;
@@ -108,7 +108,7 @@ describe('the archiver of block files', () => {
     expect(hex(await Array.fromAsync(blocks.iterate(0)))).toEqual(hex(own.chain));
   });
 
-  it('drops no file while the object store is down, reports that, and resumes afterwards', async () => {
+  it('deletes no local file while the object store is down, reports the outage, and resumes afterwards', async () => {
     await using own = await generated();
     const { pass, health } = testArchiver(own.ledger, own.archive);
     own.store.isDown = true;
@@ -121,7 +121,7 @@ describe('the archiver of block files', () => {
     expect([await pass(), health.reason, own.local()]).toEqual([true, null, [3]]);
   });
 
-  it('uploads a lost object again before it drops the file, and keeps both file and object if their bytes differ', async () => {
+  it('uploads a lost object again before it deletes the local file, and keeps both file and object if their bytes differ', async () => {
     await using own = await generated();
     await testArchiver(own.ledger, own.archive, { localBytes: Infinity }).pass();
     const [changed = '', lost = ''] = own.store.objects.keys();
@@ -142,7 +142,7 @@ describe('the archiver of block files', () => {
   it.each([
     ['before', 'is damaged at byte 0', 2],
     ['after', 'has changed since it was copied', 3],
-  ])('neither uploads nor drops a file that was damaged %s its upload', async (when, reason, objects) => {
+  ])('neither uploads nor deletes a file that was damaged %s its upload', async (when, reason, objects) => {
     await using own = await generated();
     if (when === 'after') {
       await testArchiver(own.ledger, own.archive, { localBytes: Infinity }).pass();
@@ -154,7 +154,7 @@ describe('the archiver of block files', () => {
     expect(health.reason).toContain(reason);
   });
 
-  it('separates two chains with the same channel name under one prefix', async () => {
+  it('keeps two chains apart that share a channel name and a prefix', async () => {
     await using one = await generated();
     await using other = await generated(one.store, { envelopeBytes: 1001 });
     for (const { ledger, archive } of [one, other]) {
@@ -170,7 +170,7 @@ describe('the archiver of block files', () => {
 });
 
 describe('a ledger with dropped block files', () => {
-  it('is opened read-only without the store, which is asked only for dropped blocks', async () => {
+  it('opens the ledger read-only without the object store, and reads from the store only blocks that have no local copy', async () => {
     await using own = await generated();
     await testArchiver(own.ledger, own.archive).pass();
     const without = await (await openGoLedger(own.folder)).open('generated');
@@ -197,7 +197,7 @@ describe('a ledger with dropped block files', () => {
     expect(own.local()).toEqual([11]);
   });
 
-  it('gets its files back through a restore, and does not open if its last file is gone', async () => {
+  it('restores block files from the object store, and refuses to open a ledger whose last file is missing', async () => {
     await using own = await generated();
     const before = readFileSync(join(own.files, 'blockfile_000001'));
     await testArchiver(own.ledger, own.archive).pass();
@@ -208,7 +208,7 @@ describe('a ledger with dropped block files', () => {
     await expect((await openGoLedger(own.folder)).open('generated')).rejects.toMatchObject({ code: 'missing_file' });
   });
 
-  it('expires private data of a dropped block and restarts while the store is down', async () => {
+  it('expires the private data of a block without a local copy, and restarts, while the object store is down', async () => {
     await using own = await validated();
     await own.commit(transaction([{ namespace: 'basic', collections: [hashed('few', 'secret')] }]), ...puts('a'));
     await testArchiver(own.ledger, own.archive).pass();
@@ -224,7 +224,7 @@ describe('a ledger with dropped block files', () => {
     expect(await hashes()).toBe(0);
   });
 
-  it('rebuilds index, state and history from the store', async () => {
+  it('rebuilds the index, state and history from the object store', async () => {
     await using own = await validated();
     await own.commit(...puts('a', 'b', 'a', 'c'));
     await testArchiver(own.ledger, own.archive).pass();
@@ -242,7 +242,7 @@ describe('a ledger with dropped block files', () => {
     expect(writes.map(({ height }) => height.block)).toEqual([4, 2]);
   });
 
-  it("keeps the blocks after an in-memory state's checkpoint on the local disk", async () => {
+  it('keeps blocks on the local disk until a checkpoint of the in-memory state covers them', async () => {
     const clock = new VirtualClock();
     await using own = await validated({ state: 'memory', checkpoints: { clock } });
     await own.commit(...puts('a', 'b'));

@@ -78,7 +78,7 @@ it.each<[string, Answer]>([
 it.each([
   [undefined, 'bytes=3-'],
   [{ offset: 10, length: 6 }, 'bytes=13-15'],
-])('continues a broken download of range %j with %s', async (range, rest) => {
+])('resumes an interrupted download of range %j with %s', async (range, rest) => {
   let broken: ServerResponse | undefined;
   const { store, requests } = await storeThatGets([
     (response) => (broken = response.writeHead(200, { 'content-length': 6 })).write('blo'),
@@ -97,13 +97,13 @@ it.each([
   [501, 'NotImplemented', 1],
   [403, 'AccessDenied', 1],
   [404, 'NoSuchKey', 1],
-])('reports a lasting %i %s after %i attempts', async (status, code, attempts) => {
+])('reports a persistent error %i %s after %i attempts', async (status, code, attempts) => {
   const { store, requests } = await storeThatGets([error(status, code)]);
   await expect(buffer(store.get('a'))).rejects.toThrow(`${code} (status ${status})`);
   expect(requests).toHaveLength(attempts);
 });
 
-it('ends the pause before the next attempt when it is closed', async () => {
+it('stops waiting for the next retry when the store is closed', async () => {
   const clock = new VirtualClock();
   const { store, requests } = await storeThatGets([error(503, 'SlowDown')], clock);
   const probe = store.probe('');

@@ -183,7 +183,7 @@ describe('an append', () => {
     await store.close();
   });
 
-  it('serves blocks and envelopes by their place after a restart when it indexes no transaction IDs', async () => {
+  it('serves blocks and envelopes by position after a restart when transaction IDs are not indexed', async () => {
     const options = { indexesTxIds: false };
     const written = await BlockStore.open(folder, 'generated', options);
     await written.append(first);

@@ -33,7 +33,7 @@ async function write(blocks: Parameters<BlockStore['append']>[0][], options = {}
 }
 
 describe('a file that ends anywhere within its last two blocks', () => {
-  it('is truncated after the last whole block, and appending the rest again gives the same file (generated, every byte)', async () => {
+  it('truncates the file after the last whole block, and gives the same file when the rest is appended again (generated, every byte)', async () => {
     const chain = generatedChain(6, { transactions: 1, envelopeBytes: 1 });
     const ends = await write([...chain]);
     const whole = readFileSync(file());
@@ -64,7 +64,7 @@ describe('a file that ends anywhere within its last two blocks', () => {
     }
   }, 120_000);
 
-  it('is read up to the last whole block by a read-only reader (real blocks, at intervals)', async () => {
+  it('reads up to the last whole block in read-only mode (real blocks, at intervals)', async () => {
     const { blocks } = vendoredBlocks('v2.5.9');
     const ends = await write(blocks.map(({ bytes }) => bytes));
     for (let size = statSync(file()).size; size >= (ends.at(-3) as number); size -= IS_LONG ? 11 : 97) {
@@ -79,7 +79,7 @@ describe('a file that ends anywhere within its last two blocks', () => {
 
 describe('a process that is killed while it appends', () => {
   for (const durability of ['each', 'group']) {
-    it(`has stored every block that it acknowledged, over repeated kills (durability: ${durability})`, async () => {
+    it(`keeps every acknowledged block over repeated kills (durability: ${durability})`, async () => {
       for (let round = 0; round < runs(15); round++) {
         const child = spawn(
           process.execPath,
@@ -154,7 +154,7 @@ describe('a power cut while blocks are synced in groups', () => {
 });
 
 describe('a write that fails half-way', () => {
-  it('is rolled back: stored blocks remain, and the next block that fits is appended', () => {
+  it('rolls back a failed write, keeps the stored blocks, and appends the next block that fits', () => {
     const child = join(import.meta.dirname, '../../../test/kit/blocks/appendingChild.ts');
     // A file size limit simulates a full disk.
     const limited = 'ulimit -f 200; exec "$0" "$@"';

@@ -59,7 +59,7 @@ function blockOf(number: number, transactions: readonly Readonly<Record<string, 
 const told = ({ txId, value, isDelete }: KeyModification) => [txId, Buffer.from(value).toString(), isDelete];
 
 describe('history', () => {
-  it('of a key lists the writes of valid transactions only, newest first', async () => {
+  it("lists only the writes of valid transactions in a key's history, newest first", async () => {
     const blocks = [
       blockOf(0, [{ a: '0' }]),
       blockOf(1, [{ a: '1', b: '1' }, { a: '2' }, { a: 'never' }]),
@@ -121,7 +121,7 @@ describe('history', () => {
     await expect(history.commit(blocks[2] as BlockView, new Uint8Array(1))).rejects.toMatchObject({ code: 'order' });
   });
 
-  it('begins at a snapshot', async () => {
+  it('starts the history at a snapshot', async () => {
     await using history = await HistoryDatabase.open(next());
     await history.startAt({ block: 7, tx: 3 });
     expect(history.nextBlock).toBe(8);

@@ -59,7 +59,7 @@ async function commit(state: MemoryStateDatabase, number: number, runs: readonly
 }
 
 describe('private data', () => {
-  it('is written beside its hash, with the same version, and read again', async () => {
+  it('writes private data beside its hash with the same version, and reads it back', async () => {
     const state = new MemoryStateDatabase();
     await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     expect(await state.get(privateNamespace('cc', 'col'), 'k')).toEqual({
@@ -76,7 +76,7 @@ describe('private data', () => {
     expect(await state.get(privateNamespace('cc', 'col'), 'k')).toBeNull();
   });
 
-  it('gets the new version of its hash when only its metadata is written', async () => {
+  it('gives a private value the new version of its hash when only its metadata is written', async () => {
     const state = new MemoryStateDatabase();
     await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     await commit(state, 2, [
@@ -90,7 +90,7 @@ describe('private data', () => {
     });
   });
 
-  it('that this peer lacks is distinguished from data that does not exist', async () => {
+  it('distinguishes private data that this peer lacks from data that does not exist', async () => {
     const state = new MemoryStateDatabase();
     const { publicBytes } = await simulate(state, (one) => one.setPrivateData('cc', 'col', 'k', bytes('secret')));
     const block = testBlock(1, [{ results: publicBytes }]);
@@ -108,7 +108,7 @@ describe('private data', () => {
     });
   });
 
-  it('is refused if its hash differs from the hash in the block, or if no transaction refers to it', async () => {
+  it('refuses private data whose hash differs from the hash in the block, or that no transaction refers to', async () => {
     const state = new MemoryStateDatabase();
     const { block, result, sets } = await commit(state, 1, [
       (one) => one.setPrivateData('cc', 'col', 'k', bytes('secret')),
@@ -124,7 +124,7 @@ describe('private data', () => {
     await addPrivateUpdates(block, result, [{ tx: 7, collections: [forged] }], state);
   });
 
-  it('that is purged is deleted, unless it was written again', async () => {
+  it('deletes purged private data, unless it was written again', async () => {
     const state = new MemoryStateDatabase();
     await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     const { result } = await commit(state, 2, [
@@ -146,7 +146,7 @@ describe('private data', () => {
     expect(result.updates.getPrivate('cc', 'col', 'unseen')?.value).toBeNull();
   });
 
-  it('expires with its hash unless it was rewritten since, and a stale private value is deleted without its hash', async () => {
+  it('expires a private value and its hash unless they were rewritten, and deletes a stale value but keeps its newer hash', async () => {
     const state = new MemoryStateDatabase();
     const first = await commit(state, 1, [
       async (one) => {
@@ -196,7 +196,7 @@ describe('private data', () => {
     expect([...(await validateAndPrepare(late, new Uint8Array(1), state)).codes]).toEqual([MVCC_READ_CONFLICT]);
   });
 
-  it('that this peer does not have expires by its hash alone', async () => {
+  it('expires only the hash if this peer does not have the private value', async () => {
     const state = new MemoryStateDatabase();
     const { block, result } = await commit(state, 1, [(one) => one.setPrivateData('cc', 'col', 'k', bytes('secret'))]);
     const updates = new StateUpdates();

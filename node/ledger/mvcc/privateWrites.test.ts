@@ -164,7 +164,7 @@ it('purges earlier writes, but not the writes of the same or a later transaction
 });
 
 // Fabric, core/ledger/kvledger/txmgmt/pvtstatepurgemgmt/purge_mgr.go.
-it('deletes an expired hash and an expired value only if each was not rewritten since', async () => {
+it('deletes an expired hash or value only if it has not been rewritten since', async () => {
   const state = new MemoryStateDatabase();
   const first = { a: '1', b: '1', c: '1' };
   await commit(state, 1, [publicOf(first)], [setOf(0, first)]);

@@ -281,7 +281,7 @@ describe('writes', () => {
     expect(metadata.getPublic('ns', 'k')).toEqual(gone);
   });
 
-  it('adds up the flags of repeated writes to one key in a transaction, as Go does', async () => {
+  it('sums the operation flags of repeated writes to one key in a transaction, as Go does', async () => {
     const state = await stateOf(1);
     const twice = await updatesOf(state, [rwset({ writes: [put('k0000', '1'), put('k0000', '2')] })]);
     // Two puts add up to a change of metadata alone: the value stays.

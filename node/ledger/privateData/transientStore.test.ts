@@ -52,7 +52,7 @@ describe('the transient store', () => {
 });
 
 describe('private data of other organisations', () => {
-  it('is limited per sender, whose oldest data is removed to make room', async () => {
+  it("limits the data stored per sender, and removes the sender's oldest data to make room", async () => {
     const options = { maxBytesPerSender: 10_000 };
     let store = await TransientStore.open(folder, 'mychannel', options);
     const there = async () => {

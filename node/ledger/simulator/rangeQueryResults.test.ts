@@ -67,12 +67,12 @@ function summed(all: readonly ReadView[], degree: number) {
 }
 
 describe('results of a range query', () => {
-  it.each([0, 1, 49, 50])('are listed individually if there are %i', (count) => {
+  it.each([0, 1, 49, 50])('lists the results of a range query individually if there are %i', (count) => {
     expect(summed(reads(count), 50)).toEqual({ reads: reads(count), merkle: null });
   });
 
   it.each([51, 52, 102, 2550, 2551, 2600, 2601, 2602, 5500])(
-    'are summarised in a Merkle tree of degree 50 if there are %i',
+    'summarises the results of a range query in a Merkle tree of degree 50 if there are %i',
     (count) => {
       const { reads: listed, merkle } = summed(reads(count), 50);
       expect(listed).toEqual([]);
@@ -80,7 +80,7 @@ describe('results of a range query', () => {
     },
   );
 
-  it('give the same Merkle tree whether it is built incrementally or at once, for any count and degree', () => {
+  it('builds the same Merkle tree incrementally and at once, for any count and degree', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 6 }), fc.nat(400), (degree, extra) => {
         const all = reads(degree + 1 + extra);

@@ -110,7 +110,7 @@ describe('the record of rich queries', () => {
     expect(one.takeRichQueries('cc')).toBeUndefined();
   });
 
-  it('counts the shapes beyond its limit in one entry', async () => {
+  it('counts all query shapes beyond the limit in one entry', async () => {
     const { one } = await simulator();
     for (let n = 0; n < 40; n++) {
       await one.executeQuery('cc', `{"selector":{"f${n}":1}}`);

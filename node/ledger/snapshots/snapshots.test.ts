@@ -70,7 +70,7 @@ function files(of: string): Record<string, string> {
 
 describe('a snapshot of a recorded channel', () => {
   for (const set of sets) {
-    it(`of ${set.name} can be joined from, continues with the next block, and is exported again with the same hash`, async () => {
+    it(`joins from a snapshot of ${set.name}, continues with the next block, and exports the snapshot again with the same hash`, async () => {
       const last = set.blocks.length - 3;
       const state = new MemoryStateDatabase();
       const blocks = await BlockStore.open(join(folder, 'first'), set.channel);
@@ -118,7 +118,7 @@ describe('a snapshot of a recorded channel', () => {
 });
 
 describe('a snapshot of private data', () => {
-  it('contains hashes and collections, and the private data that this peer is eligible for counts as missing after joining', async () => {
+  it('exports hashes and collections, and marks the private data that the peer is eligible for as missing after it joins', async () => {
     const set = vendoredBlocks('v2.5.9');
     const blocks = await BlockStore.open(join(folder, 'first'), set.channel);
     for (const { bytes: recorded } of set.blocks) {
@@ -179,7 +179,7 @@ async function small(): Promise<string> {
 }
 
 describe('the files', () => {
-  it("have Fabric's format: a format byte, counted entries, and JSON as Go prints it", async () => {
+  it("writes snapshot files in Fabric's format: a format byte, counted entries, and JSON as Go prints it", async () => {
     const at = await small();
     const txIds = readFileSync(join(at, 'txids.data'));
     expect([txIds[0], txIds[1]]).toEqual([1, 64]);
@@ -198,7 +198,7 @@ describe('the files', () => {
     expect(existsSync(`${at}.partial`)).toBe(false);
   });
 
-  it('are refused when one is altered, left out or added', async () => {
+  it('refuses a snapshot if a file is altered, missing or added', async () => {
     const at = await small();
     for (const name of readdirSync(at)) {
       const path = join(at, name);
@@ -223,7 +223,7 @@ describe('the files', () => {
     await expect(verifySnapshot(at)).rejects.toMatchObject({ code: 'malformed' });
   });
 
-  it('return entries of any size, and a typed error if they are truncated or declare too large a length', async () => {
+  it('reads entries of any size, and throws a typed error if a file is truncated or declares too large a length', async () => {
     const path = join(folder, 'file');
     const writer = await SnapshotFileWriter.create(path);
     const sizes = [0, 1, 127, 128, 300_000, 5, 262_144, 700_000];

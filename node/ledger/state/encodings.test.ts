@@ -14,13 +14,13 @@ const height = fc.record({ block: number, tx: number });
 const bytes = fc.uint8Array({ maxLength: 300 });
 
 describe('heights', () => {
-  it('are the bytes that Go writes', () => {
+  it('encodes heights to the same bytes as Go', () => {
     expect([...encodeHeight({ block: 0, tx: 0 })]).toEqual([0, 0]);
     expect([...encodeHeight({ block: 10, tx: 20 })]).toEqual([1, 10, 1, 20]);
     expect([...encodeHeight({ block: 256, tx: 2 ** 32 })]).toEqual([2, 1, 0, 5, 1, 0, 0, 0, 0]);
   });
 
-  it('round-trip, and keep their order when encoded', () => {
+  it('round-trips heights, and preserves their order when they are encoded', () => {
     fc.assert(
       fc.property(height, height, (first, second) => {
         expect(decodeHeight(encodeHeight(first)).height).toEqual(first);
@@ -31,7 +31,7 @@ describe('heights', () => {
   });
 
   it.each([[[]], [[2, 1]], [[9, 0, 0, 0, 0, 0, 0, 0, 0, 0]], [[8, 255, 255, 255, 255, 255, 255, 255, 255]]])(
-    'refuse %j',
+    'refuses %j as a height',
     (stored) => {
       expect(() => readOrderedNumber(Uint8Array.from(stored), 0)).toThrow(StateError);
     },
@@ -94,7 +94,7 @@ function outerLength(inner: number): number {
 const text = (field: number, value: string) => [(field << 3) | 2, value.length, ...Buffer.from(value)];
 const message = (fields: number[]) => [0x0a, fields.length, ...fields];
 
-it('writes enter the commit hash in order, each name once, without the configuration', () => {
+it('encodes writes for the commit hash in order, omits repeated namespace and collection names, and leaves out the configuration', () => {
   const updates = new StateUpdates();
   const version = { block: 1, tx: 2 };
   const put = (value: string | null) => ({

@@ -13,7 +13,7 @@ function bytesOrder(first: string, second: string): number {
 }
 
 describe('order of keys', () => {
-  it('is the order of their UTF-8 bytes', () => {
+  it('orders keys by their UTF-8 bytes', () => {
     fc.assert(
       fc.property(key, key, (first, second) => {
         expect(Math.sign(compareKeys(first, second))).toBe(bytesOrder(first, second));
@@ -48,7 +48,7 @@ describe('sorted set', () => {
     );
   });
 
-  it('stays in order over many runs', () => {
+  it('keeps thousands of keys in order as they are added and deleted', () => {
     const set = new SortedKeySet([]);
     const keys = Array.from({ length: 5000 }, (_, index) => `key${(index * 7919) % 5000}`);
     for (const one of keys) {

@@ -30,7 +30,7 @@ async function writeAndKill(blocks: number): Promise<number> {
   return Number(text.slice(0, text.lastIndexOf('\n')).split('\n').at(-1));
 }
 
-it('a writer killed at any moment leaves whole blocks, and every block that it reported as written', async () => {
+it('keeps only whole blocks, including every block reported as written, when the writer is killed at any moment', async () => {
   let last = -1;
   for (const blocks of [1, 7, 40, 3, 200]) {
     const known = await writeAndKill(blocks);

@@ -78,14 +78,14 @@ describe('a checkpoint of state', () => {
     expect(await all((await readStateCheckpoint(file)) as MemoryStateDatabase)).toEqual(before);
   });
 
-  it('is null if nothing was committed, or if there is no file', async () => {
+  it('returns null if nothing was committed, or if there is no checkpoint file', async () => {
     const file = join(folder, 'none');
     expect(await writeStateCheckpoint(new MemoryStateDatabase(), file)).toBeNull();
     expect(await readStateCheckpoint(file)).toBeNull();
     expect((await readdir(folder)).filter((name) => name.startsWith('none'))).toEqual([]);
   });
 
-  it('that is cut or altered anywhere is refused', async () => {
+  it('refuses a checkpoint that is truncated or altered anywhere', async () => {
     const file = join(folder, 'small');
     const state = new MemoryStateDatabase();
     await state.apply(publicUpdates(300, { ns: { a: '1', b: '2' } }), { block: 300, tx: 2 });
@@ -102,7 +102,7 @@ describe('a checkpoint of state', () => {
     }
   });
 
-  it('reports an error if it cannot be written or read', async () => {
+  it('reports an error if the checkpoint cannot be written or read', async () => {
     const state = await filled();
     await expect(writeStateCheckpoint(state, join(folder, 'no', 'folder'))).rejects.toMatchObject({ code: 'io' });
     await expect(readStateCheckpoint(folder)).rejects.toMatchObject({ code: 'io' });

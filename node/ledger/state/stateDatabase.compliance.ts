@@ -167,7 +167,7 @@ export function stateDatabaseCompliance(
   });
 
   describe('ranges', () => {
-    it('come in the order of UTF-8, from start (included) to end (excluded)', async () => {
+    it('returns a range in UTF-8 order, including the start key and excluding the end key', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: Object.fromEntries(KEYS.map((key) => [key, key])), nt: { a: 'x' } }), {
         block: 1,
@@ -192,7 +192,7 @@ export function stateDatabaseCompliance(
       });
     });
 
-    it('reflect inserts and deletes that are made after the first range query', async () => {
+    it('reflects inserts and deletes that are made after the first range query', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { b: '1', d: '1' } }), { block: 1, tx: 0 });
       expect(await keysOf(db, 'ns')).toEqual(['b', 'd']);
@@ -202,7 +202,7 @@ export function stateDatabaseCompliance(
       expect(await keysOf(db, 'ns')).toEqual([]);
     });
 
-    it('come in pages, each starting at the bookmark of the one before', async () => {
+    it('returns a range in pages, each starting at the bookmark of the previous page', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: Object.fromEntries(KEYS.map((key) => [key, key])) }), { block: 1, tx: 0 });
       for (const size of [1, 2, 5, KEYS.length, 100]) {
@@ -222,7 +222,7 @@ export function stateDatabaseCompliance(
       expect((await db.page('ns', '', '', 0)).entries).toHaveLength(KEYS.length);
     });
 
-    it('can be abandoned before their end, and can be long', async () => {
+    it('iterates over long ranges, and lets the reader stop early', async () => {
       await using db = await open();
       const many = Object.fromEntries(Array.from({ length: 3000 }, (_, index) => [`k${index}`, String(index)]));
       await db.apply(publicUpdates(1, { ns: many }), { block: 1, tx: 0 });
@@ -235,7 +235,7 @@ export function stateDatabaseCompliance(
   });
 
   describe('batches', () => {
-    it('for older blocks leave the savepoint where it is', async () => {
+    it('does not move the savepoint for batches of older blocks', async () => {
       await using db = await open();
       await db.apply(publicUpdates(5, { ns: { a: '5' } }), { block: 5, tx: 9 });
       await db.apply(publicUpdates(2, { ns: { b: '2' } }), null);
@@ -243,7 +243,7 @@ export function stateDatabaseCompliance(
       expect((await db.get('ns', 'b'))?.version).toEqual({ block: 2, tx: 0 });
     });
 
-    it('are refused entirely at or below the savepoint', async () => {
+    it('refuses a whole batch at or below the savepoint', async () => {
       await using db = await open();
       await db.apply(publicUpdates(5, { ns: { a: '5' } }), { block: 5, tx: 9 });
       expect(await codeOf(() => db.apply(publicUpdates(5, { ns: { a: 'x' } }), { block: 5, tx: 10 }))).toBe('order');
@@ -251,7 +251,7 @@ export function stateDatabaseCompliance(
       expect(text((await db.get('ns', 'a'))?.value ?? value(''))).toBe('5');
     });
 
-    it('are applied in the order of the calls', async () => {
+    it('applies batches in the order of the calls', async () => {
       await using db = await open();
       const writes = Array.from({ length: 50 }, (_, index) =>
         db.apply(publicUpdates(index + 1, { ns: { a: String(index + 1) } }), { block: index + 1, tx: 0 }),
@@ -263,7 +263,7 @@ export function stateDatabaseCompliance(
   });
 
   describe('snapshots', () => {
-    it('show the state as it was when they were taken', async () => {
+    it('shows the state as it was when the snapshot was taken', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { a: '1', b: '1', d: '1' } }), { block: 1, tx: 0 });
       await using before = db.snapshot();
@@ -284,7 +284,7 @@ export function stateDatabaseCompliance(
       });
     });
 
-    it('of the same state are closed independently', async () => {
+    it('closes snapshots of the same state independently', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { a: '1' } }), { block: 1, tx: 0 });
       const [first, second] = [db.snapshot(), db.snapshot()];
@@ -306,7 +306,7 @@ export function stateDatabaseCompliance(
       expect(await shown(after)).toEqual(['a2', 'b2']);
     });
 
-    it('cannot be read once they are closed', async () => {
+    it('refuses reads from a closed snapshot', async () => {
       await using db = await open();
       const snapshot = db.snapshot();
       await snapshot.close();
@@ -363,7 +363,7 @@ export function stateDatabaseCompliance(
     });
   });
 
-  it('throws when it is closed', async () => {
+  it('throws when the database is closed', async () => {
     const db = await open();
     await db.close();
     expect(await codeOf(() => db.get('ns', 'a'))).toBe('closed');

@@ -121,7 +121,7 @@ async function outcome(stream: FrameStream): Promise<string> {
 }
 
 describe('messages between BFT consenters', () => {
-  it('arrive in order with their sender and channel, over one connection', async () => {
+  it('delivers messages in order with their sender and channel, over one connection', async () => {
     const { sender, receiver, both, channel } = await twoMembers();
     receiver.open(both, 'two');
     for (const payload of [Buffer.from('a'), new Uint8Array(5_000_000), Buffer.from('c')]) {
@@ -135,7 +135,7 @@ describe('messages between BFT consenters', () => {
     expect(await receiver.registry.metrics()).toContain('cluster_comm_ingress_stream_count 2');
   });
 
-  it('wait while the handler has no room, without delaying the other kind', async () => {
+  it('holds envelopes back while the handler has no room, without delaying consensus messages', async () => {
     const { receiver, channel } = await twoMembers();
     const room = Promise.withResolvers<void>();
     receiver.room = room.promise;
@@ -148,7 +148,7 @@ describe('messages between BFT consenters', () => {
     expect(receiver.received).toEqual(['one 1 submits a', 'one 1 says c', 'one 1 submits b']);
   });
 
-  it('reach a restarted chain over the stream that was open before the restart', async () => {
+  it('delivers messages to a restarted chain over the stream that was open before the restart', async () => {
     const { sender, receiver, both } = await twoMembers();
     const stream = await introduced(await dial(receiver), sender.signer);
     await say(stream, 'a');
@@ -158,7 +158,7 @@ describe('messages between BFT consenters', () => {
     expect(receiver.received).toEqual(['one 1 says a', 'one 1 says last']);
   });
 
-  it('are refused for an unknown member, and beyond 128 MiB of envelopes for one member', async () => {
+  it('refuses messages for an unknown member, and more than 128 MiB of envelopes for one member', async () => {
     const { channel } = await twoMembers();
     expect(channel.sendConsensus(3, Buffer.from('a'))).toBe(false);
     await expect(channel.submit(1, Buffer.from('a'))).rejects.toThrow('node 1 is not a consenter of channel one');
@@ -168,14 +168,14 @@ describe('messages between BFT consenters', () => {
     await expect(sent.at(-1)).rejects.toThrow('128 envelopes wait already');
   });
 
-  it("are refused by an orderer that has not joined the channel, and the sender's error hints at the cause", async () => {
+  it("refuses messages for a channel that the orderer has not joined, and the sender's error hints at the cause", async () => {
     const [sender, receiver] = [await start(1), await start(2)];
     sender.open([receiver.member]).sendConsensus(2, Buffer.from('a'));
     await until(() => sender.warnings.length > 0);
     expect(sender.warnings).toEqual([expect.stringMatching(/access denied.*its log has the reason/)]);
   });
 
-  it("are not sent to a server whose certificate is not from the member's organisation", async () => {
+  it("sends no messages to a server whose certificate is not from the member's organisation", async () => {
     const [sender, impostor] = [await start(1), await start(2, issue(issueAuthority('other', 'test', new Date())))];
     impostor.open([sender.member]);
     await expect(sender.open([impostor.member]).submit(2, Buffer.from('a'))).rejects.toThrow(/certificate/);
@@ -184,7 +184,7 @@ describe('messages between BFT consenters', () => {
 });
 
 describe("the first message of a BFT consenter's stream", () => {
-  it('is verified and encoded as Go does it', async () => {
+  it('verifies and encodes the authentication request as Go does', async () => {
     const { auth } = decodeNodeStepRequest(GO_BFT.authRequest) as { auth: AuthRequest };
     const { publicKey } = GO_BFT.certificateOf(auth.from);
     expect(auth).toMatchObject({ version: 0, to: 2, channel: 'mychannel' });
@@ -200,7 +200,7 @@ describe("the first message of a BFT consenter's stream", () => {
     ['claims to be from the receiver', { from: 2 }, 'node 2 is not another consenter'],
     ["is signed with another member's key", { from: 3 }, 'it is not signed by node 3'],
     ['is meant for another member', { to: 3 }, 'it is meant for node 3, but this orderer is node 2'],
-  ])('is refused if it %s', async (_, changes, reason) => {
+  ])('refuses an authentication request that %s', async (_, changes, reason) => {
     const [sender, receiver] = [await start(1), await start(2)];
     const third = { ...sender.member, id: 3, identity: Buffer.from(issue().certificatePem) };
     receiver.open([sender.member, third]);
@@ -210,7 +210,7 @@ describe("the first message of a BFT consenter's stream", () => {
     expect(receiver.received).toEqual([]);
   });
 
-  it("is refused on another connection, even if it carries that connection's session binding", async () => {
+  it("refuses an authentication request on another connection, even if it carries that connection's session binding", async () => {
     const { sender, receiver } = await twoMembers();
     const [own, other] = [await dial(receiver), await dial(receiver)];
     const [original, replay, rebound] = [own.stream(STEP), other.stream(STEP), other.stream(STEP)];
@@ -232,7 +232,7 @@ describe("the first message of a BFT consenter's stream", () => {
   it.each([
     ['a consensus message', Buffer.concat(encodeNodeConsensus(Buffer.from('a')))],
     ['not protobuf', Uint8Array.of(0xff)],
-  ])('is refused if it is %s', async (_, first) => {
+  ])('refuses a stream whose first message is %s', async (_, first) => {
     const { receiver } = await twoMembers();
     const stream = (await dial(receiver)).stream(STEP);
     await stream.send(first);
@@ -245,7 +245,7 @@ describe("an authenticated BFT consenter's stream", () => {
   it.each([
     ['is removed', () => []],
     ['gets a new key', (member: BftMember) => [{ ...member, identity: Buffer.from(issue().certificatePem) }]],
-  ])('ends when the member %s, and a new one is refused', async (_, next) => {
+  ])('ends the stream when the member %s, and refuses a new stream', async (_, next) => {
     const { sender, receiver, theirs } = await twoMembers();
     const client = await dial(receiver);
     const stream = await introduced(client, sender.signer);
@@ -257,7 +257,7 @@ describe("an authenticated BFT consenter's stream", () => {
     expect(receiver.received).toEqual(['one 1 says a']);
   });
 
-  it('ends when the member opens four newer streams, even while its handler applies backpressure', async () => {
+  it('ends the stream when the member opens four newer streams, even while its handler applies backpressure', async () => {
     const { sender, receiver } = await twoMembers();
     const client = await dial(receiver);
     const streams: FrameStream[] = [];
@@ -271,7 +271,7 @@ describe("an authenticated BFT consenter's stream", () => {
     expect(await receiver.registry.metrics()).toContain('cluster_comm_ingress_stream_count 4');
   });
 
-  it('cannot change its sender with a second authentication', async () => {
+  it('does not let a second authentication change the sender of a stream', async () => {
     const { sender, receiver } = await twoMembers();
     const stream = await introduced(await dial(receiver), sender.signer);
     await stream.send(encodeAuthRequest(await signed(stream, sender.signer)));

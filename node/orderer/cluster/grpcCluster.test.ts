@@ -121,7 +121,7 @@ function renewed(old: Issued, days: number): Issued {
 }
 
 describe('messages between consenters', () => {
-  it('arrive in order with their sender, also those larger than the windows of HTTP/2', async () => {
+  it('delivers messages in order with their sender, even if they exceed the HTTP/2 window', async () => {
     const { channel, receiver } = await pair();
     channel.sendConsensus(2, Buffer.from('a'), Buffer.from(' with metadata'));
     channel.sendConsensus(2, new Uint8Array(12_000_000), NONE);
@@ -137,7 +137,7 @@ describe('messages between consenters', () => {
     ]);
   });
 
-  it('are batched if envelopes were written recently, and are all sent when the channel closes', async () => {
+  it('batches envelopes that closely follow an earlier envelope, and sends them all when the channel closes', async () => {
     const { channel, receiver } = await pair();
     const submit = (word: string) => channel.submit(2, Buffer.from(word), 0, DAY_MS);
     await submit('first');
@@ -151,7 +151,7 @@ describe('messages between consenters', () => {
     expect(receiver.received.slice(2)).toEqual(['one 1 submits at 0: second', 'one 1 submits at 0: third']);
   });
 
-  it("of two channels share a connection, and carry the sender's ID in each channel", async () => {
+  it("shares one connection between two channels, and uses the sender's ID in each channel", async () => {
     const { channel, sender, receiver } = await pair();
     const other = sender.open([receiver.member], 'two');
     receiver.open([{ ...sender.member, id: 7 }], 'two');
@@ -170,7 +170,7 @@ describe('messages between consenters', () => {
     expect(sender.failures).toEqual([]);
   });
 
-  it('are dropped and counted when the buffer for consensus is full', async () => {
+  it('drops and counts consensus messages when their buffer is full', async () => {
     const { channel, sender, receiver } = await pair({ sendBufferSize: 2 });
     expect(['a', 'b', 'c'].map((message) => say(channel, message))).toEqual([true, true, false]);
     expect(await sender.metric('msg_dropped_count')).toEqual([`{host="${HOST}",channel="one"} 1`]);
@@ -181,14 +181,14 @@ describe('messages between consenters', () => {
     expect(receiver.received).toEqual(['one 1: a', 'one 1: b']);
   });
 
-  it('are refused above General.MaxSendMsgSize, or for an unknown member', async () => {
+  it('refuses messages above General.MaxSendMsgSize, or for an unknown member', async () => {
     const { channel } = await pair({ maxSendBytes: 100 });
     expect([say(channel, 'a'.repeat(100)), channel.sendConsensus(3, NONE, NONE)]).toEqual([false, false]);
     await expect(channel.submit(2, new Uint8Array(100), 0)).rejects.toThrow('General.MaxSendMsgSize');
     await expect(channel.submit(3, NONE, 0)).rejects.toThrow('node 3 is not a consenter of channel one');
   });
 
-  it('for consensus are delivered while envelopes wait for room at the receiver', async () => {
+  it('delivers consensus messages while envelopes wait for room at the receiver', async () => {
     const { channel, receiver } = await pair({ rpcTimeoutMs: 600_000 });
     const room = Promise.withResolvers<void>();
     receiver.room = room.promise;
@@ -205,7 +205,7 @@ describe('messages between consenters', () => {
     await until(() => receiver.received.length === 201);
   });
 
-  it('fail when the receiver takes nothing for General.Cluster.RPCTimeout', async () => {
+  it('fails a send when the receiver reads nothing for General.Cluster.RPCTimeout', async () => {
     const { channel, sender, receiver } = await pair({ rpcTimeoutMs: 50 });
     const room = Promise.withResolvers<void>();
     receiver.room = room.promise;
@@ -215,7 +215,7 @@ describe('messages between consenters', () => {
     room.resolve();
   });
 
-  it('that the receiver has not read are discarded when the sender cancels its submits', async () => {
+  it('discards messages that the receiver has not read when the sender cancels its submits', async () => {
     const { channel, sender, receiver } = await pair();
     const room = Promise.withResolvers<void>();
     receiver.room = room.promise;
@@ -235,7 +235,7 @@ describe('messages between consenters', () => {
     expect(sender.failures).toEqual([]);
   });
 
-  it('reach a member again after its restart, with one warning for repeated failures', async () => {
+  it('reaches a member again after its restart, with one warning for repeated failures', async () => {
     const { channel, sender, receiver } = await pair();
     say(channel, 'before');
     await first(receiver.received);
@@ -246,7 +246,7 @@ describe('messages between consenters', () => {
     await until(() => (say(channel, 'after'), receiver.received.includes('one 1: after')));
   });
 
-  it('that are queued still reach a member that is removed, or when the sender stops', async () => {
+  it('still delivers queued messages when the member is removed or the sender stops', async () => {
     const { channel, sender, receiver } = await pair();
     say(channel, 'a');
     await first(receiver.received);
@@ -262,7 +262,7 @@ describe('messages between consenters', () => {
     expect(await sender.metric('egress_tls_connection_count')).toEqual([' 0']);
   });
 
-  it("go to a member's new endpoint, and the old stream is reported as failed", async () => {
+  it("sends to a member's new endpoint, and reports the old stream as failed", async () => {
     const { channel, sender, receiver } = await pair();
     say(channel, 'a');
     await first(receiver.received);

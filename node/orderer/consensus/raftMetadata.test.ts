@@ -15,7 +15,7 @@ describe.each(VERSIONS)('the configuration of a Go network (%s)', (version) => {
   const { blocks } = vendoredBlocks(version);
   const bundle = ChannelBundle.fromBlock(BlockView.fromBytes((blocks[0] as (typeof blocks)[0]).bytes));
 
-  it('has consenters with valid certificates, each of which finds itself in the list', () => {
+  it('reads consenters with valid certificates, and finds each consenter in the list by its certificate', () => {
     const consenters = checkedRaftMetadata(bundle).getConsentersList();
     expect(consenters.length).toBeGreaterThan(0);
     for (const [index, consenter] of consenters.entries()) {
@@ -28,7 +28,7 @@ describe.each(VERSIONS)('the configuration of a Go network (%s)', (version) => {
 describe('a configuration of etcdraft', () => {
   const network = new OrdererNetwork();
 
-  it('may have consenters whose certificates have expired, or are not valid yet', () => {
+  it('accepts consenters whose certificates have expired, or are not valid yet', () => {
     for (const [notBefore, notAfter] of [
       ['2001-01-01', '2002-01-01'],
       ['2090-01-01', '2091-01-01'],
@@ -39,7 +39,7 @@ describe('a configuration of etcdraft', () => {
     }
   });
 
-  it('is refused with a duplicate consenter or invalid options', () => {
+  it('refuses a configuration with a duplicate consenter or invalid options', () => {
     const twice = network.genesis({}, [network.server, network.server]);
     expect(() => checkedRaftMetadata(bundleOf(twice))).toThrow('duplicate consenter: orderer1.example.com:7050');
     const none = network.genesis({ maxInflightBlocks: 0 });
@@ -91,7 +91,7 @@ it.each<readonly [options: Options | null, error: string]>([
   [['500ms', 5, 5, 5], 'ElectionTick (5) must be greater than HeartbeatTick (5)'],
   [['soon', 10, 1, 5], 'failed to parse TickInterval (soon) to time duration'],
   [['0s', 10, 1, 5], 'TickInterval cannot be zero'],
-])('options %j of etcdraft: %s', (options, error) => {
+])('validates the etcdraft options %j: %s', (options, error) => {
   expect(errorOf(options)).toBe(error);
 });
 
@@ -99,7 +99,7 @@ const broken = (): never => {
   throw new ProtoError('malformed', 'etcdraft.ConfigMetadata', 'cut off');
 };
 
-it('metadata of etcdraft can be read, and so can the certificates in them', () => {
+it('requires readable etcdraft metadata with readable certificates', () => {
   expect(checkedError(() => null)).toBe('consensus type other is not etcdraft');
   expect(checkedError(broken)).toContain('failed to unmarshal etcdraft metadata configuration');
   expect(errorOf(['500ms', 10, 1, 5], Uint8Array.of(1))).toContain('has invalid certificate: parsing tls client cert');

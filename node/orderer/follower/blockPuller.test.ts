@@ -117,7 +117,7 @@ describe('a block puller', () => {
     expect(pulled).toHaveLength(5);
   });
 
-  it("reports in Go's words that the channel's policy forbids it to pull", async () => {
+  it("reports with Go's message that the channel's policy forbids it to pull blocks", async () => {
     const { puller, append, warnings } = await pulling([Object.assign(holding(good), { denial: 'not a reader' })]);
     const stop = new AbortController();
     const retrying = append(puller.upTo(1, stop.signal)).catch(() => {});
@@ -146,7 +146,7 @@ describe('a block puller', () => {
     expect(pulled).toHaveLength(3);
   });
 
-  it('ends with the reason of its signal while it retries', async () => {
+  it('fails with the abort reason if its signal is aborted while it retries', async () => {
     const { puller, append, warnings } = await pulling([holding(good.slice(0, 1))]);
     const stop = new AbortController();
     const done = append(puller.upTo(4, stop.signal));
@@ -155,7 +155,7 @@ describe('a block puller', () => {
     await expect(done).rejects.toThrow('halted');
   });
 
-  it('finds the last configuration block of the longest chain, and none once it has that block', async () => {
+  it('finds the last configuration block of the longest chain, and returns null once it has that block', async () => {
     const { puller, append } = await pulling([holding(good.slice(0, 2)), holding(good)]);
     expect((await puller.lastConfig(NEVER))?.hash).toEqual(good[2]?.hash);
     await append(puller.upTo(2, NEVER));

@@ -88,7 +88,7 @@ describe('a block puller among BFT orderers', () => {
     });
   });
 
-  it('gets signed blocks that only one orderer shows', async () => {
+  it('pulls signed blocks even if only one orderer has them', async () => {
     expect((await pulled([genesis], [good, [genesis], [genesis]])).hashes).toEqual(hashesOf(good));
   });
 
@@ -122,7 +122,7 @@ describe('a block puller among BFT orderers', () => {
     });
   });
 
-  it('accepts a genesis block only if more orderers serve it than may be faulty', async () => {
+  it('accepts a genesis block only if more than f orderers serve it', async () => {
     const others = ['a', 'b', 'c'].map((name) => [genesisWith([`${name}.invalid:7050`])]);
     expect(await pulled([], [good, ...others], onboard)).toEqual({
       hashes: [],

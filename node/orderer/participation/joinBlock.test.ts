@@ -66,7 +66,7 @@ it.each<readonly [what: string, bytes: Uint8Array, message: string]>([
   ['another type', withHeader(headerOf(CONFIG, 'mychannel')), 'invalid config update envelope: bad type'],
   ['a message', withHeader(headerOf(MESSAGE, 'mychannel')), 'invalid config update envelope: bad type'],
   ['no channel', withHeader(headerOf(CONFIG_UPDATE, '')), 'invalid config update envelope: empty channel id'],
-])('an envelope with an update: %s', (_what, bytes, message) => {
+])('refuses an invalid update envelope: %s', (_what, bytes, message) => {
   expect(messageOf(() => readUpdateEnvelope(bytes))).toContain(message);
 });
 
@@ -77,7 +77,7 @@ it('reads the channel ID from an update', async () => {
 
 const later = (metadata: readonly Uint8Array[]) => BlockView.fromBytes(changed({ number: 5, metadata }));
 
-it('a later block names the last configuration', () => {
+it('reads the number of the last configuration block, and fails if a later block does not name it', () => {
   expect(lastConfigOf(genesis)).toBe(0);
   expect(messageOf(() => lastConfigOf(later([NOTHING])))).toBe(
     'block 5 does not reference the last configuration block',

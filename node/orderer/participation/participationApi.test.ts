@@ -241,7 +241,7 @@ describe('a join block is refused', () => {
       () => network.genesis({}, [new OrdererNetwork().server]).bytes,
       /^cannot join: failed to determine cluster membership from join-block: failed to validate config metadata of ordering config: consenter orderer0.example.com:7050 has invalid certificate: verifying tls client cert with serial number \d+: x509: the name of the issuing CA matches, but its key does not/u,
     ],
-  ])('%s', async (_, block, error) => {
+  ])('refuses a join block %s', async (_, block, error) => {
     await open();
     const answer = await joinBy(block());
     expect(answer.status).toBe(400);
@@ -250,7 +250,7 @@ describe('a join block is refused', () => {
     expect(readdirSync(join(folder.path, 'ledger', 'pendingops', 'join'))).toEqual([]);
   });
 
-  it('for a channel that already exists, and the response names the allowed methods', async () => {
+  it('refuses a join block for a channel that already exists, and names the allowed methods in the response', async () => {
     await open();
     await joinBy(network.genesis().bytes);
     expect(await joinBy(network.genesis().bytes)).toMatchObject({
@@ -264,7 +264,7 @@ describe('a join block is refused', () => {
 describe('a request is refused', () => {
   const file = { name: 'config-block', filename: 'a', content: new Uint8Array(1) };
 
-  it('with an invalid multipart form', async () => {
+  it('refuses a request with an invalid multipart form', async () => {
     await open();
     expect(await upload('POST', [{ ...file, name: 'other' }])).toMatchObject({
       status: 400,
@@ -284,7 +284,7 @@ describe('a request is refused', () => {
     }
   });
 
-  it('above the maximum body size', async () => {
+  it('refuses a request above the maximum body size', async () => {
     await open();
     const content = new Uint8Array(1024 * 1024);
     expect(await upload('POST', [{ ...file, content }])).toMatchObject({
@@ -293,7 +293,7 @@ describe('a request is refused', () => {
     });
   });
 
-  it('with a wrong content type, Accept header, method or path', async () => {
+  it('refuses a request with a wrong content type, Accept header, method or path', async () => {
     await open();
     const channels = '/participation/v1/channels';
     expect(await ask('POST', channels, { headers: { 'content-type': 'text/plain' } })).toMatchObject({
@@ -323,7 +323,7 @@ describe('a request is refused', () => {
     expect(await ask('GET', '/participation/v1/')).toMatchObject({ status: 302, headers: { location: channels } });
   });
 
-  it('from a client without a certificate, or with a certificate from another CA', async () => {
+  it('refuses a request from a client without a certificate, or with a certificate from another CA', async () => {
     await open();
     await expect(ask('GET', '/participation/v1/channels', { client: null })).rejects.toThrow(
       /certificate required|socket hang up|ECONNRESET/u,
@@ -339,7 +339,7 @@ describe('a request is refused', () => {
     expect(await ask('GET', '/participation/v1/channels')).toMatchObject({ status: 200 });
   });
 
-  it('when the API is switched off', async () => {
+  it('refuses a request when the API is switched off', async () => {
     await open({ participation: { ...participation, enabled: false } });
     expect(await ask('GET', '/participation/v1/channels')).toMatchObject({
       status: 503,
@@ -348,7 +348,7 @@ describe('a request is refused', () => {
   });
 });
 
-it('is served without TLS too', async () => {
+it('serves requests without TLS too', async () => {
   await open({ participation: { ...participation, tls: null } });
   const status = await new Promise((resolve, reject) => {
     const options = {
@@ -370,7 +370,7 @@ it('is served without TLS too', async () => {
 const ledger = (...parts: readonly string[]): string => join(folder.path, 'ledger', ...parts);
 
 describe('an operation that a crash interrupted', () => {
-  it('that was joining a channel is finished at the next start', async () => {
+  it('finishes an interrupted join at the next start', async () => {
     mkdirSync(ledger('pendingops', 'join'), { recursive: true });
     writeFileSync(ledger('pendingops', 'join', 'mychannel.join'), network.genesis().bytes);
     await open();
@@ -378,7 +378,7 @@ describe('an operation that a crash interrupted', () => {
     expect(readdirSync(ledger('pendingops', 'join'))).toEqual([]);
   });
 
-  it('that was removing a channel is finished at the next start', async () => {
+  it('finishes an interrupted removal at the next start', async () => {
     await open();
     await joinBy(network.genesis().bytes);
     await orderer.close();
@@ -389,7 +389,7 @@ describe('an operation that a crash interrupted', () => {
     expect(readdirSync(ledger('pendingops', 'remove'))).toEqual([]);
   });
 
-  it('leaves no channel behind that has no blocks', async () => {
+  it('leaves no channel without blocks behind after a crash', async () => {
     mkdirSync(ledger('chains', 'mychannel'), { recursive: true });
     await open();
     expect(orderer.registrar.list()).toEqual([]);

@@ -86,17 +86,20 @@ describe("the start on a Go orderer's folders", () => {
     ['bft-proposed', 'consenter', 'active'],
     ['follower', 'follower', 'active'],
     ['onboarding', 'follower', 'onboarding'],
-  ] as const)('continues the orderer %s as a %s that is %s, also after a restart', async (name, relation, status) => {
-    using go = copyOf(name);
-    const first = await infoAfterStart(go);
-    expect(first).toMatchObject({ consensusRelation: relation, status });
-    expect(first.height > 1).toBe(status === 'active');
-    expect(await infoAfterStart(go)).toMatchObject({ consensusRelation: relation, status });
-    expect(existsSync(go.path('index/CURRENT'))).toBe(false);
-    expect(go.find('etcdraft/wal/mychannel/*.wal').map((path) => statSync(path).isDirectory())).toEqual([true, true]);
-  });
+  ] as const)(
+    'resumes the Go orderer %s as a %s that is %s, and again after a restart',
+    async (name, relation, status) => {
+      using go = copyOf(name);
+      const first = await infoAfterStart(go);
+      expect(first).toMatchObject({ consensusRelation: relation, status });
+      expect(first.height > 1).toBe(status === 'active');
+      expect(await infoAfterStart(go)).toMatchObject({ consensusRelation: relation, status });
+      expect(existsSync(go.path('index/CURRENT'))).toBe(false);
+      expect(go.find('etcdraft/wal/mychannel/*.wal').map((path) => statSync(path).isDirectory())).toEqual([true, true]);
+    },
+  );
 
-  it("refuses while Go's lock is held, and starts when it is released", async () => {
+  it("refuses to start while Go's lock is held, and starts when it is released", async () => {
     using go = copyOf('raft-single');
     const before = go.contents();
     {
@@ -172,7 +175,7 @@ describe("the start on a Go orderer's folders", () => {
 });
 
 describe("the saved state of Go's Raft", () => {
-  it('keeps term, vote, snapshot and the entry that is in no block, and refuses a second vote in that term', async () => {
+  it('keeps the term, vote, snapshot and the entry that is not in a block yet, and refuses a second vote in that term', async () => {
     using go = copyOf('raft-leader');
     const expected = await goRaftLog(go);
     const { term, vote, commit } = expected.hardState;
@@ -197,7 +200,7 @@ describe("the saved state of Go's Raft", () => {
     expect(plain((await ownRaftLog(go))?.entries)).toEqual(plain(entries.slice(0, -1)));
   });
 
-  it('starts from the snapshot before a damaged one, and writes a torn block again from the log', async () => {
+  it('starts from the previous snapshot if the latest is damaged, and rewrites a partly written block from the log', async () => {
     using go = copyOf('raft-leader');
     using intact = copyOf('raft-leader');
     const { height } = await infoAfterStart(intact);
@@ -211,7 +214,7 @@ describe("the saved state of Go's Raft", () => {
     await orderer.close();
   });
 
-  it('arrives at the same log after a failure at any change of a file', async () => {
+  it('produces the same log after a failure at any file operation', async () => {
     using intact = copyOf('raft-leader');
     const expected = plain(await goRaftLog(intact));
     let failures = 0;
@@ -267,7 +270,7 @@ describe("the saved votes of Go's SmartBFT", () => {
     expect(inFlight?.commit).toMatchObject({ view: 0, seq: 2, digest, signature: { signer: 4 } });
   });
 
-  it('stays out of the view that it has left, if the record of the new view is torn', async () => {
+  it('does not return to a view that it has left, even if the record of the new view is incomplete', async () => {
     using go = copyOf('bft-new-view');
     truncateSync(go.path(BFT_WAL), statSync(go.path(BFT_WAL)).size - 3);
     expect(await recovered(go)).toMatchObject({ view: 0, target: 1 });

@@ -95,7 +95,7 @@ describe.each(['leveldb', 'memory'] as const)('with the state in %s', (state) =>
     [{ name: 'reset' }, 1, HEIGHT],
     [ROLLBACK, 3, HEIGHT],
     [{ name: 'rebuild-dbs' }, HEIGHT, 0],
-  ] as const)('%j leads to the same ledger and private data again', async (command, height, formerHeight) => {
+  ] as const)('rebuilds the same ledger and private data after %j', async (command, height, formerHeight) => {
     await using own = await fullPeer({ state, blockFiles: { maxFileBytes: 2 * BLOCKS[3]!.length + 1000 } });
     const before = await own.contents();
     expect(before.state.filter((line) => line.includes('$$p'))).toHaveLength(3);
@@ -189,7 +189,7 @@ it('rebuild-dbs repairs a damaged block index', async () => {
 });
 
 describe('a command that was interrupted', () => {
-  it.each(['repetition', 'start'])('is completed by a %s', async (way) => {
+  it.each(['repetition', 'start'])('completes an interrupted command at the next %s', async (way) => {
     await using own = await fullPeer({ blockFiles: { maxFileBytes: 1 } });
     const before = await own.contents();
     // A folder cannot be removed like a file, so the command fails between two block files.
@@ -206,7 +206,7 @@ describe('a command that was interrupted', () => {
 });
 
 describe('a command changes nothing', () => {
-  it('while a channel is open, or the lock is taken', async () => {
+  it('changes nothing while a channel is open or the lock is held', async () => {
     await using own = await fullPeer();
     await expect(maintain({ name: 'reset' }, own.modules)).rejects.toMatchObject({ code: 'in_use' });
     {
@@ -216,7 +216,7 @@ describe('a command changes nothing', () => {
     expect((await own.peer.restart()).channel(CHANNEL)?.height).toBe(HEIGHT);
   });
 
-  it('if it names no channel or block of the peer, or has nothing to upgrade', async () => {
+  it('changes nothing if the command names an unknown channel or block, or has nothing to upgrade', async () => {
     await using own = await fullPeer();
     await expect(own.run({ ...ROLLBACK, block: 5 })).rejects.toThrow('less than the biggest block number [5]');
     await expect(own.run({ ...ROLLBACK, channelId: '../x' })).rejects.toThrow('ledgerID [../x] does not exist');
@@ -225,7 +225,7 @@ describe('a command changes nothing', () => {
     expect((await own.peer.restart()).channel(CHANNEL)?.height).toBe(HEIGHT);
   });
 
-  it('if the state of a channel came from a snapshot', async () => {
+  it('changes nothing if the state of a channel came from a snapshot', async () => {
     await using own = await fullPeer();
     using snapshots = temporaryFolder();
     await own.channel().ledger.snapshot(join(snapshots.path, 'one'));

@@ -53,7 +53,7 @@ it('a peer does not wait for the former height of a channel that Go has paused s
   );
 });
 
-it('a peer completes an interrupted unjoin, and then takes the channel from the Go peer that has run since', async () => {
+it('a peer completes an interrupted unjoin, and then takes the channel over from a Go peer that has run in the meantime', async () => {
   using folder = await GoPeerFolder.of('fromSnapshot');
   await folder.takeOver();
   const { folders } = folder;

@@ -110,7 +110,7 @@ afterEach(() => {
 });
 
 describe("the checks of a Go peer's folder", () => {
-  it.each(REFUSALS)('refuse $what, and leave all files as they were', async ({ recording, cause, code, says }) => {
+  it.each(REFUSALS)('refuses $what, and leaves all files as they were', async ({ recording, cause, code, says }) => {
     using folder = await GoPeerFolder.of(recording ?? 'late');
     await cause(folder);
     const before = folder.files();
@@ -118,7 +118,7 @@ describe("the checks of a Go peer's folder", () => {
     expect(folder.files()).toEqual(before);
   });
 
-  it('refuse ledgers that are larger than the free space', async () => {
+  it('refuses ledgers that are larger than the free space', async () => {
     using folder = await GoPeerFolder.of('late');
     const { blocks, bsize } = statfsSync(folder.root);
     const sparse = join(folder.go.path('ledgers'), 'large');
@@ -127,7 +127,7 @@ describe("the checks of a Go peer's folder", () => {
     await expect(folder.prepare()).rejects.toThrow(/needs about \d+ MiB, but \d+ MiB are free\. Enlarge the disk/);
   });
 
-  it("refuse to finish if Go's files change meanwhile", async () => {
+  it("refuses to finish if Go's files change during the takeover", async () => {
     using folder = await GoPeerFolder.of('early');
     await using takeover = await folder.prepare();
     await folder.edit('channels', 'x', 'Go has run');
@@ -136,7 +136,7 @@ describe("the checks of a Go peer's folder", () => {
 });
 
 describe("Go's lock", () => {
-  it('is held until the peer stops, and a folder whose lock is held is refused', async () => {
+  it("holds Go's lock until the peer stops, and refuses a folder whose lock is already held", async () => {
     using folder = await GoPeerFolder.of('early');
     const lockAsGo = () => spawnSync('flock', ['-n', join(folder.go.path('lock'), 'LOCK'), 'true']).status;
     {
@@ -147,7 +147,7 @@ describe("Go's lock", () => {
     expect(lockAsGo()).toBe(0);
   });
 
-  it("stops the takeover where the program flock is missing, because Go's peer might be running", async () => {
+  it("stops the takeover if the flock program is missing, because Go's peer might be running", async () => {
     using folder = await GoPeerFolder.of('early');
     vi.stubEnv('PATH', folder.root);
     await expect(folder.prepare()).rejects.toThrow('without the program flock');

@@ -67,7 +67,7 @@ describe("the takeover of a Go peer's folder", () => {
     expect(await folder.contents()).toEqual(LATE_CONTENTS);
   });
 
-  it('is pending exactly when the Go peer was the last to run in the folder', async () => {
+  it('reports a pending takeover exactly when the Go peer was the last to run in the folder', async () => {
     using folder = await GoPeerFolder.of('early');
     await expect(refusePendingTakeover(folder.root)).rejects.toThrow('Run ftl peer node start first');
     await folder.takeOver();
@@ -91,7 +91,7 @@ describe("the takeover of a Go peer's folder", () => {
     expect([ledger.blocks.firstBlock, ledger.height, ledger.history?.savepoint?.block]).toEqual([15, 19, 18]);
   });
 
-  it('expires data from before a snapshot that the ledger has received since', async () => {
+  it("expires private data that predates the ledger's snapshot but was received after it", async () => {
     using source = await GoPeerFolder.of('early');
     await source.takeOver();
     await using ledger = await source.ledger();
@@ -183,7 +183,7 @@ describe('an interrupted takeover', () => {
   it.each([
     ['late', LATE_CONTENTS, [0, 6, 15]],
     ['fromSnapshot', FROM_SNAPSHOT_CONTENTS, [15, 19]],
-  ] as const)('of %s loses nothing to a kill at any step', async (recording, contents, heights) => {
+  ] as const)('loses nothing when a takeover of %s is killed at any step', async (recording, contents, heights) => {
     using stack = new DisposableStack();
     const folder = stack.use(await GoPeerFolder.of(recording));
     // A kill leaves the files as they are at that moment.

@@ -51,19 +51,19 @@ function open(keys: Readonly<Record<string, string>> = {}): ReturnType<typeof op
 }
 
 describe("with the endpoint of Fabric's sample files", needs('posix'), () => {
-  it('runs processes and warns if the engine is unreachable, unless containers are required', async () => {
+  it('runs chaincode as processes and warns if the container engine is unreachable, unless containers are required', async () => {
     expect(await open()).toBeNull();
     expect(warnings).toEqual([expect.stringContaining('Set ftl.chaincode.runAs')]);
     expect(await open({ 'ftl.chaincode.runAs': 'container' })).not.toBeNull();
   });
 
-  it('keeps running processes after an upgrade, although there is an engine', async () => {
+  it('keeps running chaincode as processes after an upgrade, although a container engine is available', async () => {
     await using _ = await listen(sampleSocket());
     await buildInto(join(folder.path, 'builds/basic'), 'ftl node', async () => true);
     expect(await open()).toBeNull();
   });
 
-  it('never falls back to processes once it has found an engine', async () => {
+  it('never falls back to processes once it has found a container engine', async () => {
     {
       await using _ = await listen(sampleSocket());
       await expect((await open())?.ping()).resolves.toBeUndefined();
@@ -126,16 +126,20 @@ it('refuses a label that Docker does not allow in the name of an image', () => {
   expect(() => namesOf('dev-peer0', 'a_:1')).toThrow("breaks Docker's repository naming rules");
 });
 
-it('tells its containers from those of a peer with the same settings and another disk', needs('posix'), async () => {
-  await using engine = await listen(sampleSocket());
-  const searches: unknown[] = [];
-  engine.on('request', ({ url }) => searches.push(url));
-  const start = async (): Promise<unknown> => {
-    await (await open())?.removeLeftovers();
-    return searches.at(-1);
-  };
-  const first = await start();
-  expect(await start()).toBe(first);
-  rmSync(join(folder.path, 'builds'), { recursive: true });
-  expect(await start()).not.toBe(first);
-});
+it(
+  'distinguishes its own containers from those of a peer with the same settings but another disk',
+  needs('posix'),
+  async () => {
+    await using engine = await listen(sampleSocket());
+    const searches: unknown[] = [];
+    engine.on('request', ({ url }) => searches.push(url));
+    const start = async (): Promise<unknown> => {
+      await (await open())?.removeLeftovers();
+      return searches.at(-1);
+    };
+    const first = await start();
+    expect(await start()).toBe(first);
+    rmSync(join(folder.path, 'builds'), { recursive: true });
+    expect(await start()).not.toBe(first);
+  },
+);

@@ -7,7 +7,7 @@ it.each([
   ['chaincode.golang.runtime', '$(BASE_DOCKER_NS)/fabric-baseos:$(ARCH)-$(BASE_VERSION)', 'golang'],
   ['chaincode.builder', '$(OTHER)/ccenv', 'golang'],
   ['chaincode.node.runtime', 'a/../b', 'node'],
-])('refuses %s: %s only in a build of the type %s', (key, name, type) => {
+])('refuses the invalid image setting %s: %s, but only when it builds chaincode of the type %s', (key, name, type) => {
   const settings = containerSettingsOf({ 'vm.endpoint': 'unix:///srv/engine.sock', [key]: name }) as ContainerSettings;
   const platform = (one: string) => platformOf({ type: one, path: '', label: 'notes' }, settings, {});
   expect(platform('java').runtime.name).toBe('hyperledger/fabric-javaenv:2.5');

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { metadataDatabase, namespaceDatabase } from './databaseNames.ts';
 
-it('names of databases have no capitals and no dots', () => {
+it('builds database names without capital letters or dots', () => {
   expect(namespaceDatabase('my.channel', 'myCC$$pOrg1')).toBe('my$channel_my$c$c$$p$org1');
   expect([metadataDatabase('my.channel'), namespaceDatabase('my.channel', '')]).toEqual(['my$channel_', 'my$channel_']);
 });

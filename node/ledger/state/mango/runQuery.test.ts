@@ -38,7 +38,7 @@ describe('rich queries in the peer', () => {
     expect(await find({ selector: { a: { $regex: '^(a+)+$' } } })).toEqual([]);
   });
 
-  it('treats the names of prototypes as ordinary fields', async () => {
+  it('treats __proto__ and constructor as ordinary field names', async () => {
     const { find } = await peerWith({ k: { a: JSON.parse('{"__proto__":{"x":1}}') as unknown } });
     expect(await find({ selector: { constructor: { $exists: false } }, fields: ['a.__proto__.x'] })).toEqual([
       'k {"a":{"__proto__":{"x":1}}}',
@@ -57,7 +57,7 @@ describe('rich queries in the peer', () => {
     ['so much work for one document', { a: { $regex: '(a|b){900}c' } }],
     ['so much work for one document', { list: { $in: Array.from({ length: 1000 }, () => 'x') } }],
     ['JSON with more than 100 levels', nested(200)],
-  ])('refuses %s by name', async (name, selector) => {
+  ])('refuses %s, and names it in the error', async (name, selector) => {
     const { find } = await peerWith({ k: { a: 'a'.repeat(20_000), list: Array.from({ length: 2000 }, () => 1) } });
     await expect(find({ selector })).rejects.toThrow(`rich queries in the peer do not support ${name}`);
   });

@@ -10,7 +10,7 @@ import { until } from '#test/kit/until.ts';
 const idOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
 
 describe('four BFT orderers', () => {
-  it('order a request that only a stopping follower has, a censored request, and exactly once an update that was sent to all', async () => {
+  it('orders an update sent to all orderers exactly once, a censored request, and a request that only a stopping follower has', async () => {
     const censored = new Set<string>();
     await using cluster = await OrdererCluster.start({
       size: 4,
@@ -44,7 +44,7 @@ describe('four BFT orderers', () => {
     expect(await orderedUpTo(orderer, idOf(lonely))).toEqual([idOf(unwanted), idOf(lonely)]);
   });
 
-  it('let an orderer catch up with the replication policy `simple`, and serve the block that removes it', async () => {
+  it('lets an orderer catch up with the replication policy `simple`, and serves the block that removes that orderer', async () => {
     const bftLog = chainLines();
     await using cluster = await OrdererCluster.start({
       size: 4,
@@ -68,7 +68,7 @@ describe('four BFT orderers', () => {
     expect((await late.orderer.registrar.fetchBlock('mychannel', 'config')).number).toBe(3);
   });
 
-  it('migrate from Raft without a restart, including an orderer that is down meanwhile, and only with the same consenters', async () => {
+  it('migrates from Raft without a restart, even if an orderer is down, and only with the same consenters', async () => {
     await using cluster = await OrdererCluster.start({ size: 4, channel: { v3: true } });
     await cluster.joinAll();
     const { nodes } = cluster;

@@ -74,7 +74,7 @@ describe('a BFT consenter', () => {
     });
   });
 
-  it('logs its view at the level info, and the steps of a block only at the level debug', async () => {
+  it('logs its view at info level, and the steps of a block only at debug level', async () => {
     const bftLog = { ...chainLines(), isDebug: false };
     await start({ maxMessageCount: 1 }, { bftLog });
     await answer(network.transaction());
@@ -143,7 +143,7 @@ describe('a BFT consenter', () => {
     await blockOf(orderer, 1);
   });
 
-  it('lets requests wait in their order while the pool is full, and refuses them after 5 seconds', async () => {
+  it('queues requests in order while the pool is full, and refuses them after 5 seconds', async () => {
     const timers = new VirtualClock();
     await start({ maxMessageCount: 1, bft: { requestPoolSize: 1 } }, { timers });
     const { consenter } = chainOf(orderer);

@@ -7,7 +7,7 @@ import { encodeMessage } from './core/wire.ts';
 
 const complaint = (nextView: number) => ({ type: 'viewChange', nextView, reason: '' }) as const;
 
-it('keeps the records of a BFT consenter over restarts until a later save supersedes them, and drops a torn one', async () => {
+it("keeps a BFT consenter's records across restarts until a later save supersedes them, and drops a partly written record", async () => {
   using folder = temporaryFolder();
   const restartAndSave = async (nextView: number, supersedes: boolean) => {
     // Each save starts a file.

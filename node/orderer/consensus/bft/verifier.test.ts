@@ -75,7 +75,7 @@ const listOf = (all: readonly Uint8Array[]) =>
   all.reduce((list, one) => list.element(1, one), new WireWriter()).finish();
 
 describe("blocks of Go's BFT orderers", () => {
-  it('verify as proposals with their commit signatures, and are assembled and written byte for byte', async () => {
+  it("verifies Go's blocks as proposals with their commit signatures, and assembles and writes them byte for byte", async () => {
     let [previous, bundle] = [recorded(0), ChannelBundle.fromBlock(recorded(0))];
     expect(checkedBftConfig(bundle).nodes).toEqual([1, 2, 3, 4]);
     expect(decisionOfBlock(previous, 0)).toMatchObject({ proposal: { verificationSequence: -1 }, signatures: [] });
@@ -97,7 +97,7 @@ describe("blocks of Go's BFT orderers", () => {
   });
 
   it.each([0, 1])(
-    "are refused if their signed value is cut %i bytes after the last configuration's number",
+    "refuses a block whose signed value is truncated %i bytes after the last configuration's number",
     async (more) => {
       const block = recorded(1);
       const slot = common.Metadata.deserializeBinary(block.metadata[0]!);
@@ -158,7 +158,7 @@ describe('the verifier of a BFT consenter', () => {
     await expect(verifier.proposal(proposal())).rejects.toThrow(reason);
   });
 
-  it('accepts a proposal without the deprecated slot of the last configuration, but not with a wrong one', async () => {
+  it('accepts a proposal whose deprecated last-configuration metadata is empty, but not if it is wrong', async () => {
     const proposal = propose(blockOf([good]));
     const { data, metadata } = blockOfProposal(proposal);
     const withSlot = (slot: Uint8Array): Proposal => ({
@@ -169,7 +169,7 @@ describe('the verifier of a BFT consenter', () => {
     await expect(verifier.proposal(withSlot(Uint8Array.of(1)))).rejects.toThrow("block's metadata");
   });
 
-  it('refuses an empty slot of the last configuration if that is not block 0, as Go does', async () => {
+  it('refuses empty last-configuration metadata unless the last configuration is block 0, as Go does', async () => {
     const config = await configFrom(await network.update(bundle, { ...channel, maxMessageCount: 3 }));
     const proposal = propose(blockOf([config.bytes]));
     const { data, metadata } = blockOfProposal(proposal);
@@ -177,7 +177,7 @@ describe('the verifier of a BFT consenter', () => {
     await expect(verifier.proposal({ ...proposal, payload })).rejects.toThrow("block's metadata");
   });
 
-  it('does not verify a request of the pool again, unless its bytes differ', async () => {
+  it('does not verify a request again that is already in the pool, unless its bytes differ', async () => {
     const request = requestOf(EnvelopeView.fromBytes(good), 0);
     const pooling = verifierAfter(genesis, bundle, [request]);
     const check = vi.spyOn(CreatorCheck.prototype, 'check');
@@ -186,7 +186,7 @@ describe('the verifier of a BFT consenter', () => {
     await expect(pooling.proposal(propose(blockOf([forged])))).rejects.toThrow('permission denied');
   });
 
-  it('accepts a configuration only alone in its block, and only if it results from its update', async () => {
+  it('accepts a configuration only if it is alone in its block and results from its update', async () => {
     const update = await network.update(bundle, { ...channel, maxMessageCount: 3 });
     const [config, copy] = [await configFrom(update), await configFrom(update)];
     expect(await verifier.proposal(propose(blockOf([config.bytes])))).toEqual([requestIdOf(copy)]);
@@ -203,7 +203,7 @@ describe('the verifier of a BFT consenter', () => {
     await expect(verifier.proposal(propose(blockOf([swapped])))).rejects.toThrow('does not match calculated');
   });
 
-  it('refuses a configuration that is joined to a transaction, because a block with both has the same hash', async () => {
+  it('refuses a configuration that is concatenated with a transaction, because a block with both has the same hash', async () => {
     const config = await configFrom(await network.update(bundle, { ...channel, maxMessageCount: 3 }));
     const joined = new Uint8Array([...good, ...config.bytes]);
     await expect(verifier.proposal(propose(blockOf([joined])))).rejects.toThrow('the configuration is not encoded');
@@ -222,7 +222,7 @@ describe('the verifier of a BFT consenter', () => {
     });
   });
 
-  it("accepts a commit signature only of its consenter, for its own proposal's header, view and data", async () => {
+  it("accepts a commit signature only from the consenter that it names, and only for that proposal's header, view and data", async () => {
     const proposal = propose(blockOf([good]));
     const signature = await signProposal(network.signer, 1, proposal);
     const other = propose(blockOf([network.transaction()]));

@@ -56,7 +56,7 @@ describe('a topic that does not continue the ledger', () => {
     expect((await second.chain.block(1))?.hash).toEqual((await first.chain.block(1))?.hash);
   });
 
-  it('does not create a deleted topic, and continues the longest chain on a new one that every consenter adopts', async () => {
+  it('does not recreate a deleted topic, and continues the longest chain on a new topic that every consenter adopts', async () => {
     await using channel = await onKafka(2);
     const { kafka, first, second } = channel;
     await channel.agreed();
@@ -119,7 +119,7 @@ describe('a topic that does not continue the ledger', () => {
     expect(await channel.agreed()).toEqual([]);
   });
 
-  it('fails for expired offsets until another orderer has their blocks', async () => {
+  it('fails on expired offsets until another orderer can serve the missing blocks', async () => {
     await using channel = await onKafka(2);
     const { topic, first, second } = channel;
     await channel.agreed();
@@ -135,7 +135,7 @@ describe('a topic that does not continue the ledger', () => {
     expect(second.role).toBe('consenter active');
   });
 
-  it.each(['is shorter', 'has grown again'])('stops at a log that has lost records and %s', async (how) => {
+  it.each(['is shorter', 'has grown again'])("stops if the topic's log has lost records and %s", async (how) => {
     await using channel = await onKafka(1);
     const { topic, first } = channel;
     await channel.agreed();
@@ -150,7 +150,7 @@ describe('a topic that does not continue the ledger', () => {
   it.each([
     ['a time-to-cut of another chain', 3, 'another orderer cuts a block 1 that this one cannot cut'],
     ['a message of an unknown kind', 99, 'holds a message of a later release'],
-  ])('stops at %s', async (_, kind, words) => {
+  ])('stops when it reads %s', async (_, kind, words) => {
     await using channel = await onKafka(1, { channel: { batchTimeout: '1h' } });
     await channel.cluster.send(channel.first, 1);
     const other = Buffer.from('other');
@@ -162,7 +162,7 @@ describe('a topic that does not continue the ledger', () => {
 });
 
 describe('errors', () => {
-  it('refuses a message above the limit of the topic, and takes it once the limit is raised', async () => {
+  it("refuses a message above the topic's limit, and accepts it once the limit is raised", async () => {
     const kafka = new MemoryKafka();
     const topic = kafka.create(50_000);
     await using channel = await onKafka(1, { partitions: () => kafka.partitions(), retryMs: 5 });

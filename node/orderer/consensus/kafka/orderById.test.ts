@@ -72,7 +72,7 @@ const REPLICATE = Reflect.get(Payloads.prototype, 'replicate');
 const txIdOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
 
 describe('three orderers that order by ID on Kafka', () => {
-  it('post less than 100 bytes for a transaction of any size, and keep the order of a stream', async () => {
+  it('posts less than 100 bytes to Kafka for a transaction of any size, and keeps the order of a stream', async () => {
     await using cluster = await three({ maxMessageCount: 3, batchTimeout: '1h' });
     const [a, , c] = cluster.trio;
     const envelopes = [400_000, 10, 3000].map((bytes) => cluster.network.transaction({ bytes }));
@@ -82,7 +82,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await until(async () => (await consensusTraffic(c)).byId === 3);
   });
 
-  it('order a transaction whose orderer is killed, using the payload that another orderer holds', async () => {
+  it('orders a transaction whose orderer is killed, using the payload that another orderer holds', async () => {
     await using cluster = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const [a, b, c] = cluster.trio;
     await c.kill();
@@ -94,7 +94,7 @@ describe('three orderers that order by ID on Kafka', () => {
     expect((await consensusTraffic(c)).fetched).toBeGreaterThan(0);
   });
 
-  it('wait while all holders of a payload are down, and order whole envelopes while no majority is running', async () => {
+  it('waits while all holders of a payload are down, and orders whole envelopes while no majority is running', async () => {
     await using cluster = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const [a, b, c] = cluster.trio;
     await c.kill();
@@ -112,7 +112,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await expect.poll(async () => (await consensusTraffic(c)).inFull, { timeout: 30_000 }).toBeGreaterThanOrEqual(2);
   });
 
-  it('all skip a reference whose lease ends with the batch before it, also after a restart, and order its envelope once', async () => {
+  it('skips a reference on all orderers if its lease ends with the previous batch, even after a restart, and orders its envelope once', async () => {
     await using cluster = await three({ preferredMaxBytes: 30_000, batchTimeout: '1h' });
     const [a, b] = cluster.trio;
     const envelopes = [1, 2, 3].map(() => cluster.network.transaction({ bytes: 20_000 }));
@@ -131,7 +131,7 @@ describe('three orderers that order by ID on Kafka', () => {
     expect((await consensusTraffic(a)).inFull).toBe(1);
   });
 
-  it('order a transaction once if its reference follows a configuration that its orderer had not read yet', async () => {
+  it('orders a transaction once if its reference follows a configuration that its orderer had not read yet', async () => {
     await using cluster = await three();
     const [a, b] = cluster.trio;
     const stall = Promise.withResolvers<void>();
@@ -150,7 +150,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await expect.poll(() => consensusTraffic(a), { timeout: 30_000 }).toMatchObject({ inFull: 1 });
   });
 
-  it('continue to order by ID after a migration to Raft', async () => {
+  it('continues to order by ID after a migration to Raft', async () => {
     await using cluster = await three();
     const [a, , c] = cluster.trio;
     const ids = await cluster.send(c, 2);
@@ -172,7 +172,7 @@ describe('three orderers that order by ID on Kafka', () => {
   });
 });
 
-it('gets the blocks of lost payloads from a consenter that was added later, when the only founder is joined again with the genesis block', async () => {
+it('pulls the blocks of lost payloads from a consenter that was added later, when the only founding consenter rejoins with the genesis block', async () => {
   const kafka = new MemoryKafka();
   const setup = { size: 1, partitions: () => kafka.partitions(), channel: { orderById: true } };
   await using channel = await KafkaChannel.start(setup);

@@ -61,7 +61,7 @@ it('cuts a batch by its timeout although Kafka fails at shorter intervals than t
   expect(await channel.idsIn(1)).toEqual(sent);
 });
 
-it('posts each stale message once although they take more writes than succeed between two failures', async () => {
+it('reposts each stale message once, although Kafka fails before all of them can be written', async () => {
   const options = { maxMessageCount: 12, batchTimeout: '1h' };
   await using channel = await onFlakyKafka({ ...options, maxMessageCount: 5 });
   await channel.cluster.reconfigure([channel.node], options);

@@ -30,12 +30,15 @@ describe('the IDs of consenters', () => {
     ['adbc', [1, 4, 2, 3], 5, { type: 'add', nodeId: 4 }],
     ['ca', [3, 1], 4, { type: 'remove', nodeId: 2 }],
     ['dac', [2, 1, 3], 4, { type: 'renew', nodeId: 2 }],
-  ])('follow the client certificates from abc to %s', (names, ids, nextId, expected) => {
-    const { next, step } = changeMembership(founded('abc'), listed(names));
-    expect([idsOf(next), next.nextId, step]).toEqual([ids, nextId, expected]);
-  });
+  ])(
+    'tracks consenter IDs by client certificate when the consenters change from abc to %s',
+    (names, ids, nextId, expected) => {
+      const { next, step } = changeMembership(founded('abc'), listed(names));
+      expect([idsOf(next), next.nextId, step]).toEqual([ids, nextId, expected]);
+    },
+  );
 
-  it('are not reused for a consenter that returns', () => {
+  it('does not reuse the ID of a consenter that is removed and added again', () => {
     const { next } = changeMembership(founded('abc'), listed('ab'));
     const { membership } = readBlockMetadata(encodeBlockMetadata(next, 9), listed('ab'));
     expect(idsOf(changeMembership(membership, listed('abc')).next)).toEqual([1, 2, 4]);
@@ -45,17 +48,17 @@ describe('the IDs of consenters', () => {
     ['abcde', 'add 2 node(s), remove 0 node(s)'],
     ['a', 'add 0 node(s), remove 2 node(s)'],
     ['ade', 'add 2 node(s), remove 2 node(s)'],
-  ])('cannot change from abc to %s in one update', (names, changes) => {
+  ])('refuses to change the consenters from abc to %s in one update', (names, changes) => {
     expect(() => changeMembership(founded('abc'), listed(names))).toThrow(`requested changes: ${changes}`);
   });
 
-  it('must be as many as the consenters', () => {
+  it('requires as many IDs as there are consenters', () => {
     expect(() => readBlockMetadata(encodeBlockMetadata(founded('ab'), 9), listed('abc'))).toThrow(
       'the last block has 2 consenter IDs, but the configuration has 3 consenters',
     );
   });
 
-  it.each(VERSIONS)('are written as in the blocks of a Go orderer (%s)', (version) => {
+  it.each(VERSIONS)('writes consenter IDs as in the blocks of a Go orderer (%s)', (version) => {
     const [genesis, first] = vendoredBlocks(version).blocks.map(({ bytes }) => BlockView.fromBytes(bytes));
     const consenters = consentersOf(bundleOf(genesis as BlockView)) as ListedConsenter[];
     const written = consenterMetadataOf(first as BlockView);

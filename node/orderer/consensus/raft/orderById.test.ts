@@ -69,7 +69,7 @@ describe('a Raft cluster that orders by ID', () => {
     expect(await ticked.ordered(a, [b], ids)).toEqual([ids]);
   });
 
-  it('deletes payloads, even if never ordered, and serves payloads from the blocks to an orderer that was down', async () => {
+  it('deletes payloads even if they were never ordered, and serves payloads from blocks to an orderer that was down', async () => {
     const blocks = { ...ORDERER_DEFAULTS.blocks, durability: 'each' } as const;
     await using ticked = await three({}, { blocks, payloads: { maxBytes: 1e9, segmentBytes: 1 } });
     const { cluster, nodes } = ticked;
@@ -135,7 +135,7 @@ describe('a Raft cluster that orders by ID', () => {
     expect(lost).toHaveBeenCalledOnce();
   });
 
-  it('pulls the block from another orderer if no consenter gives one of its payloads', async () => {
+  it('pulls the block from another orderer if no consenter can supply one of its payloads', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;

@@ -47,7 +47,7 @@ async function elected(nodes: readonly ClusterNode[]): Promise<ClusterNode> {
 const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).map(({ hash }) => Buffer.from(hash));
 
 describe('a Raft cluster of three', () => {
-  it('orders through a follower, numbers consenters and entries as Go does, and hands over at once when it stops', async () => {
+  it('orders through a follower, numbers consenters and entries as Go does, and transfers leadership at once when the leader stops', async () => {
     await using ticked = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -72,7 +72,7 @@ describe('a Raft cluster of three', () => {
     expect(await hashesOf(b)).toEqual(await hashesOf(c));
   });
 
-  it('hands over at a stop to the follower that has not just restarted, although their logs are equal', async () => {
+  it('transfers leadership on stop to the follower that has not just restarted, although both followers have equal logs', async () => {
     await using ticked = await three();
     const [a, b, c] = ticked.nodes;
     await ticked.kill(b);
@@ -83,7 +83,7 @@ describe('a Raft cluster of three', () => {
     expect((await elected([b, c])).name).toBe(c.name);
   });
 
-  it('orders what the leader holds when its channel is removed, and starts no election', async () => {
+  it("orders the leader's pending messages when the channel is removed from the leader, and starts no election", async () => {
     await using ticked = await three({ maxMessageCount: 2, batchTimeout: '1h' });
     const [a, b, c] = ticked.nodes;
     const pending = await ticked.cluster.send(a, 1);
@@ -112,7 +112,7 @@ describe('a Raft cluster of three', () => {
     expect(ordered).toHaveLength(4);
   });
 
-  it('lets a partitioned leader accept messages until it steps down, stay healthy, and later order them once', async () => {
+  it('lets a partitioned leader accept messages until it steps down, keeps it healthy, and later orders each message once', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -135,7 +135,7 @@ describe('a Raft cluster of three', () => {
     expect(await ticked.ordered(b, nodes, all)).toEqual([all, all, all]);
   });
 
-  it('sends a snapshot to a consenter that has missed blocks and a configuration, which restarts from it', async () => {
+  it('sends a snapshot to a consenter that has missed blocks and a configuration, and the consenter restarts from that snapshot', async () => {
     await using ticked = await three({ snapshotIntervalSize: 1 });
     const { cluster, nodes } = ticked;
     const [a, , c] = nodes;
@@ -155,7 +155,7 @@ describe('a Raft cluster of three', () => {
     expect(await lastMetadata(c)).toEqual(await lastMetadata(a));
   });
 
-  it('replaces a leader that cannot write its ledger, which resumes when it can', async () => {
+  it('replaces a leader that cannot write its ledger, and that orderer resumes once it can write again', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -179,7 +179,7 @@ describe('a Raft cluster of three', () => {
 });
 
 describe('a Raft consenter with a problem of its own', () => {
-  it('stops with the cause and the remedy if it returns without entries that it has confirmed', async () => {
+  it('stops with the cause and the remedy if it restarts without entries that it has acknowledged', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -197,7 +197,7 @@ describe('a Raft consenter with a problem of its own', () => {
     await ticked.ordered(a, [a, b], await cluster.send(b, 1));
   });
 
-  it('takes no part if its log ends before the entry of its last block', async () => {
+  it('fails the consenter if its Raft log ends before the entry of its last block', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, , c] = nodes;
@@ -214,7 +214,7 @@ describe('a Raft consenter with a problem of its own', () => {
     expect(c.chain.failure).toMatch(/ends at entry \d+, but this orderer wrote block 2 from entry/u);
   });
 
-  it('orders what a replaced consenter had accepted, if its pending log is put back', async () => {
+  it('orders the messages that a replaced consenter had accepted, if its pending log is restored', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -257,7 +257,7 @@ describe('a Raft consenter with a problem of its own', () => {
 });
 
 describe('the consenters of a Raft channel', () => {
-  it('grow from one to three and shrink to one by removing the leader each time, and never reuse an ID', async () => {
+  it('grows from one to three consenters and shrinks to one by removing the leader each time, and never reuses an ID', async () => {
     await using ticked = await TickedCluster.start(3);
     const { cluster } = ticked;
     const [a, b, c] = cluster.nodes as unknown as Three;
@@ -287,7 +287,7 @@ describe('the consenters of a Raft channel', () => {
     expect(await raftMetric(last, 'cluster_size')).toBe(1);
   });
 
-  it('keep the Raft ID when the leader gets a new key, while another consenter leads', async () => {
+  it("keeps the leader's Raft ID when it gets a new key, and elects another leader meanwhile", async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -303,7 +303,7 @@ describe('the consenters of a Raft channel', () => {
     expect(await lastMetadata(a)).toMatchObject({ consenterIdsList: [1, 2, 3], nextConsenterId: 4 });
   });
 
-  it('refuse an update that would lose the quorum, and a consenter that was removed while down learns of its removal', async () => {
+  it('refuses an update that would lose the quorum, and informs a consenter that was removed while it was down', async () => {
     await using ticked = await three({}, { evictionSuspicionMs: 200 });
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -328,7 +328,7 @@ describe('the consenters of a Raft channel', () => {
     expect(await ticked.ordered(a, nodes, all)).toEqual([all, all, all]);
   });
 
-  it('ask the client to send an update of the consenters again while there is no leader', async () => {
+  it('asks the client to resend an update of the consenters while there is no leader', async () => {
     await using ticked = await TickedCluster.start(3);
     await ticked.cluster.joinAll();
     const [a, b] = ticked.cluster.nodes as unknown as Three;
@@ -338,7 +338,7 @@ describe('the consenters of a Raft channel', () => {
     ]);
   });
 
-  it('finish a removal in a cluster of two although the removed consenter left between the two steps', async () => {
+  it('finishes a removal in a cluster of two although the removed consenter left between the two steps', async () => {
     await using ticked = await TickedCluster.start(2);
     const { cluster } = ticked;
     const [a, b] = cluster.nodes as unknown as Three;

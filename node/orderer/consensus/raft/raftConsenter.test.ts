@@ -101,7 +101,7 @@ describe('the only Raft consenter of a channel', () => {
     expect(chainOf(orderer).failure).toContain('does not match the ledger, whose height is 1');
   });
 
-  it('counts one tick after a freeze of an hour', async () => {
+  it('counts only one tick after the process was frozen for an hour', async () => {
     const due = new Set<() => void>();
     let now = 0;
     const timers: Clock = {

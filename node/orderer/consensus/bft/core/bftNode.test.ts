@@ -59,7 +59,7 @@ describe('a BFT channel with an honest leader', () => {
     expect(ALL.flatMap((id) => [...cluster.events(id, 'complained'), ...cluster.events(id, 'syncBegun')])).toEqual([]);
   });
 
-  it('orders a request that only a follower has, although its first forward is lost', () => {
+  it('orders a request that only a follower has, although the first attempt to forward it is lost', () => {
     const cluster = new ScriptedCluster();
     cluster.loses = ({ message }) => message.type === 'forward';
     cluster.submit('a', [3]);
@@ -107,7 +107,7 @@ describe('a BFT channel with an honest leader', () => {
     expect(cluster.events(3, 'blacklistChanged')).toMatchObject([{ blacklist: [1] }]);
   });
 
-  it('gives a configuration its own block, drops what it revokes, and continues without the removed leader', () => {
+  it('puts a configuration in its own block, drops the requests that it invalidates, and continues without the removed leader', () => {
     const cluster = new ScriptedCluster(5);
     const [removal, rival] = [configRequestId(0, [2, 3, 4, 5]), configRequestId(0, [1, 2, 3, 4])];
     cluster.submit('a');
@@ -158,7 +158,7 @@ describe('the request pool of a BFT node', () => {
     expect([node.submit(requestOf('d'), 3), node.submit(requestOf('e'))]).toEqual(['accepted', 'accepted']);
   });
 
-  it('drops a request after the remove timeout, and its node keeps voting although it was the only one to complain', () => {
+  it('drops a request after the auto-remove timeout, and keeps voting although no other node complained', () => {
     const cluster = new ScriptedCluster(4, { requestAutoRemoveTimeout: 3000 });
     cluster.loses = ({ message }) => message.type === 'forward';
     cluster.submit('a', [3]);
@@ -241,7 +241,7 @@ describe('a BFT follower', () => {
     expect(cluster.node(2).status()).toMatchObject({ phase: 'prepared', seq: 1 });
   });
 
-  it('reports a second proposal once, and keeps to the first also after a restart', () => {
+  it('reports a second proposal once, and keeps the first proposal even after a restart', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     ['a', 'b', 'c'].forEach((id) => cluster.inject(1, [2], prePrepareOf(firstProposal(id))));
@@ -253,7 +253,7 @@ describe('a BFT follower', () => {
     expect(new Set(digests)).toEqual(new Set([commitOf(1, firstProposal('a')).digest]));
   });
 
-  it("proves equivocation with the commit that it got and the leader's signature in the block that it pulled", () => {
+  it("proves the leader's equivocation from a received commit and the leader's signature in a pulled block", () => {
     const cluster = new ScriptedCluster();
     const [one, other] = [firstProposal('a'), firstProposal('b')];
     cluster.silent.add(1);

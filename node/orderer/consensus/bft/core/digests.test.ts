@@ -24,17 +24,17 @@ const { digest, signature } = decodeMessage(GO_BFT.messages.get('commit') as Uin
 const block = BlockView.fromBytes(GO_BFT.block);
 
 describe("the ASN.1 structures of Go's consenters", () => {
-  it('give the digest that a commit names for its proposal', () => {
+  it('computes the proposal digest that a Go commit contains', () => {
     expect(proposalDigest(proposal)).toBe(digest);
   });
 
-  it('give the digest that a proposal names for the previous commits', () => {
+  it('computes the digest of the previous commits that a Go proposal contains', () => {
     const { prevCommitSignatureDigest } = decodeViewMetadata(proposal.metadata);
     expect(commitSignaturesDigest(prevCommitSignatures)).toEqual(prevCommitSignatureDigest);
     expect(commitSignaturesDigest([])).toEqual(NONE);
   });
 
-  it('hold the header and the data of the block', () => {
+  it('decodes the block header and data from a Go proposal', () => {
     const { number, previousHash, dataHash } = block;
     const payload = decodeProposalPayload(proposal.payload);
     expect(decodeProposalHeader(proposal.header)).toEqual({ number, previousHash, dataHash });
@@ -42,7 +42,7 @@ describe("the ASN.1 structures of Go's consenters", () => {
     expect(hex(encodeProposalPayload(payload))).toBe(hex(proposal.payload));
   });
 
-  it('hold what a commit has signed', () => {
+  it('decodes and verifies the message that a Go commit signs', () => {
     const message = decodeSignatureMessage(signature.msg);
     const { publicKey } = GO_BFT.certificateOf(signature.signer);
     expect(verifySignatureSync(publicKey, signedBytes(message), signature.value)).toBe(true);
@@ -53,7 +53,7 @@ describe("the ASN.1 structures of Go's consenters", () => {
   it.each([
     [-1, '30090400040004000201ff'],
     [128, '300a04000400040002020080'],
-  ])('have the verification sequence %i as a signed integer', (verificationSequence, der) => {
+  ])('encodes the verification sequence %i as a signed integer', (verificationSequence, der) => {
     const empty = { header: NONE, payload: NONE, metadata: NONE, verificationSequence };
     expect(proposalDigest(empty)).toBe(sha256Hex(Buffer.from(der, 'hex')));
   });
@@ -64,7 +64,7 @@ describe('an ASN.1 structure of a lying consenter', () => {
     ['a header', decodeProposalHeader, proposal.header],
     ['a payload', decodeProposalPayload, proposal.payload],
     ['a signature message', decodeSignatureMessage, signature.msg],
-  ])('is refused with a ProtoError if %s is truncated', (_, decode, bytes) => {
+  ])('throws ProtoError if %s is truncated', (_, decode, bytes) => {
     expect(() => decode(bytes.subarray(0, -1))).toThrow(ProtoError);
     expect(() => decode(NONE)).toThrow(ProtoError);
   });
@@ -73,11 +73,11 @@ describe('an ASN.1 structure of a lying consenter', () => {
     ['negative', '30070201ff04000400'],
     ['not exact', '300d02072000000000000104000400'],
     ['followed by further bytes', '30070201010400040000'],
-  ])('is refused if the header is %s', (_, der) => {
+  ])('refuses a proposal whose header is %s', (_, der) => {
     expect(() => decodeProposalHeader(Buffer.from(der, 'hex'))).toThrow('it is not the encoding of a block header');
   });
 
-  it('is accepted with bytes after a signature message, as Go accepts it', () => {
+  it('accepts trailing bytes after a signature message, as Go does', () => {
     const padded = Uint8Array.of(...signature.msg, 0);
     expect(decodeSignatureMessage(padded)).toEqual(decodeSignatureMessage(signature.msg));
   });

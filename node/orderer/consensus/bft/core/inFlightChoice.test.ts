@@ -40,7 +40,7 @@ describe('the choice of the proposal in flight among four consenters', () => {
     ['P110 Q110 q110', 'open'],
     ['P000 Q999 -', 'open'],
     ['P Q110 q110', 'open'],
-  ])('with the view data %s is: %s', (testimonies, expected) => {
+  ])('evaluates the view data %s as: %s', (testimonies, expected) => {
     expect(choose(testimonies)).toBe(expected);
   });
 });

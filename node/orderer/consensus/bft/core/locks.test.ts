@@ -91,7 +91,7 @@ function run(seed: number, size: number): Record<string, number> {
 
 describe('the locks of BFT consenters over many views', () => {
   it.each([4, 7])(
-    'always let a view start, and keep the proposal that a quorum has locked, with %i consenters',
+    'always lets a view start, and keeps the proposal that a quorum has locked, with %i consenters',
     (size) => {
       const seeds = simulationSeeds(RUNS);
       const totals = totalsOfRuns(seeds, (seed) => run(seed, size));

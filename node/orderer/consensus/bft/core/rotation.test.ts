@@ -6,7 +6,7 @@ import { leaderOf, nextBlacklist } from './rotation.ts';
 const SEVEN = [1, 2, 3, 4, 5, 6, 7];
 
 describe('the quorum of a BFT channel', () => {
-  it("has SmartBFT's size for 1 to 10 consenters", () => {
+  it('computes the same quorum size as SmartBFT for 1 to 10 consenters', () => {
     const sizes = Array.from({ length: 10 }, (_, index) => index + 1);
     expect(sizes.map((size) => faultsOf(size))).toEqual([0, 0, 0, 1, 1, 1, 2, 2, 2, 3]);
     expect(sizes.map((size) => quorumOf(size))).toEqual([1, 2, 2, 3, 4, 4, 5, 6, 6, 7]);
@@ -14,11 +14,11 @@ describe('the quorum of a BFT channel', () => {
 });
 
 describe('the leader of a BFT view', () => {
-  it('depends only on the view without rotation', () => {
+  it('derives the leader from the view alone if rotation is off', () => {
     expect([0, 1, 2, 3, 4].map((view) => leaderOf([2, 5, 7, 9], view, 8, 0, [5]))).toEqual([2, 5, 7, 9, 2]);
   });
 
-  it('changes after each turn with rotation, and the next consenter takes the turn of a blacklisted one', () => {
+  it("changes the leader after each turn if rotation is on, and gives a blacklisted consenter's turn to the next consenter", () => {
     const leaders = [0, 1, 2, 3, 4, 5, 6].map((decisions) => leaderOf([1, 2, 3, 4], 1, decisions, 2, [4]));
     expect(leaders).toEqual([2, 2, 3, 3, 1, 1, 1]);
   });

@@ -40,7 +40,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(4, 'decided')).toMatchObject([{ view: 2, leader: 3 }]);
   });
 
-  it('finishes a proposal that one consenter has locked, also if all restart after leaving the view', () => {
+  it('decides a proposal that one consenter has locked, even if all consenters restart after leaving the view', () => {
     const cluster = new ScriptedCluster();
     cluster.loses = ({ to, message }) => message.type === 'viewData' || (message.type === 'prepare' && to !== 3);
     cluster.submit('a', [1]);
@@ -55,7 +55,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(4, 'viewChangeEnded')).toMatchObject([{ view: 1, inFlight: true }]);
   });
 
-  it('finishes the locked proposal when a leader sends two proposals and then stays silent', () => {
+  it('decides the locked proposal when a leader sends two proposals and then stays silent', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.inject(1, [2], prePrepareOf(firstProposal('b')));
@@ -66,7 +66,7 @@ describe('a BFT view change', () => {
     expect([2, 3, 4].map((id) => cluster.chain(id))).toEqual([['a'], ['a'], ['a']]);
   });
 
-  it('waits for more view data rather than announce only the invalid proposal of a liar', () => {
+  it('waits for more view data rather than announce only the invalid proposal of a lying consenter', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.loses = ({ from, message }) => from === 4 && message.type === 'viewData';
@@ -78,7 +78,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(3, 'viewChangeEnded')).toMatchObject([{ view: 1, inFlight: false }]);
   });
 
-  it('needs the view data of the new consenters after it has finished a configuration', () => {
+  it('requires view data from the new consenters after a view change has decided a configuration block', () => {
     const cluster = new ScriptedCluster();
     const config = firstProposal(configRequestId(0, [1, 2, 3, 5]));
     const inFlight = { inFlightProposal: config, inFlightPrepared: true };
@@ -91,7 +91,7 @@ describe('a BFT view change', () => {
     expect(cluster.node(3).status()).toMatchObject({ view: 1, phase: 'idle' });
   });
 
-  it('does not count view data whose key a configuration in the same new view has replaced', () => {
+  it('ignores view data signed with a key that a configuration in the same new-view message has replaced', () => {
     const cluster = alone(3);
     const config = firstProposal(configRequestId(0, [1, 2, 3, 4]));
     const last = { lastDecision: config, lastDecisionSignatures: [1, 2, 4].map((id) => signProposal(id, config)) };
@@ -112,7 +112,7 @@ describe('a BFT view change', () => {
     expect(cluster.node(4).status()).toMatchObject({ view: 0, currentView: 2, seq: 2 });
   });
 
-  it('remembers after a restart that it has left a view, if it knew the next view only from a block', () => {
+  it('remembers after a restart that it has left a view, even if it learned of the next view only from a block', () => {
     const cluster = alone(1);
     const one = firstProposal('a', { viewId: 1 });
     const metadata = encodeViewMetadata({ ...NO_METADATA, latestSequence: 2 });
@@ -159,7 +159,7 @@ describe('a BFT view change', () => {
     expect(cluster.node(3).status().view).toBe(1);
   });
 
-  it("gives its leader's commit to the consenters that have signed in the old view", () => {
+  it("sends the new leader's commit to the consenters that signed the proposal in the old view", () => {
     const cluster = new ScriptedCluster();
     // Node 2 misses the proposal, and node 1 fails when its commit has reached only node 2.
     cluster.loses = ({ from, to, message: { type } }) =>
@@ -171,7 +171,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(3, 'decided')).toMatchObject([{ signers: [2, 3, 4] }]);
   });
 
-  it('starts its view without a timeout after it has finished a configuration', () => {
+  it('starts the new view without waiting for a timeout after a view change has decided a configuration block', () => {
     const cluster = new ScriptedCluster();
     cluster.loses = ({ message }) => message.type === 'lock';
     cluster.submit(configRequestId(0, [1, 2, 3, 4]));
@@ -182,7 +182,7 @@ describe('a BFT view change', () => {
     expect(cluster.node(4).status()).toMatchObject({ view: 1, seq: 2, phase: 'idle' });
   });
 
-  it('finishes a locked proposal whose blacklist is from before the channel shrank', () => {
+  it('decides a locked proposal whose blacklist dates from before the channel shrank', () => {
     const blackList = [6, 7];
     const config = firstProposal(configRequestId(0, [1, 2, 3, 4]), { blackList });
     const signatures = [1, 2, 3, 4, 5].map((id) => signProposal(id, config));
@@ -207,7 +207,7 @@ describe('a BFT view change', () => {
     expect(cluster.chain(2).slice(1)).toEqual(['a']);
   });
 
-  it("signs view data that names the channel, and cannot end in a block's data hash", () => {
+  it("signs view data that names the channel and ends in zeros, so that it cannot end in a block's data hash", () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.run(2000);
@@ -228,7 +228,7 @@ describe('a BFT view change', () => {
     expect([...cluster.events(2, 'syncBegun'), ...cluster.events(4, 'syncBegun')]).toEqual([]);
   });
 
-  it('is learned by a consenter that missed it, although no block follows', () => {
+  it('lets a consenter that missed a view change learn of it, although no block follows', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.run(2000);
@@ -237,7 +237,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(1, 'viewChangeEnded')).toMatchObject([{ view: 1, leader: 2, bySync: true }]);
   });
 
-  it('is not caused by one consenter, whichever views it asks for', () => {
+  it('does not change the view for a single consenter, whichever views it requests', () => {
     const cluster = new ScriptedCluster();
     [1, 2, 1e9].forEach((nextView) => cluster.inject(4, [1, 2, 3], { type: 'viewChange', nextView, reason: '' }));
     cluster.run(3000);
@@ -247,7 +247,7 @@ describe('a BFT view change', () => {
 
 describe('BFT consenters that have locked different proposals for one block', () => {
   it.each([false, true])(
-    'finish the later proposal while the fourth consenter is down (all restart: %s)',
+    'decides the later proposal while the fourth consenter is down (all restart: %s)',
     (restarts) => {
       const cluster = new ScriptedCluster();
       // Only node 4 locks the proposal of view 0, and view 1 starts without its view data. Only node 3 locks the proposal of view 1.
@@ -291,7 +291,7 @@ describe("a BFT node among Go's consenters", () => {
     expect(repeated).toEqual(['prepare', 'commit']);
   });
 
-  it('sends no commit of the old view as their new leader once they can finish the proposal alone', () => {
+  it("as the new leader, sends no commit for the old view once Go's consenters can decide the proposal without it", () => {
     const cluster = alone(2);
     for (const id of [3, 4]) {
       cluster.inject(id, [2], { type: 'viewChange', nextView: 1, reason: '' });
@@ -305,7 +305,7 @@ describe("a BFT node among Go's consenters", () => {
     expect([cluster.chain(2), signedDigests(cluster, 2).size]).toEqual([['a'], 0]);
   });
 
-  it("accepts a new view in which a liar's vote history is malformed, as Go's consenters do", () => {
+  it("accepts a new view in which a lying consenter's vote history is malformed, as Go's consenters do", () => {
     const cluster = alone(3);
     const malformed = signViewData(4, Buffer.concat([viewDataOf(4).rawViewData, Buffer.of(0xa2, 0x06, 1, 0xff)]));
     cluster.inject(2, [3], newViewOf(viewDataOf(1), viewDataOf(2), malformed));
@@ -349,7 +349,7 @@ describe('a BFT node with a lying next leader', () => {
     expect(cluster.node(3).status().view).toBe(1);
   });
 
-  it('signs no second proposal for a sequence, also after a restart, but accepts the decision of a quorum', () => {
+  it('signs no second proposal for a sequence, even after a restart, but accepts the decision of a quorum', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1).add(2).add(4);
     cluster.inject(1, [3], prePrepareOf(one));
@@ -364,7 +364,7 @@ describe('a BFT node with a lying next leader', () => {
     expect(cluster.chain(3)).toEqual(['b']);
   });
 
-  it('does not blame the last leader for an invented proposal in flight after a restart', () => {
+  it('does not blame the previous leader after a restart for an in-flight proposal that the next leader invented', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1).add(2).add(4);
     const invented = viewDataOf(2, { inFlightProposal: firstProposal('b'), inFlightPrepared: true });
@@ -395,7 +395,7 @@ describe('a BFT node with a lying next leader', () => {
     expect(cluster.sent.filter(({ message }) => message.type === 'prepare')).toEqual([]);
   });
 
-  it('signs no proposal in flight that the leader has shown to it alone', () => {
+  it('does not sign an in-flight proposal that the leader has shown only to this node', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(2);
     const invented = viewDataOf(2, { inFlightProposal: one, inFlightPrepared: true });

@@ -32,7 +32,7 @@ function encodedAgain(bytes: Uint8Array): Uint8Array | null {
 }
 
 describe("SmartBFT's messages from Go", () => {
-  it('are decoded and encoded to the same bytes, in all ten types', () => {
+  it("decodes and re-encodes all ten types of Go's messages to the same bytes", () => {
     expect(GO_BFT.messages.size).toBe(10);
     for (const [type, bytes] of GO_BFT.messages) {
       const message = decodeMessage(bytes);
@@ -40,7 +40,7 @@ describe("SmartBFT's messages from Go", () => {
     }
   });
 
-  it('have their fields under the right names', () => {
+  it("decodes the fields of Go's messages under the right names", () => {
     const { view, seq, proposal, prevCommitSignatures } = decodeMessage(fromGo('prePrepare')) as PrePrepare;
     const metadata = decodeViewMetadata(proposal.metadata);
     expect([view, seq, prevCommitSignatures.length]).toEqual([3, 3, 4]);
@@ -51,7 +51,7 @@ describe("SmartBFT's messages from Go", () => {
     expect((decodeMessage(fromGo('newView')) as NewView).signedViewData).toHaveLength(4);
   });
 
-  it('keep the verification sequence -1 of the genesis block in view data', () => {
+  it('keeps the verification sequence -1 of the genesis block in view data', () => {
     const { rawViewData } = decodeMessage(fromGo('viewData')) as ViewDataMessage;
     const viewData = decodeViewData(rawViewData);
     expect(viewData).toMatchObject({
@@ -65,7 +65,7 @@ describe("SmartBFT's messages from Go", () => {
 });
 
 describe('a lock', () => {
-  it('travels as a prepare that needs no answer, with one field that Go does not know', () => {
+  it('encodes a lock as a prepare that needs no answer, with one field that Go does not know', () => {
     const lock = { type: 'lock', view: 1, seq: 2, digest: 'ab' } as const;
     const expected = inField(2, (one) => one.number(1, 1).number(2, 2).string(3, 'ab').bool(4, true).bool(100, true));
     expect([...encodeMessage(lock)]).toEqual([...expected]);
@@ -74,7 +74,7 @@ describe('a lock', () => {
 });
 
 describe('a blacklist', () => {
-  it('is written packed, and read in both forms', () => {
+  it('writes a blacklist packed, and reads it packed or unpacked', () => {
     const metadata = { ...decodeViewMetadata(NONE), blackList: [3, 300] };
     expect([...encodeViewMetadata(metadata)]).toEqual([0x22, 3, 3, 0xac, 2]);
     expect(decodeViewMetadata(Uint8Array.of(0x20, 7, 0x22, 3, 3, 0xac, 2)).blackList).toEqual([7, 3, 300]);
@@ -96,25 +96,25 @@ describe('a message of a lying consenter', () => {
       inField(6, (one) => one.raw(Buffer.alloc(2_000_000, Uint8Array.of(0x12, 0)))),
       'a list exceeds 1000 entries',
     ],
-  ])('is refused if it has %s', (_, bytes, reason) => {
+  ])('refuses a message that has %s', (_, bytes, reason) => {
     expect(() => decodeMessage(bytes)).toThrow(reason);
   });
 
-  it('does not keep its padding in memory', () => {
+  it("does not keep a message's padding in memory", () => {
     const padded = new WireWriter().raw(fromGo('commit')).bytes(99, new Uint8Array(1_000_000)).finish();
     const { signature } = decodeMessage(padded) as Commit;
     expect(signature.msg.buffer.byteLength).toBe(signature.msg.length);
     expect(signature.value.buffer.byteLength).toBe(signature.value.length);
   });
 
-  it('is read as Go reads it: repeated parts are merged, and the last type wins', () => {
+  it('reads a message as Go does: repeated parts are merged, and the last type wins', () => {
     const [view, seq] = [inField(7, (one) => one.number(1, 5)), inField(7, (one) => one.number(2, 6))];
     const other = inField(9, () => {});
     expect(decodeMessage(Buffer.concat([view, seq]))).toEqual({ type: 'heartBeat', view: 5, seq: 6 });
     expect(decodeMessage(Buffer.concat([view, other, seq]))).toEqual({ type: 'heartBeat', view: 0, seq: 6 });
   });
 
-  it('either throws a ProtoError or can be encoded again, whichever bytes are changed', () => {
+  it('throws ProtoError or returns a message that can be encoded again, whichever bytes are changed', () => {
     const changes = fc.array(fc.tuple(fc.nat(120), fc.nat(255)), { minLength: 1, maxLength: 4 });
     const types = fc.constantFrom('prePrepare', 'prepare', 'commit', 'heartBeat', 'viewChange');
     fc.assert(

@@ -130,7 +130,7 @@ test('lists the transactions at the proposer only when the block is written', ()
   ]);
 });
 
-test('names neither proposer nor phases of a block that was pulled', () => {
+test('records neither proposer nor phases for a block that was pulled', () => {
   start(2);
   records.event(proposed(1));
   records.written(BLOCK, 6000);
@@ -139,7 +139,7 @@ test('names neither proposer nor phases of a block that was pulled', () => {
   ]);
 });
 
-test('credits a proposal that a view change carried over to the former leader', () => {
+test('credits the former leader with a proposal that a view change carried over', () => {
   start(2);
   records.event(proposed(1));
   records.event(proposed(2, 1));
@@ -169,7 +169,7 @@ test('records the complaint about a silent leader and the view change, and has n
   expect(problems).toEqual(['no_leader began', 'no_leader ended']);
 });
 
-test('records a leader rotation only before a complaint', () => {
+test('records a leader rotation only when a complaint follows it', () => {
   start(4, 3);
   for (const leader of [2, 3]) {
     records.event({ type: 'leaderChanged', ...SLOT, leader, previous: leader - 1, cause: 'rotation' });

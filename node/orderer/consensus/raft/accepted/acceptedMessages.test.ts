@@ -108,7 +108,7 @@ afterEach(async () => {
 });
 
 describe('the accepted messages', () => {
-  it('are handed to the next leader after a crash, except those in blocks', async () => {
+  it('hands accepted messages to the next leader after a crash, except those already in blocks', async () => {
     await accept('a', 'b', 'c', 'd');
     write(tx('other'), tx('b'));
     await tick(1);
@@ -121,7 +121,7 @@ describe('the accepted messages', () => {
     expect(takeHanded()).toEqual(['a', 'd']);
   });
 
-  it('are not handed over at once after a crash if the leader is the same, which may still order them', async () => {
+  it('does not hand messages over at once after a crash if the leader is unchanged, because it may still order them', async () => {
     await accept('a');
     await open();
     takeHanded();
@@ -130,7 +130,7 @@ describe('the accepted messages', () => {
     expect([accepted.size, takeHanded()]).toEqual([0, []]);
   });
 
-  it('keep the second of two identical envelopes through a crash and the loss of the last block', async () => {
+  it('keeps the second of two identical envelopes through a crash and the loss of the last block', async () => {
     await accept('a', 'a');
     write(tx('a'));
     await tick(1);
@@ -140,14 +140,14 @@ describe('the accepted messages', () => {
     expect(accepted.size).toBe(1);
   });
 
-  it('survive a crash even if an identical envelope was in a block before they were accepted', async () => {
+  it('keeps a message through a crash even if an identical envelope was in a block before the message was accepted', async () => {
     write(tx('a'));
     await accept('a');
     await open();
     expect(accepted.size).toBe(1);
   });
 
-  it('recognise a configuration that the leader has signed again', async () => {
+  it('recognises a configuration that the leader has signed again', async () => {
     await accepted.accept(config('update', 'follower'), 'config', 0);
     sequence = 1;
     forbidden.add('update by follower');
@@ -156,7 +156,7 @@ describe('the accepted messages', () => {
     expect([accepted.size, events]).toEqual([0, []]);
   });
 
-  it('are dropped for good if a new configuration forbids them, and otherwise handed over under its sequence', async () => {
+  it('permanently drops messages that a new configuration forbids, and hands the others over under the new sequence', async () => {
     await accept('a', 'b');
     await accepted.accept(config('mine', 'follower'), 'config', 0);
     sequence = 1;
@@ -173,7 +173,7 @@ describe('the accepted messages', () => {
     expect(accepted.size).toBe(1);
   });
 
-  it('probe an unreachable leader with one message per tick, and are then all sent in order', async () => {
+  it('probes an unreachable leader with one message per tick, and then sends all messages in order', async () => {
     isReachable = false;
     await accept('a', 'b');
     await turn();
@@ -186,7 +186,7 @@ describe('the accepted messages', () => {
     expect(takeHanded()).toEqual(['a', 'b', 'c']);
   });
 
-  it('are not treated as lost while this node cannot apply blocks, and a duplicate is reported', async () => {
+  it('does not treat messages as lost while this node cannot apply blocks, and reports a duplicate', async () => {
     await accept('a');
     await tick(1);
     await tick(60_000, true);
@@ -197,7 +197,7 @@ describe('the accepted messages', () => {
     expect(events).toEqual(['duplicate of a in block 0']);
   });
 
-  it('apply backpressure when they fill the queue, until a block makes room', async () => {
+  it('applies backpressure when the queue is full, until a block makes room', async () => {
     const large = envelopeOf(TRANSACTION, 'large', new Uint8Array(8 << 20));
     await open({ durability: 'none' });
     accepted.leaderReady(2, 1);
@@ -208,7 +208,7 @@ describe('the accepted messages', () => {
     expect(await room).toBe('room');
   });
 
-  it('refuse a message that cannot be stored, and take the next', async () => {
+  it('refuses a message that cannot be stored, and accepts the next message', async () => {
     vi.spyOn(PendingLog.prototype, 'append').mockRejectedValueOnce(new Error('ENOSPC'));
     await expect(accept('a')).rejects.toMatchObject({
       code: 'unavailable',
@@ -218,7 +218,7 @@ describe('the accepted messages', () => {
     expect([accepted.size, takeHanded()]).toEqual([1, ['b']]);
   });
 
-  it('delete their files once they are in blocks', async () => {
+  it('deletes the files of accepted messages once the messages are in blocks', async () => {
     const ids = Array.from({ length: 30 }, (_, index) => `t${index}`);
     for (const id of ids) {
       await accept(id);
@@ -229,7 +229,7 @@ describe('the accepted messages', () => {
     expect(readdirSync(folder.path)).toHaveLength(1);
   });
 
-  it('take over the pending log of a release without Raft, and then no longer depend on raft_index', async () => {
+  it('takes over the pending log of a release without Raft, and then no longer depends on raft_index', async () => {
     const { pending } = await unpackSingleOrderer(join(folder.path, 'old'));
     const options = { folder: join(folder.path, 'old/pending/mychannel') };
     await open({ ...options, raftIndex: 18 });

@@ -37,7 +37,7 @@ async function simulate(seed: number, size: number) {
 }
 
 describe('accepted messages in a simulated Raft cluster with faults', () => {
-  it.each([3, 5])('all reach a block after healing, with %i nodes', async (size) => {
+  it.each([3, 5])('puts every accepted message into a block once the faults end, with %i nodes', async (size) => {
     const totals = { owed: 0, duplicates: 0, handedAgain: 0, recovered: 0 };
     for (const seed of SEEDS) {
       const run = await simulate(seed, size);

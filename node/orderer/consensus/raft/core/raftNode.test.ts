@@ -172,7 +172,7 @@ describe('a RaftNode that follows', () => {
     expect(node.ready()?.entries).toEqual([entry(2, 12)]);
   });
 
-  it('takes the voters of a snapshot that arrives while it applies an older change', () => {
+  it('adopts the voters of a snapshot that arrives while it applies an older membership change', () => {
     const node = follower();
     receive(node, {
       type: 'append',
@@ -266,7 +266,7 @@ describe('a RaftNode that leads', () => {
     expect(() => node.proposeConfChange({ type: 'remove', nodeId: 1 })).toThrow('it is the last voter');
   });
 
-  it('lists a new voter in a snapshot from before it was added, and sends it again after a failure', () => {
+  it('includes a new voter in a snapshot that predates it, and sends the snapshot again after a failure', () => {
     const node = leader();
     node.proposeConfChange({ type: 'add', nodeId: 4 });
     receive(node, { type: 'appendResponse', index: 12 });
@@ -295,7 +295,7 @@ describe('a RaftNode that leads', () => {
     },
   );
 
-  it('hands over once the transferee has caught up, and repeats the request with each heartbeat', () => {
+  it('transfers leadership once the transferee has caught up, and repeats the request with each heartbeat', () => {
     const node = leader();
     node.transferLeadership(3);
     expect([node.propose(DATA), drain(node)]).toEqual([null, []]);

@@ -54,13 +54,13 @@ function writeGoLog(): void {
 }
 
 describe('a channel without a write-ahead log', () => {
-  it('gets a snapshot at the raft_index of its last block if it has one consenter, and only once', async () => {
+  it('creates a snapshot at the raft_index of the last block, only once, if the channel has one consenter', async () => {
     expect(await restore()).toEqual(converted());
     expect(await restore({ raftIndex: 25 })).toEqual(converted());
     expect(warnings).toEqual([]);
   });
 
-  it('is converted to the same state after a crash at any step of the conversion', async () => {
+  it('converts the channel to the same state after a crash at any step of the conversion', async () => {
     await restore();
     const log = join(options.walFolder, '0000000000000001.raftlog');
     const whole = readFileSync(log);
@@ -73,15 +73,18 @@ describe('a channel without a write-ahead log', () => {
     expect([await restore(), await restore()]).toEqual([converted(), converted()]);
   });
 
-  it.each([[[1]], [[1, 2, 3]]])('starts empty at its genesis block with the consenters %j', async (consenterIds) => {
-    expect(await restore({ lastBlock: blocks.genesis, raftIndex: 0, consenterIds })).toBeNull();
-  });
+  it.each([[[1]], [[1, 2, 3]]])(
+    'starts with an empty log at the genesis block with the consenters %j',
+    async (consenterIds) => {
+      expect(await restore({ lastBlock: blocks.genesis, raftIndex: 0, consenterIds })).toBeNull();
+    },
+  );
 
-  it('starts empty in an orderer that was added to a cluster', async () => {
+  it('starts with an empty log in an orderer that was added to a cluster', async () => {
     expect(await restore({ consenterIds: [1, 2], identity: single.network.ordererOrg.other.identity })).toBeNull();
   });
 
-  it('starts empty in an orderer that has pulled blocks of its own identity, also after a restart', async () => {
+  it('starts with an empty log in an orderer that has pulled blocks signed with its own identity, even after a restart', async () => {
     expect(await restore({ consenterIds: [1, 2], hasGrown: true })).toBeNull();
     expect(await restore({ consenterIds: [1, 2] })).toEqual({
       hardState: { term: 0, vote: 0, commit: 0 },
@@ -90,13 +93,13 @@ describe('a channel without a write-ahead log', () => {
     });
   });
 
-  it('is refused in an orderer that has written blocks as one of several consenters', async () => {
+  it('refuses a missing log in an orderer that has written blocks as one of several consenters', async () => {
     await expect(restore({ consenterIds: [1, 2, 3] })).rejects.toThrow(
       /has no write-ahead log, but this orderer wrote block 4 .* remove this orderer from the consenters/u,
     );
   });
 
-  it("is refused in a cluster if the folder holds Go's log", async () => {
+  it("refuses the channel in a cluster if the folder holds Go's log", async () => {
     writeGoLog();
     await expect(restore({ lastBlock: blocks.genesis, consenterIds: [1, 2, 3] })).rejects.toThrow(
       /write-ahead log of a Go orderer .* set FileLedger.Location .* Or remove this orderer/u,

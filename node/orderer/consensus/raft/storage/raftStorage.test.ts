@@ -123,7 +123,7 @@ describe('the Raft storage', () => {
     expect(await restore()).toEqual({ hardState: hard(1, 8, 2), snapshot: snapshotAt(6), entries: later });
   });
 
-  it('starts from an earlier snapshot if the later ones are damaged or missing, until the next one', async () => {
+  it('starts from an earlier snapshot if the later snapshots are damaged or missing, until a newer snapshot is saved', async () => {
     await save(...largeSaves(8));
     const first = await RaftStorage.open(options);
     await Promise.all([2, 4, 6].map((index) => first.storage.saveSnapshot(snapshotAt(index))));
@@ -142,7 +142,7 @@ describe('the Raft storage', () => {
     expect(await restore()).toEqual({ hardState: hard(1, 8, 2), snapshot: snapshotAt(7), entries: all.slice(7) });
   });
 
-  it('discards all entries, also later ones, at a snapshot from the leader', async () => {
+  it('discards all entries, including later ones, when it saves a snapshot from the leader', async () => {
     await save(
       { entries: entries(1, 9), hardState: hard(1, 2) },
       { snapshot: snapshotAt(5, 3), hardState: hard(3, 5) },
@@ -150,7 +150,7 @@ describe('the Raft storage', () => {
     expect(await restore()).toEqual({ hardState: hard(3, 5), snapshot: snapshotAt(5, 3), entries: [] });
   });
 
-  it('restores a consistent state wherever a crash cuts a save, and continues after it', async () => {
+  it('restores a consistent state wherever a crash interrupts a save, and continues from that state', async () => {
     await save({ entries: entries(1, 2), hardState: hard(1, 1, 2) });
     const [path] = logFiles() as [string];
     const before = statSync(path).size;
@@ -213,7 +213,7 @@ describe('the Raft storage', () => {
     await expect(restore()).rejects.toThrow('is corrupt from byte 0 on');
   });
 
-  it('refuses a file that ends early if another follows it', async () => {
+  it('refuses a truncated log file if another file follows it', async () => {
     await save(...largeSaves(2));
     const [path] = logFiles() as [string];
     writeFileSync(path, readFileSync(path).subarray(0, 100));
@@ -234,7 +234,7 @@ describe('the Raft storage', () => {
     await expect(restore()).rejects.toThrow('which is missing. Check Consensus.SnapDir');
   });
 
-  it('replays the log without a missing snapshot of its own only while the log has every entry', async () => {
+  it('replays the log if a local snapshot is missing, but only while the log still has every entry', async () => {
     const compact = async (index: number): Promise<void> => {
       const { storage } = await RaftStorage.open(options);
       await storage.saveSnapshot(snapshotAt(index));
