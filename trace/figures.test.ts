@@ -34,7 +34,7 @@ test('does not show 0 % of failures while many outcomes are unknown', () => {
   expect(shares).toEqual(['–', '0 %', '–']);
 });
 
-test('assigns the time of unknown stages to the rest', () => {
+test('counts the time of unknown stages as unassigned', () => {
   const stages = { endorse: 900, order: null, deliver: null, commit: 88 };
   expect([1888, 500, null].map((total) => unassignedUs(total, (stage) => stages[stage]))).toEqual([900, 0, null]);
 });

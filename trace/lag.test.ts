@@ -32,7 +32,7 @@ it('adds the unread bytes of running collectors, and ignores those that have cau
   });
 });
 
-it('keeps only the times for users who see a part of the network', async () => {
+it('shows the lag in seconds, but no counts or bytes, to users who see only a part of the network', async () => {
   expect(withoutAmounts((await lagOf(7, 60, [mark(1, 20, 100)]))!)).toEqual({
     summarising: { transactions: null, seconds: 60 },
     reading: { bytes: null, seconds: 20 },

@@ -18,7 +18,7 @@ it.each([
 });
 
 it.each(['txID=#', 'invalid txid. got [#]', 'transaction # failed for PKI-ID: #'])(
-  'sees one transaction in %s',
+  'finds exactly one transaction ID in %s',
   (text) => {
     expect(idsIn(text)).toBe(1);
   },

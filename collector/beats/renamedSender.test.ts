@@ -52,7 +52,7 @@ describe('a recorded log whose Filebeat gets a new host name halfway', () => {
     await unchanged.remove();
   });
 
-  it('gives the same records as without the change', async () => {
+  it('gives the same records whether or not the host name changes', async () => {
     await ship(rig, first, second);
     expect(expected.length).toBeGreaterThan(100);
     expect([...rig.store.records.values()]).toEqual(expected);

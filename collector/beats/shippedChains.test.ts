@@ -57,15 +57,15 @@ describe('shipped record chains', () => {
   });
 
   it.each([
-    ['are not marked if they were checked', undefined, true, (events: object[]) => events],
-    ['are marked as unchecked if the sender has parsed them', 'rewritten', true, takenApart],
+    ['does not mark records that were checked', undefined, true, (events: object[]) => events],
+    ['marks records as unchecked if the sender has parsed them', 'rewritten', true, takenApart],
     [
-      'are marked as unchecked if their numbers and hashes were removed',
+      'marks records as unchecked if their numbers and hashes were removed',
       'unchained',
       true,
       () => eventsOf(chainedLines(2).map((line) => line.replace(/,"stream":.*\}\}$/, '}}'))),
     ],
-    ['are marked as unchecked if the check is off', 'disabled', false, (events: object[]) => events],
+    ['marks records as unchecked if the check is off', 'disabled', false, (events: object[]) => events],
   ])('%s', async (_, reason, checkRecords, change) => {
     await rig.listen({}, { checkRecords });
     await (await rig.connect()).send(change(eventsOf(chainedLines(2))));

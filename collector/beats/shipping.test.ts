@@ -47,7 +47,7 @@ describe('resent events', () => {
     expect(await rig.metric('ftl_collector_beats_events_repeated_total')).toBe(30);
   });
 
-  it('gives the same record IDs to the same lines from another path', async () => {
+  it('gives the same record IDs to lines that are sent again under another file path', async () => {
     const client = await rig.connected();
     await client.send(events(0, 20));
     await client.send(events(0, 20, '/elsewhere/peer.log'));

@@ -126,7 +126,7 @@ describe('certificates in blocks', () => {
 });
 
 describe('a revocation list in a configuration', () => {
-  it('marks exactly the certificate that the peers refused, with the block that brought the list', () => {
+  it('marks only the certificate that the peers refused as revoked, with the block that added the revocation list', () => {
     const source = new BlockSource();
     const all = [0, 9, 107, 112].flatMap((number) =>
       source.decode(

@@ -208,7 +208,7 @@ const readUntil = async () => {
 };
 
 describe('a platform that stalls', () => {
-  it("marks only that kubelet's nodes as unobserved, and stops the read position once all nodes are unobserved", async () => {
+  it('marks only the nodes of a stalled kubelet as unobserved, and stops the read position once all nodes are unobserved', async () => {
     const platform = Object.assign(connect(rig, 'kubernetes'), { forwardsPorts: true });
     let now = Date.UTC(2026, 1, 1);
     rig.modules = { platform, clock: () => now };

@@ -72,7 +72,7 @@ it.each([
   ['chaincode', 'dev-peer0.org2.example.com-basic_1.0-ab', 1],
   ['chaincode', 'peer0org1_basic_ccaas', 0],
   ['chaincode', 'basic', -1],
-])('ties the %s in %s to the peer at index %i', (kind, name, index) => {
+])('matches the %s in the container %s with the peer at index %i', (kind, name, index) => {
   const peers = [1, 2].map((org) => ({
     host: { container: containerOf({ name: `pod${org}/peer` }) },
     node: { kind: 'peer' as const, name: `peer0.org${org}.example.com`, msp: null, couchDb: `couchdb${org}:5984` },

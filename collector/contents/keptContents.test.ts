@@ -5,7 +5,7 @@ import { keptContents } from './keptContents.ts';
 
 const clock = () => Date.parse('2030-01-01');
 
-test('replaces expired contents that are still stored, and adds no others', async () => {
+test('keeps expired contents only if they replace contents that are still stored', async () => {
   const store = await openStore('sqlite::memory:');
   onTestFinished(() => store.close());
   const [stored, other] = ['aa', 'bb'].map((id) => storedContents(exampleContents(id, { Owner: 'Zoe' })));

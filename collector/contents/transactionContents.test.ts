@@ -46,7 +46,7 @@ describe('contents of the recorded Go network', () => {
     expect(recorded({ chaincodes: ['other'] })).toEqual(others);
   });
 
-  it('leaves no owner anywhere if Owner is masked, although arguments and return values name owners', () => {
+  it("removes every owner's name if Owner is masked, also from arguments and return values", () => {
     const owners = new RegExp(`\\b(${[...new Set(JSON.stringify(all).match(/(?<=Owner\\":\\")\w+/g))].join('|')})\\b`);
     expect(JSON.stringify(all.map((one) => one.arguments))).toMatch(owners);
     expect(JSON.stringify(all.map((one) => one.response))).toMatch(owners);
@@ -140,7 +140,7 @@ describe('masks', () => {
     ['{"Owner":4711000815,"memo":"from 4711000815"}', '{"Owner":"***","memo":"***"}'],
     ['{"Owner":300,"Value":13000}', '{"Owner":"***","Value":13000}'],
     ['["item1","Zoe"]', '["item1","***"]'],
-  ])('masks turn %s into %s', (value, text) => expect(written(value, { masks })?.text).toBe(text));
+  ])('masks the value %s as %s', (value, text) => expect(written(value, { masks })?.text).toBe(text));
 
   it('keeps an unnamed argument only if it is a key or the value of a visible field', () => {
     const found = contents(
@@ -171,7 +171,7 @@ describe('masks', () => {
     ['bytes', Buffer.from('\n\u0003Zoe')],
     ['invalid JSON', '{"Owner":"Zoe"'],
     ['JSON too large to be scanned', `{"Owner":"Zoe","pad":"${'x'.repeat(300_000)}"}`],
-  ])('masks leave out %s', (_, value) => {
+  ])('masks the whole value if it is %s', (_, value) => {
     expect(written(value, { masks })).toEqual({ form: 'masked', text: '', size: value.length });
   });
 
@@ -213,7 +213,10 @@ it.each([
   ['姓名', true],
   ['basic:"Owner"', false],
   ['basic：Owner', false],
-])('keeps the fingerprint of earlier releases only if the mask %s hides the same fields: %s', (mask, isKept) => {
-  const earlier = hash('sha256', JSON.stringify([['*'], [mask], 8192])).slice(0, 16);
-  expect(new ContentsSettings({ chaincodes: ['*'], masks: [mask] }).fingerprint === earlier).toBe(isKept);
-});
+])(
+  'keeps the settings fingerprint of earlier releases only if the mask %s still hides the same fields: %s',
+  (mask, isKept) => {
+    const earlier = hash('sha256', JSON.stringify([['*'], [mask], 8192])).slice(0, 16);
+    expect(new ContentsSettings({ chaincodes: ['*'], masks: [mask] }).fingerprint === earlier).toBe(isKept);
+  },
+);

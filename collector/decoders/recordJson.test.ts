@@ -24,9 +24,9 @@ describe('the JSON of a record', () => {
     ['outside `ftl`', `{"txs":${LIST},"ftl":{"txs":[]}}`],
     ['in a record without `ftl`', `{"txs":${LIST}}`],
     ['replaced by a later member', `{"ftl":{"txs":${LIST},"txs":[]}}`],
-    ['under a key that ends alike', `{"ftl":{"a\\"txs":${LIST}}}`],
-    ['with a bracket in a text', `{"ftl":{"txs":${listOf(']')}}}`],
-  ])('equals the result of JSON.parse if the list is %s', (_where, line) => {
+    ['under a key with the same ending', `{"ftl":{"a\\"txs":${LIST}}}`],
+    ['made of entries with a bracket in a string', `{"ftl":{"txs":${listOf(']')}}}`],
+  ])('gives the same result as JSON.parse if the transaction list is %s', (_where, line) => {
     expect(JSON.stringify(parseRecordJson(line))).toBe(JSON.stringify(JSON.parse(line)));
   });
 

@@ -130,7 +130,7 @@ async function follow(engine: string, seconds: readonly number[], since: string 
   return batches.flat().map(({ text }) => Number(text));
 }
 
-it('ends a request for a log where Docker repeats lines after a rotation', async () => {
+it('ends a log request when Docker repeats lines after a rotation', async () => {
   expect(await follow('Docker/20.10', [1, 2, 3, 2, 3, 9], null)).toEqual([1, 2, 3]);
 });
 

@@ -70,7 +70,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(rig.blocksWith('chaincode.definition')).toEqual(expect.arrayContaining([3, 13]));
   });
 
-  it('masks stored contents from before a later `since`, and adds no contents for skipped blocks', async () => {
+  it('applies a new mask to stored contents from before `since`, and adds no contents for skipped blocks', async () => {
     await using rig = new HistoryRig(place);
     const stored = () => [...rig.store.records.values()].flatMap(({ record }) => contentsOf(record) ?? []);
     Object.assign(rig.store, {
@@ -85,7 +85,7 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
     expect(masked.map(({ block }) => block)).toEqual(range(10, 30));
   });
 
-  it('is complete from its first block if it has no genesis block', async () => {
+  it('treats a ledger without a genesis block as complete from its first block', async () => {
     await using rig = new HistoryRig(place);
     rig.write(BLOCKS.slice(25));
     expect(await rig.run()).toBe(0);
@@ -168,7 +168,7 @@ it('reports blocks with damaged data as unavailable, and reads them once they ar
   expect(rig.history).toBeUndefined();
 });
 
-it.each([2001, 2999])('does not date unread blocks by a client clock set to the year %i', async (year) => {
+it.each([2001, 2999])('ignores a client clock that is set to the year %i when it dates unread blocks', async (year) => {
   await using rig = new HistoryRig('folder');
   rig.backlog = Infinity;
   rig.write(ledgerOf(30, (number) => (number % 5 === 0 ? Date.UTC(year) : START) + number * 1000));
@@ -193,7 +193,7 @@ it('backfills from a peer before an orderer, which has no validation codes', asy
   expect(copies.map(({ record }) => record.ftl.code)).toEqual(['VALID', undefined]);
 });
 
-it('leaves blocks out once retention has deleted the blocks after them', async () => {
+it('does not backfill blocks once retention has deleted later blocks', async () => {
   await using rig = new HistoryRig('folder');
   rig.write(BLOCKS);
   await rig.run({ since: at(40) });
@@ -202,7 +202,7 @@ it('leaves blocks out once retention has deleted the blocks after them', async (
   expect(rig.blocksWith()).toEqual(range(40, 60));
 });
 
-it('stays complete, with one mark, if imports with `since` follow a full import', async () => {
+it('keeps the history complete, with one history mark, if imports with `since` follow a full import', async () => {
   await using rig = new HistoryRig('folder');
   const blocks = ledgerOf(215);
   rig.write(blocks.slice(0, 205));
@@ -216,7 +216,7 @@ it('stays complete, with one mark, if imports with `since` follow a full import'
   expect(marks).toMatchObject([{ first: 0, last: 214 }]);
 });
 
-it('counts the blocks after a missing file as read by an import', async () => {
+it('reports only the blocks of a missing file as unread after an import, not the later blocks', async () => {
   await using rig = new HistoryRig('folder');
   rig.write(BLOCKS, 10);
   await rig.import({ since: at(55) });

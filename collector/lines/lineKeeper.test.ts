@@ -95,7 +95,7 @@ it('stores the records and warns once if the file of lines is damaged', async ()
   expect(warnings).toEqual([expect.stringContaining('failed to store log lines')]);
 });
 
-it('writes the waiting lines once a damaged file is deleted, and follows the deletion of an open one', async () => {
+it('writes the waiting lines once a damaged file is deleted, and recreates an open file that is deleted', async () => {
   const { modules, lines, kept } = await setUp();
   let now = 0;
   const keeper = new LineKeeper(lines, { ...modules, clock: () => now });

@@ -147,7 +147,7 @@ test('refuses a damaged request without reading a part of it', async () => {
   expect([await post(requestOf(BATCHES[0]!).subarray(0, -9)), await linesRead()]).toEqual([400, 0]);
 });
 
-test('refuses logs without their token where browsers may send, also if they name no origin', async () => {
+test('refuses logs without the logs token if browser origins are allowed, even if the request has no origin', async () => {
   const origin = 'https://shop.example.com';
   await rig.start({ ...PATIENT, allowedOrigins: [origin] });
   const request = requestOf(BATCHES[0]!);

@@ -22,7 +22,7 @@ function started() {
   return { state, writer, read: () => readInventories(checkpoints, state.now) };
 }
 
-it('saves an inventory when it changes, with texts that need no template of its source', () => {
+it('saves an inventory when it changes, with its texts already rendered in both languages', () => {
   const { state, writer, read } = started();
   writer.tick();
   expect(state.writes).toBe(1);

@@ -122,7 +122,7 @@ sourceCompliance('a connection profile', async (rig) => {
 });
 
 describe('the peers of a profile', () => {
-  it('waits for files that appear later, and keeps the position when they name another address', async () => {
+  it("waits for a profile and wallet that appear later, and keeps the block position when the peer's address changes", async () => {
     const rig = openRig();
     await rig.start({ profile: [rig.path('profile.json')], wallet: rig.path('user.id') });
     writeFiles(rig, await peer(3));
@@ -155,14 +155,14 @@ describe('the peers of a profile', () => {
 });
 
 describe('a target without channels', () => {
-  it('is probed on the channels that the peer lists, or reports the remedy if the peer refuses', async () => {
+  it('probes a target without channels on the channels that the peer lists, or reports the remedy if the peer refuses to list them', async () => {
     const rig = openRig();
     const probe = async (status: number) => probeTarget(profileTargets(writeFiles(rig, await peer(2, status)))[0]!);
     expect(await probe(200)).toEqual([{ ok: true, text: expect.stringMatching(/mychannel .* 0 to 1/) }]);
     expect(await probe(500)).toEqual([{ ok: false, text: expect.stringContaining('refuses to list its channels') }]);
   });
 
-  it('gets its channels from the metrics if the peer refuses', async () => {
+  it("takes a target's channels from the metrics if the peer refuses to list them", async () => {
     const rig = openRig();
     await using metrics = createServer((_, response) =>
       response.end(`ledger_blockchain_height{channel="${CHANNEL}"} 2\n`),

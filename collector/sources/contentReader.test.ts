@@ -58,7 +58,7 @@ describe.each([
     },
   );
 
-  it('loses no more than a block when only the last bytes are missing', async () => {
+  it('loses at most one compression block when only the last bytes are missing', async () => {
     const { content, error } = await read(compression, packed.subarray(0, -4));
     expect(text.startsWith(content)).toBe(true);
     expect(content.length).toBeGreaterThan(text.length - block);

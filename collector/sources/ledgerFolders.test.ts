@@ -237,7 +237,7 @@ describe('blocks of Fabric-X', () => {
   const MESSAGE = 0;
   const REFUSED = { code: 'fabric_x', reason: expect.stringContaining('Fabric-X') };
 
-  it('refuses them as Fabric-X, including the configuration and blocks without a committed transaction', async () => {
+  it('refuses Fabric-X blocks, including the configuration block and blocks without a committed transaction', async () => {
     write('0.block', withStatus(0, 1));
     write('1.block', withStatus(1, 1, MESSAGE));
     write('2.block', withStatus(2, 3, MESSAGE));

@@ -31,7 +31,7 @@ describe('another kind of file among the logs', () => {
     ['orderer-environment/orderer-2.2.env', /^settings of a peer's or an orderer's container/],
     ['vscode-fabric-1.4/plain-1.4.log', /^a log of Fabric 1\.4\. FTL supports/],
     ['vscode-fabric-1.4/vscode-output.txt', /^a log of Fabric 1\.4\. FTL supports/],
-  ])('is skipped with a message that says what it is: %s', async (file, told) => {
+  ])('skips another kind of file with a message that says what the file is: %s', async (file, told) => {
     expect(skipReason(await recogniseFile(CASES + file))).toMatch(told);
   });
 
@@ -66,12 +66,12 @@ describe('another kind of file among the logs', () => {
     ['binary data', Buffer.from(Array.from({ length: 999 }, (_, index) => (index * 7919) % 251))],
     ['empty', ''],
     ['neither a log nor a block', 'Dear colleagues,\n'],
-  ])('… %s', async (what, content) => {
+  ])('skips a file with the reason: %s', async (what, content) => {
     writeFileSync(rig.path('file'), content);
     expect(skipReason(await recogniseFile(rig.path('file')))).toContain(what);
   });
 
-  it('is not reported as an encoded mail if its text is plain', async () => {
+  it('does not report an email as encoded if only its HTML part or an image is encoded', async () => {
     for (const type of ['text/html', 'image/png']) {
       writeFileSync(rig.path('mail.eml'), mailOf('base64', type));
       expect(await recogniseFile(rig.path('mail.eml'))).toEqual({ kind: 'log' });
@@ -86,7 +86,7 @@ describe('another kind of file among the logs', () => {
     expect(told).toContain('a ledger file that does not start with a block');
   });
 
-  it('is still a log if its node was upgraded from 1.4 and continued in the same file', async () => {
+  it('recognises a file as a log if its node was upgraded from 1.4 and kept writing to it', async () => {
     const old =
       '2020-10-07 21:23:34.000 UTC [endorser] callChaincode -> INFO 6e1 [][72cbfa55] Exit chaincode: name:"cscc"  (1ms)\n';
     const later =

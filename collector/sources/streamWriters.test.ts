@@ -52,7 +52,7 @@ describe('pieces of one log that overlap', () => {
     expect((await imported({ 'tuesday.log': tuesday, 'monday.log': monday })).writers).toEqual(expected);
   });
 
-  it('attributes overlapping parts to one node if none names it, however much they share', async () => {
+  it('attributes overlapping parts of a log to one node even if no part names the node, whatever the size of the overlap', async () => {
     const { writers, ids } = await imported({
       'c.log': commits(2500, 4000),
       'b.log': commits(500, 3000),
@@ -83,7 +83,7 @@ describe('pieces of one log that overlap', () => {
 });
 
 describe('logs of several nodes', () => {
-  it('keeps the logs apart even if some of their entries are equal', async () => {
+  it('keeps the logs of different nodes apart even if some of their entries are equal', async () => {
     const real = { 'a.log': PEER.slice(-40), 'b.log': OTHER.slice(-40) };
     expect((await imported(real)).writers).toEqual({ 'a.log': 'a', 'b.log': 'b' });
     const alike = ['peer0-kaiser.log', 'peer0-nordfracht.log'].map((name) =>
@@ -98,7 +98,7 @@ describe('logs of several nodes', () => {
     expect((await imported(apart)).writers).toEqual({ 'a.log': 'a', 'b.log': 'b' });
   });
 
-  it('keeps the logs apart even if another file contains them all', async () => {
+  it('keeps the logs of different nodes apart even if another file contains them all', async () => {
     const [a, b] = [commits(0, 20), commits(0, 20, 3)];
     const { writers } = await imported({ 'a.log': a, 'all.log': [...a, ...b], 'b.log': b });
     expect([writers['a.log'], writers['b.log']]).toEqual(['a', 'b']);
@@ -113,7 +113,7 @@ describe('logs of several nodes', () => {
   });
 });
 
-it('uses the configured name for a part of that log', async () => {
+it("uses a node's configured name for a file that overlaps the node's log", async () => {
   mkdirSync(rig.path('logs'));
   writeFileSync(rig.path('logs/one.log'), commits(0, 20).join('\n'));
   writeFileSync(rig.path('logs/two.log'), commits(10, 30).join('\n'));

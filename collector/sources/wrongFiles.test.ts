@@ -26,13 +26,13 @@ describe('a followed file that is not a log', () => {
     ['blocks/genesis.block', /^a block, not a log. Pass it with --blocks/],
     ['files-given-in-the-wrong-place/connection-nordfracht.json', /^a connection profile/],
     ['archives/logs.zip', /^an archive\. Read it with `ftl import`/],
-  ])('reports the file once: %s', async (source, told) => {
+  ])('reports a followed file that is not a log once: %s', async (source, told) => {
     expect(await toldOf(source)).toEqual([
       expect.objectContaining({ code: 'no_log', reason: expect.stringMatching(told) }),
     ]);
   });
 
-  it('reads the file once it becomes a log', async () => {
+  it('reads a followed file once its content becomes a log', async () => {
     writeFileSync(rig.path('peer0.log'), 'services:\n');
     await rig.start();
     await rig.collector.untilCaughtUp();

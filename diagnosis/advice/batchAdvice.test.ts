@@ -28,7 +28,7 @@ const withCommitMs = (commitMs: number) =>
   );
 
 describe('batchAdvice', () => {
-  it('predicts latency, conflicts and blocks of a shorter timeout when the timeout cuts nearly empty blocks', () => {
+  it('predicts the latency, conflicts and block count for a shorter batch timeout if the current timeout cuts nearly empty blocks', () => {
     expect(batchAdvice(pairs(), CONFIGS)).toMatchObject([
       {
         change: 'shorter_timeout',
@@ -41,7 +41,7 @@ describe('batchAdvice', () => {
     ]);
   });
 
-  it('predicts a conflict across blocks while the first write is not committed, and lists a smaller size', () => {
+  it('predicts a conflict across blocks while the first write is not committed, and lists a smaller batch size as an alternative', () => {
     expect(batchAdvice(pairs(), CONFIGS)[0]).toMatchObject({
       alternatives: [
         { timeoutUs: 1_000_000, blocks: 40, conflicts: 20 },
@@ -53,7 +53,7 @@ describe('batchAdvice', () => {
     });
   });
 
-  it('keeps the timeout at four commit times or more', () => {
+  it('recommends no batch timeout that is shorter than four times the commit duration', () => {
     expect(withCommitMs(200)).toMatchObject([{ recommended: { timeoutUs: 1_000_000 } }]);
     expect(withCommitMs(400)).toEqual([]);
   });

@@ -32,7 +32,7 @@ describe('analyseConflicts', () => {
     });
   });
 
-  it('counts a write of an unknown block neither within a block nor across blocks', () => {
+  it('counts a conflict as neither same-block nor earlier-block if the block of the write is unknown', () => {
     expect(analyseConflicts([lost({ a: null })]).keys).toMatchObject([{ conflicts: 1, sameBlock: 0, earlierBlock: 0 }]);
   });
 

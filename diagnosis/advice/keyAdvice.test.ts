@@ -26,13 +26,13 @@ const counting = (version: string) => ({ ...buy(version), reads: { price: versio
 describe('reorderAdvice', () => {
   const setPrice = { function: 'SetPrice', writes: ['price'] };
 
-  it('avoids the conflict of a reader that came after the writer in the same block', () => {
+  it('predicts that reordering avoids the conflict of a reader that follows the writer in the same block', () => {
     expect(reorderOf((previous) => [setPrice, buy(previous)])).toMatchObject([
       { saved: 12, conflicts: 12, first: { function: 'Buy' }, second: { function: 'SetPrice' } },
     ]);
   });
 
-  it('avoids the conflict of only one of two readers that also update a common key', () => {
+  it('predicts that reordering saves only one of two readers that also update a common key', () => {
     expect(reorderOf((previous) => [setPrice, counting(previous), counting(previous)])).toMatchObject([
       { saved: 12, conflicts: 24 },
     ]);
@@ -57,7 +57,7 @@ describe('reorderAdvice', () => {
         buy(at),
       ],
     ],
-  ])('avoids no conflict when %s', (_, inBlock) => {
+  ])('predicts that reordering avoids no conflict when %s', (_, inBlock) => {
     expect(reorderOf(inBlock)).toEqual([]);
   });
 
@@ -105,7 +105,7 @@ describe('deltasAdvice', () => {
     ['other', 'objects in which a text changes', (n) => json({ owner: `user${n}`, sum: n })],
     ['unknown', 'objects with a masked field', (n) => json({ owner: '***', sum: n }, { masked: ['owner'] })],
     ['unknown', 'bytes', (n) => ({ form: 'bytes', text: `0${n}`, size: 1 })],
-  ])('judges a key as %s from %s', (kind, _, valueOf) => {
+  ])('classifies a key as %s if its values are %s', (kind, _, valueOf) => {
     expect(kindOfValue([1, 2, 3].map(valueOf))).toBe(kind);
   });
 });

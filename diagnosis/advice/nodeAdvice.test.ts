@@ -58,7 +58,7 @@ describe('indexAdvice', () => {
     ]);
   });
 
-  it('joins queries that differ in their values, and shows none of the values', () => {
+  it('groups queries that differ only in their values, and shows none of the values', () => {
     const events = ['Zoe', 'Max'].map((owner, n) => warning(`{"selector":{"owner":{"$in":["${owner}"]}}}`, `peer${n}`));
     expect(indexAdvice(events)).toMatchObject([
       { query: '{"selector":{"owner":{"$in":"?"}}}', nodes: ['peer0', 'peer1'] },

@@ -30,7 +30,7 @@ it.each([
   ['2.4.1', ['cause']],
   [undefined, ['releases']],
   ['2.2.5', []],
-])('mentions a defect that is only one possible reason for the release %s in %j', (release, fields) => {
+])('mentions a defect that is only one possible cause: for release %s, in the fields %j', (release, fields) => {
   const found = findCause('no peer combination can satisfy the endorsement policy', release)!;
   expect(
     (['cause', 'releases'] as const).filter(

@@ -30,13 +30,13 @@ const REFUSED = { error: 'chaincode response 500, no such asset' };
 const LINK = FAULTS['a slow link']!;
 
 describe.for(Object.entries(FAULTS))('%s', ([, fault]) => {
-  test('is one incident with its kind and place', async () => {
+  test('reports the fault as one incident with its kind and location', async () => {
     const incidents = await found(fault);
     expect(incidents).toMatchObject([{ kind: fault.kind, place: fault.place }]);
     expect(wordsOf(incidents[0]!)).toMatch(fault.words);
   });
 
-  test('is detected and located without any check', async () => {
+  test('detects and locates the fault without any check', async () => {
     expect(await withChecks([], recordsOf(fault))).toMatchObject([{ certainty: 'unknown', place: fault.place }]);
   });
 });
@@ -170,7 +170,7 @@ test('names no function if calls of all functions failed', async () => {
   expect(incidents.map(wordsOf)).toEqual([expect.stringContaining('do not name the function')]);
 });
 
-test('only warns of a batch whose function has no baseline and which delays no other call', async () => {
+test('reports only a warning for slow calls of a function that has no baseline, if they delay no other call', async () => {
   const incidents = await found({
     otherwise: ({ isSettle }) => (isSettle ? { endorsers: [] } : {}),
     fault: ({ isSettle }) => (isSettle ? { simulate: () => 3 } : {}),
@@ -239,7 +239,7 @@ test('reports two equally supported hypotheses as one suspected incident', async
   ]);
 });
 
-test('keeps conflicts on one key a warning if they come more slowly than in a storm', async () => {
+test('reports conflicts on one key only as a warning if their rate is below that of a conflict storm', async () => {
   const incidents = await found({ fault: ({ index }) => (index % 2 === 0 ? { code: 'MVCC_READ_CONFLICT' } : {}) });
   expect(incidents).toMatchObject([{ kind: 'conflict_storm', severity: 'warning' }]);
 });
@@ -304,7 +304,7 @@ test.for([
   ['stopped with it', 68, 120, true],
   ['may not have been summarised yet', 68, 85, false],
 ] as const)(
-  'mentions missing calls during a crash only if the crash may be the reason: they %s',
+  'mentions missing calls during a crash only if the crash may be the reason: the calls %s',
   async ([, until, now, isTold]) => {
     const { records } = new Scenario().report(68, P02, 'panic', 'panic: runtime error').start(now, P11);
     const { incidents } = await incidentsOf([...recordsOf({ fault: () => ({}), until }), ...records]);

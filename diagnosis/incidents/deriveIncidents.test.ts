@@ -187,7 +187,7 @@ test('names the peer whose commit hashes differ from those of the majority', asy
   expect(await found(new Scenario().blocks(0, 40, { hashOf }))).toEqual([['ledgers_diverge', [P12.id], 10, null]]);
 });
 
-test('keeps an expired certificate open until the node has restarted and worked', async () => {
+test('keeps the incident of an expired certificate open until the node has restarted and works again', async () => {
   expect(await found(expired())).toEqual([['certificate_expired', [O3.id], 20, null]]);
   expect(await found(expired().start(301, O3))).toEqual([['certificate_expired', [O3.id], 20, 302]]);
 });
@@ -227,7 +227,7 @@ describe('a peer whose calls keep failing', () => {
     ]);
   });
 
-  test('has no incident if it only waited for CouchDB while it started', async () => {
+  test('leaves no incident for a peer that only waited for CouchDB during its start', async () => {
     const error = 'Attempt 4 of 10 returned error: Get "http://couchdb0:5984/": dial tcp: connect: connection refused';
     const scenario = new Scenario().start(0, P01).report(1, P01, 'state_database_unreachable', error);
     expect(await found(scenario)).toEqual([['state_database_unavailable', [P01.id], 1, null]]);

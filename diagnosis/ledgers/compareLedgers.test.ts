@@ -163,7 +163,7 @@ test('marks the ledger of a peer without commit hashes as unknown', async () => 
   });
 });
 
-test('a peer whose commits are not collected is unknown', async () => {
+test('marks the ledger of a peer whose commits are not collected as unknown', async () => {
   await commit(2, () => [P1, P2]);
   await store.append([
     record({

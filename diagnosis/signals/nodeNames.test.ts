@@ -57,13 +57,13 @@ const bySeat = failedSend(
   'Failed to send StepRequest to 3, because: EOF',
 );
 
-test('joins the name and the consenter ID of a failed send, unless two consenters fail together', () => {
+test("matches an orderer's name with its consenter ID from a failed send, unless sends to two consenters fail together", () => {
   const facts = [byName('orderer1', 'x.org'), bySeat];
   expect(namesOf(...facts).ofSeat('c', 3)).toBe('x.org');
   expect(namesOf(byName('orderer1', 'y.org'), ...facts).ofSeat('c', 3)).toBe('consensus node 3');
 });
 
-test('merges the log `orderer1` with `orderer1.org`, unless the log calls that orderer', () => {
+test('treats the log `orderer1` as the log of `orderer1.org`, unless it shows a call to that orderer', () => {
   expect(namesOf(bySeat, byName('orderer2', 'orderer1.org')).of({ name: 'orderer1.org' })).toBe('orderer1');
   expect(namesOf(byName('orderer1', 'orderer1.org')).of({ name: 'orderer1.org' })).toBe('orderer1.org');
 });

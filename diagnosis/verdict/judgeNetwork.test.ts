@@ -225,7 +225,7 @@ test.for<[string, Partial<VerdictEvidence>]>([
 const statesOf = (evidence: Partial<VerdictEvidence>) =>
   judgeNetwork({ ...HEALTHY, ...evidence }).areas.map(({ area, state }) => `${area} ${state}`);
 
-test('leads with the first open incident, and marks its area and that of the node at fault', () => {
+test("leads with the first open incident, and marks the incident's area and the area of the node at fault", () => {
   const open = exampleIncident('open', { area: 'certificates', nodes: [ORDERER] });
   const ended = exampleIncident('ended', { area: 'peers', to: at(-5) });
   const report = { ...live(1), incidents: [open, ended] };
@@ -371,12 +371,15 @@ test.for([
   ['ok', -23],
   ['ok', -10],
   ['unknown', -90],
-] as const)('judges peers as %s if one that started at %i s last missed another at -20 s', ([state, seconds]) => {
-  const { nodes = [] } = withError(-20, '', { kind: 'peer_unreachable', other: OTHER }, [at(seconds)]);
-  expect(statesOf({ nodes: [...nodes, node(OTHER, { lastSeenAt: at(-60) })] })).toContain(`peers ${state}`);
-});
+] as const)(
+  'judges peers as %s if a peer that started at %i s last reported another as unreachable at -20 s',
+  ([state, seconds]) => {
+    const { nodes = [] } = withError(-20, '', { kind: 'peer_unreachable', other: OTHER }, [at(seconds)]);
+    expect(statesOf({ nodes: [...nodes, node(OTHER, { lastSeenAt: at(-60) })] })).toContain(`peers ${state}`);
+  },
+);
 
-test('does not deny earlier successes if the latest calls failed in an incident', () => {
+test('says "no recent successful call seen" if the latest calls failed during an incident', () => {
   const { areas } = judgeNetwork({ ...HEALTHY, calls: calls(50, true), report: ENDED });
   expect(areas.map(({ summary }) => render(summary).en)).toContain('no recent successful call seen');
 });

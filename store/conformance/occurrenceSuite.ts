@@ -48,7 +48,7 @@ export function occurrenceSuite(newStore: NewStore): void {
       }
     });
 
-    it('gives a later query with the same shortened ID a dated ID, which still finds it after the earlier query has expired', async () => {
+    it('adds the date to the ID of a later query with the same shortened ID, and finds it by that ID after the earlier query has expired', async () => {
       const { store } = await newStore();
       const dated = { channel, txId: `${PREFIX}-20260901` };
       const later = [SEPTEMBER, SEPTEMBER + DAY];

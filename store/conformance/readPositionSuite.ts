@@ -37,14 +37,17 @@ export function readPositionSuite(newStore: NewStore): void {
       ['a refused proposal', [refused], { state: 'rejected' }],
       ['an unsubmitted transaction', [endorsed], { findings: [{ code: 'never_ordered' }] }],
       ['a lost transaction', [endorsed, accepted, ...listed(2, 10)], { state: 'lost' }],
-    ] as const)('for %s that settled while the collector was down', async ([, records, decided]) => {
-      const at = await restarting(newStore);
-      await at(1, [...listed(1, -5), ...records], mark(1, true));
-      expect(await at(25, [])).not.toMatchObject(decided);
-      expect(await at(26, [], mark(26, true))).toMatchObject(decided);
-    });
+    ] as const)(
+      'keeps the summary equal to the trace for %s that settled while the collector was down',
+      async ([, records, decided]) => {
+        const at = await restarting(newStore);
+        await at(1, [...listed(1, -5), ...records], mark(1, true));
+        expect(await at(25, [])).not.toMatchObject(decided);
+        expect(await at(26, [], mark(26, true))).toMatchObject(decided);
+      },
+    );
 
-    it("for a refused proposal that was stored before the collector's first read position", async () => {
+    it("keeps the summary equal to the trace for a refused proposal that was stored before the collector's first read position", async () => {
       const at = await restarting(newStore);
       await at(0.5, [...listed(1, -5), refused]);
       expect(await at(1, [], mark(1, true))).toMatchObject({ state: 'in_progress' });
@@ -52,7 +55,7 @@ export function readPositionSuite(newStore: NewStore): void {
       expect(await at(8, [], mark(7.5, true))).toMatchObject({ state: 'rejected' });
     });
 
-    it('when live blocks stop and resume, and when the read position moves backwards', async () => {
+    it('keeps the summary equal to the trace when live blocks stop and resume, and when the read position moves backwards', async () => {
       const at = await restarting(newStore);
       expect(await at(20, [...listed(1, -5), refused], mark(20, true))).toMatchObject({ state: 'rejected' });
       expect(await at(21, [], mark(21, false))).toMatchObject({ state: 'unknown' });
@@ -60,7 +63,7 @@ export function readPositionSuite(newStore: NewStore): void {
       expect(await at(23, [], mark(2, true))).toMatchObject({ state: 'unknown' });
     });
 
-    it('for a block that a peer lacks, while the collector is down and after its restart', async () => {
+    it('keeps the summary equal to the trace for a block that a peer lacks, while the collector is down and after its restart', async () => {
       const at = await restarting(newStore);
       const records = [...blockRecords({ block: 2, at: T0 }), committed(P01, 2, 0), committed(P02, 1, -5)];
       expect(await at(1, records, mark(1, false))).toMatchObject({ missing: 1 });
@@ -68,13 +71,13 @@ export function readPositionSuite(newStore: NewStore): void {
       expect(await at(61, [], mark(61, false))).toMatchObject({ missing: 1 });
     });
 
-    it('when later blocks are read after an endorsed transaction has settled', async () => {
+    it('keeps the summary equal to the trace when later blocks are read after an endorsed transaction has settled', async () => {
       const at = await restarting(newStore);
       expect(await at(60, [...listed(1, -5), endorsed])).toMatchObject({ findings: [{ code: 'outcome_unknown' }] });
       expect(await at(61, listed(2, 10))).toMatchObject({ findings: [{ code: 'never_ordered' }] });
     });
 
-    it('when a gap in later blocks undoes a rejection that the read position had proved', async () => {
+    it('keeps the summary equal to the trace when a gap in later blocks undoes a rejection that the read position had proved', async () => {
       const at = await restarting(newStore);
       const records = [...listed(1, -5), ...listed(2, 1), refused];
       expect(await at(20, records, mark(20, true))).toMatchObject({ state: 'rejected' });

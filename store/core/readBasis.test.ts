@@ -8,7 +8,7 @@ const marks = [-1, 0, T - 1, T, T + 1].flatMap((until) =>
 const moments = [null, ...marks].flatMap((read) => [T, T + 60_000_000].map((now) => [read, now] as const));
 
 test.for(['absence', 'commits'] as const)(
-  'finds a basis of %s outdated exactly if it would be different now',
+  'treats a read basis for %s as outdated if and only if computing it again would change it',
   (subject) => {
     for (const needed of [-5, 999, T - 0.5, T, T + 1, Infinity]) {
       const bases = moments.map((then) => readBasisOf(subject, needed, ...then));

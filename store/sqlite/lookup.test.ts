@@ -88,7 +88,7 @@ test('attaches a shortened ID to both matching IDs that have no channel', () => 
   expect(ALIKE.map((id) => points('', id))).toEqual(ALIKE.map(() => ['chaincode.invoke', 'tx.seen']));
 });
 
-test('a shortened ID without a channel belongs to the one ID without a channel that begins with it', () => {
+test('attaches a shortened ID without a channel to the only matching full ID without a channel', () => {
   const nowhere = { channel: undefined as unknown as string };
   append(shortened('abcdef01', nowhere));
   expect(listed()).toEqual([' abcdef01']);

@@ -110,7 +110,7 @@ test.each<TraceQuery>([
 });
 
 test.each(['asc', 'desc'] as const)(
-  'skips the blocks outside a time range, but finds a wrong clock in them: %s',
+  'skips the blocks outside a time range, but finds their transactions that a wrong clock dates within the range: %s',
   (order) => {
     for (let number = 200; number < 1000; number += 10) {
       new Appender(parts).append(blockRecords({ number, txs: { [txIdOf(`${number}c`)]: 'VALID' } }));
@@ -132,7 +132,7 @@ test.each(['asc', 'desc'] as const)(
   },
 );
 
-test('a match of a new shape is found if it is written between two steps', () => {
+test('finds a match with a new summary shape that is written between two search steps', () => {
   const made = new SearchRun(parts, { code: 'BAD_RWSET' });
   new Appender(parts).append(blockRecords({ number: 60, txs: { [txIdOf('60a')]: 'BAD_RWSET' } }));
   while (refreshChunk(parts, 500).remaining > 0) {}

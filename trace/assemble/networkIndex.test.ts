@@ -45,9 +45,12 @@ test.for<[ExampleNode, number, ExampleNode | null]>([
   [P11, 59, O1],
   // The peer's process has restarted.
   [P11, 60, null],
-])('a peer pulls until it turns to another orderer, resigns or starts again (%#)', ([peer, seconds, orderer]) => {
-  expect(pullAt(network, CHANNEL, peer.id, T0 + seconds * SECOND)?.orderer ?? null).toBe(orderer?.id ?? null);
-});
+])(
+  'treats a peer as pulling from an orderer until it switches to another, resigns or restarts (%#)',
+  ([peer, seconds, orderer]) => {
+    expect(pullAt(network, CHANNEL, peer.id, T0 + seconds * SECOND)?.orderer ?? null).toBe(orderer?.id ?? null);
+  },
+);
 
 test("returns a node's last start at or before the given time", () => {
   expect(startBefore(network, P11.id, T0 + 60 * SECOND - 1)).toBeNull();

@@ -193,11 +193,11 @@ const lateAtGateway = [
   }),
 ];
 
-test('lasts until the commit of a gateway peer that is far behind the others', () => {
+test('extends the trace to the commit of a gateway peer that is far behind the others', () => {
   expect(after(trace(lateAtGateway).endedAt)).toBe(60_000_000);
 });
 
-test('lasts until the crash of a gateway peer that commits only after its restart', () => {
+test('ends the trace at the crash of a gateway peer that commits only after its restart', () => {
   const restarted = buildNetwork([
     ...networkFacts(),
     stored(T0 + 30_000_000, P01, { point: 'node.event', event: 'panic', stage: 'began', sender: P01.full }),

@@ -87,7 +87,7 @@ describe('a peer that logs nothing about an invalid transaction', () => {
   const blocks = (...items: Item[]) => codesFor([others, silent], { ...known, blocks: items });
   const tx = (...items: Item[]) => codesFor([others, silent], { ...known, tx: items });
 
-  it('counts the peer as dissenting only if its commit hash differs', () => {
+  it('counts a peer that logs no validation code as dissenting only if its commit hash differs', () => {
     expect(codesFor([others, silent], known)).toEqual(dissent);
     expect(codesFor([others, commit('b')], known)).toEqual(without);
     expect(codesFor([commit('a', { own: INVALID }), silent], known)).toEqual(without);
@@ -95,7 +95,7 @@ describe('a peer that logs nothing about an invalid transaction', () => {
     expect(codesFor([others, silent], { ...known, told: 'VALID' })).toEqual(['VALID', { a: INVALID }]);
   });
 
-  it('counts the peer as dissenting only if its log shows that it validated the block', () => {
+  it('counts a peer that logs no validation code as dissenting only if its log shows that it validated the block', () => {
     expect(blocks()).toEqual(without);
     expect(blocks(item(51, 'validate.block', 'b'))).toEqual(without);
     expect(blocks(item(1, 'validate.block', 'a'))).toEqual(without);
@@ -105,7 +105,7 @@ describe('a peer that logs nothing about an invalid transaction', () => {
     expect(codesFor([others, recorded], known)).toEqual(without);
   });
 
-  it('counts the peer as dissenting only if it logged no validation failure in that block', () => {
+  it('counts a peer that logs no validation code as dissenting only if it logged no validation failure in that block', () => {
     expect(tx(item(9, 'validate.tx', 'b', { code: INVALID }))).toEqual(without);
     expect(tx(item(9, 'validate.tx', 'b', { error: 'no' }))).toEqual(without);
     const { block: _, ...nowhere } = item(9, 'validate.tx', 'b', { error: 'no' }).ftl;

@@ -70,7 +70,7 @@ describe('reports each kind of unusual behaviour with its numbers', () => {
     ]);
   });
 
-  it('reports a burst, failures and deletions below their usual factor if the average confirms them', () => {
+  it("reports a burst, failures and deletions at a lower threshold if they also stand out from the identity's average", () => {
     const kinds = after(roughHour(20, 5), roughHour(55, 21)).map(({ kind }) => kind);
     expect(kinds).toEqual(['burst', 'failures', 'deletions']);
   });
@@ -149,7 +149,7 @@ describe('behaviour that is not unusual', () => {
   });
 });
 
-it('gives an hour that is read in two parts the same sums', () => {
+it('gives the same sums for an hour that is read in two parts', () => {
   const all = [...acts(3, 0, 9), ...acts(2, 0, 9, { at: timeOf(0, 9) + MINUTE_MS, numbers: [['Price', 7]] })];
   expect(inOrder([...hoursOf(all.slice(0, 2)), ...hoursOf(all.slice(2))])).toEqual(hoursOf(all));
 });

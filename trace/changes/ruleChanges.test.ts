@@ -53,7 +53,7 @@ describe('a configuration update', () => {
     );
   });
 
-  it('names a new consenter once, and keeps a switch to maintenance in the same update', () => {
+  it('lists a new consenter once, and also lists a switch to maintenance mode in the same update', () => {
     const now = config(1, { consenters: [1, 2].map((node) => ({ node, address: `o${node}:7050` })) });
     const change = {
       path: '/Channel/Orderer/ConsensusType',
@@ -91,7 +91,7 @@ describe('a configuration update', () => {
     ]);
   });
 
-  it('is not blamed for changes that an uncollected update may have made', () => {
+  it('does not attribute changes to an update if an uncollected update may have made them', () => {
     expect(updated(config(2, { organizations: [member('A')] }), [])).toEqual([
       expect.stringMatching(/^unknown: The previous configuration was not collected/),
     ]);
@@ -109,18 +109,18 @@ describe('a chaincode definition', () => {
   const reference = '/Channel/Application/Endorsement';
   const first: ChaincodeDefinition = { name: 'basic', sequence: 1, version: '1', expression: reference, reference };
   const alone = { expression: "'A.peer'", rule: { principal: 'A.peer' } };
-  it('is compared with the last policy that is known to have been in force', () => {
+  it("compares a definition's policy with the last policy that is known to have been in force", () => {
     const second = { name: 'basic', sequence: 2, version: '2', expression: 'unchanged' };
     expect(committed([first, second])).toEqual(['The chaincode basic changed from version 1 to 2.']);
     expect(committed([first, second, { name: 'basic', sequence: 3, ...alone }])[1]).toContain('was weakened');
   });
 
-  it('is not called weakened if the channel’s policy at that time is unknown', () => {
+  it('does not mark a definition as weakened if the channel’s policy at that time is unknown', () => {
     const configs = [inBlock(0, config(0)), inBlock(9, config(2))];
     expect(committed([first, { name: 'basic', sequence: 2, ...alone }], configs)[1]).toContain('cannot tell');
   });
 
-  it('says that the previous definition is missing', () => {
+  it('says that the previous definition was not collected if a sequence number is missing', () => {
     expect(committed([first, { name: 'basic', sequence: 3, ...alone }])[1]).toContain('was not collected');
   });
 

@@ -16,7 +16,7 @@ const marks = (...all: Partial<HistoryMark>[]) =>
     ]),
   );
 
-it('counts a block as unread only if no source has read it, and as left out only if none will', () => {
+it('counts a block as unread only if no source has read it, and as left out only if no source will read it', () => {
   const joined = joinHistory(
     marks({ unread: [unread(0, 79, 'since')] }, { first: 40, unread: [unread(40, 49), unread(50, 89)] }, { last: 9 }),
     0,
@@ -43,7 +43,7 @@ const pendingAt = (now: number, leftOut: UnreadRange['leftOut']) =>
   joinHistory(marks({ unread: [unread(0, 29)] }, { unread: [unread(0, 49, leftOut)], at: 5 }), now)[0]?.progress
     ?.pendingBlocks;
 
-it('stops waiting for a source that is gone if a later one leaves its blocks out', () => {
+it('stops waiting for a source that is gone if a later source skips its blocks because of `since`', () => {
   expect([pendingAt(10, 'since'), pendingAt(600_000, 'since'), pendingAt(600_000, 'unavailable')]).toEqual([
     30,
     undefined,

@@ -4,7 +4,7 @@ import { flatten, scalarsOf } from './flatten.ts';
 
 const fields = (text: string, masked: string[] = []) => flatten({ form: 'json', text, size: text.length, masked });
 
-test('flattens JSON into paths without positions and places with them', () => {
+test('flattens JSON into fields, each with a path that omits array indexes and a place that includes them', () => {
   expect(fields('{"a": {"b":"x\\"y"}, "items":[{"price":"2.5"},{"price":3}], "none":[ ]}')).toEqual([
     { path: 'a.b', place: 'a.b', text: 'x"y' },
     { path: 'items.price', place: 'items[0].price', text: '2.5', number: 2.5 },

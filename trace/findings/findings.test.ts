@@ -311,7 +311,7 @@ describe('validation', () => {
     });
   });
 
-  test('duplicate_txid names the blocks, and the first copy’s code counts', () => {
+  test('duplicate_txid names the blocks, and the trace takes the validation code of the first copy', () => {
     const records = [...healthy, ...blockRecords({ block: 9, code: 'DUPLICATE_TXID' })];
     const trace = assemble(records, { channel: CHANNEL, txId: TX_ID, network });
     expect(trace).toMatchObject({ code: 'VALID', duplicates: [{ block: 9, code: 'DUPLICATE_TXID' }] });

@@ -102,7 +102,7 @@ describe("a peer's validation code", () => {
     return findings.find((one) => one.code === 'records_contradict_ledger');
   };
 
-  it("reports a code that differs from the block with the peer's own commit hash", () => {
+  it("reports a peer's validation code that differs from the code in the block with the same commit hash", () => {
     const finding = told('MVCC_READ_CONFLICT', 'state') as Finding;
     expect(finding.message).toBe(
       `According to its records, ${P01.name} validated the transaction as MVCC_READ_CONFLICT. The block with the peer’s commit hash ${hex('state').slice(0, 16)}… has the code VALID.`,

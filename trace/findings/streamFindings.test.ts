@@ -52,13 +52,13 @@ describe('records_missing', () => {
     ]);
   });
 
-  it('is a warning when the node reported that it dropped the records', () => {
+  it('records_missing is a warning when the node reported that it dropped the records', () => {
     expect(findings([check('missing', P01, 10_000, 60_000, { told: true })])).toMatchObject([
       { severity: 'warning', message: expect.stringContaining('the node reported that it dropped them') },
     ]);
   });
 
-  it('applies only to gaps during the transaction, on nodes that may have taken part', () => {
+  it('records_missing applies only to gaps during the transaction, on nodes that may have taken part', () => {
     expect(findings([check('missing', P01, -2_000_000, -1_000_000)])).toEqual([]);
     expect(findings([check('missing', P01, endUs + 1_000_000, endUs + 2_000_000)])).toEqual([]);
     expect(findings([check('missing', P01, -1_000_000, endUs + 1_000_000)])).toHaveLength(1);
@@ -67,7 +67,7 @@ describe('records_missing', () => {
     expect(findings([check('missing', elsewhere, 10_000, 60_000)])).toEqual([]);
   });
 
-  it('covers slightly later gaps when the transaction is not known to have ended', () => {
+  it('records_missing covers slightly later gaps when the transaction is not known to have ended', () => {
     const proposed = healthy.filter(({ record }) => record.ftl.point.startsWith('endorse.'));
     expect(findings([check('missing', P02, 3_000_000, 4_000_000)], proposed)).toHaveLength(1);
     expect(findings([check('missing', P02, 60_000_000, 61_000_000)], proposed)).toEqual([]);

@@ -43,7 +43,7 @@ test('counts each client separately, and unknown clients only for their organisa
   expect(findings).toMatchObject([{ subject: 'Org1MSP', raised: 2 * MINUTE, matches: { length: 7 } }]);
 });
 
-test('keeps the ID of a finding when transactions join it, and derives the rule from it', () => {
+test("keeps the ID of a finding when transactions are added, and derives the rule's ID from the finding's ID", () => {
   const [first, grown] = [matchesAt([5, 6, 7]), matchesAt([4, 5, 6, 7, 8])].map(
     (one) => findingsOf(RULE, one).findings[0]?.id,
   );

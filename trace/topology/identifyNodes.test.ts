@@ -144,7 +144,7 @@ test('knows BFT signers by the configuration, with and without a log', () => {
   expect(network.nodes).toHaveLength(3);
 });
 
-test('keeps the signer `orderer` beside `orderer2` and `orderer3`', () => {
+test('treats the signer `orderer` as a separate node from `orderer2` and `orderer3`', () => {
   const records = [...config((node) => (node === 1 ? 'orderer' : `orderer${node}`)), fact(signer(1))];
   expect(idsOf(records)).toEqual(['Org/orderer', 'Org/orderer2', 'Org/orderer3']);
   expect(buildNetwork(records).resolve(signer(1)).id).toBe('Org/orderer');

@@ -61,7 +61,7 @@ sourceCompliance("a ledger in a container's volume", (own) => {
   };
 });
 
-it('follows a ledger through a half-written block, a second file and a later channel, and copies nothing unchanged', async () => {
+it('follows a ledger with a half-written block, a second file and a channel that is added later, and does not copy unchanged files again', async () => {
   const { files } = platform.add({ name: 'peer0' }, { [FILE]: ledger(0, 3).subarray(0, -10) });
   await rig.start();
   await untilHeaders(2);

@@ -89,7 +89,7 @@ describe('a second log within a stream', () => {
 });
 
 describe('a single log is not mistaken for two', () => {
-  it.each([3, 20, 3600])('stays one log if its clock was set back by %d seconds', (seconds) => {
+  it.each([3, 20, 3600])("treats a log as one node's log if its clock was set back by %d seconds", (seconds) => {
     // Cut the log at a commit, which proves that it is one log. Without a commit, a jump of a few seconds could be another node's log.
     const untilBlock = json.slice(0, json.findLastIndex((line) => line.includes('Committed block')) + 1);
     for (const lines of [one, one.slice(-150), untilBlock.slice(-3000)]) {
@@ -98,16 +98,16 @@ describe('a single log is not mistaken for two', () => {
     }
   });
 
-  it('stays one log if a part of it is repeated', () => {
+  it("treats a log as one node's log if a part of it is repeated", () => {
     const all = told(cut);
     expect([...new Set(told([...cut.slice(0, 120), ...cut.slice(60)]))]).toEqual([...new Set(all)]);
   });
 
-  it('stays one log if its newer part comes first', () => {
+  it("treats a log as one node's log if its newer part comes first", () => {
     expect(namesIn([...cut.slice(70), ...cut.slice(0, 70)])).toEqual(['file']);
   });
 
-  it('stays one log if lines are out of order', () => {
+  it("treats a log as one node's log if its lines are out of order", () => {
     const lines = cut.map((line, at) => cut[at % 10 === 3 ? at + 1 : at % 10 === 4 ? at - 1 : at] ?? line);
     expect(namesIn(lines)).toEqual(['file']);
   });

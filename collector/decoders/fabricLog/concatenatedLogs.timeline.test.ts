@@ -67,23 +67,65 @@ function told(lines: readonly string[], isResumed: boolean, then: readonly strin
 
 describe('lines whose time jumps back', () => {
   it.each<readonly [what: string, lines: string, told: string, then?: string]>([
-    ['by a second are out of order', '10:5 9:1', 'one,one,'],
-    ['by two seconds wait for a block that tells', '10:5 11:6 20:7 18:1', 'one,one,one,,one'],
-    ['are of another node that had committed the block before', '10:1 20:2 12:1 13:2', 'one,one,two,two,'],
-    ['are a part that comes again', '10:1 20:2 10:1 20:2', 'one,one,one,one,'],
-    ['go on with the next block', '10:1 20:2 12:3', 'one,one,one,'],
-    ['by five seconds do not skip blocks', '10:1 17:2 12:9', 'one,one,two,'],
-    ['by four seconds may skip blocks', '10:1 16:2 12:9', 'one,one,,one'],
-    ['are told with the block after them', '10:1 20:2 12:call 13:3', 'one,one,,one one,'],
-    ['are told with the other node’s block after them', '10:1 20:2 12:call 13:2', 'one,one,,two two,'],
-    ['without a block are of another node at the end', '10:1 20:2 12:call', 'one,one,,two'],
-    ['before all others are an older part at the end', '10:1 20:2 9:call', 'one,one,,one'],
-    ['since the first second are no older part', '10:1 20:2 10:call', 'one,one,,two'],
-    ['go on with a block after a pause', '10:1 20:2 12:call', 'one,one,,two,two,one,one', '13:call 14:3 15:4'],
-    ['are another node’s after a pause', '10:1 20:2 12:call', 'one,one,,two,two,two,two', '13:call 14:2 15:call'],
-    ['wait for two minutes', '10:1 20:2 12:call 132:call 132.001:call', 'one,one,,,two two two,'],
-    ['wait longer as an older part', '500:1 510:2 12:call 400:call', 'one,one,,,one one'],
-    ['may jump once more', '10:1 20:2 12:1 20:2 13:1', 'one,one,two,two,three,'],
+    ['treats a jump back of one second as lines out of order', '10:5 9:1', 'one,one,'],
+    [
+      'holds lines back after a jump back of two seconds until a block identifies the node',
+      '10:5 11:6 20:7 18:1',
+      'one,one,one,,one',
+    ],
+    [
+      'starts another node if a block is committed again at a different time',
+      '10:1 20:2 12:1 13:2',
+      'one,one,two,two,',
+    ],
+    ['keeps the node if a part of the log is repeated', '10:1 20:2 10:1 20:2', 'one,one,one,one,'],
+    ['keeps the node if the next block follows a jump back', '10:1 20:2 12:3', 'one,one,one,'],
+    ['starts another node if blocks are skipped after a jump back of five seconds', '10:1 17:2 12:9', 'one,one,two,'],
+    ['keeps the node if blocks are skipped after a jump back of four seconds', '10:1 16:2 12:9', 'one,one,,one'],
+    [
+      'attributes held lines to the same node if the next block follows them',
+      '10:1 20:2 12:call 13:3',
+      'one,one,,one one,',
+    ],
+    [
+      'attributes held lines to another node if a repeated block follows them',
+      '10:1 20:2 12:call 13:2',
+      'one,one,,two two,',
+    ],
+    ['attributes held lines to another node if the log ends without a block', '10:1 20:2 12:call', 'one,one,,two'],
+    [
+      'treats held lines that predate the log as an older part of it when the log ends',
+      '10:1 20:2 9:call',
+      'one,one,,one',
+    ],
+    [
+      'does not treat held lines from the first second of the log as an older part',
+      '10:1 20:2 10:call',
+      'one,one,,two',
+    ],
+    [
+      'returns to the first node if the next block follows after a flush',
+      '10:1 20:2 12:call',
+      'one,one,,two,two,one,one',
+      '13:call 14:3 15:4',
+    ],
+    [
+      'stays with the other node if a repeated block follows after a flush',
+      '10:1 20:2 12:call',
+      'one,one,,two,two,two,two',
+      '13:call 14:2 15:call',
+    ],
+    [
+      'holds lines back for two minutes of log time',
+      '10:1 20:2 12:call 132:call 132.001:call',
+      'one,one,,,two two two,',
+    ],
+    [
+      'holds lines back longer if they may be an older part of the log',
+      '500:1 510:2 12:call 400:call',
+      'one,one,,,one one',
+    ],
+    ['starts a third node after a second jump back', '10:1 20:2 12:1 20:2 13:1', 'one,one,two,two,three,'],
   ])('%s', (_, lines = '', expected, then = '') => {
     for (const [form, write] of Object.entries(FORMS)) {
       for (const isResumed of [false, true]) {
@@ -122,7 +164,7 @@ describe('lines in order', () => {
     expect(told(json('10:1 11:start 12:call 13:1'), false).join()).toBe('one,,one one,one,');
   });
 
-  it('lets a new file start at any time', () => {
+  it('accepts any timestamp at the start of a new file', () => {
     const decoder = create();
     const [first = '', ...others] = json('20:2 10:9 11:2');
     decoder.line(first);

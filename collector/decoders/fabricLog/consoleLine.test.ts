@@ -90,18 +90,21 @@ describe('a console log line', () => {
     expect(readEntry(line)).toEqual(entry);
   });
 
-  it.each(['2.2', '2.5'] as const)('of %s is parsed the same with and without colour, whatever its level', (order) => {
-    const [line] = entries('endorser', [['finished', { n: 1 }, 'a/b.go:1']]);
-    const levels = ['debug', 'info', 'warn', 'error'];
-    const read = levels.map((level) => {
-      const one = line!.replace('"warn"', `"${level}"`);
-      const [coloured, plain] = [true, false].map((colour) => readEntry(asConsole(one, order, colour)));
-      expect(coloured).toEqual(plain);
-      return plain;
-    });
-    const shared = { logger: 'endorser', text: 'finished', n: '1', isFatal: false };
-    expect(read).toMatchObject(levels.map((level) => Object.assign({ level }, shared)));
-  });
+  it.each(['2.2', '2.5'] as const)(
+    'parses a console line of Fabric %s the same way with and without colour, at every level',
+    (order) => {
+      const [line] = entries('endorser', [['finished', { n: 1 }, 'a/b.go:1']]);
+      const levels = ['debug', 'info', 'warn', 'error'];
+      const read = levels.map((level) => {
+        const one = line!.replace('"warn"', `"${level}"`);
+        const [coloured, plain] = [true, false].map((colour) => readEntry(asConsole(one, order, colour)));
+        expect(coloured).toEqual(plain);
+        return plain;
+      });
+      const shared = { logger: 'endorser', text: 'finished', n: '1', isFatal: false };
+      expect(read).toMatchObject(levels.map((level) => Object.assign({ level }, shared)));
+    },
+  );
 
   it('recognises a level by any upper-case prefix of its name', () => {
     expect(['I', 'INF', 'INFO', 'ERRO', 'PANIC', 'D'].map(isLevel)).toEqual(Array(6).fill(true));

@@ -131,10 +131,14 @@ describe('learning a custom format from a line', () => {
       `${TIME} endorser ${'x'.repeat(267)} ${CALL}`,
     ],
     ['the line is short', `${TIME} endorser ${CALL}`.padEnd(4000), `${TIME} endorser ${CALL}`.padEnd(4001)],
-    ['its message begins with a word', `${TIME} endorser -${CALL}`, `${TIME} endorser un${CALL}`],
-    ['its logger is a word', `${TIME} endorser ${CALL}`, `${CALL} {"ts":1}`],
-    ['its message is a known one', `${TIME} endorser ${CALL}`, `${TIME} endorser hello`],
-    ['it has what is needed, or may still get it', `${TIME} nodeCmd Starting peer:`, 'nodeCmd Starting peer:'],
+    ['the message begins at a word boundary', `${TIME} endorser -${CALL}`, `${TIME} endorser un${CALL}`],
+    ['the logger is a separate word', `${TIME} endorser ${CALL}`, `${CALL} {"ts":1}`],
+    ['the message is known', `${TIME} endorser ${CALL}`, `${TIME} endorser hello`],
+    [
+      'the line has the required parts, or later lines may supply them',
+      `${TIME} nodeCmd Starting peer:`,
+      'nodeCmd Starting peer:',
+    ],
   ])('learns the format if %s', (_, sample, other) => {
     expect(CustomFormat.learn(sample)).toBeInstanceOf(CustomFormat);
     expect(CustomFormat.learn(other)).toBeUndefined();

@@ -18,7 +18,7 @@ it.each<
     ['', '-1', 'x', '9007199254740992', '1'.repeat(17)],
   ],
   ['status', (text) => statusOf(text)?.toString(), ['0', '200', '999999999'], ['', 'OK', '1000000000']],
-])('a %s is valid up to its limits', (_, read, valid, others) => {
+])('accepts a %s only within its limits', (_, read, valid, others) => {
   expect(valid.map(read)).toEqual(valid);
   expect([...others, undefined].map(read)).toEqual([...others, undefined].map(() => undefined));
 });

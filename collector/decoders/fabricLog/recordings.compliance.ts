@@ -78,7 +78,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       }
     });
 
-    it('gives a read conflict its reason', () => {
+    it('records the reason for each read conflict', () => {
       const reasons = all(name, 'validate.tx')
         .filter(({ ftl }) => ftl.code === 'MVCC_READ_CONFLICT')
         .map(({ ftl }) => ftl.error ?? '');
@@ -233,7 +233,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(received).toEqual(asked.flat());
     });
 
-    it('records each leader with its followers and its time', () => {
+    it('records the elected gossip leaders and each change of the Raft leader', () => {
       const elected = all(name, 'leader.gossip', 'elected').map((record) => record['service.node.name']);
       expect(new Set(elected)).toEqual(
         new Set([

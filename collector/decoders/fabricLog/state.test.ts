@@ -61,7 +61,7 @@ describe('the state from earlier lines', () => {
     expect(state.snapshot()).toStrictEqual({ ...EMPTY, ...lasting });
   });
 
-  it('is limited', () => {
+  it("limits the size of every map in the decoder's state", () => {
     const state = stateOf();
     const maps = Object.entries(state).filter(([, value]) => typeof (value as { set?: unknown })?.set === 'function');
     for (const [, map] of maps as [string, Map<string, unknown>][]) {
@@ -101,7 +101,7 @@ describe('the node', () => {
     [{ id: 'OneMSP/p0.one', name: 'given' }, 'log', 'given', true],
     [{ name: 'given' }, undefined, 'given', true],
     [{ kind: 'peer' }, undefined, 'file', false],
-  ])('%j, in its log %s, is %s', (self, own, name, isNamed) => {
+  ])('names the node that is configured as %j and logs the name %s as %s', (self, own, name, isNamed) => {
     const state = stateOf(undefined, self);
     if (own !== undefined) {
       state.learnName(own);
@@ -113,7 +113,7 @@ describe('the node', () => {
     expect([state.takeFormerName(), state.takeFormerName()]).toEqual([former, undefined]);
   });
 
-  it("has no former name if the file has the node's name, or if no record used the former name", () => {
+  it("reports no former name if the file has the node's name, or if no record used the former name", () => {
     expect(stateOf({ ...EMPTY, name: 'file', former: 'written' }).takeFormerName()).toBeUndefined();
     expect(stateOf({ ...EMPTY, name: 'log' }).takeFormerName()).toBeUndefined();
   });
@@ -123,13 +123,13 @@ describe('the node', () => {
     ['orderer', 'orderer'],
     ['client', 'orderer'],
     [undefined, 'orderer'],
-  ] as const)('given as %s in the log of an orderer: %s', (given, kind) => {
+  ] as const)("resolves the configured kind %s in an orderer's log to %s", (given, kind) => {
     const state = stateOf(undefined, given && { kind: given });
     state.learnKind('orderer');
     expect(state.self()).toEqual({ name: 'file', kind });
   });
 
-  it('has only the name of its file until the log identifies it', () => {
+  it('identifies a node only by its file name until the log names it', () => {
     expect(stateOf().self()).toStrictEqual({ name: 'file' });
   });
 });

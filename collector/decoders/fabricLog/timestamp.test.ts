@@ -24,7 +24,7 @@ describe('epoch time', () => {
     // 100 million seconds and 10 billion, in each unit.
     ['1973-03-03T09:46:40.000000Z', 9, [0, 3, 6, 9]],
     ['2286-11-20T17:46:40.000000Z', 11, [0, 3, 6]],
-  ] as const)('has a unit by its number of digits: %s', (time, digits, scales) => {
+  ] as const)('infers the unit of an epoch time from its number of digits: %s', (time, digits, scales) => {
     for (const scale of scales) {
       expect(fromEpoch(`1${'0'.repeat(digits + scale - 1)}`)).toBe(time);
     }

@@ -30,12 +30,22 @@ function check(streams: RecordStreams, { node = 'p', stream = 's', seq, minute, 
 
 describe('a stream that begins late', () => {
   it.each<readonly [what: string, line: Partial<Written>, isFollowed: boolean, told: string[]]>([
-    ['where the collector did, too', {}, false, []],
-    ['where its node was followed', {}, true, ['missing 0-2 since 10']],
-    ['by its own start', { isFirst: true }, false, ['missing 0-2 told since 20']],
-    ['by what was dropped', { dropped: 3 }, false, ['missing 0-2 told since 20']],
-    ['by more than was dropped', { dropped: 2 }, false, []],
-    ['in an older file', { minute: 5 }, true, []],
+    ['reports no gap before the first record if the collector also began there', {}, false, []],
+    ['reports the first records as missing if the node was already followed', {}, true, ['missing 0-2 since 10']],
+    [
+      'reports the first records as dropped if the chain links the record to the start of the stream',
+      { isFirst: true },
+      false,
+      ['missing 0-2 told since 20'],
+    ],
+    [
+      'reports the first records as dropped if the node counted all of them as dropped',
+      { dropped: 3 },
+      false,
+      ['missing 0-2 told since 20'],
+    ],
+    ['reports no gap if more of the first records are absent than the node dropped', { dropped: 2 }, false, []],
+    ['reports no gap before the first record of an older file', { minute: 5 }, true, []],
   ])('%s', (_, line, isFollowed, told) => {
     const streams = new RecordStreams();
     if (isFollowed) {

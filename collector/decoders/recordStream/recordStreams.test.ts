@@ -70,7 +70,7 @@ function checks(lines: readonly string[]): TraceRecord[] {
 const altered = (line: string) => line.replace('mychannel', 'yourchannel');
 
 describe('an unaltered stream', () => {
-  it('gives no finding, with seals and without', async () => {
+  it('gives no finding for an unaltered stream, with or without seals', async () => {
     expect(found(await written(50))).toEqual([]);
     expect(found(await written(50, { seal: { everyRecords: 7 } }))).toEqual([]);
   });
@@ -176,7 +176,7 @@ describe('a line that was altered', () => {
     ]);
   });
 
-  it('gives the same record in every collector', async () => {
+  it('reports an altered line with the same record, wherever the collector began to read', async () => {
     const lines = await written(20);
     const broken = lines.with(7, altered(lines[7] as string));
     expect(checks(broken)).toEqual(checks(broken.slice(3)));

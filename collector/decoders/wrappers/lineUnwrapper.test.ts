@@ -74,9 +74,19 @@ describe('a checkpoint', () => {
   const CUSTOM = '2026/11/21 01:24:48|INFO|endorser|f|finished chaincode: a duration: 5ms';
 
   it.each([
-    ['of the first versions has sources alone', { pieces: [], containers: ['p0'] }, 'p0  | more', 'more'],
-    ['may name a wrapper that there is no more', { pieces: [], containers: [], wrappers: ['gone'] }, 'more', 'more'],
-    ['may be damaged', { pieces: 1 }, 'more', 'more'],
+    [
+      'reads a checkpoint of an early version, which has only sources',
+      { pieces: [], containers: ['p0'] },
+      'p0  | more',
+      'more',
+    ],
+    [
+      'accepts a checkpoint that names a wrapper which no longer exists',
+      { pieces: [], containers: [], wrappers: ['gone'] },
+      'more',
+      'more',
+    ],
+    ['tolerates a damaged checkpoint', { pieces: 1 }, 'more', 'more'],
   ])('%s', (_, snapshot, line, text) => {
     expect(textOf(new LineUnwrapper(isEntry, snapshot), line)).toBe(text);
   });

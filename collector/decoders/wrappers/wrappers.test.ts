@@ -83,7 +83,7 @@ const nameless = (all: readonly Told[]) =>
 describe('a log in two wrappers', () => {
   /** Leaves out ambiguous wrappers: Markdown rows have bars like `docker compose logs`, and HTML escapes contain other escapes. */
   const nested = cases.filter(({ wrapper, example }) => wrapper.writing !== 'html' && !example.startsWith('|'));
-  it('gives the same records as the plain log', () => {
+  it('gives the same records for a log in two wrappers as for the plain log', () => {
     assert(
       property(
         constantFrom(...nested),
@@ -118,7 +118,7 @@ describe('a line that only looks wrapped', () => {
   const entry =
     '2026-11-21 01:24:48.082 UTC 0001 INFO [endorser] callChaincode -> finished chaincode: a|b duration: 5ms channel=c txID=aaaa0001';
 
-  it('leaves the line unchanged', () => {
+  it('leaves a line unchanged that only looks wrapped', () => {
     const lines = [
       entry,
       'peer0 | not an entry',
@@ -131,7 +131,7 @@ describe('a line that only looks wrapped', () => {
     expect(told([entry], 'file')[0]?.[0].ftl.chaincode).toBe('a|b');
   });
 
-  it('treats the line as a continuation of the previous entry, whatever it looks like', () => {
+  it('treats a line that only looks wrapped as a continuation of the previous entry', () => {
     const start = entry.replace(/\[endorser\].*/, '[nodeCmd] serve -> Starting peer:');
     const lines = [start, 'note  | text', '12: x', ' Version: 2.5.9', ' Go version: go1.23'];
     expect(told(lines, 'file')[0]?.[0].ftl.node_version).toBe('2.5.9');

@@ -72,7 +72,7 @@ describe('a peer that continues after a freeze on an idle network', () => {
     ['probes', [probed(30, [P01], 'began', SILENT), probed(152, [P01], 'ended')]],
     ['its container', [new ContainerEvents(P01).start(0).pause(30).pause(150, 'ended')]],
   ] as const)(
-    'is the only one blamed for the heartbeats that it missed, if %s showed the freeze',
+    'blames only the frozen peer for the heartbeats that it missed, if %s showed the freeze',
     async ([, parts]) => {
       const thawed = working().report(150, P01, 'peer_unreachable', EXPIRED, P11);
       const titles = (await found(200, thawed, ...parts)).map(({ title }) => title);
@@ -82,7 +82,7 @@ describe('a peer that continues after a freeze on an idle network', () => {
 });
 
 describe('an out-of-memory kill', () => {
-  test('names the outage of its peer, and hides the limit from other organisations', async () => {
+  test("names an out-of-memory kill as the cause of a peer's outage, and hides the memory limit from other organisations", async () => {
     const incidents = await found(
       90,
       vanished(),
@@ -103,7 +103,7 @@ describe('an out-of-memory kill', () => {
   test.for([
     [21, 200, 590],
     [21, 51, 81],
-  ])('is one incident when it happens at seconds %i, %i and %i', async (kills) => {
+  ])('reports out-of-memory kills at seconds %i, %i and %i as one incident', async (kills) => {
     const end = kills[2]! + 30;
     const timeOf = (node: ExampleNode, at: number) =>
       node === P01 ? (kills.find((kill) => at >= kill && at < kill + 16) ?? at - 16) + 16 : at;
@@ -117,26 +117,26 @@ describe('an out-of-memory kill', () => {
     ]);
   });
 
-  test('is an incident even if no other node noticed it', async () => {
+  test('reports an out-of-memory kill as an incident even if no other node noticed it', async () => {
     expect(
       await found(60, working(60).start(21.5, P01), new ContainerEvents(P01).outOfMemory(21).start(21.2)),
     ).toMatchObject([{ kind: 'node_down', isOpen: false }]);
   });
 
-  test('stays open if only the container has started again', async () => {
+  test('keeps the incident of an out-of-memory kill open if the container has restarted but the peer has not', async () => {
     expect(await found(90, vanished(), new ContainerEvents(P01).outOfMemory(19.5).start(25))).toMatchObject([
       { isOpen: true },
     ]);
   });
 
-  test('of two orderers is reported together with the lost quorum', async () => {
+  test('reports the out-of-memory kills of two orderers and the lost quorum as one incident', async () => {
     const containers = [O1, O2].map((node) => new ContainerEvents(node).outOfMemory(20));
     expect(await found(90, working(), probed(22, [O1, O2]), ...containers)).toMatchObject([
       { kind: 'quorum_lost', cause: having(/512 MiB.*512 MiB/) },
     ]);
   });
 
-  test('of CouchDB names the outage of its peer', async () => {
+  test("names an out-of-memory kill of CouchDB as the cause of its peer's outage", async () => {
     const scenario = without(P01).report(21, P01, 'state_database_unreachable', REFUSED);
     expect(await found(90, scenario, new ContainerEvents(P01, 'couchdb').outOfMemory(20))).toMatchObject([
       { kind: 'state_database_unavailable', title: having(/^The CouchDB of peer0.org1\S* was killed/) },
@@ -146,23 +146,26 @@ describe('an out-of-memory kill', () => {
   test.for([
     ['basic', 1],
     ['other', 2],
-  ] as const)('of the chaincode %s gives %i incidents while basic is unavailable', async ([name, count]) => {
-    const scenario = working(60).add(21, P01, {
-      point: 'node.event',
-      event: 'chaincode_unavailable',
-      stage: 'began',
-      channel: CHANNEL,
-      receiver: { kind: 'chaincode', name: 'basic' },
-      error: 'it is gone',
-    });
-    const incidents = await found(
-      60,
-      scenario,
-      new ContainerEvents(P01, 'chaincode', `dev-peer0-${name}_1`).outOfMemory(20),
-    );
-    expect(incidents).toHaveLength(count);
-    expect(incidents.filter(({ cause }) => cause.includes('512 MiB'))).toHaveLength(1);
-  });
+  ] as const)(
+    'reports an out-of-memory kill of the chaincode %s and an outage of basic as %i incidents',
+    async ([name, count]) => {
+      const scenario = working(60).add(21, P01, {
+        point: 'node.event',
+        event: 'chaincode_unavailable',
+        stage: 'began',
+        channel: CHANNEL,
+        receiver: { kind: 'chaincode', name: 'basic' },
+        error: 'it is gone',
+      });
+      const incidents = await found(
+        60,
+        scenario,
+        new ContainerEvents(P01, 'chaincode', `dev-peer0-${name}_1`).outOfMemory(20),
+      );
+      expect(incidents).toHaveLength(count);
+      expect(incidents.filter(({ cause }) => cause.includes('512 MiB'))).toHaveLength(1);
+    },
+  );
 });
 
 test('does not report exit code 137 alone as an out-of-memory kill', async () => {
@@ -199,14 +202,14 @@ describe.for([0, 137])('a network whose containers all exit with code %i', (code
   const stopped = () =>
     (code === 0 ? NODES : []).reduce((all, node) => all.report(20, node, 'stopped', STOP), working());
 
-  test('is one warning', async () => {
+  test('reports a stop of the whole network as one warning', async () => {
     const chaincode = new ContainerEvents(P01, 'chaincode').exit(21, 2);
     expect(await found(200, stopped(), probed(23, NODES), chaincode, ...allExited(21, code))).toMatchObject([
       { kind: 'network_stopped', severity: 'warning', isOpen: true },
     ]);
   });
 
-  test('leaves no incident once it runs again', async () => {
+  test('leaves no incident once the stopped network runs again', async () => {
     const scenario = NODES.reduce((all, node) => all.start(101, node), stopped()).blocks(110, 200);
     expect(await found(200, scenario, probed(23, NODES), ...allExited(21, code).map((one) => one.start(100)))).toEqual(
       [],
@@ -214,13 +217,13 @@ describe.for([0, 137])('a network whose containers all exit with code %i', (code
   });
 });
 
-test('stopping only the orderers is critical', async () => {
+test('reports a critical incident if only the orderers are stopped', async () => {
   const containers = ORDERERS.map((node) => new ContainerEvents(node).exit(20, 0));
   expect(await found(90, working(), probed(22, ORDERERS), ...containers)).toMatchObject([{ severity: 'critical' }]);
 });
 
 describe('CPU throttling', () => {
-  test('is not an incident if it causes no harm', async () => {
+  test('reports no incident for CPU throttling that causes no harm', async () => {
     expect(await found(60, working(60), new ContainerEvents(P02).pressure(5, 'cpu_throttled'))).toEqual([]);
   });
 
@@ -228,7 +231,7 @@ describe('CPU throttling', () => {
     ['a slow peer', P02, 'peer'],
     ['a slow state database', P02, 'couchdb'],
     ['a slow leader', O2, 'orderer'],
-  ] as const)('explains %s', async ([fault, node, role]) => {
+  ] as const)('names CPU throttling as the cause of %s', async ([fault, node, role]) => {
     expect(
       await found(
         126,
@@ -241,8 +244,8 @@ describe('CPU throttling', () => {
   });
 
   test.for([
-    ['of another peer is no cause', P01, 70, 'unknown'],
-    ['that began long before is a suspicion', P02, -50, 'suspected'],
+    ['does not name the CPU throttling of another peer as the cause', P01, 70, 'unknown'],
+    ['only suspects CPU throttling that began long before the delays', P02, -50, 'suspected'],
   ] as const)('%s', async ([, node, at, certainty]) => {
     expect(
       await found(
@@ -271,30 +274,30 @@ describe('a paused container', () => {
   const paused = { kind: 'node_frozen', isOpen: true, title: having(/^peer0.org1\S* is paused$/) };
   const resumed = { kind: 'node_frozen', isOpen: false, title: having(/was paused$/) };
 
-  test('is named at once on an idle network', async () => {
+  test('reports a paused container at once on an idle network', async () => {
     expect(await found(30, working(), new ContainerEvents(P01).pause(30))).toMatchObject([paused]);
   });
 
-  test('names the outage that probes and blocks show', async () => {
+  test('names a paused container as the cause of the outage that probes and blocks show', async () => {
     expect(await found(90, without(P01), silent(21), new ContainerEvents(P01).pause(19.5))).toMatchObject([paused]);
   });
 
-  test('leaves no incident after 2 seconds', async () => {
+  test('leaves no incident for a container that was paused for 2 seconds', async () => {
     expect(await found(60, working(), new ContainerEvents(P01).pause(30).pause(32, 'ended'))).toEqual([]);
   });
 
-  test('has resumed if its peer commits blocks', async () => {
+  test('treats a paused container as resumed if its peer commits blocks', async () => {
     expect(await found(90, working().blocks(80, 90), new ContainerEvents(P01).pause(30))).toMatchObject([resumed]);
   });
 
-  test('is down once it is killed', async () => {
+  test('reports a paused container as down once it is killed', async () => {
     const container = new ContainerEvents(P01).pause(19.5).pause(40, 'ended').exit(40, 137);
     expect(await found(90, without(P01), silent(21), probed(41, [P01], 'lasts'), container)).toMatchObject([
       { isOpen: true, title: having(/is down$/), cause: having(/was paused/) },
     ]);
   });
 
-  test('is not merged with a restart 12 seconds earlier', async () => {
+  test('does not merge the pause of a container with a restart 12 seconds earlier', async () => {
     const scenario = working()
       .report(30, P01, 'stopped', STOP)
       .report(30.1, P11, 'peer_unreachable', REFUSED, P01)
@@ -313,7 +316,7 @@ test.for([
   ['no incident', 10, []],
   ['a warning', 16, [{ severity: 'warning', isOpen: true, title: having(/is down$/) }]],
   ['an error', 61, [{ severity: 'error', isOpen: true }]],
-] as const)('an idle peer that is stopped alone is %s after %i seconds', async ([, seconds, incidents]) => {
+] as const)('reports %s after %i seconds if only one idle peer is stopped', async ([, seconds, incidents]) => {
   const parts = [
     working().report(30, P01, 'stopped', STOP),
     new ContainerEvents(P01).exit(30.2, 0),
@@ -341,7 +344,7 @@ describe('a requested stop that ends in a kill', () => {
     cause: having(/told to stop at 00:21:02.*SIGTERM/),
   };
 
-  test('is a warning, while the same kill without a request is an error', async () => {
+  test('reports a kill as a warning after a stop request, and as an error without a request', async () => {
     const requested = new ContainerEvents(P01).stopping(20).exit(50, 137).start(64);
     expect(await found(120, restarted(), requested)).toMatchObject([planned]);
     expect(await found(120, restarted(), new ContainerEvents(P01).exit(50, 137).start(64))).toMatchObject([
@@ -349,7 +352,7 @@ describe('a requested stop that ends in a kill', () => {
     ]);
   });
 
-  test('of two nodes at once is not mistaken for a host failure', async () => {
+  test('does not mistake the requested stop and kill of two nodes at once for a host failure', async () => {
     const scenario = new Scenario()
       .blocks(0, 120, { timeOf: awayFrom50(P01, O3) })
       .start(65, P01)
@@ -358,7 +361,7 @@ describe('a requested stop that ends in a kill', () => {
     expect(await found(120, scenario, probed(51, [P01, O3]), ...containers)).toMatchObject([planned, planned]);
   });
 
-  test('does not hide an out-of-memory kill during the stop', async () => {
+  test('reports an out-of-memory kill during a requested stop as an error', async () => {
     expect(
       await found(120, restarted(), new ContainerEvents(P01).stopping(20).outOfMemory(50).start(64)),
     ).toMatchObject([{ severity: 'error', title: having(/exceeding 512 MiB/) }]);
@@ -375,14 +378,14 @@ describe('a requested stop that ends in a kill', () => {
       return [scenario, pod] as const;
     };
 
-    test('is not a crash loop', async () => {
+    test('reports no crash loop while a new pod fails on the ledger lock that the old pod holds', async () => {
       const old = new ContainerEvents(P01).stopping(20);
       expect(await found(45, ...failing(working(45), [21, 23, 37]), old)).toEqual([]);
       const [scenario, pod] = failing(restarted(), [21, 23, 37]);
       expect(await found(120, scenario, pod.start(64), old.exit(50, 137))).toMatchObject([planned]);
     });
 
-    test('is a fault if the lock outlasts the old pod', async () => {
+    test('reports an error if the ledger stays locked after the old pod has exited', async () => {
       const old = new ContainerEvents(P01).stopping(10).exit(19.5, 137);
       expect(await found(90, ...failing(vanished(), [12, 30, 55, 85]), old)).toMatchObject([
         { severity: 'error', isOpen: true, cause: having(/holds the lock/) },
@@ -394,7 +397,7 @@ describe('a requested stop that ends in a kill', () => {
 const blind = () => PEERS.map((node) => new ContainerEvents(node).unobserved(20));
 
 describe('nodes whose logs the platform does not deliver', () => {
-  test('are one blind spot, although the orderers keep working', async () => {
+  test('reports nodes whose logs the platform does not deliver as one blind spot, although the orderers keep working', async () => {
     expect(await found(90, without(...PEERS), ...blind())).toMatchObject([
       { kind: 'blind_spot', severity: 'warning', isOpen: true, title: having(/FTL cannot see peer0/) },
     ]);
@@ -403,13 +406,16 @@ describe('nodes whose logs the platform does not deliver', () => {
   test.for([
     [40, []],
     [80, [{ kind: 'blind_spot', isOpen: false }]],
-  ] as const)('are not blamed after their logs have arrived at second %i', async ([end, incidents]) => {
-    expect(await found(99, working(99), ...blind().map((one) => one.unobserved(end, 'ended')))).toMatchObject(
-      incidents,
-    );
-  });
+  ] as const)(
+    'does not blame unobserved nodes after their logs have arrived at second %i',
+    async ([end, incidents]) => {
+      expect(await found(99, working(99), ...blind().map((one) => one.unobserved(end, 'ended')))).toMatchObject(
+        incidents,
+      );
+    },
+  );
 
-  test('are observed again when a later collector reads their blocks from another source', async () => {
+  test("ends the blind spot when a later collector reads the nodes' blocks from another source", async () => {
     const [since, until] = [T0 / 1000 + 70_000, T0 / 1000 + 99_000];
     vi.useFakeTimers({ toFake: ['Date'], now: until });
     const records = [working(99), ...blind()].flatMap((one) => one.records);
@@ -421,7 +427,7 @@ describe('nodes whose logs the platform does not deliver', () => {
   test.for([
     ['orderer', O3],
     ['peer that a direct probe misses', P01],
-  ] as const)('do not hide a frozen %s', async ([, node]) => {
+  ] as const)('reports, in addition to the blind spot, a frozen %s', async ([, node]) => {
     const probe = probed(21, [node], 'began', 'i/o timeout');
     expect(await found(90, without(...PEERS, node), probe, ...blind())).toMatchObject([
       { kind: 'node_frozen', title: expect.stringContaining(node.name) },

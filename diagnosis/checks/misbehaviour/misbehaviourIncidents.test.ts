@@ -30,14 +30,17 @@ const pair = (first: Partial<Vote> = {}, second: Partial<Vote> = first) => ({
 });
 
 describe('two commit signatures of one consenter', () => {
-  test.each([1, 4])('put consenter %i at fault, until a configuration replaces its certificate', async (signer) => {
-    const scenario = paused().accuse(20, [2], { suspect: signer, ...pair({ signer }) });
-    const told = `error equivocation, at fault [${signer}], proved of ${signer} by 2`;
-    expect(await found(scenario.config(100, 12, [1, 2, 3, 4].map(keyOf)))).toEqual([`${told}, open`]);
-    expect(await found(scenario.config(200, 15, [2, 2, 3, 3].map(keyOf)))).toEqual([`${told}, until 200`]);
-  });
+  test.each([1, 4])(
+    'blames consenter %i for two conflicting commit signatures, until a configuration replaces its certificate',
+    async (signer) => {
+      const scenario = paused().accuse(20, [2], { suspect: signer, ...pair({ signer }) });
+      const told = `error equivocation, at fault [${signer}], proved of ${signer} by 2`;
+      expect(await found(scenario.config(100, 12, [1, 2, 3, 4].map(keyOf)))).toEqual([`${told}, open`]);
+      expect(await found(scenario.config(200, 15, [2, 2, 3, 3].map(keyOf)))).toEqual([`${told}, until 200`]);
+    },
+  );
 
-  test('prove an equivocation if two orderers each received one of them, and later complaints join the same incident', async () => {
+  test('proves an equivocation if two orderers each received one of the signatures, and adds later complaints to the same incident', async () => {
     const [a, b] = pair().commits;
     const scenario = paused()
       .accuse(20, [2], { kind: 'differing_digest', voter: 1, commits: [a!] })
@@ -46,7 +49,7 @@ describe('two commit signatures of one consenter', () => {
     expect(await found(scenario)).toEqual(['error equivocation, at fault [1], proved of 1 by 2,3,4, open']);
   });
 
-  test("accuse their signer, regardless of the report's suspect and of the consenter ID that its author claims", async () => {
+  test("blames the signer, regardless of the report's suspect and of the consenter ID that the reporter claims", async () => {
     const scenario = paused()
       .accuse(20, [2], { suspect: 3, ...pair() })
       .add(21, consenter(3), { point: 'leader.consensus', consensus: { node: 1, leader: 1 } });
@@ -57,20 +60,20 @@ describe('two commit signatures of one consenter', () => {
     ['the reporter made them with its own key', pair({ key: keyOf(2) })],
     ['one of them is forged', pair({}, { key: keyOf(2) })],
     ['they are for the same block', pair({}, { data: 'a' })],
-    ['they are of two views', pair({}, { view: 1 })],
+    ['they are from different views', pair({}, { view: 1 })],
     ['a second field overrides the view of one', pair({}, { metadata: [0x08, 1] })],
-    ['they are for two numbers', pair({}, { number: 11 })],
-    ['they are of two consenters', pair({}, { signer: 3 })],
+    ['they are for different block numbers', pair({}, { number: 11 })],
+    ['they are from different consenters', pair({}, { signer: 3 })],
     ['one is from another channel', pair({}, { previousHash: hex('other') })],
     ['both are from another channel', pair({ previousHash: hex('other') })],
     ['the signer is not a consenter', pair({ signer: 5, key: keyOf(1) })],
     ['they are not commit signatures', { commits: [{ message: 'AAAA', signature: '' }] }],
-  ])('accuse nobody if %s', async (_, claim) => {
+  ])('blames nobody for two commit signatures if %s', async (_, claim) => {
     expect(await found(paused().accuse(20, [2], claim))).toEqual(['warning invalid_proof, at fault [], until 20']);
   });
 
   test.each([{ chain: 'ab' }, { unchecked: 'unchained' } as const])(
-    'accuse nobody if a record file with %o gives the victim the key of the attacker',
+    "blames nobody if a record file with %o assigns the attacker's key to the victim",
     async (marks) => {
       const scenario = paused()
         .config(10, 5, [2, 2, 3, 4].map(keyOf), marks)
@@ -79,7 +82,7 @@ describe('two commit signatures of one consenter', () => {
     },
   );
 
-  test('accuse nobody if a block with invalid signatures gives the victim the key of the attacker', async () => {
+  test("blames nobody if a block with invalid signatures assigns the attacker's key to the victim", async () => {
     const block = { number: 5, hash: hex('forged') };
     const scenario = paused()
       .config(10, 5, [2, 2, 3, 4].map(keyOf), { block })
@@ -88,7 +91,7 @@ describe('two commit signatures of one consenter', () => {
     expect(await found(scenario)).toEqual(['warning invalid_proof, at fault [], until 20']);
   });
 
-  test('are only a report while the block before them has not been collected', async () => {
+  test('treats two commit signatures as a report, not as proof, while the previous block has not been collected', async () => {
     const scenario = paused().accuse(20, [2], { number: 90, ...pair({ number: 90 }) });
     expect(await found(scenario)).toEqual(['warning equivocation, at fault [], reported of 1 by 2, until 30']);
   });
@@ -101,21 +104,21 @@ describe('a report without signatures', () => {
     ['invalid_proposal', [2, 3], 'error invalid_proposal, at fault [], corroborated of 1 by 2,3'],
     ['second_proposal', [2, 3], 'error equivocation, at fault [], corroborated of 1 by 2,3'],
     ['differing_digest', [2, 3], 'error equivocation, at fault [], reported of 1 by 2,3'],
-  ] as const)('of kind %s by %j is: %s', async (kind, reporters, told) => {
+  ] as const)('judges an unsigned report of kind %s by the consenters %j as: %s', async (kind, reporters, told) => {
     expect(await found(paused().accuse(20, reporters, { kind }))).toEqual([`${told}, until 30`]);
   });
 
-  test('stays open for two minutes, so that an alert fires', async () => {
+  test('keeps the incident of an unsigned report open for two minutes, so that an alert fires', async () => {
     const scenario = new BftScenario().blocks(0, 60).accuse(20, [2, 3], { kind: 'invalid_proposal' });
     expect(await found(scenario)).toEqual([expect.stringMatching(/open$/)]);
   });
 
-  test('does not count if its author is not a consenter', async () => {
+  test('ignores a misbehaviour report whose author is not a consenter', async () => {
     const misbehaviour = { kind: 'invalid_proposal', suspect: 1, view: 0, number: 10 } as const;
     expect(await found(paused().add(20, P01, { point: 'consensus.misbehaviour', misbehaviour }))).toEqual([]);
   });
 
-  test('shows a limited account the reason only if its own orderer reported it', async () => {
+  test('shows a limited account the reason for a misbehaviour report only if its own orderer made the report', async () => {
     const store = await openStore('sqlite::memory:');
     await store.append(paused().accuse(20, [2], { kind: 'invalid_proposal' }, 'bad creator alice').records);
     await settle(store);
@@ -140,16 +143,16 @@ describe('a complaint about a transaction', () => {
     ]);
   });
 
-  test('is not misbehaviour if the leader was silent', async () => {
+  test('does not treat a complaint as misbehaviour if the leader was silent', async () => {
     expect(await found(paused().accuse(28, [2, 3, 4], { ...complaint, silent_us: 9e6 }))).toEqual([]);
   });
 
-  test('reports censorship by a leader that makes blocks only if a later transaction overtook it', async () => {
+  test('reports censorship by a leader that produces blocks only if a later transaction overtook the waiting transaction', async () => {
     expect(await found(busy(true))).toEqual([expect.stringContaining('transaction_censored')]);
     expect(await found(busy(false))).toEqual([]);
   });
 
-  test('is not misbehaviour if the leader restarted meanwhile', async () => {
+  test('does not treat a complaint as misbehaviour if the leader restarted while the transaction waited', async () => {
     const scenario = paused().accuse(28, [2, 3, 4], complaint).add(22, consenter(1), { point: 'node.start' });
     expect(await found(scenario)).toEqual([]);
   });
@@ -170,11 +173,11 @@ describe('a complaint about a transaction', () => {
     },
   );
 
-  test('is not misbehaviour if its author lacks blocks', async () => {
+  test('does not treat a complaint as misbehaviour if the complaining orderer lacks blocks', async () => {
     expect(await found(paused().accuse(28, [2], { ...complaint, number: 8 }))).toEqual([]);
   });
 
-  test('is not misbehaviour if the leader had no quorum', async () => {
+  test('does not treat a complaint as misbehaviour if the leader had no quorum', async () => {
     const scenario = new BftScenario().blocks(0, 18).accuse(38, [2], complaint).blocks(60, 70);
     for (const down of [consenter(3), consenter(4)]) {
       const error = 'connection refused';

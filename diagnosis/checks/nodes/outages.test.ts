@@ -76,24 +76,24 @@ test('keeps the outage of an orderer that only peers noticed, after the orderer 
 });
 
 describe('a follower that is stopped without affecting clients', () => {
-  test('is not an incident while its restart may be in progress', async () => {
+  test('reports no incident for a stopped follower while its restart may be in progress', async () => {
     expect(await found(stopped().blocks(20, 60, { without: [O3] }), 60)).toEqual([]);
   });
 
-  test('is an ended warning once it is back', async () => {
+  test('reports an ended warning once a stopped follower is back', async () => {
     const scenario = stopped()
       .start(50, O3)
       .blocks(20, 70, { timeOf: (node, at) => (node === O3 ? Math.max(at, 52) : at) });
     expect(await found(scenario)).toMatchObject([{ kind: 'node_down', severity: 'warning', isOpen: false }]);
   });
 
-  test('is an error if it stays away for a minute', async () => {
+  test('reports an error if a stopped follower stays down for a minute', async () => {
     expect(await found(stopped().blocks(20, 90, { without: [O3] }), 90)).toMatchObject([
       { kind: 'node_down', severity: 'error', isOpen: true },
     ]);
   });
 
-  test('is not blamed when the others lose their leader just then', async () => {
+  test('does not blame a stopped follower if the other orderers lose their leader at the same time', async () => {
     const scenario = stopped().start(45, O3).blocks(50, 60);
     for (const orderer of [O1, O2]) {
       scenario.report(25, orderer, 'no_leader', 'No leader is present');
@@ -103,13 +103,13 @@ describe('a follower that is stopped without affecting clients', () => {
 });
 
 describe('a peer whose log stops', () => {
-  test('is a blind spot while no other peer reports it as unreachable', async () => {
+  test('reports a peer whose log stops as a blind spot while no other peer reports it as unreachable', async () => {
     expect(await found(working().blocks(20, 80, { without: [P01] }), 80)).toMatchObject([
       { kind: 'blind_spot', severity: 'warning', nodes: [P01.id], isOpen: true },
     ]);
   });
 
-  test('was a blind spot if the log continues with later blocks', async () => {
+  test("reports an ended blind spot if a peer's log stops and then continues with later blocks", async () => {
     expect(
       await found(
         working()
@@ -122,15 +122,18 @@ describe('a peer whose log stops', () => {
   test.for([
     ['continues', 100, false],
     ['does not continue', Infinity, true],
-  ] as const)('is a blind spot by the blocks alone if the only collected log %s', async ([, until, isOpen]) => {
-    const records = recordsOf({ fault: () => ({}) }).filter(({ record }) => {
-      const [writer, second] = [record['service.node.name'], Date.parse(record['@timestamp']) / 1000 - T0 / 1e6];
-      return writer === undefined || (writer === P01.name && (second < 50 || second >= until));
-    });
-    expect(await found({ records }, 124)).toMatchObject([{ kind: 'blind_spot', nodes: [P01.id], isOpen }]);
-  });
+  ] as const)(
+    'detects a blind spot from the blocks alone if the only collected log stops and then %s',
+    async ([, until, isOpen]) => {
+      const records = recordsOf({ fault: () => ({}) }).filter(({ record }) => {
+        const [writer, second] = [record['service.node.name'], Date.parse(record['@timestamp']) / 1000 - T0 / 1e6];
+        return writer === undefined || (writer === P01.name && (second < 50 || second >= until));
+      });
+      expect(await found({ records }, 124)).toMatchObject([{ kind: 'blind_spot', nodes: [P01.id], isOpen }]);
+    },
+  );
 
-  test('is down if it refuses connections, and its last warning is quoted', async () => {
+  test('reports a peer whose log stops as down if it refuses connections, and quotes its last warning', async () => {
     const scenario = killed()
       .report(19, P01, 'unrecognised', 'cannot allocate memory')
       .blocks(20, 80, { without: [P01] });
@@ -141,14 +144,14 @@ describe('a peer whose log stops', () => {
 });
 
 describe('two nodes that are killed', () => {
-  test('are one incident if they stop at the same moment', async () => {
+  test('reports two killed nodes as one incident if they stop at the same moment', async () => {
     const scenario = killed()
       .report(21, O2, 'consenter_unreachable', REFUSED, O3)
       .blocks(20, 60, { without: [P01, O3] });
     expect(await found(scenario)).toMatchObject([{ kind: 'node_down', nodes: [O3.id, P01.id] }]);
   });
 
-  test('are two incidents if one outlives the other', async () => {
+  test('reports two killed nodes as two incidents if they stop at different times', async () => {
     const scenario = killed()
       .blocks(20, 26, { without: [P01] })
       .report(26, P11, 'peer_unreachable', REFUSED, P02)
@@ -171,24 +174,24 @@ function restarted(committedAt: (second: number) => number) {
 }
 
 describe('a restart of all peers whose logs are read', () => {
-  test('is an outage if they then fetch the blocks that were ordered meanwhile', async () => {
+  test('reports an outage if all observed peers restart and then fetch the blocks that were ordered meanwhile', async () => {
     expect(await restarted((second) => 62 + second / 100)).toMatchObject([
       { kind: 'node_down', nodes: [P01.id, P11.id], isOpen: false },
     ]);
   });
 
-  test('is not an outage if the blocks only look old because a client’s clock is slow', async () => {
+  test('reports no outage after a restart if the blocks only look old because a client’s clock is slow', async () => {
     expect(await restarted((second) => second + 42)).toEqual([]);
   });
 });
 
 describe('a restart loop', () => {
-  test('stays open until the next restart is overdue', async () => {
+  test('keeps the incident of a restart loop open until the next restart is overdue', async () => {
     expect(await found(looping(90))).toMatchObject([{ kind: 'node_crashing', isOpen: true }]);
     expect(await found(looping(130))).toMatchObject([{ kind: 'node_crashing', isOpen: false }]);
   });
 
-  test('is not reported for restarts of the whole network', async () => {
+  test('reports no restart loop for restarts of the whole network', async () => {
     const scenario = new Scenario().blocks(0, 90);
     for (const node of [...ORDERERS, ...PEERS]) {
       scenario.start(21, node).start(41, node).start(61, node);
@@ -288,15 +291,15 @@ const heldUntil = (second: number, ...nodes: ExampleNode[]) => ({
 });
 
 describe('a gateway whose submissions get no response', () => {
-  test('is cut off if it briefly reaches no orderer while they produce blocks', async () => {
+  test('reports a gateway as cut off if it briefly reaches no orderer while the orderers produce blocks', async () => {
     const scenario = ofPeers(20).blocks(20, 120, { without: ORDERERS, ...heldUntil(26, P11) });
     [21, 31, 41].forEach((second) => submit(scenario, second, ORDERERS, 'connection reset by peer'));
     expect(await found(scenario)).toMatchObject([{ kind: 'node_cut_off', nodes: [P11.id], isOpen: false }]);
   });
 
   test.for([
-    ['is cut off if it lacks blocks and two orderers are silent', [O1, O2], 'node_cut_off'],
-    ['is only behind if it lacks blocks and one orderer is silent', [O1], 'peer_behind'],
+    ['reports a gateway as cut off if it lacks blocks and two orderers are silent', [O1, O2], 'node_cut_off'],
+    ['reports a gateway only as behind if it lacks blocks and one orderer is silent', [O1], 'peer_behind'],
   ] as const)('%s', async ([, orderers, kind]) => {
     const scenario = working().blocks(20, 120, heldUntil(50, P11));
     orderers.forEach((orderer, index) => submit(scenario, 25 + index, [orderer], TIMED_OUT));
@@ -366,7 +369,7 @@ test('reports an idle peer that gossip has not reached for 30 seconds', async ()
   expect(await found(scenario, 56)).toMatchObject([{ kind: 'node_unreachable', nodes: [P11.id], isOpen: true }]);
 });
 
-test('a peer whose earlier log is gone has recovered when others reach it, and not only when its log begins', async () => {
+test('ends the outage of a peer whose earlier log is gone when other peers reach it, even before its new log begins', async () => {
   const scenario = new Scenario();
   const facts = skewed(scenario.records.splice(0), P01.name, 260e6);
   scenario.blocks(0, 260, { without: [P01] }).blocks(261, 280);

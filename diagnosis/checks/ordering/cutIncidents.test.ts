@@ -65,7 +65,7 @@ test('reports how long a transaction waited for a cut-off BFT leader that was no
   expect(idle?.what.slice(0, 2)).toEqual(['node_cut_off', 'warning']);
 });
 
-test('does not say that a BFT channel had no leader while only one follower missed it', async () => {
+test('does not say that a BFT channel had no leader if only one follower lost contact with the leader', async () => {
   const error = 'Heartbeat timeout expired, complaining about leader: 1';
   const consensus = { node: 2, leader: 1, view: 0 };
   const scenario = cut(working(), [1], [2], 60)

@@ -57,7 +57,7 @@ describe('a chaincode service that is started after its definition was committed
     });
   });
 
-  test('ends when the containers of all its peers have started', async () => {
+  test('ends the incident when the chaincode containers of all peers have started', async () => {
     expect(await judged(deployed(), container(P01).start(25))).toMatchObject({ state: 'unknown', ended: [] });
     expect(await judged(deployed(), container(P01).start(25), container(P02).start(26))).toMatchObject({
       state: 'ok',
@@ -71,7 +71,7 @@ describe('a chaincode service that is started after its definition was committed
     expect((await judged(deployed(), later)).ended).toMatchObject([{ to: 21 }]);
   });
 
-  test.for([1, 40])('does not end with a container that fails after %i s', async (seconds) => {
+  test.for([1, 40])('does not end the incident if the chaincode container fails after %i s', async (seconds) => {
     const containers = [P01, P02].map((peer) =>
       container(peer)
         .start(25)
@@ -80,7 +80,7 @@ describe('a chaincode service that is started after its definition was committed
     expect(await judged(deployed(), ...containers)).toMatchObject({ state: 'unknown', ended: [] });
   });
 
-  test('is an incident from a failed call until its container starts', async () => {
+  test('reports an incident from the first failed call until the chaincode container starts', async () => {
     expect(await judged(deployed(), failedCall())).toMatchObject({ state: 'incident', chaincode: 'incident' });
     const containers = [P01, P02].map((peer) => container(peer).start(50));
     expect((await judged(deployed(), failedCall(), ...containers)).ended).toMatchObject([

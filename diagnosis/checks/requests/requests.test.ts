@@ -84,7 +84,7 @@ function logged(
 describe('a repeated line', () => {
   const UNKNOWN = 'ERRO [transientstore] the index 17 is out of step';
 
-  test('is a warning after two minutes even if the catalogue lacks it, until it stops', async () => {
+  test('warns of an error that repeats for two minutes, even if it is not in the catalogue, until it stops', async () => {
     const seconds = [10, 70, 130];
     const until = (second: number) => found(logged('unrecognised', UNKNOWN, seconds, second), 'repeated_error');
     expect(await until(180)).toMatchObject([{ severity: 'warning', to: null, ...saying('out of step') }]);
@@ -92,8 +92,8 @@ describe('a repeated line', () => {
   });
 
   test.for([
-    ['is put down to an outage with which it began', 20, 0],
-    ['is not hidden by a node that has long been down', 300, 1],
+    ['attributes a repeated error to an outage that began at the same time', 20, 0],
+    ['reports a repeated error although another node has long been down', 300, 1],
   ] as const)('%s', async ([, first, count]) => {
     const scenario = new Scenario().blocks(0, 4).report(10, P02, 'panic', 'panic: runtime error');
     for (let second = first; second < 500; second += 60) {
@@ -111,7 +111,7 @@ describe('a repeated line', () => {
       'tls: first record does not look like a TLS handshake (called from 127.0.0.1:4000)',
       [10, 70, 130],
     ],
-  ] as const)('is not an incident if it is %s', async ([, kind, error, seconds]) => {
+  ] as const)('reports no repeated error for %s', async ([, kind, error, seconds]) => {
     expect(await found(logged(kind, error, seconds, 180), 'repeated_error')).toEqual([]);
   });
 });
@@ -251,7 +251,7 @@ test.for([
   expect((await incidentsOf([...late, ...records])).incidents).toHaveLength(count);
 });
 
-test('keeps the maintenance mode in the area of ordering when calls of a chaincode fail', async () => {
+test('assigns maintenance mode to the ordering area, although the failed calls belong to a chaincode', async () => {
   const response = { status: 503, error: 'SERVICE_UNAVAILABLE: normal transactions are rejected: maintenance mode' };
   const { incidents } = await incidentsOf(recordsOf({ fault: () => ({ order: Infinity, response }) }));
   expect(incidents).toMatchObject([{ kind: 'misconfiguration', area: 'ordering' }]);

@@ -76,7 +76,7 @@ test('merges an incident that two processes stored under different IDs into the 
   expect(fates(after([one, older], [one]))).toEqual(['a → b', 'b is a']);
 });
 
-test('keeps an ended incident that is derived in pieces or not at all, and its transactions', () => {
+test('keeps an ended incident and its transactions if a later derivation finds it only in pieces or not at all', () => {
   const ended = diagnosis('a', 'xyz', { to: at(60) });
   expect(after([ended], [])).toEqual([ended]);
   expect(after([ended], [diagnosis('b', 'x', { to: at(9) }), diagnosis('c', 'y', { to: at(50) })])).toEqual([ended]);

@@ -84,7 +84,7 @@ const indexed = (field: string): number[] =>
     .all('SELECT DISTINCT segment FROM contents_page')
     .flatMap(([segment]) => rowsWithTerms(parts.db, segment as number, requiredTerms(readFieldMatch(field)!)[0]![0]!));
 
-it('lists the transactions that match in memory, in segments and in the newest rows', () => {
+it('finds the same transactions as matching in memory does, both in segments and in the newest rows', () => {
   expect([indexed('ID:item150'), indexed('Size>5'), indexed('Size>=5').length]).toEqual([[151], [], 200]);
   expectMatchesOf(ALL);
 });

@@ -11,7 +11,7 @@ import { Parts } from '../parts.ts';
 import { nextNames } from './keyNames.ts';
 
 it.each([{ namespace: 'small' }, { channel: 'quiet' }, { shown: has('channel', 'is', ['quiet']) }])(
-  'lists the keys of a small scope that follow many other keys in one step, or in several steps without the index: %j',
+  'skips the keys of other scopes in one step with the index, and in several steps without it: %j',
   (some) => {
     const db = openDatabase(':memory:');
     const [large, small] = [scopeOf('busy', { namespace: 'large' }), scopeOf('quiet', { namespace: 'small' })];

@@ -118,7 +118,7 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
     expect(schemaOf(path)).toEqual(schemaOf(':memory:'));
   });
 
-  test('exports evidence that verifies', async () => {
+  test('exports evidence from an older store that passes verification', async () => {
     await using recorded = await recordedEvidence('v2.5.9', folder.path);
     const store = await open();
     await store.refresh();
@@ -132,7 +132,7 @@ describe.each(RELEASES)('a store of $commit', ({ vector, format, digest }) => {
     expect((await verifyEvidence(file)).result).toBe('correct');
   });
 
-  test('keeps its format in a backup', async () => {
+  test('keeps the format of an older store in its backup', async () => {
     const backup = join(folder.path, 'backup.db');
     await copyStoreFile(path, backup);
     expect([formatOfStore(path), formatOfStore(backup)]).toEqual([format, format]);
@@ -197,7 +197,7 @@ function startOlderFtl(): DatabaseSync {
 }
 
 describe('an older store that an older FTL has open', () => {
-  test('is not converted, and opening it for writing reports the reason', async () => {
+  test('refuses to convert a store that an older FTL has open, and reports the reason', async () => {
     using older = startOlderFtl();
     await expect(open()).rejects.toMatchObject({
       code: 'busy',
@@ -207,7 +207,7 @@ describe('an older store that an older FTL has open', () => {
     expect(formatOfStore(path)).toBe(8);
   });
 
-  test('is read by a command through a copy that has the latest writes', async () => {
+  test('lets a command read a store that an older FTL has open, through a copy with the latest writes', async () => {
     using _ = startOlderFtl();
     const { options } = loadOptions({ flags: { store: `sqlite:${path}` }, environment: {}, configFile: '' });
     const store = await openStoreToRead(options);
@@ -225,7 +225,7 @@ test('lets other connections write as soon as it has converted a store', async (
   expect(await other.append(exampleRecords())).toMatchObject({ known: 0 });
 });
 
-test('replaces its copy with the file once another process has converted the file', async () => {
+test('switches a reader from its copy to the file once another process has converted the file', async () => {
   unpackStore('sqlite-8', path);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const reader = await open({ readOnly: true });

@@ -6,7 +6,7 @@ import { trajectoryOptions } from './trajectoryOptions.ts';
 
 const palette = { hulls: ['#eeeeee'] } as unknown as Palette;
 
-test('gives each element that fades before its step a value to return to', () => {
+test('gives each node and edge a default value for every style that is faded before its step', () => {
   const { data, node, edge } = trajectoryOptions(graphModelOf(mvccConflict), palette);
   for (const [elements, options] of [
     [data?.nodes, node],

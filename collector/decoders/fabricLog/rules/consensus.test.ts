@@ -45,7 +45,7 @@ describe('consensus', () => {
     );
   });
 
-  it('does not tie transactions to a block of one of two channels', () => {
+  it('does not assign indexed transactions to a block if two channels are writing that block number', () => {
     const index = entries('blkstorage', [
       [
         `Indexing block [blockNum=7, blockHash=[]byte{0x1} txOffsets=\ntxId=${ID} locPointer=offset=70, bytesLength=9\n]`,

@@ -191,7 +191,7 @@ describe('waits around the chaincode', () => {
     expect(waits.map((one) => `${one.tx_id_prefix!.at(-1)} ${one.duration_us! / 1000}`)).toEqual(expected);
   });
 
-  it('puts a wait record after the other records of its line, because their IDs contain their position', () => {
+  it('puts a wait record after the other records of its line, because record IDs depend on the position', () => {
     const records = decode([ran('a', 3000, 3005), call('Endorse', 0, 3010), sent('a', 3030)]);
     expect(records.slice(-2).map(({ point }) => point)).toEqual(['gateway.submit', 'tx.seen']);
   });

@@ -140,7 +140,7 @@ describe('validation', () => {
     });
   });
 
-  it("keeps the policy's own sentence", () => {
+  it("keeps Fabric's explanation of why the endorsement policy was not satisfied", () => {
     const told = decodeAll(
       fieldCase('compose-policy-failure/docker-compose-logs.txt'),
       createStreamDecoder('auto', { fallbackName: 'all' }),

@@ -174,7 +174,7 @@ describe('lines from production logs', () => {
     ]);
   });
 
-  it("does not mistake a query for a block before the snapshot for that block's transaction", () => {
+  it("does not attribute a qscc query's error to the queried transaction from before the snapshot", () => {
     expect(responses(fieldCase('joined-by-snapshot/peer1-kaiser.log'))).toMatchObject([
       { tx_id_prefix: '0a1b2c3d', chaincode: 'qscc' },
     ]);

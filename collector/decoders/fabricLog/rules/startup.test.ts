@@ -52,14 +52,19 @@ describe('the name of the node that wrote a log', () => {
   });
 
   it.each([
-    ['a qualified name as it is', 'peer0.bank.test', '127.0.0.1:7051', 'peer0.bank.test'],
-    ['a bare name that is the host’s first label: the host', 'peer0', 'peer0.bank.test:7051', 'peer0.bank.test'],
-    ['a bare name that is the host', 'peer0-bank', 'peer0-bank:7051', 'peer0-bank'],
-    ['a bare name, told apart from that of another organisation', 'peer0', '10.0.0.1:7051', 'peer0@BankMSP'],
-    ['a bare name beside another host name', 'node-1', 'peer0.bank.test:7051', 'node-1@BankMSP'],
-    ['the host instead of the sample’s name', 'jdoe', 'peer0.bank.test:7051', 'peer0.bank.test'],
-    ['the file instead of the sample’s name without a host', 'jdoe', 'localhost:7051', 'file'],
-  ])('uses as the node name %s', (_, id, address, name) => {
+    ['keeps a qualified name', 'peer0.bank.test', '127.0.0.1:7051', 'peer0.bank.test'],
+    ['uses the host if a bare name is its first label', 'peer0', 'peer0.bank.test:7051', 'peer0.bank.test'],
+    ['keeps a bare name that equals the host', 'peer0-bank', 'peer0-bank:7051', 'peer0-bank'],
+    ['adds the MSP ID to a bare name if the address is an IP address', 'peer0', '10.0.0.1:7051', 'peer0@BankMSP'],
+    ['adds the MSP ID to a bare name that differs from the host', 'node-1', 'peer0.bank.test:7051', 'node-1@BankMSP'],
+    ['uses the host instead of the sample configuration’s name', 'jdoe', 'peer0.bank.test:7051', 'peer0.bank.test'],
+    [
+      'uses the file name instead of the sample configuration’s name if the host is localhost',
+      'jdoe',
+      'localhost:7051',
+      'file',
+    ],
+  ])('derives the node name from peer.id: %s', (_, id, address, name) => {
     const text = `Peer config with combined core.yaml settings:\npeer:\n  id: ${id}\n  localmspid: BankMSP\n  address: ${address}\n`;
     const { records } = decodeFabric(entries('nodeCmd', [[text]]), 'file');
     expect(records).toMatchObject([{ 'service.node.name': name, ftl: { sender: { name, msp: 'BankMSP' } } }]);

@@ -298,17 +298,17 @@ describe('a process that ends', () => {
     }
   });
 
-  it('creates no record if no time is known', () => {
+  it('creates no record for a panic if no earlier entry has a valid time', () => {
     expect(ftlOf(['panic: bad', '{"level":"info","ts":"soon","name":"x","msg":"y"}', 'panic: bad'])).toEqual([]);
   });
 
-  it('does not end the event at an earlier start that is logged late', () => {
+  it('does not end a panic event because of an earlier start that is logged late', () => {
     const start = '2026-11-21 00:24:48.082 UTC 0001 INFO [orderer.common.server] Main -> Starting orderer:';
     const lines = [start, ' Version: v2.5.9', `${at} 0002 INFO [x] f -> y`, 'panic: bad'];
     expect(ftlOf(lines).flatMap(({ event, stage }) => (event === undefined ? [] : [stage]))).toEqual(['began']);
   });
 
-  it("records the event once, also from Go's own message, and does not end it at a restart", () => {
+  it("records a panic once, also from Go's crash message, and does not end the event at a restart", () => {
     const lines = [
       `${at} 0001 INFO [x] f -> y`,
       'panic: runtime error: index out of range',

@@ -8,7 +8,7 @@ test('the example for a metrics token is a Prometheus configuration', () => {
   expect(prometheus).toContain("targets: ['ftl.example:443']");
 });
 
-test('other tokens are for the API', () => {
+test('gives an API example, and no Prometheus configuration, for a read token', () => {
   expect(tokenExamples('ftl_x', 'read', 'http://localhost:3850')).toEqual({
     curl: "curl -H 'Authorization: Bearer ftl_x' http://localhost:3850/api/v1/traces",
     prometheus: null,

@@ -26,18 +26,22 @@ const ANN = 'identity | Org1MSP/ann';
 describe('a table', () => {
   test.for<[string, Uint8Array, readonly string[]]>([
     [
-      'as FTL writes it',
+      'reads a table that FTL wrote',
       utf8('\uFEFFKind,Name,Note,Registered (UTC)\r\nidentity,Org1MSP/ann,"a, ""b""",x\r\n'),
       [`${ANN} | a, "b"`],
     ],
-    ['with a formula as text', utf8("kind,name,note\nidentity,Org1MSP/ann,'=1+1\n"), [`${ANN} | =1+1`]],
     [
-      'of German Excel',
+      'reads a table with a formula that is escaped as text',
+      utf8("kind,name,note\nidentity,Org1MSP/ann,'=1+1\n"),
+      [`${ANN} | =1+1`],
+    ],
+    [
+      'reads a table from German Excel',
       bytesOf('Art;Name;Bemerkung\r\nIdentit', [0xe4], 't;Org1MSP/M', [0xfc], 'ller;Pr', [0xfc], 'fer\r\n'),
       ['identity | Org1MSP/Müller | Prüfer'],
     ],
     [
-      'of Chinese Excel',
+      'reads a table from Chinese Excel',
       // 类型,名称,备注 and 身份,…,审计 in GBK
       bytesOf(
         [0xc0, 0xe0, 0xd0, 0xcd],
@@ -53,33 +57,33 @@ describe('a table', () => {
       ),
       [`${ANN} | 审计`],
     ],
-    ['as Unicode text', utf16('Kind\tName\r\nidentity\tOrg1MSP/ann\r\n'), [ANN]],
-    ['in UTF-16 without a mark', utf16('identity;Org1MSP/ann\r\n', false), [ANN]],
+    ['reads a table that was saved as Unicode text', utf16('Kind\tName\r\nidentity\tOrg1MSP/ann\r\n'), [ANN]],
+    ['reads a table in UTF-16 without a byte-order mark', utf16('identity;Org1MSP/ann\r\n', false), [ANN]],
     [
-      'with the separator in the first line',
+      'reads a table that declares its separator in the first line',
       utf8('sep=;\r\nkind;name\r\nidentity;ann\r\n'),
       ['line 3: identityWithoutMsp ann'],
     ],
-    ['without headings', utf8('Org1MSP/ann\nOrg1MSP\n\nOrg1MSP/ann\n'), [ANN, 'organization | Org1MSP']],
+    ['reads a table without headings', utf8('Org1MSP/ann\nOrg1MSP\n\nOrg1MSP/ann\n'), [ANN, 'organization | Org1MSP']],
     [
-      'with the organisation apart',
+      'reads a table with the organisation in a separate column',
       utf8('MSP ID,Common Name\nOrg1MSP,ann\nOrg1MSP,Org1MSP/bob\n'),
       [ANN, 'identity | Org1MSP/bob'],
     ],
     [
-      'below a title and what it was filtered by',
+      'reads a table below a title and a description of its filter',
       utf8('Participants, 2026\r\n# Source: CA\r\nFilter: all;;\r\n\r\nMSP-ID;User name;Note\r\nOrg1MSP;ann;x\r\n'),
       [`${ANN} | x`],
     ],
     [
-      'without headings, with the organisation apart',
+      'reads a table without headings that has the organisation in a separate column',
       utf8('Org1MSP;ann\nOrg1MSP;bob\n'),
       [ANN, 'identity | Org1MSP/bob'],
     ],
     ['of organisations', utf8('Organisation,Note\nBankA,x\n'), ['organization | BankA | x']],
-    ['of another department', utf8('Organisation;Benutzer;Abteilung\r\nOrg1MSP;ann;IT\r\n'), [ANN]],
+    ['reads a table from another department', utf8('Organisation;Benutzer;Abteilung\r\nOrg1MSP;ann;IT\r\n'), [ANN]],
     [
-      'with subjects of certificates',
+      'reads a table with certificate subjects',
       utf8('kind;name\nidentity;Org1MSP/CN=ann,OU=client\nidentity;Org1MSP/C = CH, OU = client, CN = bob\n'),
       [ANN, 'identity | Org1MSP/bob'],
     ],
@@ -156,7 +160,7 @@ test.for<[string, Uint8Array]>([
     utf8(`Name: ${USER}, Type: client, Affiliation: org1.a, Max Enrollments: -1, Attributes: []`),
   ],
   ['a table of persons', utf8(`User,Role\n${USER},auditor\n`)],
-])('%s lack the MSP ID, so the user supplies it', ([, bytes]) => {
+])('takes the MSP ID from the user if the file lacks it: %s', ([, bytes]) => {
   expect(readRegisterFile(bytes).problems).toMatchObject([{ kind: 'identityWithoutMsp', found: USER }]);
   expect(readRegisterFile(bytes, 'Org1MSP')).toEqual({
     items: [{ kind: 'identity', name: `Org1MSP/${USER}` }],

@@ -47,7 +47,7 @@ test('leaves out an unknown height instead of showing 0', () => {
   expect(nothing(undefined, read({ a: 0 }, AFTER))).toEqual([{ channel: 'a', height: 0, behind: 0, readAt: AFTER }]);
 });
 
-test('a node below the channel’s height of a minute ago is behind by the difference to the current height', () => {
+test("measures a node's lag from the current height, but only if the node is below the channel’s height of a minute ago", () => {
   const measure = heightMeasure({
     ledgers: [],
     channels: [{ channel: 'a', heightMinuteAgo: 8 }],

@@ -2,12 +2,22 @@ import { expect, test } from 'vitest';
 import { changeOf, failsMore, isSlower, type Latency } from './standsOut.ts';
 
 test.each([
-  ['one failure of few transactions', { count: 5, failed: 5 }, { count: 500, failed: 10 }, false],
-  ['slightly more failures than the others', { count: 60, failed: 4 }, { count: 240, failed: 10 }, false],
-  ['clearly more failures', { count: 60, failed: 15 }, { count: 240, failed: 20 }, true],
-  ['the only failures', { count: 100, failed: 10 }, { count: 400, failed: 10 }, true],
-  ['nothing to compare with', { count: 100, failed: 50 }, { count: 100, failed: 50 }, false],
-  ['no failures at all', { count: 100, failed: 0 }, { count: 400, failed: 0 }, false],
+  ['does not mark a group with few transactions', { count: 5, failed: 5 }, { count: 500, failed: 10 }, false],
+  [
+    'does not mark a group with slightly more failures than the others',
+    { count: 60, failed: 4 },
+    { count: 240, failed: 10 },
+    false,
+  ],
+  [
+    'marks a group with clearly more failures than the others',
+    { count: 60, failed: 15 },
+    { count: 240, failed: 20 },
+    true,
+  ],
+  ['marks the only group with failures', { count: 100, failed: 10 }, { count: 400, failed: 10 }, true],
+  ['does not mark a group if there is no other group', { count: 100, failed: 50 }, { count: 100, failed: 50 }, false],
+  ['marks no group if nothing failed', { count: 100, failed: 0 }, { count: 400, failed: 0 }, false],
 ])('%s', (_, group, all, stands) => {
   expect(failsMore(group, all)).toBe(stands);
 });

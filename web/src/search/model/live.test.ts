@@ -49,7 +49,7 @@ test('keeps a shown row that no longer matches, but drops a held-back row that n
   expect(receive(state, valid, { ...known, isMatching: true }).unmatched.size).toBe(0);
 });
 
-test('follows the rows that may still change by their start times', () => {
+test('returns the range of start times of the rows that may still change', () => {
   const settlesAt = '2026-11-21T00:20:50.000000Z';
   expect(settlingRange([{ ...valid, settlesAt }, failed, { ...conflict, settlesAt }])).toEqual({
     from: '2026-11-21T00:20:42.882Z',

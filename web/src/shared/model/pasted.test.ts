@@ -11,7 +11,7 @@ const meanings = (text: string): Partial<Pasted> =>
   Object.fromEntries(Object.entries(readPasted(text)).filter(([, found]) => found !== null && found.length > 0));
 
 test.each([ID, ` ${ID}\n`, `"${ID}"`, `“${ID}”`, `'${ID}',`, `0x${ID}`, ID.toUpperCase(), `[${ID}]`, `(${ID}).`])(
-  '%s is a transaction, or the hash of a block',
+  'reads %s as a transaction ID or a block hash',
   (text) => {
     expect(meanings(text)).toEqual({ txIds: [ID], blockHash: ID });
   },
@@ -72,7 +72,7 @@ test.each([
 });
 
 test.each(['mychannel 12', 'mychannel/12', 'mychannel:12', 'mychannel block 12'])(
-  '%s is a block of a channel',
+  'reads %s as a block of a channel',
   (text) => {
     expect(meanings(text)).toEqual({ blocks: [{ channel: 'mychannel', number: 12 }] });
   },
@@ -128,6 +128,6 @@ test.each([
   `${ID}0`,
   '"" "',
   '…',
-])('%j is left to the search', (text) => {
+])('recognises nothing in the pasted text %j', (text) => {
   expect(meanings(text)).toEqual({});
 });

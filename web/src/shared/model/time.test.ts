@@ -9,7 +9,7 @@ test.each([
   ['Europe/Berlin', '2026-11-22 00:20:43.026', '11-22 00:20:43.026'],
   ['Asia/Kathmandu', '2026-11-22 05:05:43.026', '11-22 05:05:43.026'],
   ['America/St_Johns', '2026-11-21 19:50:43.026', '19:50:43.026'],
-])('in %s, it is %s', (zone, whole, short) => {
+])('formats a time in the zone %s as %s', (zone, whole, short) => {
   showTimeZone(zone);
   const time = '2026-11-21T23:20:43.026123Z';
   expect(formatDateTime(time)).toBe(whole);

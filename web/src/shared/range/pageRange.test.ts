@@ -46,7 +46,7 @@ const minutesOf = async (...ago: readonly number[]) => {
   return (to - from) / 60_000;
 };
 
-test('the automatic range fits the transactions of the last hour, also after an earlier run', async () => {
+test('fits the automatic range to the transactions of the last hour, even if older transactions exist', async () => {
   expect(await minutesOf(20, 1)).toBe(1);
   expect(await minutesOf(86_400, 200, 1)).toBe(5);
   expect(await minutesOf(86_400, 3000, 1)).toBe(60);
@@ -62,7 +62,7 @@ test('reads a custom range from the URL, and ignores an invalid range', () => {
   expect(read('range=forever')).toEqual({ span: null, own: null });
 });
 
-test('rates of the current bar refer to the time since its start', () => {
+test('computes the rates of the current bar from the time that has elapsed in it', () => {
   const range = rangeOf(read('range=1h'), null, NOW);
   const at = (minute: number) => iso(range.from + minute * 60_000);
   const columns = columnsOf(

@@ -12,7 +12,7 @@ test.each([
   expect(limitWords(limits)).toBe(words);
 });
 
-test('does not count a limit to networks as a limit within a network', () => {
+test('describes the limits within a network only if the account has any', () => {
   expect(networkLimits(ALL)).toBeNull();
   expect(networkLimits({ ...ALL, organizations: ['Org2MSP'] })).toBe('Org2MSP');
 });

@@ -63,7 +63,7 @@ test('makes one panel per metric and one line per node, only for the trace’s c
   ]);
 });
 
-test('covers five minutes on either side of the transaction', () => {
+test('extends the time window by five minutes on either side of the transaction', () => {
   const time = timeOfTrace({ startedAt: '2026-11-21T00:20:42.882500Z', endedAt: '2026-11-21T00:20:43.538Z' });
   const start = Date.parse('2026-11-21T00:20:42.882Z');
   expect(time).toEqual({

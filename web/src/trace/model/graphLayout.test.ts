@@ -63,27 +63,24 @@ test('forty peers of one organisation wrap into columns', () => {
   expect(Math.max(...nodes.map((node) => node.y))).toBeLessThan(2000);
 });
 
-test.each(fixtures)(
-  '$txId: every edge has a route, and none runs through a node that it does not belong to',
-  (trace) => {
-    const nodes = layoutNodes(trace);
-    const routes = routeEdges(nodes, trace.edges, new Map());
-    expect(routes.map((route) => route.seq)).toEqual(trace.edges.map((edge) => edge.seq));
-    for (const route of routes) {
-      const edge = trace.edges.find((one) => one.seq === route.seq);
-      expect(route.shape).toBe(edge?.point === 'commit' ? 'dock' : 'line');
-      if (route.shape === 'dock') {
-        continue;
-      }
-      for (const node of nodes.filter((one) => one.id !== edge?.from && one.id !== edge?.to)) {
-        for (let step = 0; step <= 20; step++) {
-          const [x, y] = pointAt(route, step / 20);
-          expect(Math.abs(x - node.x) * 2 < NODE_WIDTH && Math.abs(y - node.y) * 2 < NODE_HEIGHT).toBe(false);
-        }
+test.each(fixtures)('$txId: every edge has a route, and no route crosses an unrelated node', (trace) => {
+  const nodes = layoutNodes(trace);
+  const routes = routeEdges(nodes, trace.edges, new Map());
+  expect(routes.map((route) => route.seq)).toEqual(trace.edges.map((edge) => edge.seq));
+  for (const route of routes) {
+    const edge = trace.edges.find((one) => one.seq === route.seq);
+    expect(route.shape).toBe(edge?.point === 'commit' ? 'dock' : 'line');
+    if (route.shape === 'dock') {
+      continue;
+    }
+    for (const node of nodes.filter((one) => one.id !== edge?.from && one.id !== edge?.to)) {
+      for (let step = 0; step <= 20; step++) {
+        const [x, y] = pointAt(route, step / 20);
+        expect(Math.abs(x - node.x) * 2 < NODE_WIDTH && Math.abs(y - node.y) * 2 < NODE_HEIGHT).toBe(false);
       }
     }
-  },
-);
+  }
+});
 
 test('draws two calls between the same two nodes without overlap', () => {
   const [first] = mvccConflict.edges;

@@ -37,6 +37,6 @@ test.each([
   ['query', 'Queries are not ordered, so it is not in a block.'],
   ['unknown', 'Not found in any collected block.'],
   ['rejected', 'No record shows that it reached an orderer. It is not in a block.'],
-] as const)('outside any block, a transaction whose state is “%s” says why', (state, text) => {
+] as const)('explains why a transaction in the state “%s” is not in a block', (state, text) => {
   expect(sentencesOf({ ...endorsementFailed, state }).at(-1)?.text).toBe(text);
 });

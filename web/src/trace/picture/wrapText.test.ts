@@ -8,7 +8,7 @@ test.each([
   ['breaks words that are longer than a line', 'ab 0123456789', 4, ['ab 0', '1234', '5678', '9']],
   ['breaks Chinese text between characters', '背书节点拒绝了提案', 4, ['背书节点', '拒绝了提', '案']],
   ['keeps a short text', 'short', 9, ['short']],
-  ['has no line for no text', ' ', 9, []],
+  ['returns no line for an empty text', ' ', 9, []],
 ])('%s', (_, text, most, lines) => {
   expect(wrapText(text, most, letters)).toEqual(lines);
 });
