@@ -110,7 +110,7 @@ async function serveReadOnly(access: Partial<AccessOptions>): Promise<number> {
   }
 }
 
-it('serves a read-only store with sign-in, and needs forgetSignIn to serve it without afterwards', async () => {
+it('serves a read-only store with sign-in, and requires forgetSignIn to turn sign-in off afterwards', async () => {
   await serve();
   expect(await serveReadOnly({ signIn: 'required' })).toBe(401);
   await serve({ signIn: 'required' });

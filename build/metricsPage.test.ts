@@ -14,7 +14,7 @@ describe('metrics', () => {
     return fabrics === undefined ? [] : [{ one, fabrics }];
   });
 
-  it("are Fabric's in name, type, labels, node and buckets, or begin with ftl_", () => {
+  it("gives each metric Fabric's name, type, labels, node and buckets, or the prefix ftl_", () => {
     for (const { one, fabrics } of known) {
       const { name, type, labels, nodes, buckets } = one;
       expect({ name, type, labels: labels.toSorted(), nodes: nodes.toSorted(), buckets }).toEqual({
@@ -29,7 +29,7 @@ describe('metrics', () => {
     expect(others).toEqual([]);
   });
 
-  it("have Fabric's names in StatsD", () => {
+  it("uses Fabric's metric names in StatsD", () => {
     for (const { one, fabrics } of known) {
       const values = Object.fromEntries(one.labels.map((label) => [label, `%{${label}}`]));
       expect(statsdName(one.name, one.labels, values)).toBe(fabrics.statsd);
@@ -39,7 +39,7 @@ describe('metrics', () => {
     );
   });
 
-  it('have a documented reason exactly if they are absent', () => {
+  it('documents a reason for each Fabric metric that is missing, and for no other metric', () => {
     const names = new Set(ours.map(({ name }) => name));
     const absent = fabric.filter(({ name }) => !names.has(name));
     expect(absent.filter(({ name }) => missingReason(name) === null)).toEqual([]);
@@ -48,7 +48,7 @@ describe('metrics', () => {
     }
   });
 
-  it('match the page in docs', () => {
+  it('keeps the metrics page in docs equal to the generated one', () => {
     expect(readFileSync('docs/reference/metrics.md', 'utf8')).toBe(metricsPage(fabric));
   });
 });

@@ -78,6 +78,6 @@ test.each([
   ['state=failed', "Did you mean 'state:failed'?"],
   ['constructor:x', expect.stringContaining('Filters: org: endorsedby:') as string],
   ['state:failed asset7', null],
-])('blames an empty result of %s on a misspelt filter, if the search contains one', (search, note) => {
+])('suggests a correction for the search %s only if it contains a misspelt filter', (search, note) => {
   expect(parsed([search]).misspelling()).toEqual(note);
 });

@@ -27,13 +27,13 @@ const contentsOf = (flags: Partial<Record<OptionKey, unknown>>, environment = {}
   commonCollectorOptions(loadOptions({ flags, environment }).options).contents;
 
 describe('options of contents', () => {
-  it('collect no contents unless a chaincode is named', () => {
+  it('collects no contents unless a chaincode is named', () => {
     expect(contentsOf({ contentsMask: ['Owner'] })).toBeUndefined();
     expect(contentsOf({}, { FTL_CONTENTS: 'a,b' })).toMatchObject({ chaincodes: ['a', 'b'], maxValueBytes: 8192 });
   });
 
   it.each(['basci:Owner', 'items[0].name', 'items.*.name', '$.Owner', 'a..b', 'basic:', 'basic: Owner'])(
-    'refuse the mask %s, because it would mask nothing',
+    'refuses the mask %s, because it would mask nothing',
     (mask) => expect(() => contentsOf({ contents: ['basic'], contentsMask: [mask] })).toThrow(mask),
   );
 });

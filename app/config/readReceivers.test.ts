@@ -88,6 +88,6 @@ test.each([
   ['192.0.2.7', '192.0.2.8,192.0.2.0/x,::1', PROXY],
   ['[2001:db8::1]', '2001:db8::/32', undefined],
   ['127.0.0.1', '', undefined],
-])('gives %s with NO_PROXY=%s the proxy %s', (host, NO_PROXY, proxy) => {
+])('selects the proxy for the host %s with NO_PROXY=%s: %s', (host, NO_PROXY, proxy) => {
   expect(environmentProxy(new URL(`https://${host}`), { HTTPS_PROXY: PROXY, NO_PROXY })).toBe(proxy);
 });

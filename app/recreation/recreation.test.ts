@@ -107,7 +107,7 @@ test.each([
   ['pulled by name', (id: string) => `deliver:trade@${id}`],
   ['pulled by address', (id: string) => `deliver:trade@${id.split('/')[1]}:7051`],
 ])(
-  'counts a peer without log lines as moved to the new network once its ledger, %s, is on the new chain',
+  'treats a peer without log lines as part of the new network once its ledger (%s) is on the new chain',
   async (_, keyOf) => {
     const { store, strayId, silentId } = await withStrayPeer();
     const findWith = async (id: string, network: string) => {
@@ -121,7 +121,7 @@ test.each([
   },
 );
 
-test('counts a peer without a logged stop as gone while its own container has exited', async () => {
+test('treats a peer as stopped while its own container is down, even if it logged no shutdown', async () => {
   const { store, silentId: node } = await withStrayPeer();
   let at = Date.parse('2026-12-27T00:00:00Z');
   const findAfter = async (role: 'peer' | 'couchdb', event: 'started' | 'exited') => {

@@ -40,6 +40,6 @@ test.each([
   'state != valid',
   'a BUT NOT b OR c',
   'cc:a except',
-])('starts with the rule %s, which earlier versions accepted', (search) => {
+])('loads a rule with the search %s, which earlier versions accepted', (search) => {
   expect(read(RULE.replace('state:failed', search)).map(ruleOfFile)).toMatchObject([{ search }]);
 });

@@ -96,7 +96,7 @@ test.each<readonly [string, string | null]>([
   ['AST', 'America/Anchorage'],
   ['Etc/GMT+8', 'UTC-08:00'],
   ...['UTC', 'GMT', 'CET', 'PRC', 'Asia/Shanghai', '+08:00'].map((name) => [name, null] as const),
-])('says what the time zone %s means: %s', async (timeZone, zone) => {
+])('reports how the time zone %s is interpreted only if the name is misleading: %s', async (timeZone, zone) => {
   const texts = await textsOf(slack({ timeZone }), { '-': null });
   expect(/means (\S+)\./.exec(texts.join())?.[1] ?? null).toBe(zone);
 });

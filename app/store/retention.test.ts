@@ -36,7 +36,7 @@ const optionsWith = (given: Partial<Options>) =>
     ...given,
   } as Options);
 
-it('counts deleted transactions with a retention time for sums', async () => {
+it('keeps deleted transactions in the statistics when sumsRetention is set', async () => {
   const store = await openStore('sqlite::memory:');
   await store.append(exampleRecords());
   await store.refresh();
@@ -47,7 +47,7 @@ it('counts deleted transactions with a retention time for sums', async () => {
   await store.close();
 });
 
-it('refuses a retention time for sums with Elasticsearch, and one below that of records', () => {
+it('refuses sumsRetention with Elasticsearch, or if it is shorter than the retention of records', () => {
   expect(() => optionsWith({ store: 'elasticsearch:http://127.0.0.1:1/ftl' })).toThrow('needs a store in SQLite');
   expect(() => optionsWith({ retention: '2d', sumsRetention: '1d' })).toThrow('shorter than --retention 2d');
 });

@@ -17,7 +17,7 @@ test.for([
   ['server/journal/journal.ts', '../incidents/routes.ts', 'only features before it'],
   ['server/traces/routes.ts', '../unlisted/routes.ts', 'only features before it'],
   ['web/src/search/searchPage.tsx', '../trace/tracePage.tsx', 'A page imports only itself and shared/'],
-] as const)('lint refuses that %s imports %s', ([file, specifier, problem]) => {
+] as const)('lint forbids %s to import %s', ([file, specifier, problem]) => {
   expect(importProblem(file, specifier, false)).toContain(problem);
 });
 
@@ -28,7 +28,7 @@ test.for([
   ['app/cli/commands/store.ts', '../store/copyStore.ts', false],
   ['server/traces/routes.ts', '../http/operation.ts', false],
   ['trace/trace.test.ts', '#store/errors.ts', false],
-] as const)('lint allows that %s imports %s', ([file, specifier, isType]) => {
+] as const)('lint allows %s to import %s', ([file, specifier, isType]) => {
   expect(importProblem(file, specifier, isType)).toBeNull();
 });
 

@@ -6,7 +6,7 @@ test.for([
   ['app/cli/main.ts', '@hyperledger/fabric-gateway', '@hyperledger/fabric-gateway to "dependencies"'],
   ['node/peer/peer.test.ts', '@grpc/proto-loader/build', '@grpc/proto-loader to "devDependencies"'],
   ['web/src/app.tsx', 'scheduler', 'scheduler to "devDependencies"'],
-] as const)('lint refuses that %s imports the undeclared package %s', ([file, specifier, problem]) => {
+] as const)('lint forbids %s to import the undeclared package %s', ([file, specifier, problem]) => {
   expect(undeclaredImport(file, specifier)).toContain(problem);
 });
 

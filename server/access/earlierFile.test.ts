@@ -100,7 +100,7 @@ it('does not give tokens of format 1 the right to see contents when their accoun
   expect(new Tokens(file, now).find(TOKEN)?.principal).toEqual({ name: 'ann', role: 'administrator' });
 });
 
-it('opens an upgraded accounts file whose format number an earlier FTL has set back', () => {
+it('opens an upgraded accounts file after an older FTL has reset its format number', () => {
   const file = open('set back', BYTES);
   const accounts = new Accounts(file, now);
   accounts.change(ACTOR, 'ben', { ...accounts.get('ben'), contents: true });

@@ -16,24 +16,27 @@ const EVENT = {
   detail: null,
 } as const;
 
-test.each([true, false])('waits an hour before it deletes most entries if 6m may mean months: %s', (inDoubt) => {
-  const folder = temporaryFolder();
-  const file = new AccountsFile(join(folder.path, 'accounts.db'));
-  file.write((db) => appendToTrail(db, 1000, EVENT));
-  file.close();
-  vi.useFakeTimers();
-  const access = new Access(
-    { file: file.path, trailKeptMs: 360_000, isTrailKeptInDoubt: inDoubt },
-    pino({ level: 'silent' }),
-  );
-  onTestFinished(() => {
-    access.close();
-    vi.useRealTimers();
-    folder.remove();
-  });
-  const state = () => [access.trail.count(2000), ...access.notices.map(({ text }) => english(text))];
-  vi.advanceTimersByTime(3_599_000);
-  expect(state().join()).toMatch(inDoubt ? /^1,auditTrailRetention is 6m.*1 of 1/ : /^0$/);
-  vi.advanceTimersByTime(1000);
-  expect(state()).toEqual([0]);
-});
+test.each([true, false])(
+  'delays deleting most audit entries by an hour only if the retention 6m may mean months: %s',
+  (inDoubt) => {
+    const folder = temporaryFolder();
+    const file = new AccountsFile(join(folder.path, 'accounts.db'));
+    file.write((db) => appendToTrail(db, 1000, EVENT));
+    file.close();
+    vi.useFakeTimers();
+    const access = new Access(
+      { file: file.path, trailKeptMs: 360_000, isTrailKeptInDoubt: inDoubt },
+      pino({ level: 'silent' }),
+    );
+    onTestFinished(() => {
+      access.close();
+      vi.useRealTimers();
+      folder.remove();
+    });
+    const state = () => [access.trail.count(2000), ...access.notices.map(({ text }) => english(text))];
+    vi.advanceTimersByTime(3_599_000);
+    expect(state().join()).toMatch(inDoubt ? /^1,auditTrailRetention is 6m.*1 of 1/ : /^0$/);
+    vi.advanceTimersByTime(1000);
+    expect(state()).toEqual([0]);
+  },
+);

@@ -64,7 +64,7 @@ describe('conflicts and advice of a recorded Go network', () => {
     ]);
   });
 
-  it('counts only the own transactions of a limited user, and gives no advice that needs whole blocks', async () => {
+  it('counts only the transactions that a limited user may see, and gives no advice that needs whole blocks', async () => {
     const { total, keys } = await conflictsOf(server, 'org2');
     expect([total, keys[0]?.conflicts]).toEqual([own(FAILED), own(HOT)]);
     expect((await adviceOf(server, 'org2')).unchecked.filter(({ reason }) => reason === 'hidden')).toEqual([

@@ -57,7 +57,7 @@ describe('GET /api/v1/unusual', () => {
 });
 
 describe('GET /api/v1/activity', () => {
-  it('sums up the functions, keys, counterparts and failures of a client', async () => {
+  it('summarises the functions, keys, counterparts and failures of a client', async () => {
     const sums = await activity('reader', `identity=${TRADER}`);
     expect(sums).toMatchObject({
       transactions: 38,

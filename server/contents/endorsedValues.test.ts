@@ -98,7 +98,7 @@ it('leaves chained records out of an evidence file only if they are hashed toget
 it.each([
   [[], true],
   [['Owner'], false],
-])('with the masks %j, a trace for the terminal has the values: %s', async (masks, isShown) => {
+])('shows endorsed values in a terminal trace only if no mask is set (masks %j, shown: %s)', async (masks, isShown) => {
   const { store } = await served(ALLOWED, masks);
   const trace = await maskedTrace(store, (await store.trace({ channel: 'trade', txId: DIFFERING }))!);
   expect(JSON.stringify(trace).includes(SECRET)).toBe(isShown);

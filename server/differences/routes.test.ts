@@ -92,7 +92,7 @@ test('an area of the heat map that is like the rest has no significant differenc
   expect(typicalOf(found)).toEqual({});
 });
 
-test("a limited account learns no client, function, key or size of another organisation's slow transactions", async () => {
+test("hides the clients, functions, keys and sizes of another organisation's slow transactions from a limited account", async () => {
   const found = await differences('slowest=5', { 'x-limited': 'yes' });
   expect(typicalOf(found)).toEqual({ organization: 'Org2MSP', endorser: `Org2MSP/${P2}` });
   expect(JSON.stringify(found)).not.toMatch(/User9|Order\b|basic\/order|65536/);
@@ -104,7 +104,7 @@ test('the heat map counts every transaction once', async () => {
   expect(map.counts.map((rows) => rows.reduce((sum, count) => sum + count))).toEqual(Array(40).fill(5));
 });
 
-test('a sample of transactions covers the whole time range, and knows the total', async () => {
+test('samples transactions across the whole time range, and reports their total', async () => {
   const { total, traces, slices } = await sampleTraces(server.store, { from: at(2000) }, 100);
   expect(total).toBe(COUNT - 2);
   expect(traces.length).toBeLessThanOrEqual(100);

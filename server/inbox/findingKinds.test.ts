@@ -35,7 +35,7 @@ const figures = [
   },
 ];
 
-test('joins the figures of a code, and gives it the highest of their severities', () => {
+test('merges the statistics of a finding code, and uses the highest severity', () => {
   expect(findingKinds(figures, [])).toMatchObject([
     {
       code: 'endorsement_failed',

@@ -168,7 +168,7 @@ describe('incidents', () => {
 });
 
 describe('an account limited to one organisation and channel', () => {
-  it('sees that ordering is down and the incidents of its own peers', async () => {
+  it('shows a limited account the ordering outage and the incidents of its own peers', async () => {
     expect(await listed('', 'org1')).toEqual(['quorum', 'peer1']);
     expect(await expectAnswer(await get('/status', 'org1'), Status)).toMatchObject({
       state: 'incident',
@@ -178,7 +178,7 @@ describe('an account limited to one organisation and channel', () => {
     await expectProblem(await get('/traces?incident=elsewhere', 'org1'), 404, 'incident_not_found');
   });
 
-  it('sees the incident of another organisation’s peer if it affected one of its transactions', async () => {
+  it('shows a limited account the incident of another organisation’s peer if it affected the account’s transactions', async () => {
     const transactions = { lost: 0, rejected: 0, invalid: 0, delayed: 1 };
     report = exampleReport([{ ...INCIDENTS[3]!, transactions }], {
       peer2: [{ channel, txId: OF_ORG1, effect: 'delayed' }],
@@ -186,7 +186,7 @@ describe('an account limited to one organisation and channel', () => {
     expect(await listed('', 'org1')).toEqual(['peer2']);
   });
 
-  it('gets counts and lists of visible transactions only', async () => {
+  it('counts and lists only the affected transactions that a limited account may see', async () => {
     const { transactions } = await expectAnswer(await get('/incidents/quorum', 'org1'), Incident);
     expect([transactions, await affected('quorum', 'org1')]).toEqual([
       { lost: 1, rejected: 0, invalid: 0, delayed: 0 },

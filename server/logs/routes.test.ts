@@ -65,7 +65,7 @@ afterAll(async () => {
 
 const linesOf = async (query: string) => (await expectAnswer(await ben.get(`/api/v1/logs?${query}`), LogPage)).items;
 
-it('merges the logs of all writers from the start of a transaction, and links only the line with its ID to the transaction', async () => {
+it('merges the logs of all sources from the start of a transaction, and links only the line that contains its ID', async () => {
   expect((await linesOf(`txId=${TX}&direction=later`)).map(({ kind, tie }) => `${kind} ${tie}`)).toEqual([
     'couchdb time',
     'chaincode time',

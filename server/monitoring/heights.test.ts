@@ -104,7 +104,7 @@ describe('block heights from the built-in scraper', () => {
     expect(nodes.get(target.id)?.heights.map(({ channel }) => channel)).toEqual(['b']);
   });
 
-  it('returns the highest height of each channel a minute ago', async () => {
+  it('returns the highest height that each channel had a minute ago', async () => {
     const told = [{ a: 5 }, { a: 9, b: 0 }];
     const targets = [await node('peer0', () => told[0]!), await node('peer1', () => told[1]!)];
     const scraper = scraperOf(() => targets);

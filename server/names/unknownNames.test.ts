@@ -63,7 +63,7 @@ describe('a name that no record contains', () => {
   it.each([
     ['traces.csv', CSV_HEADING],
     ['traces.ndjson', ''],
-  ])('gives an empty %s with the notice in a header', async (file, content) => {
+  ])('returns an empty %s for an unknown name, with the notice in a header', async (file, content) => {
     const response = await server.get(`/api/v1/${file}?chaincode=${encodeURIComponent('链%\r\n')}`);
     expect([response.status, String(Buffer.from(await response.bytes()))]).toEqual([200, content]);
     expect(decodeURIComponent(response.headers.get('FTL-Notice') ?? '')).toMatch(

@@ -118,7 +118,7 @@ describe('the web UI', () => {
     expect((await server.get('/', HTML)).status).toBe(200);
   });
 
-  it('starts the build for the first visitor of the page, and reloads until it has ended', async () => {
+  it('starts building the web UI on the first visit, and reloads the page until the build ends', async () => {
     const start = vi.fn<() => boolean>().mockReturnValueOnce(true).mockReturnValue(false);
     const checkout = await testServer({ pageBuild: { folder: webRoot, start } });
     onTestFinished(() => checkout.stop());

@@ -158,7 +158,7 @@ describe('shortened names of nodes', () => {
   });
 });
 
-test('lists a registered identity without activity if it was never seen', () => {
+test('lists a registered identity that was never seen, and shows no activity for it', () => {
   const register = registerOf([ADDED, 1, [identity(ANN), identity(BOB)]]);
   const { registered } = compareRegister(register, seenIn(active(ANN)).items);
   expect(registered.map(({ item, seen }) => [item.name, seen?.transactions ?? null])).toEqual([

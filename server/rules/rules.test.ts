@@ -123,7 +123,7 @@ test('keeps the ID, scope and acknowledgements of an edited rule with the same s
   ]);
 });
 
-test('replaces a rule whose search is edited, and keeps the notes about the old contents rule hidden', async () => {
+test('replaces a rule when its search is edited, and keeps the notes on the replaced contents rule hidden', async () => {
   const { id } = (await ask('holder', 'rules', LARGE)).body;
   const [ofFile, saved] = await rulesOf('holder');
   const subject = { type: 'rule_finding', id: saved?.outcome?.findings[0]?.id };
@@ -146,7 +146,7 @@ test('counts only the findings of a time range or of an organisation, if the que
   expect(await Promise.all(queries.map(totalOf))).toEqual([4, 2, 1, 0]);
 });
 
-test('sends a finding of a new transaction while nobody has a page open, and resolves it once it is acknowledged', async () => {
+test("alerts on a new transaction's finding even if no page is open, and resolves the alert on acknowledgement", async () => {
   const { id } = (await ask('holder', 'rules', { name: 'Of Eve', search: 'client:Org1MSP/Eve', severity: 'warning' }))
     .body;
   await server.add(transfer(11, 'Org1MSP/Eve', 1, 10));

@@ -52,7 +52,7 @@ test.each([
   expect((await silencing(match)).silencer.isSilenced(labels, FROM)).toBe(expected);
 });
 
-test('follows a merged incident, whichever ID its alert has', async () => {
+test("silences a merged incident's alert under both its old and its new ID", async () => {
   const retired = new Map([['old', { successor: DOWN.id, incident: sampleIncident({ id: 'old' }), affected: [] }]]);
   const { silencer } = await silencing({ incident: ['old'] }, { ...reportOf([DOWN]), retired });
   expect(['old', DOWN.id].map((incident) => silencer.isSilenced({ incident }, FROM))).toEqual([true, true]);
@@ -65,7 +65,7 @@ test('matches by the alert’s labels after a restart, until the incidents are r
   expect(['Org1MSP', 'Org2MSP'].map((msp) => restarted.isSilenced({ ...LABELS, msp }, FROM))).toEqual([true, false]);
 });
 
-test('still covers the time before somebody ended the silence', async () => {
+test('applies a silence that was ended early only to the time before its end', async () => {
   const { silencer, store, entry } = await silencing({});
   store.journal = async () => [entry, { ...entry, seq: 2, kind: SILENCE_ENDED, at: new Date(1500).toISOString() }];
   await silencer.update(async () => reportOf([DOWN]));

@@ -11,7 +11,7 @@ import { SourceList } from './schemas.ts';
 const sourcesOf = async (server: TestServer) => expectAnswer(await server.get('/api/v1/sources'), SourceList);
 const lacking = (words: string) => ({ state: 'lacking', step: { message: expect.stringContaining(words) } });
 
-it('lists the nodes of log files with the step that adds their metrics', async () => {
+it('lists the nodes found in log files, and says how to add their metrics', async () => {
   await using servers = new MonitoredServers();
   const { nodes } = await sourcesOf(await servers.serve({}));
   expect(nodes.filter(({ name }) => name === NODE)).toMatchObject([

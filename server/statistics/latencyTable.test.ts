@@ -30,7 +30,7 @@ function storeOf(traces: readonly object[], commitsOf: (block: number) => readon
   return { store: store as unknown as TraceReader, asked };
 }
 
-it('gives mean and percentiles by function, and counts the parts of a commit for each transaction and peer', async () => {
+it('reports mean and percentile latency by function, and counts commit stages per transaction and peer', async () => {
   const traces = [traceOf('mint', 3, 7), traceOf('spend', 1, 10), traceOf('spend', 1, 20), traceOf('spend', 2, 60)];
   const blocks = [[], [commitOf(100), commitOf(200), commitOf(9000, true)], [commitOf(900)], [{ catchUp: false }]];
   const { total, functions } = await latencyTable(storeOf(traces, (block) => blocks[block]!).store, {});
@@ -60,7 +60,7 @@ it('reads evenly spread blocks if there are too many, and counts only their tran
   expect(functions[0]?.latency).toMatchObject({ total: { count: traces.length }, ledger: { count: asked.length } });
 });
 
-it('groups the recorded steps of a commit, and gives no parts for a block that the peer did not validate', () => {
+it('groups the recorded steps of a commit into stages, and returns none for a block that the peer did not validate', () => {
   const written = { mvcc: 4, privateData: 1, blockStore: 20, state: 300, history: 4000 };
   expect(commitStagesOf({ durations_us: { verify: 2, signatures: 8, policies: 3, ...written } })).toEqual({
     validation: 11,

@@ -67,7 +67,7 @@ const writtenBy = (block: number) => ({ txId: txIdAt(block), block, index: 0 });
 const from = (block: number, owner: string) => ({ value: contentValue(owned(owner)), writtenBy: writtenBy(block) });
 
 describe('the contents of a transaction', () => {
-  it('include the arguments, the values before and after, the return value and the event', async () => {
+  it("includes the arguments, the values before and after, the return value and the event in a transaction's contents", async () => {
     expect((await contentsAt(2)).contents).toEqual({
       block: 2,
       txIndex: 0,
@@ -91,7 +91,7 @@ describe('the contents of a transaction', () => {
     expect((await contentsAt(4)).contents?.writes).toMatchObject([{ value: null, before: from(2, 'Zoe') }]);
   });
 
-  it('shows the value that a failed transaction read as its earlier value, or else the value in the ledger', async () => {
+  it("shows the value that a failed transaction read as the key's previous value, and falls back to the ledger", async () => {
     const history = await expectAnswer(await ben.get('/api/v1/keys/history?chaincode=basic&key=car'), KeyHistoryPage);
     expect(history.items.find(({ block }) => block === 3)?.valueBefore).toEqual((await earlierAt(3))?.[0]?.value);
     expect(await earlierAt(15)).toEqual([from(14, 'Ben')]);
@@ -108,7 +108,7 @@ describe('the contents of a transaction', () => {
     expect(await earlierAt(6)).toEqual([{ unknown: 'not_stored', writtenBy: writtenBy(5) }]);
   });
 
-  it('knows an earlier value across a missing block only if the transaction read the key', async () => {
+  it("reports a key's previous value across a missing block only if the transaction read the key", async () => {
     expect(await earlierAt(9)).toEqual([{ unknown: 'gap' }, from(7, 'Lea'), { value: null }]);
   });
 

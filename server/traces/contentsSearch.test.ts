@@ -74,7 +74,7 @@ test.each([
   ['state:valid but not org:Org1MSP', ''],
   ['Value>1000 or Value<500 except Value>1000', 'bb'],
   ['state:valid 但不是 Owner:Zoe', 'bb'],
-])('finds for the typed search %s the transactions "%s"', async (text, found) => {
+])('answers the typed search %s with the transactions "%s"', async (text, found) => {
   expect(await answer('holder', text)).toEqual([found, '']);
 });
 

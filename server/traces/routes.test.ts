@@ -302,7 +302,7 @@ describe('GET /api/v1/traces/:txId', () => {
     ['lacks a peer', { missing: [`Org2MSP/${PEERS[1]}`] }, false],
     ['is a query', { state: 'query', code: null, block: null, commits: [] }, true],
     ['was rejected and may be sent again', { state: 'rejected', code: null, block: null, commits: [] }, false],
-  ])('sends an ETag only for final traces: a trace that %s', async (_, fields, isKept) => {
+  ])('sends an ETag only if the trace is final (case: a trace that %s)', async (_, fields, isKept) => {
     const trace = { ...TRACE_EXAMPLE, missing: [], ...fields };
     const other = await testServer({}, undefined, replacing({ trace: async () => trace }));
     const answer = await other.get(`/api/v1/traces/${COMPLETE}`);

@@ -201,7 +201,7 @@ it.each([
   ['getIncident', INCIDENT_KIND_NAMES],
   ['listNetworkFindings', NETWORK_FINDING_CODES],
   ['listNodes', NODE_EVENT_KINDS],
-])('shows every kind to an unlimited account in %s', (operation, kinds) => {
+])('shows an unlimited account every kind of incident, finding or node event in %s', (operation, kinds) => {
   const answers = unlimited.filter(({ call }) => call.operation === operation);
   expect(kinds.filter((kind) => !answers.some(({ text }) => new RegExp(`"(kind|code)":"${kind}"`).test(text)))).toEqual(
     [],
@@ -230,7 +230,7 @@ it.each([
   `traces?q=NOT (NOT ${MARKERS.client} AND NOT key:${MARKERS.key})`,
   `keys?prefix=${MARKERS.key}`,
   `error-messages?text=${MARKERS.key}`,
-])('does not let another organisation confirm a guess with %s', async (path) => {
+])('does not let another organisation confirm a guessed hidden value with %s', async (path) => {
   expect(bodyOf(await get(UNLIMITED, path))['items']).not.toHaveLength(0);
   expect(bodyOf(await get(ORG1, path))['items']).toHaveLength(0);
 });
@@ -291,7 +291,7 @@ describe('with an organisation that is only on hidden channels', () => {
   it.each([
     ['of other channels', null],
     ['of other channels and organisations', ['Org1MSP', 'OrdererMSP']],
-  ])('shows nothing about that organisation to an account %s', async (_, organizations) => {
+  ])('hides an organisation that is only on hidden channels from an account %s', async (_, organizations) => {
     const answers = await sweep(limited(organizations, network.openChannels), (call) => wanted.has(call));
     expect(placesOf(answers, [...ofStranger, 'channel', 'chaincode'])).toEqual({});
     expect(answers.some(({ call, status }) => call.operation === 'getIncident' && status === 200)).toBe(true);

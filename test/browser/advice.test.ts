@@ -34,7 +34,7 @@ test.each([
     pairs: '函数之间的冲突',
     advice: '如果 basic 的键 hot 是计数器，请改为增量写入',
   },
-])('names the key that causes the conflicts after two clicks, and advice after three, in $locale', async (words) => {
+])('reaches the key that causes the conflicts in two clicks, and the advice in three, in $locale', async (words) => {
   await using opened = await openPage(browser, ftl.url, { locale: words.locale });
   const { page, complaints } = opened;
   const click = (n: number) => page.getByRole('link', { name: words.links[n]!, exact: true }).first().click();

@@ -52,7 +52,7 @@ test('a BFT trace and its block name proposer, signers, view and the phases of o
   expect(complaints).toEqual([]);
 });
 
-test('an equivocation shows its proof, and a censor is only suspected, in Chinese', async () => {
+test('shows the proof of an equivocation, and reports censorship only as suspected, in Chinese', async () => {
   const { items } = (await (await fetch(at('/api/v1/incidents'))).json()) as { items: IncidentJson[] };
   const ofKind = (wanted: string) => items.find(({ kind }) => kind === wanted)!;
   const { id, accusation } = ofKind('equivocation');

@@ -102,13 +102,13 @@ async function compareFigures(ftl: StartedFtl, paths: readonly string[], sought 
   return problems;
 }
 
-test('each figure of each page equals the length of the list behind its link', { timeout: 600_000 }, async () => {
+test('each count on each page equals the length of the list that it links to', { timeout: 600_000 }, async () => {
   const sought = new Set(ROUTES.filter((route) => route.includes(':')));
   const paths = [...WITH_FIGURES, ...ROUTES.filter((route) => !sought.has(route)), '/organizations/Org2MSP'];
   expect(await compareFigures(troubled, paths, sought)).toEqual([]);
 });
 
-test('figures equal their lists in a network with two channels', async () => {
+test('counts equal the lengths of their linked lists in a network with two channels', async () => {
   expect(await compareFigures(twoChannels, ['/', '/channels', '/organizations', '/network'])).toEqual([]);
 });
 

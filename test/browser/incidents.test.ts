@@ -204,7 +204,7 @@ test("the inbox shows each incident's organisation, and omits the findings that 
   await page.getByRole('heading', { name: '需要处理 · 1' }).waitFor();
 });
 
-test('a failed check and the incident that it causes are one row, with the organisations of the check', async () => {
+test('shows a failed check and its incident as one inbox row, with the organisations that the check names', async () => {
   const ftl = await startFtl({ imports: [inVectors('broken-networks/no-anchor-peers')], command: 'serve' });
   onTestFinished(() => ftl.stop());
   await using opened = await openPage(browser, ftl.url);

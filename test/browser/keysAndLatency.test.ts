@@ -51,7 +51,7 @@ describe.each([
     nobody: '均没有超出偶然范围的差异',
   },
 ])('in $locale', ({ locale, ...words }) => {
-  test('answers who has owned an asset, from its name in the find box', async () => {
+  test('shows who has owned an asset when its name is entered in the search box', async () => {
     await using opened = await openPage(browser, ftl.url, { locale });
     const { page, complaints } = opened;
     await go(page, '/checks');
@@ -63,7 +63,7 @@ describe.each([
     expect(complaints).toEqual([]);
   });
 
-  test('answers where the value of a key came from, step by step', async () => {
+  test("traces the origin of a key's value step by step", async () => {
     await using opened = await openPage(browser, ftl.url, { locale });
     const { page, complaints } = opened;
     await go(page, '/keys/mychannel/basic?key=item22');

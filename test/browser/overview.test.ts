@@ -90,7 +90,7 @@ test('the overview draws its chart in a browser that reports an invalid language
   expect(complaints).toEqual([]);
 });
 
-test('links the findings of the day before to their transactions', async () => {
+test("links the previous day's finding count to its transactions", async () => {
   await using opened = await openPage(browser, ftl.url);
   await opened.page.goto(`${ftl.url}/findings?range=1h`);
   const link = opened.page.locator('#mvcc_conflict').getByRole('link', { name: /^a day before/ });

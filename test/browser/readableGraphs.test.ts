@@ -76,7 +76,7 @@ function printedPoints(svg: string, width: number): number {
 }
 
 test.for(CASES)(
-  'a trace of $organisations organisations shows what differs, at 12 px on a laptop and 8 pt on A4 ($locale)',
+  'shows the differences in a trace of $organisations organisations, with 12 px text on a laptop and 8 pt on A4 ($locale)',
   async ({ organisations, locale, creator, bar, boxes }) => {
     await using opened = await openPage(browser, url, { viewport: LAPTOP, locale });
     const { page, complaints } = opened;
@@ -108,7 +108,7 @@ test.for(CASES)(
 );
 
 test.for(CASES)(
-  'the network of $organisations organisations has one box each at 12 px on a laptop, and a click opens a box ($locale)',
+  'draws one box for each of $organisations organisations with 12 px text on a laptop, and opens a box on click ($locale)',
   async ({ organisations, locale, lines }) => {
     await using opened = await openPage(browser, url, { viewport: LAPTOP, locale });
     const { page, complaints } = opened;

@@ -69,7 +69,7 @@ test.for([
   expect(await printedPages(page)).toBe(2);
 });
 
-test('the report of an organisation has whole IDs in its appendix, names its limits, and prints without cut tables', async () => {
+test("prints an organisation's report with full IDs in the appendix, its limitations, and no cropped tables", async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page, complaints } = opened;
   const url = ftl.url.replace(/\/$/, '');

@@ -47,7 +47,7 @@ async function expectTotal(query: string): Promise<number> {
   return count;
 }
 
-test('says how far a search has looked, and searches the rest on request', async () => {
+test('says how far back a partial search got, and searches the rest on request', async () => {
   const { items, next } = await search('limit=1');
   const json = { items: [], next, searchedTo: { startedAt: items[0]?.startedAt }, total: { count: 0, isExact: false } };
   await page.route(/\/api\/v1\/traces\?.*partial=true/, (route) => route.fulfill({ json }));

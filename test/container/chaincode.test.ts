@@ -115,7 +115,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(await engine.containers()).toEqual([]);
   });
 
-  it('calls Go in the builder image with the import path as one argument, and starts its output', async () => {
+  it('runs go build in the builder image with the import path as one argument, and starts the resulting binary', async () => {
     await using bed = await startBed();
     await install(bed, 'golang', { 'go.mod': 'module example.com/notes\n', 'vendor/modules.txt': '' });
     expect(await failureOf(bed)).toContain(
@@ -155,7 +155,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(await failureOf(bed)).toContain("external builder 'test' failed: exit status 7 of bin/build");
   });
 
-  it("leaves a Go peer's running container of the same name, and starts Node without the debugger's signal", async () => {
+  it("keeps a Go peer's running container of the same name, and starts Node with --disable-sigusr1", async () => {
     await using bed = await startBed();
     const scripts = { start: 'echo "options: $NODE_OPTIONS"' };
     const packageId = await install(bed, 'node', { 'package.json': JSON.stringify({ scripts }) });
@@ -169,7 +169,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(message).toMatch(/options: .*--disable-sigusr1/);
   });
 
-  it("runs beside another peer's container of the same name, and reports its exit after a restart of the engine", async () => {
+  it("runs a chaincode container beside another peer's container of the same name, and reports its exit after an engine restart", async () => {
     const source = { label: 'every_1', type: 'node', path: CONTRACT };
     await using first = await startBed();
     await using second = await startBed();

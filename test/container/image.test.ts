@@ -160,7 +160,7 @@ describe('the container image', needs('containers'), () => {
     expect(await stop()).toBe('0');
   });
 
-  it('creates the certificates of Compose, with which a collector and a server with HTTPS become healthy', async () => {
+  it('creates the certificates for Compose, and a collector and an HTTPS server become healthy with them', async () => {
     const setup = ['--user=0:0', '--entrypoint=node', '--env=CERTIFICATES=/certs', '--env=CERTIFICATES_OWNER=1000'];
     const created = await podman.run(
       'run',

@@ -43,7 +43,7 @@ it('sends a wrong password three times in five minutes, and resumes when CouchDB
   expect(proxy.paths.length).toBe(9);
 });
 
-it('keeps the timeout of a request that waits for the first answer to the password', async () => {
+it('times out a request that is queued behind the first authentication attempt', async () => {
   using proxy = await CouchProxy.start(ADDRESS);
   proxy.fault = () => 'hang';
   const client = clientOf(proxy.address);

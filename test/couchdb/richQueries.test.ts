@@ -35,17 +35,17 @@ describe.each(DATABASES)('a chaincode service with rich queries answered by %s',
   const ask = async (...args: string[]): Promise<unknown> =>
     JSON.parse((await network.evaluate(database, 'cc', ...args)).text);
 
-  it('sorts by the index in its META-INF, although another file there is refused', async () => {
+  it("sorts by an index from the chaincode's META-INF, even if another index file there is refused", async () => {
     expect(await bySize(database)).toMatchObject(SORTED_BY_INDEX);
     expect(readFileSync(network.paths(database).log, 'utf8')).toMatch(/error creating index from file .*refused\.json/);
   });
 
-  it('gets results over several messages, up to totalQueryLimit', async () => {
+  it('returns rich query results in several messages, up to totalQueryLimit', async () => {
     const keys = Array.from({ length: 110 }, (_, n) => `k${String(n).padStart(3, '0')}`);
     expect(await ask('query', '{"selector":{},"limit":5}')).toEqual(keys);
   });
 
-  it('pages with bookmarks, and cannot write afterwards', async () => {
+  it('pages a rich query with bookmarks, and refuses writes afterwards', async () => {
     const first = (await ask('page', BY_SIZE, '2', '', '')) as { bookmark: string };
     expect(first).toMatchObject({ keys: ['k119', 'k118'], fetchedRecordsCount: 2 });
     expect(await ask('page', BY_SIZE, '2', first.bookmark, '')).toMatchObject({ keys: ['k117'] });

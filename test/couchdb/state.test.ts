@@ -74,7 +74,7 @@ describe('values', () => {
     },
   );
 
-  it("are refused in a simulation with Go's messages, and the last page names the end of its range", async () => {
+  it("refuses invalid keys and values in a simulation with Go's messages, and names the end of the range on the last page", async () => {
     await using state = await openCouchState(ADDRESS);
     await write(state, 1, { cc: { a: '1' } });
     await using writer = new TxSimulator({ txId: 't' }, { state: state.snapshot(), collections: null });
@@ -90,7 +90,7 @@ describe('values', () => {
 });
 
 describe('a commit', () => {
-  it('waits only for earlier snapshots, while later ones read its batch at once', async () => {
+  it('makes a commit wait only for earlier snapshots, and lets later snapshots read its batch at once', async () => {
     await using state = await openCouchState(ADDRESS, { cacheBytes: 0, internalQueryLimit: 2 });
     await write(state, 1, { cc: { a: '1', b: '1', d: '1', f: '1' } });
     const slow = state.snapshot();
@@ -107,7 +107,7 @@ describe('a commit', () => {
     expect(await ranged(nested)).toEqual(['a=1', 'c={}', 'd=1', 'f=2', 'g=2']);
   });
 
-  it('needs two requests for keys that simulations have read, and those reads share one request', async () => {
+  it('commits keys that simulations have read in two requests, and batches those reads into one request', async () => {
     await using own = await rig();
     const state = await own.open(0);
     await write(state, 0, { cc: { a: '0' } });
@@ -144,7 +144,7 @@ describe('a commit', () => {
   it.each([
     ['lose', 'http error calling couchdb at 127.0.0.1'],
     ['hang', 'no answer within 1 s'],
-  ] as const)('is repeated, with a reason, when requests %s', async (fault, reason) => {
+  ] as const)('retries a commit and reports the reason when requests fail (fault: %s)', async (fault, reason) => {
     await using own = await rig({ cacheBytes: 0 });
     await write(await own.open(0), 0, { cc: { a: '0', b: '0' } });
     const state = await own.open(1, { through: own.connect(fault === 'hang' ? { requestTimeoutMs: 1000 } : {}) });
@@ -158,7 +158,7 @@ describe('a commit', () => {
 });
 
 describe('a database', () => {
-  it('fails permanently if CouchDB restarts with an older state', async () => {
+  it('fails a commit permanently if CouchDB restarts with an older state', async () => {
     await using own = await rig({ cacheBytes: 0 });
     const state = await own.open(0);
     await write(state, 7, { cc: { a: '7' } });
@@ -171,7 +171,7 @@ describe('a database', () => {
     await expect(state.savepoint()).rejects.toMatchObject({ code: 'lost' });
   });
 
-  it("refuses a state, and leaves it unchanged, if the password is wrong, it is another peer's, or it is ahead of the blocks", async () => {
+  it("refuses to open the state, and leaves it unchanged, if the password is wrong or the state is another peer's or ahead of the blocks", async () => {
     await using own = await rig();
     using other = temporaryFolder();
     await write(await own.open(0), 7, { cc: { a: '7' } });
@@ -183,7 +183,7 @@ describe('a database', () => {
     expect(own.reasons.join()).not.toContain('secret');
   });
 
-  it('starts empty if one of its databases is missing, unless the blocks cannot rebuild it', async () => {
+  it('starts with an empty state if a database is missing, unless the blocks cannot rebuild the state', async () => {
     await using own = await rig();
     await write(await own.open(0), 7, { cc: { a: '7' }, other: { a: '7' } });
     await own.admin.request({ operation: 'test', method: 'DELETE', database: own.database('other') });

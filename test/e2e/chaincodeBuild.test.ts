@@ -22,7 +22,7 @@ afterEach(async () => {
 
 /** The test installs about sixty packages twice. */
 
-test('a peer that npx started builds as another user, with the locked versions', async () => {
+test('a peer started with npx builds chaincode as another user, with the versions in the lock file', async () => {
   const isRoot = process.getuid?.() === 0;
   const environment: NodeJS.ProcessEnv = {};
   bed = await ChaincodeBed.start({ runtime: { environment, user: isRoot ? { uid: 65_534, gid: 65_534 } : null } });

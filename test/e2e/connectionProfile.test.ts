@@ -37,7 +37,7 @@ async function up(layout: string): Promise<void> {
   expect(status, stderr).toBe(0);
 }
 
-it("finds a later channel and another organisation's peer from a profile, and traces none of its own requests", async () => {
+it("finds a channel added later and another organisation's peer from a profile, and does not trace FTL's own requests", async () => {
   await createNetwork(folder.path, LAYOUT);
   const whole = readFileSync(folder.layout, 'utf8');
   const first = parseDocument(whole);

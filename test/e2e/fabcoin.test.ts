@@ -81,7 +81,7 @@ it('creates no wallet for the receiver of a payment that the payer cannot afford
   expect(new WalletFolder(join(cwd, 'ftl-data/network/wallets')).names().toSorted()).toEqual(['alice', 'bob']);
 });
 
-it('exits with 1 for a mint of an organisation that is not a bank, whose trace has the reason', async () => {
+it('exits with 1 if an organisation that is not a bank mints coins, and shows the reason in the trace', async () => {
   const args = ['fabcoin', 'mint', '5', 'USD', '--to', 'bob', '--bank', 'Org2', '--json'];
   const { status, stdout, stderr } = await runFtl(args, { cwd });
   expect([status, stderr]).toEqual([1, expect.stringContaining('ENDORSEMENT_POLICY_FAILURE')]);
@@ -91,7 +91,7 @@ it('exits with 1 for a mint of an organisation that is not a bank, whose trace h
     .toMatch(/has the validation plugin fabcoin.*the central banks have not signed the mint/);
 });
 
-it('names the winner of a double spend of the load, and tabulates the stages of mint and spend', async () => {
+it('names the winner of a double spend under load, and tabulates the stages of mint and spend', async () => {
   const { outcomes } = JSON.parse(
     await output(documented('network load'), '--in-flight', '10', '--json'),
   ) as LoadReport;
@@ -121,7 +121,7 @@ it('names the winner of a double spend of the load, and tabulates the stages of 
   );
 });
 
-it("computes a peer's validation codes again with the plugin that the network has copied", async () => {
+it("recomputes a peer's validation codes with the network's copy of the validation plugin", async () => {
   const ledger = 'ftl-data/network/nodes/peer0.org2.example.com/data/ledgersData';
   const plugin = 'fabcoin=ftl-data/network/plugins/fabcoin/plugin/validation.ts';
   const args = ['ledger', 'verify', '--ledger', ledger, '--blocks-only', '--validation-plugin', plugin, '--json'];

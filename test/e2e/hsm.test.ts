@@ -169,7 +169,7 @@ describe('evidence with a key in SoftHSM', () => {
 });
 
 describe('nodes with their keys in SoftHSM', () => {
-  it('endorse, order, gossip and seal their records, report a missing token, and stop gracefully', async () => {
+  it('nodes with keys in an HSM endorse, order, gossip and seal their records, report a missing token, and stop gracefully', async () => {
     const token = { Library: hsm.library, Label: LABEL, Pin: PIN };
     await using network = await LiveNetwork.start({
       peers: { 'peer.BCCSP': { Default: 'PKCS11', PKCS11: token } },

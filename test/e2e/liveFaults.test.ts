@@ -302,7 +302,7 @@ describe('a peer whose disk is full', () => {
 });
 
 describe('the ledgers after all faults', () => {
-  it('holds each acknowledged transaction once and valid, with the same commit hash on both peers', async () => {
+  it('commits each acknowledged transaction exactly once as valid, with the same commit hash on both peers', async () => {
     // This transaction is ordered after all others, and both peers have committed it when the call returns.
     await network.submit(['put', 'last', 'of all']);
     await steady.stop();

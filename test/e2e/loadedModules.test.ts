@@ -92,7 +92,7 @@ describe('tracing an outside network loads no module of node/ and no library for
     ofImport = await modulesOfCommand('import', LOG, BLOCKS);
   });
 
-  it('in ftl import', () => {
+  it('ftl import loads no unneeded modules', () => {
     expect(unwanted(ofImport)).toEqual([]);
   });
 
@@ -103,11 +103,11 @@ describe('tracing an outside network loads no module of node/ and no library for
     ['traces'],
     ['key', 'basic', 'item22'],
     ['explain', 'no space left on device'],
-  ])('in ftl %s', async (...args) => {
+  ])('ftl %s loads no unneeded modules', async (...args) => {
     expect(unwanted(await modulesOfCommand(...args))).toEqual([]);
   });
 
-  it('in ftl evidence, with the thread that verifies', async () => {
+  it('ftl evidence and its verification thread load no unneeded modules', async () => {
     const modules = [
       ...(await modulesOfCommand('evidence', 'export', txId, '--blocks', BLOCKS, '--out', 'evidence.zip')),
       ...(await modulesOfCommand('evidence', 'verify', 'evidence.zip')),
@@ -116,11 +116,11 @@ describe('tracing an outside network loads no module of node/ and no library for
     expect(unwanted(modules)).toEqual([]);
   });
 
-  it('in ftl serve', async () => {
+  it('ftl serve loads no unneeded modules', async () => {
     expect(unwanted(await modulesOfServer(['serve', '--blocks', BLOCKS]))).toEqual([]);
   });
 
-  it('in ftl start, with the thread that exports spans', async () => {
+  it('ftl start and its span export thread load no unneeded modules', async () => {
     await using receiver = await httpReceiver();
     const chain = new MemoryChain('mychannel', blocks);
     const modules = await modulesOfServer(
@@ -132,7 +132,7 @@ describe('tracing an outside network loads no module of node/ and no library for
   });
 
   it.each(['app/threads/collectorWorker.ts', 'app/threads/summaryWorker.ts'])(
-    'in %s, which starts only under load',
+    'the worker %s, which starts only under load, loads no unneeded modules',
     async (file) => {
       const code = `import("${RECORDER}").then(() => import("${ROOT}${file}")).then(() => process.exit())`;
       const modules = await modulesLoaded(({ environment }) =>
@@ -143,7 +143,7 @@ describe('tracing an outside network loads no module of node/ and no library for
     },
   );
 
-  it('in ftl collect', async () => {
+  it('ftl collect loads no unneeded modules', async () => {
     const chain = new MemoryChain('mychannel', blocks);
     const modules = await modulesLoaded(async (options) => {
       const ftl = spawnFtl(['collect', ...(await sourcesWith(chain))], options);

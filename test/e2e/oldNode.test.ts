@@ -86,7 +86,7 @@ test.each([
   ['SIGINT to the Node that started it', 'SIGINT', false],
   ['SIGKILL of the Node that started it', 'SIGKILL', false],
   ['a signal to npm alone, which ends its shell', 'SIGTERM', true],
-] as const)('it stops after %s', needs('posix'), async (name, signal, isOfNpm) => {
+] as const)('ftl stops after %s', needs('posix'), async (name, signal, isOfNpm) => {
   const args = pretending('20.1.0', installation(name, WORKS), 'start');
   // Run it through a shell, as npm does. `wait` keeps the shell from replacing itself with the process.
   const [program, ...before] = isOfNpm ? ['sh', '-c', '"$@" & wait', 'sh', process.execPath] : [process.execPath];

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { TraceList } from '#server/traces/schemas.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 
-test('start --recording plays the recorded network as if it ran now', async () => {
+test('start --recording plays back the recorded network as if it were running now', async () => {
   const ftl = spawnServing(['start', '--recording']);
   try {
     const url = await ftl.url;

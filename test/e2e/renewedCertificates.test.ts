@@ -177,7 +177,7 @@ describe('renewed TLS certificates', () => {
     await Promise.all(peers.map((peer) => peer.stop()));
   });
 
-  it("a consenter uses a renewed certificate with the same key at once, while FTL's Deliver client continues and renews its own", async () => {
+  it("a consenter uses a renewed certificate with the same key at once, and FTL's Deliver client keeps working and renews its own certificate", async () => {
     const { ordering } = nodes;
     const orderer = ordering.orderers[0] as OrdererLayout;
     const { msp, tls: files } = pathsOf(ordering).user('Admin');
@@ -218,7 +218,7 @@ describe('renewed TLS certificates', () => {
     expect(keyPair.read()?.certificate).toEqual(pem);
   });
 
-  it('a certificate with a new key waits for the configuration, and the consenter then rejoins the quorum without a restart', async () => {
+  it('a consenter uses a certificate with a new key only after the configuration update, and rejoins the quorum without a restart', async () => {
     const { ordering } = nodes;
     const [first, second, renewed] = ordering.orderers as [OrdererLayout, OrdererLayout, OrdererLayout];
     const before = await shownAt(ordering, renewed.port);

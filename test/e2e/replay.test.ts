@@ -101,13 +101,13 @@ describe('ftl replay with the code that wrote the ledger', () => {
     expect(status).toBe(1);
   });
 
-  it('reproduces an initialisation, leaves out a function, and exits with 0', async () => {
+  it('reproduces an initialisation, skips the function named by --skip, and exits with 0', async () => {
     const { status, stdout } = await ftl('other', '--blocks', LEDGER, '--path', CHAINCODE, '--skip', 'Create');
     expect(stdout).toContain('3 transactions: 2 same, 0 differ, 1 skipped.');
     expect(status).toBe(0);
   });
 
-  it('builds under a umask that keeps other users out, and with --strict accepts the skips that were asked for', async () => {
+  it('builds chaincode under umask 077, and accepts the skips requested with --skip under --strict', async () => {
     const args = ['replay', 'other', '--blocks', LEDGER, '--path', CHAINCODE, '--skip', 'Create', '--strict'];
     const { status, stdout } = await runFtl(args, { environment, cwd: folder.path, umask: '077' });
     expect(stdout).toContain('3 transactions: 2 same, 0 differ, 1 skipped.');
@@ -264,7 +264,7 @@ describe('ftl replay --tx', () => {
 });
 
 describe('ftl replay with masks', () => {
-  it('hides the copy of a masked value that a transaction has only read, and warns of a mask that matches nothing', async () => {
+  it('masks a copy of a masked value that the transaction only read, and warns of a mask that matches nothing', async () => {
     const path = changed(
       ['{ ...asset, Owner: owner }', '{ ...asset, Owner: owner, Log: `from ${asset.Owner}` }'],
       ['return asset.Owner;', ''],

@@ -35,7 +35,7 @@ it('summarises current records before old records that were stored later, and co
   expect(await store.countTraces({ from: at(0) }, 9)).toBe(2);
 });
 
-it("shows another process's new and changed progress at once to a polling process", async () => {
+it('shows a polling process the backfill progress of another process as soon as it is written', async () => {
   const place = newPlace();
   const [writer, store] = [await place.open(), await place.open()];
   expect(await store.checkpoints(HISTORY_PREFIX)).toEqual(new Map());

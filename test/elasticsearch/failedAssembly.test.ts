@@ -8,25 +8,28 @@ import { newPlace } from './freshStore.ts';
 it.for([
   ['outdated', 60],
   ['expired', 1],
-] as const)('keeps an %s summary whose assembly fails, and tries again at its next record', async ([, seconds]) => {
-  let now = T0 + seconds * SECOND;
-  const store = await newPlace().open({ clock: () => now / 1000 });
-  await store.append([...listed(1, -5), endorsed], mark(1, true));
-  await refreshAll(store);
-  now = T0 + 61 * SECOND;
-  const { items } = await store.traces({});
-  const assembly = vi.spyOn(TraceAssembler.prototype, 'outlinesAt').mockImplementation(() => {
-    throw new Error('odd records');
-  });
-  onTestFinished(() => assembly.mockRestore());
-  await store.append([], mark(61, true));
-  await expect(store.refresh({ limit: 5 })).rejects.toMatchObject({ code: 'not_assembled' });
-  expect(assembly).toHaveBeenCalledOnce();
-  expect(await store.refresh()).toMatchObject({ refreshed: 0, remaining: 0 });
-  expect((await store.traces({})).items).toEqual(items);
+] as const)(
+  "keeps an %s summary if its trace cannot be assembled, and retries when the trace's next record arrives",
+  async ([, seconds]) => {
+    let now = T0 + seconds * SECOND;
+    const store = await newPlace().open({ clock: () => now / 1000 });
+    await store.append([...listed(1, -5), endorsed], mark(1, true));
+    await refreshAll(store);
+    now = T0 + 61 * SECOND;
+    const { items } = await store.traces({});
+    const assembly = vi.spyOn(TraceAssembler.prototype, 'outlinesAt').mockImplementation(() => {
+      throw new Error('odd records');
+    });
+    onTestFinished(() => assembly.mockRestore());
+    await store.append([], mark(61, true));
+    await expect(store.refresh({ limit: 5 })).rejects.toMatchObject({ code: 'not_assembled' });
+    expect(assembly).toHaveBeenCalledOnce();
+    expect(await store.refresh()).toMatchObject({ refreshed: 0, remaining: 0 });
+    expect((await store.traces({})).items).toEqual(items);
 
-  assembly.mockRestore();
-  await store.append([accepted, ...listed(2, 10)]);
-  await refreshAll(store);
-  expect(await store.countTraces({ state: 'lost' }, 9)).toBe(1);
-});
+    assembly.mockRestore();
+    await store.append([accepted, ...listed(2, 10)]);
+    await refreshAll(store);
+    expect(await store.countTraces({ state: 'lost' }, 9)).toBe(1);
+  },
+);

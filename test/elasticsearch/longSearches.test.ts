@@ -71,7 +71,7 @@ test.each(['asc', 'desc'] as const)(
 );
 
 test.each<TraceQuery>([{ text: '9e' }, { text: '7e', sort: 'durationUs' }, { text: 'e1', order: 'asc' }])(
-  'finds each match once if a search in IDs stops early and continues: %j',
+  'finds each match once when a search of transaction IDs stops early and is resumed: %j',
   async (query) => {
     const expected = idsOf((await sqlite.traces({ ...query, limit: 1000 })).items);
     const pages = await pagesOf(query, 1090, 2);
@@ -91,13 +91,13 @@ test('estimates from the same sample as SQLite', async () => {
   expect(idsOf(own!.items).toSorted()).toEqual(idsOf(expected!.items).toSorted());
 });
 
-test('finds a search word in the first transaction ID that is not hexadecimal', async () => {
+test('finds a search word in a non-hexadecimal transaction ID as soon as the first such ID is stored', async () => {
   expect((await store.traces({ text: 'quirk' })).items).toEqual([]);
   await add([fromBlock('a-Quirky-id', 1100)]);
   expect(idsOf((await store.traces({ text: 'quirk' })).items)).toEqual(['a-Quirky-id']);
 });
 
-test('lists transactions with a problem under the same outcomes as their summaries', async () => {
+test('returns the same outcomes from problemOutcomes as from the summaries of transactions with a problem', async () => {
   const { items } = await store.traces({ hasProblem: true, limit: 1000 });
   const outcomes = await store.problemOutcomes!(1000);
   expect(items.length).toBeGreaterThan(1);

@@ -158,7 +158,7 @@ it('opens a format 6 store intact, and replaces its nested edges with one docume
   });
 });
 
-it('follows the read position in a store whose summaries had no field for it', async () => {
+it('updates summaries as the read position advances, even in a store whose summaries had no field for it', async () => {
   const place = newPlace();
   const before = await place.open();
   await before.append(listed(1, -5));
@@ -174,7 +174,7 @@ it('follows the read position in a store whose summaries had no field for it', a
   expect(await store.countTraces({ finding: 'never_ordered' }, 9)).toBe(1);
 });
 
-it('reads blocked indices without read bases, and corrects their outdated summaries once when it can write', async () => {
+it('reads write-blocked format 6 indices, and corrects their outdated summaries once when they become writable', async () => {
   const place = newPlace();
   const before = await place.open();
   const blocks = [...listed(1, -5), ...listed(2, 0), committed(P01, 2, 0), committed(P02, 1, -5)];

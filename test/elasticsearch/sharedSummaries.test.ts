@@ -67,7 +67,7 @@ async function pausing(place: StorePlace, clock = Date.now) {
   return { store, paused: paused.promise, wake: woken.resolve };
 }
 
-it('ends with the summaries of SQLite, in searches and in changes, when one of three processes is killed again and again', async () => {
+it('gives the same summaries as SQLite in searches and in the change feed when one of three processes is killed repeatedly', async () => {
   const place = newPlace();
   const store = await place.open();
   const follower = new ChangesFollower(store);
@@ -110,7 +110,7 @@ it('gives a share of the work to a process that joins, and summarises each trans
   expect(await askCluster('POST', `${place.prefix}-state/_count`, shares)).toMatchObject({ count: 0 });
 });
 
-it.for(['share', 'batch'])('keeps newer summaries when a process wakes after losing its %s', async (lost) => {
+it.for(['share', 'batch'])('keeps newer summaries when a paused process resumes after losing its %s', async (lost) => {
   const place = newPlace();
   const store = await place.open();
   const follower = new ChangesFollower(store);
@@ -153,7 +153,7 @@ it('postpones the next batch after a large one, in every process, unless the cal
   expect(await second.refresh()).toEqual({ refreshed: 100, remaining: 0 });
 });
 
-it('summarises every trace in a share of the work when its transaction IDs occur in several channels', async () => {
+it('summarises every trace when the same transaction IDs occur in several channels', async () => {
   const store = await newPlace().open();
   const records = fewRecords(6).flatMap((one) => [
     one,

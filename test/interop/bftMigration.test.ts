@@ -58,7 +58,7 @@ describe.each(bft.cases)(
     });
     afterAll(() => stack.disposeAsync());
 
-    it('migrate in maintenance mode, and then sign each block together', async () => {
+    it('migrates FTL and Go orderers to BFT in maintenance mode, after which they sign each block together', async () => {
       await orderers.grows(OURS_1, 2);
       await orderers.withoutLoad(async () => {
         await orderers.update(OURS_1, orderers.endpoints(FOUNDERS));
@@ -76,7 +76,7 @@ describe.each(bft.cases)(
       expect((await orderers.configBlock(OURS_1)).signatures.length).toBeGreaterThanOrEqual(3);
     });
 
-    it('forward to the leader a transaction that only one follower has, before and after a view change', async () => {
+    it('forwards a transaction that only one follower has to the leader, before and after a view change', async () => {
       const forwardedTo = new Set<Maker | undefined>();
       while (forwardedTo.size < 2) {
         if (forwardedTo.size > 0) {
@@ -93,7 +93,7 @@ describe.each(bft.cases)(
       await orderers.compareLedgers();
     });
 
-    it.each([OURS_3, GO_3])('add %s, which has a separate cluster listener', async (added) => {
+    it.each([OURS_3, GO_3])('adds the orderer %s, which has a separate cluster listener', async (added) => {
       const port = await freePort();
       const { certificate, key } = network.folder.organization(network.ordering).node(added).tls;
       settings[added] = {
@@ -116,7 +116,7 @@ describe.each(bft.cases)(
       expect((await orderers.channel(added)).consensusRelation).toBe('consenter');
     });
 
-    it.each([OURS_2, GO_2])('remove %s, and order without it', async (removed) => {
+    it.each([OURS_2, GO_2])('removes the orderer %s, and keeps ordering without it', async (removed) => {
       orderers.members = orderers.members.filter((host) => host !== removed);
       await orderers.update(GO_1, consenterChange(orderers.consenter(removed), false));
       await orderers.grows(OURS_1, 3);
@@ -127,7 +127,7 @@ describe.each(bft.cases)(
         .toBe(orderers.members.length);
     });
 
-    it("deliver the chain to Go's and FTL's peers, finally only from FTL's orderers, and to FTL's removed orderer", async () => {
+    it('delivers the chain to Go and FTL peers and to the removed FTL orderer, even when only FTL orderers are endpoints', async () => {
       // A removed Go orderer keeps its streams open but sends no blocks. A Go peer that joined while the channel used Raft would wait on
       // them.
       await network.stopNode(GO_2);

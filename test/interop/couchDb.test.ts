@@ -135,7 +135,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
   });
 
   // This test must run before any key has a policy. After that, Go fails to look up the policy of an invalid key, and stops the channel.
-  it('both peers give the same codes to writes that no peer with CouchDB endorses', async () => {
+  it('both peers give the same validation codes to writes that a peer with CouchDB would refuse to endorse', async () => {
     const endorsers = sides().map(({ organization, peer }) =>
       readSigner(network.folder.organization(organization).node(peer.host).msp, organization.mspId),
     );

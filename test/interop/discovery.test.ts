@@ -101,7 +101,7 @@ describe.each(cases)("Fabric's discover command ($release, mutual TLS: $mutualTl
     { MSPID: 'Org2MSP', Endpoint: 'peer0.org2:7051' },
   ];
 
-  it('lists the peers of a channel, and those that the peer knows', async () => {
+  it('lists the peers of a channel, and all known peers if no channel is given', async () => {
     expect(await ask('client', 'peers', '--channel', CHANNEL)).toEqual(
       listed({ ...peer1, LedgerHeight: 5, Chaincodes: ['_lifecycle'] }, { ...peer2, LedgerHeight: 7 }),
     );
@@ -109,14 +109,14 @@ describe.each(cases)("Fabric's discover command ($release, mutual TLS: $mutualTl
     expect(await ask('client', 'peers')).toContain('access denied');
   });
 
-  it('shows the configuration', async () => {
+  it("shows the channel configuration with Fabric's discover command", async () => {
     expect(await ask('client', 'config', '--channel', CHANNEL)).toMatchObject({
       msps: { Org1MSP: { name: 'Org1MSP' }, Org2MSP: {}, OrdererMSP: {} },
       orderers: { OrdererMSP: { endpoint: [{ host: 'localhost', port: 7050 }] } },
     });
   });
 
-  it('finds endorsers', async () => {
+  it("finds endorsers with Fabric's discover command", async () => {
     const endorsers = ['endorsers', '--channel', CHANNEL, '--chaincode'] as const;
     expect(await ask('client', ...endorsers, '_lifecycle')).toMatchObject([
       {

@@ -84,7 +84,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     expect(await chainInfo(network.peerOf(GO))).toEqual(info);
   }
 
-  it("runs with folders of both clients, and chaincode reads each user's attribute", async () => {
+  it("runs with MSP folders from both CA clients, and lets chaincode read each user's attribute", async () => {
     expect(readdirSync(join(org1.node(OURS).msp, 'keystore'))).toHaveLength(2);
     const roleOf = (user: string) => network.peerOf(OURS, user).run('chaincode', 'query', ...call('attribute', 'role'));
     expect([await roleOf('alice'), await roleOf('User1'), await roleOf('Admin')]).toEqual([
@@ -96,7 +96,7 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     await expectEqualLedgers();
   });
 
-  it("renews a consenter's TLS certificate with its key, and a user's with a new one", async () => {
+  it("renews a consenter's TLS certificate with the same key, and a user's certificate with a new key", async () => {
     const tls = new IdentityFolder(dirname(network.folder.organization(network.ordering).node(ORDERER).tls.key));
     const before = tls.serverPair;
     const renewed = await ftlIdentity(ordering, ['reenroll', '--msp', tls.path, '--json']);

@@ -44,7 +44,7 @@ describe.each(await GoTools.all())("FTL's peers with three Go Raft orderers ($re
   }, 240_000);
   afterAll(() => stack.disposeAsync());
 
-  it('find endorsers for every proposal during a chaincode upgrade', async () => {
+  it('finds endorsers for every proposal during a chaincode upgrade', async () => {
     const flags = [...definitionFlags({ ...deployment, definition: ['--sequence', '2'] }), ...network.ordererFlags];
     for (const host of PEERS) {
       const id = ['--package-id', deployment.packageId];
@@ -72,7 +72,7 @@ describe.each(await GoTools.all())("FTL's peers with three Go Raft orderers ($re
     expect(errors.filter((message) => !message.includes('ABORTED'))).toEqual([]);
   });
 
-  it('commit transactions while the orderer that delivered their blocks is down', async () => {
+  it("commits transactions while the orderer that delivered the peers' blocks is down", async () => {
     const ended = subscribedTo() as OrdererLayout;
     await network.stopNode(ended.host);
     // Retry, because if the stopped orderer was the leader, the other two refuse or lose transactions until they have elected a new one.

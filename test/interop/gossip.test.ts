@@ -74,7 +74,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       });
     });
 
-    it('elect a new leader when the leader stops, whether it is a Go peer or an FTL peer', async () => {
+    it('elects a new leader when the leader stops, whether it is a Go peer or an FTL peer', async () => {
       await using network = await InteropNetwork.start(tools, {
         material: 'ours',
         organizations: { Org1: 4, Org2: 1 },

@@ -69,7 +69,7 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
     await mixed.anonymous('member').run(...fetch, ...network.ordererFlags);
   });
 
-  it('grants and denies access alike in every service', async () => {
+  it('grants and denies Idemix clients the same access on FTL and Go nodes, in every service', async () => {
     const { txId } = await commit('plain', borrowedSigner(), [mixed.endorser]);
     for (const [name, [signer, isValid]] of Object.entries(CREATORS)) {
       const proposal = createProposal(
@@ -118,7 +118,7 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
     }
   });
 
-  it("needs the anonymous administrator's signature to let everybody write", async () => {
+  it("requires the anonymous administrator's signature on an update that lets everybody write", async () => {
     const { network } = mixed;
     const others = [network.peerOf(PEERS[0]), network.ordererAdmin];
     await expect(mixed.update(open, mixed.anonymous('member'), ...others)).rejects.toThrow('not satisfied');
@@ -132,7 +132,7 @@ describe.each(cases)("Idemix clients of FTL's and Go's nodes (%s)", (_, tools) =
     }
   });
 
-  it("finds the same codes and commit hashes again in Go's ledger", async () => {
+  it("verifies the validation codes and commit hashes in the Go peer's ledger", async () => {
     await mixed.network.stopNode(PEERS[1]);
     const folder = join(mixed.network.folder.node(PEERS[1]).data, 'ledgersData');
     expect(await runFtl(['ledger', 'verify', '--ledger', folder, '--channel', CHANNEL])).toMatchObject({ status: 0 });

@@ -22,7 +22,7 @@ const ALONE = {
 };
 
 describe.each(await GoTools.all())("Go's peers on a channel on Kafka ($release)", { timeout: 240_000 }, (tools) => {
-  it("Go's peers commit the Kafka channel's blocks, release 3 only through gossip, and pull them after a migration to Raft", async () => {
+  it("Go peers commit a Kafka channel's blocks (Fabric 3 only through gossip), and pull blocks after a migration to Raft", async () => {
     const broker = await KafkaBroker.start();
     onTestFinished(() => broker.stop());
     const leaders = new Set([OURS]);

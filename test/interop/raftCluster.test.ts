@@ -88,16 +88,19 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       await orderers.update(SINGLE, orderers.endpoints(Object.keys(makers)));
     });
 
-    it.each([SINGLE, FIRST, SECOND])('orders the transactions of all three while %s leads', async (host) => {
-      await orderers.elect(host);
-      await orderers.ordersForAll(20);
-      await orderers.compareLedgers();
-      expect(await orderers.leader()).toBe(host);
-      await until(`all know of three active nodes`, async () => {
-        const counts = await Promise.all(orderers.members.map((one) => orderers.metric(one, 'active_nodes')));
-        return counts.every((count) => count === 3);
-      });
-    });
+    it.each([SINGLE, FIRST, SECOND])(
+      'orders the transactions sent to each of the three orderers while %s leads',
+      async (host) => {
+        await orderers.elect(host);
+        await orderers.ordersForAll(20);
+        await orderers.compareLedgers();
+        expect(await orderers.leader()).toBe(host);
+        await until(`all know of three active nodes`, async () => {
+          const counts = await Promise.all(orderers.members.map((one) => orderers.metric(one, 'active_nodes')));
+          return counts.every((count) => count === 3);
+        });
+      },
+    );
 
     it.each([
       [pair, single, SECOND, SINGLE],
@@ -128,7 +131,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       expect(await orderers.leader()).not.toBe(leader);
     });
 
-    it('adds a second orderer of the minority kind, which has a separate cluster listener', async () => {
+    it('adds a second orderer of the minority implementation, with a separate cluster listener', async () => {
       const port = await freePort();
       const { certificate, key } = network.folder.organization(network.ordering).node(SPARE).tls;
       spareSettings = {
@@ -151,7 +154,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       expect(await orderers.channel(SPARE)).toMatchObject({ consensusRelation: 'consenter', status: 'active' });
     });
 
-    it('removes the leader, which is of the majority kind and becomes a follower', async () => {
+    it('removes the leader, which runs the majority implementation and becomes a follower', async () => {
       expect(await orderers.leader()).toBe(FIRST);
       orderers.members = [SINGLE, SECOND, SPARE];
       const snapshotsBefore = orderers.members.map(snapshotsOf);
@@ -173,7 +176,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       }
     });
 
-    it('orders the transactions of all three while the added orderer leads', async () => {
+    it('orders the transactions sent to each of the three orderers while the added orderer leads', async () => {
       await orderers.elect(SPARE);
       await orderers.ordersForAll(10);
       await orderers.compareLedgers();

@@ -20,7 +20,7 @@ const RAFT = {
 const releases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
 describe.each(releases)('a single consenter without an FTL Raft log (%s)', { timeout: 240_000 }, (_, tools) => {
-  it("takes over from Go, grows by two Go orderers, and loses nothing when it is removed under Go's lead", async () => {
+  it("replaces a single Go consenter, adds two Go orderers, and loses nothing when FTL's orderer is removed under a Go leader", async () => {
     const nodes: Record<string, Maker> = {
       [FOUNDER]: 'go',
       [SECOND]: 'go',

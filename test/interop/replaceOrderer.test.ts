@@ -125,7 +125,7 @@ describe.each(releases)("replacing Go's Raft orderers (%s)", { timeout: 900_000 
 const bft = await bftReleases();
 
 describe.each(bft.cases)("replacing Go's BFT orderers (%s)", { ...bft.options, timeout: 900_000 }, (_, tools) => {
-  it('replaces each of four under load, the leader after kill -9, and loses no accepted transaction', async () => {
+  it('replaces four BFT orderers in turn under load, the leader after kill -9, and loses no accepted transaction', async () => {
     const hosts = ordererHosts(4);
     const [leader] = hosts as [string];
     await using network = await startGoOrderers(tools, 4, { bft: QUICK_BFT });

@@ -93,7 +93,7 @@ describe("ftl replay on a ledger that Go peers wrote with fabric-samples' chainc
     expect(await replay(name, '--address', await address(name, running))).toMatchObject(expected(name, unchanged));
   });
 
-  it('replays calls to chaincodes in Node, Go and Java, and skips them if these are not given', async () => {
+  it('replays calls to other chaincodes in Node, Go and Java, and skips the calls if those chaincodes are not provided', async () => {
     await using running = new AsyncDisposableStack();
     const own = ['--path', samples.caller.folder];
     const others = [

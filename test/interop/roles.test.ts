@@ -75,7 +75,7 @@ describe.each(await GoTools.all())('a committer and its endorsers beside a Go pe
     await Promise.all(peers.map((peer) => reaches(peer, Math.max(...heights))));
   }
 
-  it('emit events, and keep, purge and expire private data as the Go peer does', async () => {
+  it('a committer and its endorsers emit events, and keep, purge and expire private data as the Go peer does', async () => {
     const contract = channelAt(COMMITTER).getContract(NAME);
     const values = async (collection: string): Promise<readonly string[]> => {
       await level();
@@ -98,7 +98,7 @@ describe.each(await GoTools.all())('a committer and its endorsers beside a Go pe
     ]);
   });
 
-  it('have the state and the commit hash of the Go peer after each was killed under load through its gateway', async () => {
+  it("a committer and its endorsers match the Go peer's state and commit hash after each is killed under load from the Go peer's gateway", async () => {
     {
       await using load = new ApplicationLoad('go', channelAt(GO).getContract(NAME));
       for (const host of [FIRST, COMMITTER, SECOND]) {

@@ -89,7 +89,7 @@ describe.each(cases)(
       await expect.poll(async () => Status.parse(await get('status')).detail, POLL).toContain('Start the network');
     });
 
-    it('reports nothing as in order or as broken after up', async () => {
+    it('reports the state of the network as unknown after network.sh up', async () => {
       await network.script('network.sh', 'up');
       await expectLines([
         '? The records do not show whether the network is in order',
@@ -110,7 +110,7 @@ describe.each(cases)(
       expect(await incidents()).toEqual([]);
     });
 
-    it('is in order after deployCCAAS, although the services started after the commit', async () => {
+    it('reports the network as in order after deployCCAAS, although the chaincode services started after the commit', async () => {
       await network.deployCCAAS();
       await expectLines(working(2, 5, NO_CALLS));
       await expectSubmitted(6);
@@ -130,7 +130,7 @@ describe.each(cases)(
       await expectSubmitted(8);
     });
 
-    it('does not call failed invokes successful', async () => {
+    it('does not report failed invokes as successful', async () => {
       for (let n = 0; n < 6; n++) {
         await expect(network.invoke('TransferAsset', `none${n}`, 'Ann')).rejects.toThrow('status:500');
       }
@@ -165,7 +165,7 @@ describe.each(cases)(
       expect(await ofNodes()).toEqual([]);
     });
 
-    it('reports one stopped network after down', async () => {
+    it('reports one stopped network after network.sh down', async () => {
       await network.script('network.sh', 'down');
       const stopped = 'The containers of the network are stopped or removed';
       await expectLines([

@@ -28,7 +28,7 @@ kafkaCompliance('a real broker', [broker], () => onTopic(uniqueTopic()));
 kafkaCompliance('a real broker, by ID', [broker], () => onTopic(uniqueTopic()), true);
 
 describe('orderers on a real broker', () => {
-  it('catch up beyond deleted records, stop when their topic is replaced, and resume after adopting the new topic', async () => {
+  it('orderers catch up past deleted Kafka records, stop when their topic is replaced, and resume after adopting the new topic', async () => {
     const topic = uniqueTopic();
     await using channel = await KafkaChannel.joined({
       size: 2,

@@ -66,7 +66,7 @@ it('`network migrate` moves the channel to Raft, also when it is repeated', asyn
   expect(await network('first', 'status')).toMatch(/^0: (?!.*Kafka)/s);
 });
 
-it('`network up` begins no second chain when all orderers have lost the blocks that a peer has', async () => {
+it('`network up` refuses to start a second chain when all orderers have lost blocks that a peer has', async () => {
   expect(await upWithoutDataOf('orderer1')).toMatch(/^[1-9].*no orderer has channel .* would begin a second chain/s);
 });
 

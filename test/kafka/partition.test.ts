@@ -56,7 +56,7 @@ const outcome = (call: Promise<unknown>): Promise<string> =>
   );
 
 describe('a partition on a real broker', () => {
-  it('creates its topic only when it is asked to, and once for three orderers', async () => {
+  it('creates the topic only on request, and only once when three orderers request it', async () => {
     const topic = uniqueTopic();
     const partitions = await Promise.all([open(topic), open(topic), open(topic)]);
     expect(await outcome(partitions[0].describe(false))).toMatch(/^no_topic: .*the topic does not exist/);
@@ -245,7 +245,7 @@ describe('a partition on a secured listener', () => {
     },
   );
 
-  it('prints no request, and so no password, when DEBUG turns the log of the library on', async () => {
+  it("prints no request, and so no password, when DEBUG enables the Kafka library's log", async () => {
     const { sasl: address, user, password, material } = secured();
     const printed: unknown[] = [];
     Object.assign(loggers['protocol'] as object, { enabled: true, log: (...line: unknown[]) => printed.push(line) });

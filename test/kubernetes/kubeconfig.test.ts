@@ -168,7 +168,7 @@ describe('a credential plugin', () => {
     });
   });
 
-  it('runs again when its certificate has expired, and FTL uses the new certificate', async () => {
+  it('reruns a credential plugin when its certificate has expired, and uses the new certificate', async () => {
     const { user, write } = plugin('cat "$0.answer"');
     const offer = (name: string) => {
       const { certificatePem, keyPem } = issueTls(cluster.authority, name, [], new Date());
@@ -198,7 +198,7 @@ describe('a credential plugin', () => {
 
   const DEVICE_CODE = 'echo "Open https://login.invalid/device and enter WDJB-MJHT" >&2';
 
-  it('shows its device code, and FTL continues after the sign-in', async () => {
+  it("shows a credential plugin's device code, and continues after the sign-in", async () => {
     const waiting = plugin(`${DEVICE_CODE}; until [ -e "$0.done" ]; do sleep 0.2; done; ${printsToken()}`);
     const ftl = await startOnCluster(namespace, kubeconfig(waiting.user));
     await expect.poll(ftl.printed).toContain('https://login.invalid/device and enter WDJB-MJHT');

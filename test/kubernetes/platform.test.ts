@@ -144,7 +144,7 @@ describe('the log of a container', () => {
     expect(await linesOf(platform, peer, { since: '2999-01-01T00:00:00.000000000Z' })).toEqual([]);
   });
 
-  it('ends without a problem when the kubelet has removed an evicted container', async () => {
+  it('ends the log stream without an error when the kubelet has removed an evicted container', async () => {
     const pod = await namespace.run(bevel(PEER));
     const platform = await open();
     const next = watching(platform);
@@ -153,7 +153,7 @@ describe('the log of a container', () => {
     expect(await linesOf(platform, (await next())[0])).toEqual([]);
   });
 
-  it('ends when the kubelet stalls, so that the next request gets the rest', async () => {
+  it('ends the log stream when the kubelet stalls, so that the next request gets the remaining lines', async () => {
     const pod = await namespace.run(bevel(PEER));
     pod.log.write(['before']);
     const platform = await open({ silence: { afterLinesMs: 50, idleMs: 600_000 } });
@@ -193,7 +193,7 @@ it('forwards a port of a pod from outside the cluster, until the pod is deleted'
   await expect(text(dial(address))).rejects.toThrow('ECONNREFUSED');
 });
 
-it("gets no answer to a ping and no tunnel while the kubelet is paused, and names the pod's port", async () => {
+it('times out a ping and reports failed port forwarding to the pod while the kubelet is paused', async () => {
   await namespace.run(bevel(PEER));
   const platform = await open();
   const [peer] = await watching(platform)();
@@ -269,7 +269,7 @@ describe("the chart's Role", () => {
   });
 
   it.each([false, true])(
-    'allows nothing else, and nothing in other namespaces (useSecrets: %s)',
+    "grants only the required permissions in the chart's Role, and none in other namespaces (useSecrets: %s)",
     async (useSecrets) => {
       await namespace.create(...renderChart({ config: { useSecrets } }, namespace.name));
       await namespace.token();

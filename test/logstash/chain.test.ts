@@ -243,7 +243,7 @@ describe('the pipeline of elk/logstash in a real Logstash', { ...needs('LOGSTASH
     expect(await healthCheck(logstash)).toBe(0);
   });
 
-  it("is unhealthy if the pipeline is broken, and runs the manual's output while FTL is down", async () => {
+  it("reports Logstash as unhealthy if the pipeline is broken, and runs the manual's example output while FTL is down", async () => {
     await (await startFtl()).end();
     const port = await freePort();
     const other = await Logstash.create({

@@ -56,7 +56,7 @@ function quorumResult({ name, options }: CaseCommand): string {
 }
 
 describe("the Raft core on etcd's case files", () => {
-  it('finds every file that it leaves out, and at least 19 others', () => {
+  it('finds every excluded etcd case file, and at least 19 case files to run', () => {
     expect(files).toEqual(expect.arrayContaining(leftOut));
     expect(wanted.length).toBeGreaterThanOrEqual(19);
   });

@@ -123,7 +123,10 @@ const network = (fate: Fate): Node[] => [
 const CHANGES = ['misses a scrape', 'is restarted', 'is no target any more'] as const;
 
 describe('an idle network of Go’s nodes', () => {
-  it.each<Fate>(IS_LONG ? ['stays', ...CHANGES] : CHANGES)('gives no alarm when one of them %s', async (fate) => {
-    expect(await nothingFires(network(fate))).toContain('SUCCESS');
-  });
+  it.each<Fate>(IS_LONG ? ['stays', ...CHANGES] : CHANGES)(
+    'fires no alert when a node of an idle network %s',
+    async (fate) => {
+      expect(await nothingFires(network(fate))).toContain('SUCCESS');
+    },
+  );
 });

@@ -131,7 +131,7 @@ describe('an SM3 chain with SM2 certificates', () => {
     ['a transaction', SM3, { subject: TRANSACTION }],
     ['a reduced block', SM3, { subject: TRANSACTION, withoutOthers: true }],
     ['a reduced block without a configuration', SM3.slice(3), { subject: TRANSACTION, withoutOthers: true }],
-  ])('gives evidence of %s that is incomplete, not wrong', async (_what, chain, options) => {
+  ])('verifies SM3 evidence for %s as incomplete, not as wrong', async (_what, chain, options) => {
     const evidence = await exported(chain, options);
     expect(evidence.files.has(blockPath(channel, 3))).toBe(true);
     for (const trusted of [[], [pathOf('sm3', 0)]]) {
@@ -148,7 +148,7 @@ describe('an SM3 chain with SM2 certificates', () => {
     ['hashed again', rehashed(changed, 'sm3'), 'broken_chain', 'previous_hash', 'broken_chain'],
     ['hashed with SHA-256', rehashed(changed, 'fabric'), 'broken_chain', 'data_hash', 'data_hash'],
     ['hashed as in Fabric-X', rehashed(changed, 'fabric_x'), 'data_hash_mismatch', 'data_hash', 'data_hash'],
-  ])('reports a changed block, %s', async (_how, block, ofImport, ofLedger, ofEvidence) => {
+  ])('detects a changed block in an SM3 chain (%s)', async (_how, block, ofImport, ofLedger, ofEvidence) => {
     expect((await imported(SM3.with(3, block))).errors).toEqual([ofImport]);
     await expect(verified(SM3.with(3, block))).rejects.toMatchObject({ code: ofLedger });
     expect(await failuresWith(SM3, block)).toContain(ofEvidence);
@@ -193,7 +193,7 @@ describe('Fabric-X', () => {
     },
   );
 
-  it('names Fabric-X when refusing it in a ledger, in evidence and as a trusted block', async () => {
+  it('names Fabric-X when it refuses a Fabric-X block in a ledger, in evidence or as a trusted block', async () => {
     expect(await imported(FABRIC_X)).toMatchObject({ errors: ['fabric_x'], records: [] });
     await expect(verified(FABRIC_X)).rejects.toMatchObject(REFUSED);
     await expect(committed(FABRIC_X)).rejects.toMatchObject(REFUSED);

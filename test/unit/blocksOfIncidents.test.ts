@@ -94,7 +94,7 @@ describe.for(['fabric-incidents', 'fabric-incidents-bft', 'fabric-incidents-v2.5
     expect(reported.flat().length).toBeGreaterThan(10);
   });
 
-  it('has one term for each leader, which ends when it is killed, freezes, stalls or steps down', async () => {
+  it('reports one term for each leader, which ends when the leader is killed, freezes, stalls or steps down', async () => {
     const terms = (await (await whole(recording)).leaders(channel)).filter(({ kind }) => kind === 'consensus');
     expect(terms.map(({ node }) => node)).toEqual(expected.leaders.map(({ node }) => node));
     for (const [n, { from, to }] of terms.entries()) {
@@ -137,7 +137,7 @@ describe('the recording of Raft and CouchDB incidents', () => {
     }
   });
 
-  it('names no wrong creator from the log of the deposed leader alone, or of one follower', async () => {
+  it("attributes no block to the wrong orderer when only the deposed leader's log or one follower's log is available", async () => {
     for (const log of ['orderer2', 'orderer1']) {
       const { items } = await (
         await storeOf(`fabric-incidents/logs/${log}.log.gz`, 'fabric-incidents/blocks/trade_0.block')
@@ -150,7 +150,7 @@ describe('the recording of Raft and CouchDB incidents', () => {
     }
   });
 
-  it('gives the revocation as the reason of refusals, and lists it in the update that made it', async () => {
+  it('gives a revocation as the reason for refusals, and lists it in the configuration update that revoked the certificate', async () => {
     const messages = new Map(
       (await tracesOfAll()).map(({ txId, findings }) => [
         txId.slice(0, 8),

@@ -86,11 +86,11 @@ describe('the ledger of a network that was upgraded from Fabric 1.4.12', () => {
     folder.remove();
   });
 
-  it('is verified without discrepancies', async () => {
+  it('verifies a ledger that was upgraded from Fabric 1.4.12 without discrepancies', async () => {
     expect(await discrepanciesOf(blocks)).toEqual([]);
   });
 
-  it('gives the history of its collections from lscc and from _lifecycle', async () => {
+  it("returns an upgraded ledger's collection history from both lscc and _lifecycle", async () => {
     await using test = await testLedger({ channelId: 'old', state: 'leveldb' });
     await commitAll(test.pipeline, await Array.fromAsync(blocks.iterate(0), ({ bytes }) => bytes));
     const { collections } = test.ledger;

@@ -126,7 +126,7 @@ describe('private data that comes with a block', () => {
 });
 
 describe('the record of a commit', () => {
-  it('fits the schema, with ID, code and reason of every transaction', async () => {
+  it('writes a commit record that fits the schema, with the ID, code and reason of every transaction', async () => {
     const chain = recordedChain('v3.1.5');
     await using test = await testLedger();
     const told: CommittedBlock[] = [];

@@ -40,7 +40,7 @@ describe.each(chains)('every block of the recorded network $name', (chain) => {
 describe('the state after all blocks', () => {
   const chain = recordedChain('v3.1.5');
 
-  it("equals the state that the Go network's chaincode listed", async () => {
+  it("reaches the same final state as the Go network's chaincode listed", async () => {
     await using test = await testLedger();
     await commitAll(test.pipeline, chain.blocks);
 
@@ -51,7 +51,7 @@ describe('the state after all blocks', () => {
     expect(found).toEqual(recordedState());
   });
 
-  it('is the same in LevelDB as in memory', async () => {
+  it('reaches the same final state in LevelDB as in memory', async () => {
     await using one = await testLedger({ state: 'leveldb' });
     await using other = await testLedger({ state: 'memory', overlap: false });
     await commitAll(one.pipeline, chain.blocks);

@@ -596,13 +596,13 @@ it('uses the first of two collections with the same name', async () => {
 });
 
 describe('errors that stop a channel', () => {
-  it('stops for a validation plugin that this node does not have', async () => {
+  it('stops the channel if a validation plugin is missing on this node', async () => {
     await using channel = await ownChannel({}, [{ name: 'basic', policy: MAJORITY, plugin: 'mine' }]);
     await expect(channel.block(transaction([put('a')]))).rejects.toMatchObject({ code: 'unknown_plugin' });
     expect(channel.ledger.height).toBe(2);
   });
 
-  it('stops for a key-level policy that cannot be read', async () => {
+  it('stops the channel if a key-level policy cannot be read', async () => {
     await using channel = await ownChannel();
     await channel.block(
       transaction([
@@ -617,7 +617,7 @@ describe('errors that stop a channel', () => {
     expect(channel.ledger.height).toBe(3);
   });
 
-  it('stops for a configuration that the channel does not allow', async () => {
+  it('stops the channel on a configuration that the channel does not allow', async () => {
     await using channel = await ownChannel();
     const config = await channel.ledger.configEnvelope();
     const forged = signedTransaction({

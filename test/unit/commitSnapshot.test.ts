@@ -57,7 +57,7 @@ describe('a Go peer’s channel with private data that expires', () => {
     expect(await snapshotOf(test.ledger, `last-${state}`)).toEqual(await lastSnapshot());
   });
 
-  it('is verified from its block files alone', async () => {
+  it('verifies a Go peer’s channel with expiring private data from its block files alone', async () => {
     const reader = await openExpiryChain(join(folder, 'verified'));
     const scratch = new MemoryStateDatabase();
     const result = await verifyLedger({ blocks: reader, scratch, state: null });

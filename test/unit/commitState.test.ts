@@ -183,14 +183,17 @@ describe('an update of the configuration', () => {
   it.each([
     ['nobody', []],
     ['others', [org1.client, org2.client]],
-  ])('stops the channel when %s signed', async (_who, signers) => {
-    await using channel = await ownChannel();
-    const before = await currentConfig(channel);
-    const forged = await configTransaction(channel, 7, signers);
-    await expect(channel.block(forged)).rejects.toMatchObject({ code: 'config_rejected' });
-    expect(channel.ledger.height).toBe(2);
-    expect(encodeConfig(await currentConfig(channel))).toEqual(encodeConfig(before));
-  });
+  ])(
+    'stops the channel when a configuration update lacks the required signatures (signed by %s)',
+    async (_who, signers) => {
+      await using channel = await ownChannel();
+      const before = await currentConfig(channel);
+      const forged = await configTransaction(channel, 7, signers);
+      await expect(channel.block(forged)).rejects.toMatchObject({ code: 'config_rejected' });
+      expect(channel.ledger.height).toBe(2);
+      expect(encodeConfig(await currentConfig(channel))).toEqual(encodeConfig(before));
+    },
+  );
 
   it('stops the channel when the update was meant for an earlier configuration', async () => {
     await using channel = await ownChannel();
@@ -208,7 +211,7 @@ describe('an update of the configuration', () => {
     expect(codesOf(block)).toEqual(['INVALID_CONFIG_TRANSACTION']);
   });
 
-  it('stops the channel when a configuration transaction contains something else', async () => {
+  it('stops the channel when the payload of a configuration transaction is not a configuration', async () => {
     await using channel = await ownChannel();
     const other = asConfigTransaction(Uint8Array.of(0x18, 1));
     await expect(channel.block(other)).rejects.toMatchObject({ code: 'config_rejected' });
@@ -248,7 +251,7 @@ describe('chaincodes that were defined before the lifecycle of 2.0', () => {
   const by1 = { chaincode: 'old', endorsers: [org1.node] };
   const by2 = { chaincode: 'old', endorsers: [org2.node] };
 
-  it('validates such a chaincode with its old policy', async () => {
+  it('validates a chaincode that was defined before the 2.0 lifecycle with its old policy', async () => {
     await using channel = await upgraded({ old: legacyDefinition('old', or) });
     const block = await channel.block(
       transaction([put('a', 'v', 'old')], by1),

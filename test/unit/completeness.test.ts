@@ -72,7 +72,7 @@ test('the server stays healthy regardless of how many old transactions wait for 
 test.each([
   ['the backfill', 0],
   ['a further copy', 100],
-])('the live feed reports new transactions and leaves out those of %s', async (_, last) => {
+])('the live feed reports new transactions and omits old transactions from %s', async (_, last) => {
   const server = await serve({ live: { pollMs: 5 } });
   const other: HistoryMark = { first: 0, last, unread: [], filled: 0, at: 0 };
   await server.store.append([], new Map([[historyKey('mychannel', 'other'), JSON.stringify(other)]]));
@@ -83,7 +83,7 @@ test.each([
   expect(await stream.next()).toMatchObject({ data: { txId: txIdOf('101-') } });
 });
 
-test('the diagnosis reads failed transactions of the backfill only when it has ended', async () => {
+test("the diagnosis reads the backfill's failed transactions only after the backfill has ended", async () => {
   const server = await serve();
   const reader = new IncidentReader(server.store);
   await reader.read();

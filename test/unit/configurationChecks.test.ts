@@ -36,7 +36,7 @@ test('finds in the genesis block that no organisation has an anchor peer', async
   expect((await checked(blocksOf('no-anchor-peers')))['no_anchor_peers']).toContain('No organisation of channel grain');
 });
 
-test('reads from the blocks of approvals which policy the commit must name', async () => {
+test('reads the policy that a commit must specify from the blocks that contain the approvals', async () => {
   expect(await checked(blocksOf('definition-not-agreed'))).toEqual({
     definition_pending:
       "BakeryMSP and MillMSP approved sequence 2 of chaincode lots on channel grain, and no collected block commits it. Further approvals and the commit must specify the version 2.0, the endorsement policy OR('MillMSP.peer','BakeryMSP.peer') and the collections quotes.",

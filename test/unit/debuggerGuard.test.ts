@@ -44,7 +44,7 @@ describe('SIGUSR1', needs('posix'), () => {
     ['peer', ['peer', 'node', 'start']],
     ['orderer', ['orderer', 'start']],
   ] as const)(
-    'makes a starting %s log a dump without its environment, and each signal as Go does',
+    'makes a starting %s log a dump without environment variables, and log each signal as Go does',
     async ([kind, command]) => {
       const network = new NetworkFolder(join(folder.path, kind));
       const organizations = [

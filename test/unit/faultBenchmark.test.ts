@@ -63,7 +63,7 @@ test('a seed decides the plan of faults, which has each kind once', () => {
   expect(plan.flatMap(({ parts }) => parts.map(({ kind }) => kind)).toSorted()).toEqual(KINDS.toSorted());
 });
 
-test('the truth separates the calls of overlapping faults, and harm outside of them', () => {
+test('the ground truth attributes each harmed call to one of two overlapping faults, or to no fault', () => {
   const injections = [fault('slow_link', 100), fault('hot_key', 110)];
   const slow = [112, 135, 200].map((second) => call(second, 'VALID', 5));
   const { calls } = attributeHarm({
@@ -84,7 +84,7 @@ test.for<[Partial<Diagnosis>, boolean, string, number]>([
   [{ kind: 'disk_full', certainty: 'suspected' }, true, 'not named', 0],
   [{ nodes: [PEER, OTHER_PEER] }, false, 'not named', 1],
   [{ nodes: [], certainty: 'unknown' }, false, 'not named', 0],
-])('the incident of a killed peer with %j scores: placed %s, cause %s, %i wrong', ([change, ...outcome]) => {
+])('scores the incident of a killed peer with %j (located: %s, cause: %s, wrong: %i)', ([change, ...outcome]) => {
   const [score] = scoreOf(change).faults;
   expect([score?.isPlaced, score?.cause, score?.wrong.length]).toEqual(outcome);
 });
@@ -96,7 +96,7 @@ test('an incident that spans two faults counts only for the first fault', () => 
   ]);
 });
 
-test('an incident is a false alarm during maintenance, and neutral during harm without a fault', () => {
+test('scores an incident as a false alarm during maintenance, and as neutral during harm that no injected fault caused', () => {
   expect(scoreOf({ from: 301_000 })).toMatchObject({ falseAlarms: [{ id: '1' }], neutral: [] });
   expect(scoreOf({ from: 401_000 })).toMatchObject({ falseAlarms: [], neutral: [{ id: '1' }] });
 });

@@ -140,7 +140,7 @@ describe('what happened', () => {
     expect(nodeEvents(sdk)).toMatchObject([{ message: expect.stringContaining('not installed') as string }]);
   });
 
-  it('joined-by-snapshot: early blocks are not missing on a peer that never had them', async () => {
+  it('joined-by-snapshot: does not report blocks before the snapshot as missing on the peer', async () => {
     const found = await importCase(['joined-by-snapshot']);
     expect(found.trace('741ae213').missing).toEqual([]);
     expect(found.trace('232a6e00').commits).toHaveLength(2);
@@ -240,7 +240,7 @@ describe('the forms in which logs were saved', () => {
   });
 
   it.each(['CST', 'EST', 'IST', 'SaoPaulo'])(
-    'zone-by-letters: %s is worked out from the other peer’s lines of the same block',
+    'zone-by-letters: infers the time zone %s from another peer’s log lines for the same block',
     async (zone) => {
       const found = await importCase([`zone-by-letters/peer0-nord-${zone}.log`, 'zone-by-letters/peer1-nord-UTC.log']);
       const trace = found.trace('6530d8c3');

@@ -63,7 +63,7 @@ test('names each grey failure once, with at least 90 % of its transactions', asy
   }
 });
 
-test('notices and places each grey failure without any check', async () => {
+test('detects and locates each grey failure even when no checks are enabled', async () => {
   expect(errorsOf(await withChecks([], records)).map(({ place }) => [place.stage, place.nodes].flat())).toEqual([
     ['endorse'],
     ['deliver', 'Org2MSP/peer0.org2.example.com'],

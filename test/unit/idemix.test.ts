@@ -53,7 +53,7 @@ afterAll(async () => {
 });
 
 describe('transactions of Idemix clients', () => {
-  it('are traced as those of anonymous members, with the disclosed role and unit', async () => {
+  it('traces Idemix transactions to anonymous members, with the disclosed role and unit', async () => {
     const traces = await Promise.all([6, 8, 9, 10].map(traceOf));
     expect(traces.map(({ creator, anonymousCreator, code }) => [creator, anonymousCreator, code])).toEqual([
       [null, MEMBER, 'VALID'],
@@ -66,20 +66,20 @@ describe('transactions of Idemix clients', () => {
     );
   });
 
-  it("count for their organisation, but not for any client's history", async () => {
+  it("counts Idemix transactions for their organisation, but not in any client's history", async () => {
     expect(envelope(6).creator?.idBytes).not.toEqual(envelope(7).creator?.idBytes);
     const summaries = (await Promise.all([6, 7, 8].map(traceOf))).map(summarise);
     expect(summaries.map(starterOf)).toEqual(['AnonMSP', 'AnonMSP', 'AnonMSP']);
     expect(summaries.filter(isAct)).toEqual([]);
   });
 
-  it('do not show role and unit to users of another organisation', async () => {
+  it("hides an Idemix client's role and unit from users of another organisation", async () => {
     const seen = traceSeenBy({ organizations: ['Org1MSP'], orderers: [], channels: [CHANNEL] }, await traceOf(6));
     expect(seen?.hidden).toContain('creator');
     expect(JSON.stringify(seen)).not.toContain(MEMBER.unit);
   });
 
-  it('have evidence that proves block and endorsements, but not the creator', async () => {
+  it('exports evidence that proves the block and endorsements of an Idemix transaction, but not its creator', async () => {
     const statements = await statementsOf(6);
     expect(statements.filter(({ verdict }) => verdict === 'failed' || verdict === 'missing')).toMatchObject([
       { code: 'anonymous_creator', text: expect.stringContaining('role member and unit "org1.department1"') as string },
@@ -95,7 +95,7 @@ const results = (one: BlockView | null | undefined) =>
   [TRANSACTIONS_FILTER, COMMIT_HASH].map((at) => Buffer.from(one?.metadata[at] ?? []).toString('hex'));
 
 describe('a channel with an Idemix MSP', () => {
-  it("is committed by FTL's peer with Go's validation codes and commit hashes, also after a restart", async () => {
+  it("commits an Idemix channel's blocks with Go's validation codes and commit hashes, also after a restart", async () => {
     await using peer = await joinedPeer(blocks.slice(0, 8).map(({ bytes }) => ordererCopy(bytes)));
     await peer.channels.join(block(0));
     await reached(peer.channels.channel(CHANNEL), 7);
@@ -108,7 +108,7 @@ describe('a channel with an Idemix MSP', () => {
     expect(stored.map(results)).toEqual(blocks.slice(1).map(results));
   });
 
-  it("is joined by FTL's orderer, which accepts the members' transactions and refuses forged ones", async () => {
+  it("lets FTL's orderer join an Idemix channel, accept its members' transactions and refuse forged ones", async () => {
     const bundle = ChannelBundle.fromBlock(block(5));
     checkUsable(bundle, 'join');
     const creators = new CreatorCheck(bundle, { checkExpiration: true });
@@ -117,7 +117,7 @@ describe('a channel with an Idemix MSP', () => {
     await expect(creators.check(forged, Date.now(), 'request')).rejects.toMatchObject({ code: 'permission_denied' });
   });
 
-  it('is described to clients of discovery without that MSP', () => {
+  it('omits the Idemix MSP from the channel configuration that discovery returns', () => {
     const overview = channelOverview(ChannelBundle.fromBlock(block(5)));
     expect([...(overview?.msps.keys() ?? [])]).toEqual([
       ...(channelOverview(ChannelBundle.fromBlock(block(0)))?.msps.keys() ?? []),

@@ -39,7 +39,7 @@ const anyCut = ({ name, logs }: Recording): fc.Arbitrary<Cut> =>
     .map(({ some, range, hasBlocks }) => cutOf(name, some, range, hasBlocks));
 
 test.for(INCIDENT_RECORDINGS)(
-  'no cut of %s states a cause, a node or an end that the whole recording contradicts',
+  'reports no cause, node or end from a part of %s that the whole recording contradicts',
   async (name) => {
     const recording = readRecording(name);
     const whole = await ofWhole(recording);
@@ -71,7 +71,7 @@ test.for<[string, Cut]>([
   ['suspect the leader when a follower is silent', cutOf(BFT, ['orderer3', 'orderer4', ...PEERS.slice(1)], [0, 2427])],
   ['call a frozen orderer a gap in its log', cutOf(BFT, ORDERERS, [0, END])],
   ['blame a setting while gossip starts', cutOf(V2_5, ['orderer1', ...PEERS], [673, 6424], true)],
-])('a part of a recording does not %s', async ([, cut]) => {
+])('the diagnosis of a partial recording does not %s', async ([, cut]) => {
   const part = await ofCut(cut);
   expect(part.incidents).not.toEqual([]);
   expect(incidentContradictions(await ofWhole(readRecording(cut.recording)), part)).toEqual([]);

@@ -127,7 +127,7 @@ describe.for(INCIDENT_RECORDINGS)('%s', (folder) => {
     }
   });
 
-  test('ties at least 90 % of the affected transactions that any log names, and at most 2 % of the others', async () => {
+  test('links incidents to at least 90 % of the affected transactions that appear in a log, and to at most 2 % of the unaffected ones', async () => {
     const report = await imported(folder);
     const tied = inOrder(report).map(({ id }) => new Set(report.affected.get(id)!.map(({ txId }) => txId.slice(0, 8))));
     const affected = new Set(
@@ -295,9 +295,12 @@ test.for([
   ['fabric-v2.5.9', []],
   ['fabric-v3.1.5', ['peer1.org1.example.com', 'orderer2.example.com']],
   ['field-two-channels', ['peer1.bank.test', 'sort1.clearing.test']],
-] as const)('%s has only the nodes that were killed in it as incidents, all ended', async ([folder, killed]) => {
-  const found = inOrder(await imported(folder));
-  expect(found.map(({ kind, nodes, to }) => [kind, nodes.map(nameOf), to !== null])).toEqual(
-    killed.map((node) => ['node_down', [node], true]),
-  );
-});
+] as const)(
+  'reports one ended incident for each killed node in %s, and no other incidents',
+  async ([folder, killed]) => {
+    const found = inOrder(await imported(folder));
+    expect(found.map(({ kind, nodes, to }) => [kind, nodes.map(nameOf), to !== null])).toEqual(
+      killed.map((node) => ['node_down', [node], true]),
+    );
+  },
+);

@@ -30,7 +30,7 @@ test('the verdict names --since if that option has excluded every block', async 
   });
 });
 
-test('an incident after a change of policy does not last until the first block that --since includes', async () => {
+test('does not extend the incident of a policy change to the first block that --since includes', async () => {
   const { store } = await importSince(timeOf(LEDGER[110]!), vectorPath('fabric-incidents', 'logs'));
   const { incidents } = await new IncidentReader(store).read();
   const { from, to } = incidents.find(({ kind }) => kind === 'policy_changed')!;

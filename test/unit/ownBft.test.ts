@@ -80,7 +80,7 @@ test('counts the time in the pool from the response that accepted the transactio
 const isOtherCall = (one: StoredRecord) =>
   one.record.ftl.point === 'gateway.submit' || (one.record.ftl.point.startsWith('broadcast.') && !isBy(one, 1));
 
-test('corrects no clock if the only known call reached its orderer after the block', () => {
+test('applies no clock correction if the only known call reached its orderer after the block', () => {
   const { edges, clockOffsets } = bftTrace(BFT_RECORDS.filter((one) => !isOtherCall(one)));
   expect(edges.filter(({ point }) => point === 'broadcast').map(({ to }) => to)).toEqual([orderer(1)]);
   expect(clockOffsets).toEqual({});

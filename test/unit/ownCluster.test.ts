@@ -50,7 +50,7 @@ test.each([
   ['12:59:25', 'Leader orderer1 is down'],
   ['13:00:20', 'Leader orderer2 is unreachable'],
   ['13:01:55', 'Nothing can be ordered on mychannel: the quorum is lost'],
-])("has one open incident of FTL's own cluster in the records until %s: %s", async (time, title) => {
+])("reports one open incident for FTL's own cluster from the records up to %s: %s", async (time, title) => {
   const { records } = await store.exportRecords(null, { limit: 5000 });
   const report = await incidentsOf(records.filter(({ record }) => record['@timestamp'].slice(11) < time));
   expect(titlesOf({ ...report, incidents: report.incidents.filter(({ to }) => to === null) })).toEqual([title]);

@@ -19,7 +19,7 @@ describe("log entries of FTL's nodes that are worded like Go's", () => {
     ['on a terminal', (line) => formatLogLine(line) as string],
     ['with the prefix of Compose', (line) => `orderer1  | ${line}`],
     ["in Docker's log file", (line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: TIME })],
-  ])('such entries become neither records nor dead letters %s', (_, written) => {
+  ])("creates neither records nor dead letters from FTL log entries that are worded like Go's, %s", (_, written) => {
     const decoder = createStreamDecoder('auto', { fallbackName: 'node' });
     const decoded = [...ENTRIES.map((line) => decoder.line(written(line))), decoder.flush()];
     expect(decoded.filter(({ records, dead }) => records.length > 0 || dead !== undefined)).toEqual([]);

@@ -83,7 +83,7 @@ test.for([
     { failed: 4, total: 8 },
   ],
   ['only the increase after an incident', COUNTS, [ENDED], { failed: 0, total: 0 }],
-] as const)('takes %s from the metrics', async ([, counts, incidents, expected]) => {
+] as const)('reads proposal counts from the metrics: %s', async ([, counts, incidents, expected]) => {
   const evidence = { calls: await readCalls(store), nodes: await store.nodes(), report: { isLive: true, incidents } };
   const proposals = await readProposals(evidence, ([first]) => Promise.resolve(new Map([[first!.id, counts]])));
   expect(proposals?.byChaincode.get('basic')).toEqual(expected);

@@ -40,7 +40,7 @@ describe('a network whose nodes share common names', () => {
     await importSharedNames(store, 'logs');
   });
 
-  test('has each node once after new addresses and a renewed certificate', async () => {
+  test('lists each node once after its address changes or its certificate is renewed', async () => {
     expect(await idsOf(store)).toEqual([...ORDERERS, ...SHARING_PEERS]);
     expect(await endorsersIn(store)).toEqual(SHARING_PEERS);
   });
@@ -61,7 +61,7 @@ describe('a network whose nodes share common names', () => {
     expect(replaced.map(({ identity }) => identity)).toEqual([SHARING_PEERS[0]]);
   });
 
-  test('keeps the expired certificates of a shared name until the same number of newer certificates is known', async () => {
+  test('keeps the expired certificates of a shared name until each of them has a newer certificate', async () => {
     const old = (await store.certificates()).filter(({ use, role }) => use === 'tls' && role === 'orderer');
     const dates = { notBefore: '2027-12-01T00:00:00.000Z', notAfter: '2028-12-01T00:00:00.000Z' };
     const renewed = old.map((one) => Object.assign({}, one, dates));
@@ -100,7 +100,7 @@ test('invents no node for the TLS names in logs', async () => {
   expect(await idsOf(store)).toEqual([...ORDERERS, ...SHARING_PEERS]);
 });
 
-test('repairs a store of a Kubernetes cluster that an earlier release wrote, once', async () => {
+test('repairs shared node names once in a store that an earlier release wrote for a Kubernetes cluster', async () => {
   const vector = new URL('../vectors/stores/sqlite-8-shared-names.db.gz', import.meta.url);
   writeFileSync(join(folder, 'former.db'), gunzipSync(readFileSync(vector)));
   const store = await open('former.db');

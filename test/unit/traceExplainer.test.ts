@@ -70,7 +70,7 @@ test.for<[string, StoredRecord[]]>([
   expect(events).toEqual([]);
 });
 
-test('a transaction that is provably in no block cites an orderer that failed a probe a second later', async () => {
+test('cites an orderer that failed a probe a second later for a transaction that was provably never ordered', async () => {
   const later = blockRecords({ number: 2, ms: START + 600_000, txs: { [txIdOf('22')]: 'VALID' } });
   const { findings } = await explained([...ENDORSED, ...period('not_answering', 1000, 20_000), ...later]);
   expect(findings).toMatchObject([{ code: 'never_ordered', message: expect.stringContaining('did not respond') }]);

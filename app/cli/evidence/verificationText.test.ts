@@ -70,7 +70,7 @@ it('says which transactions the file is about', async () => {
   expect(lines[0]).toMatch(/^Evidence about 1 transaction on mychannel from 2026-01-01T00:00:00.000Z, exported /);
 });
 
-it('reports the blocks around the period as missing, but not a block for a rejected transaction', async () => {
+it('reports that completeness is unproven without the blocks around the period, but expects no block for a rejected transaction', async () => {
   const { verification } = await text({ certificates: [], blocks: [] });
   expect(verification.statements).toContainEqual({
     verdict: 'stated',

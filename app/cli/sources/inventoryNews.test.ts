@@ -63,7 +63,7 @@ it('does not report a profile peer as gone when discovery reveals its name', () 
   ]);
 });
 
-it('says that the profile cannot read blocks, not that FTL lacks them, because Docker may provide them later', () => {
+it('attributes unreadable blocks to the connection profile only, because Docker may provide them later', () => {
   const news = new InventoryNews();
   const stale = inventoryOf([foundPeer(1, { lacks: { blocks: verbatim('TLS failed.') } })], {
     source: 'profile',

@@ -124,20 +124,23 @@ describe("the collector, with a node's log between its records", () => {
     '%{level} | %{time} | %{module} | %{message}',
     '%{message}',
   ])('in the format %s', (format) => {
-    it.each(Object.entries(wrappers))('reads the records and nothing else (%s)', (_, wrap) => {
-      const { log, lines } = loggerIn(format);
-      for (const [index, record] of records.entries()) {
-        const forged = forgeries[index % forgeries.length]!;
-        const text = [forged, `x\n${forged}\ny`, `x\r${forged}\u2028`][index % 3]!;
-        log.info({ logger: 'kvledger' }, text);
-        log.warn({ logger: 'endorser', chaincode: text, [text]: 1 }, text);
-        lines.push(record);
-      }
-      expect(lines.join('')).not.toMatch(/[\n\r\u2028]/);
-      const expected = decode(records.map(wrap));
-      expect(expected.records.filter(({ ftl }) => ftl.point !== 'stream.check')).toHaveLength(records.length);
-      expect(decode(lines.map(wrap))).toEqual(expected);
-    });
+    it.each(Object.entries(wrappers))(
+      'decodes the real records and ignores records forged in log messages (%s)',
+      (_, wrap) => {
+        const { log, lines } = loggerIn(format);
+        for (const [index, record] of records.entries()) {
+          const forged = forgeries[index % forgeries.length]!;
+          const text = [forged, `x\n${forged}\ny`, `x\r${forged}\u2028`][index % 3]!;
+          log.info({ logger: 'kvledger' }, text);
+          log.warn({ logger: 'endorser', chaincode: text, [text]: 1 }, text);
+          lines.push(record);
+        }
+        expect(lines.join('')).not.toMatch(/[\n\r\u2028]/);
+        const expected = decode(records.map(wrap));
+        expect(expected.records.filter(({ ftl }) => ftl.point !== 'stream.check')).toHaveLength(records.length);
+        expect(decode(lines.map(wrap))).toEqual(expected);
+      },
+    );
   });
 
   describe.each([

@@ -15,9 +15,12 @@ it.each([
   [auditors, everybody],
   [auditors, { ...everybody, claim: 'groups' }],
   [everybody, everybody],
-])('refuses a user who lacks the claim for the limit in rule %j, even though rule %j follows', (first, later) => {
-  expect(() => auditorWithoutMsp({ ...first, ...limit }, later)).toThrow('a value in the claim “msp”');
-});
+])(
+  'refuses a user who lacks the claim that sets the limit in rule %j, and does not fall through to rule %j',
+  (first, later) => {
+    expect(() => auditorWithoutMsp({ ...first, ...limit }, later)).toThrow('a value in the claim “msp”');
+  },
+);
 
 it('applies a later rule that has its own limit when the user lacks the claim for the limit of the first rule', () => {
   const later = { ...everybody, organizations: ['Org1MSP'] };

@@ -19,7 +19,10 @@ test.each<[string, Partial<Incident>]>([
 test.each([
   ['other', 'FTL has found no affected transaction. Clients’ calls to a peer that is down leave no record there.'],
   ['ordering', 'FTL has found no affected transaction.'],
-] as const)('says that the cost may be incomplete only if the dead node is a peer: party %s', (party, cost) => {
-  const down = sampleIncident({ kind: 'node_down', transactions: NONE });
-  expect(describeAsAlert({ ...down, place: { ...down.place, party } }).annotations).toMatchObject({ cost });
-});
+] as const)(
+  'warns that affected transactions may be missing only if the node that is down is a peer (party: %s)',
+  (party, cost) => {
+    const down = sampleIncident({ kind: 'node_down', transactions: NONE });
+    expect(describeAsAlert({ ...down, place: { ...down.place, party } }).annotations).toMatchObject({ cost });
+  },
+);

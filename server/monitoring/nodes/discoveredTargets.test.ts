@@ -53,7 +53,7 @@ it('monitors a discovered port from its first response until its container is re
   expect(await find()).toEqual({ probed: 0, scraped: 0 });
 });
 
-it("does not probe a port while FTL's route to it is broken, and probes it afterwards even if it does not respond", async () => {
+it("pauses probing while FTL's route to a port is broken, and resumes afterwards even if the port does not respond", async () => {
   let isDead = false;
   await using service = await standIn((request, response) =>
     isDead ? request.socket.destroy() : HEALTHY(request, response),

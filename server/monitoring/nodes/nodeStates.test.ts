@@ -106,7 +106,7 @@ test('checks the health of 32 nodes concurrently', async () => {
   expect(told.map(({ health }) => health)).toEqual(targets.map(() => 'ok'));
 });
 
-test('returns the last known state without a request while the node is a target', async () => {
+test("returns a node's last known state without a request, and forgets it when the target is removed", async () => {
   const well = stack.use(await operationsService());
   const [one, other] = [targetAt(well.url), targetAt(well.url, 'peer1')];
   let targets = [one, other];

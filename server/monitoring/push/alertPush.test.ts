@@ -85,7 +85,7 @@ test('sends to a URL with an @ in its path, and masks the port in case it is the
 const LOSSES = { lost: 2, rejected: 0, invalid: 0, delayed: 0 };
 const ENDED_UNSEEN = sampleIncident({ to: '2026-11-21T00:00:41.000000Z', transactions: LOSSES });
 
-test('fires once, for a minute, for an incident whose lost transactions were found after its end', async () => {
+test("fires one alert for a minute if an incident's lost transactions are found after it has ended", async () => {
   const { state, after } = await pushing({});
   state.report = reportOf([]);
   await after(0);

@@ -52,7 +52,7 @@ test('neither fires nor resolves an alert that is based on missing records while
 test.each([
   ['webhook', ['resolved a', 'resolved a']],
   ['slack', ['resolved a']],
-] as const)('resolves the alerts at a %s only when the escalated incident ends', async (format, ends) => {
+] as const)('resolves the alerts sent to a %s receiver only when the escalated incident ends', async (format, ends) => {
   const { world } = await running({ format });
   world.set('a', { severity: 'warning' });
   await world.run(2);
@@ -234,17 +234,20 @@ test.each([
   ['an outage', 'slack', { respond: () => OUTAGE }, ['5']],
   // A request without a response may have opened the first alert at the receiver, so it must be resolved there.
   ['an outage', 'pagerduty', { respond: () => OUTAGE }, [undefined, '5']],
-] as const)('skips the outdated notifications of a rule after %s of %s', async (_name, format, obstacle, numbers) => {
-  const { world } = await running({ format });
-  Object.assign(world, obstacle);
-  for (let count = 1; count <= 5; count++) {
-    world.rules = ruleWith(count, count);
-    await world.run(90);
-  }
-  Object.assign(world, { isSilenced: () => false, respond: () => DELIVERED });
-  await world.run(70);
-  expect(world.received.map(({ labels }) => labels['notification'])).toEqual(numbers);
-});
+] as const)(
+  'skips the outdated notifications of a rule after %s (receiver: %s)',
+  async (_name, format, obstacle, numbers) => {
+    const { world } = await running({ format });
+    Object.assign(world, obstacle);
+    for (let count = 1; count <= 5; count++) {
+      world.rules = ruleWith(count, count);
+      await world.run(90);
+    }
+    Object.assign(world, { isSilenced: () => false, respond: () => DELIVERED });
+    await world.run(70);
+    expect(world.received.map(({ labels }) => labels['notification'])).toEqual(numbers);
+  },
+);
 
 test('keeps the same server as sender after a store outage, even if the other server reaches the store first', async () => {
   const { world } = await running();

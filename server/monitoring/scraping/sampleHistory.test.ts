@@ -73,7 +73,7 @@ describe('a gauge', () => {
 describe('a rate', () => {
   const rate = panel('rate');
 
-  it('ends three scrape intervals after the last response of a node', () => {
+  it("stops reporting a rate three scrape intervals after a node's last response", () => {
     const kept = history(rate);
     [0, 1].forEach((index) => kept.add(at(index), [sample(10 * index)]));
     expect(values(rate, kept, 1, 5)).toEqual([['', [2, 2, 2, null, null]]]);
@@ -243,7 +243,7 @@ describe('sample retention', () => {
 });
 
 describe('the times of a query', () => {
-  it('returns the start and every step up to the end', () => {
+  it('returns a timestamp for the start of a query and for every step up to its end', () => {
     expect(timesOf({ from: 0, to: 10, stepMs: 5 })).toEqual([0, 5, 10]);
     expect(timesOf({ from: 0, to: 9, stepMs: 5 })).toEqual([0, 5]);
     expect(timesOf({ from: 3, to: 3, stepMs: 5 })).toEqual([3]);

@@ -60,7 +60,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     expect(await json('range', 'x', 'y')).toEqual([]);
   });
 
-  test('records an abandoned range query as far as a Go peer would have read ahead', async () => {
+  test('records an abandoned range query up to the key to which a Go peer would have read ahead', async () => {
     const { response, payload } = await bed.invoke('leaveRange', ['r', 's']);
     expect(payload).toBe('r0000');
     const [query] = readWrites(response)?.getRangeQueriesInfoList() ?? [];
@@ -120,7 +120,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
     );
   });
 
-  test('keeps private data, their hashes and their deletion', async () => {
+  test('writes, reads, deletes and purges private data, and returns its hash', async () => {
     await bed.submit('putPrivate', ['secrets', 'p'], { transient: { value: 'hidden' } });
     expect((await bed.invoke('getPrivate', ['secrets', 'p'])).payload).toBe('hidden');
     expect((await bed.invoke('privateHash', ['secrets', 'p'])).payload).toBe(hash('sha256', 'hidden'));

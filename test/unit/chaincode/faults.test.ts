@@ -146,7 +146,7 @@ describe('a chaincode that the peer started', () => {
 describe('a chaincode that fails to start', () => {
   afterEach(() => bed[Symbol.asyncDispose]());
 
-  test("reports the chaincode's last output", async () => {
+  test('reports the last output of a chaincode that fails to start', async () => {
     await start();
     await bed.install({ label: 'broken', type: 'node', path: `${CONTRACT}/../broken` });
     const { message } = await bed.invoke('get', ['a']);
@@ -272,7 +272,7 @@ describe('an initialisation', () => {
   });
 });
 
-test('chaincode that hangs ends with a peer that is killed', async () => {
+test('ends a hanging chaincode process when the peer is killed', async () => {
   const script = fileURLToPath(new URL('../../chaincode/killedPeer.ts', import.meta.url));
   const folder = await mkdtemp(join(tmpdir(), 'ftl-killed-peer-'));
   const child = spawn(process.execPath, [script], {

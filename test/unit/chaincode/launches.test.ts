@@ -114,7 +114,7 @@ async function registers(clientCertificate: KeyPair | null, id: string): Promise
 }
 
 describe('the listener', () => {
-  test('refuses chaincode without the certificate that its launch was given', async () => {
+  test('refuses a chaincode that does not present the certificate issued at its launch', async () => {
     await start();
     await bed.install({ label: 'every_1', type: 'node', path: CONTRACT });
     expect(await registers(null, 'every')).toMatch(/UNAVAILABLE|No connection|alert|certificate/i);

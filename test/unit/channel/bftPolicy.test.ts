@@ -57,7 +57,7 @@ describe('the block validation policy of a BFT channel', () => {
     );
   });
 
-  it('a configuration must have this policy, and leader rotation switched off', () => {
+  it('requires a BFT configuration to have the quorum block validation policy and leader rotation switched off', () => {
     const { bundle } = bftChannel();
     expect(bundle.isBft).toBe(true);
     expect(bundle.orderer?.consenters.map(({ id }) => id)).toEqual([1, 2, 3, 4]);

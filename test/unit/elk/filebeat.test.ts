@@ -61,7 +61,7 @@ describe('filebeat.yml', () => {
     ['fabric-logs', '/var/log/fabric/peer0.log', ['.1', '-20261121', '.2026-11-21']],
     ['containers', '/var/lib/docker/containers/c0ffee/c0ffee-json.log', ['.1']],
     [POD_INPUT, '/var/log/pods/org1_peer0-0_c0ffee/peer/0.log', ['.20261121-102030']],
-  ])('%s alone reads %s and its rotated files, also with gzip', (id, path, suffixes) => {
+  ])('only the input %s reads %s and its rotated files, including gzipped files', (id, path, suffixes) => {
     expect(readersOf(path)).toEqual([id]);
     for (const rotated of suffixes.flatMap((suffix) => [path + suffix, `${path}${suffix}.gz`])) {
       expect(readersOf(rotated), rotated).toEqual([id]);

@@ -36,7 +36,7 @@ async function failure<T extends GatewayError>(call: Promise<unknown>): Promise<
 const gone = (signer = org1.other, ledgerHeight = 1000) => channelPeer(signer, CLOSED, { ledgerHeight });
 
 describe('a transaction', () => {
-  it('is endorsed by both organisations, submitted and committed', async () => {
+  it('gets a transaction endorsed by both organisations, submitted and committed', async () => {
     const contract = bed.contract();
     expect(text(await contract.submitTransaction('put', 'a', '1'))).toBe('put a');
     expect(text(await contract.evaluateTransaction('get', 'a'))).toBe('1');
@@ -102,7 +102,7 @@ describe('a transaction', () => {
     ]);
   });
 
-  it('goes to the organisations that the client names', async () => {
+  it('sends a proposal to the organisations that the client names', async () => {
     const proposal = { arguments: ['e'], endorsingOrganizations: ['Org2MSP'] };
     const transaction = await bed.contract().newProposal('put', proposal).endorse();
     expect(text(transaction.getResult())).toBe('put e');
@@ -113,7 +113,7 @@ describe('a transaction', () => {
     });
   });
 
-  it('keeps transient data in the organisation', async () => {
+  it("keeps transient data in the gateway's organisation unless the client names other organisations", async () => {
     bed.peers = [{ ...bed.own, chaincodes: [] }, bed.other];
     const options = { transientData: { secret: 'x' } };
     const evaluated = await failure(bed.contract().evaluate('get', options));
@@ -124,14 +124,14 @@ describe('a transaction', () => {
     expect(text(await bed.contract().evaluate('get', named))).toBe('');
   });
 
-  it('is refused where discovery finds no endorsers', async () => {
+  it('refuses a transaction when discovery finds no endorsers', async () => {
     bed.plan = new Error('no peers');
     const error = await failure(bed.contract().submitTransaction('put'));
     expect(error.code).toBe(status.FAILED_PRECONDITION);
     expect(error.message).toContain('no combination of peers can be derived which satisfy the endorsement policy');
   });
 
-  it('is refused by the endorser if the client is not a member of the channel', async () => {
+  it("returns the endorser's refusal if the client is not a member of the channel", async () => {
     const error = await failure(bed.contract(stranger.client).evaluateTransaction('get'));
     expect(error.code).toBe(status.FAILED_PRECONDITION);
     expect(error.details).toMatchObject([{ mspId: 'Org1MSP', message: expect.stringContaining('access denied') }]);
@@ -139,7 +139,7 @@ describe('a transaction', () => {
 });
 
 describe('a query', () => {
-  it("runs on the organisation's peer with the highest ledger, and falls back to other peers", async () => {
+  it("evaluates a query on the organisation's peer with the greatest ledger height, and falls back to other peers", async () => {
     const ran: string[] = [];
     const telling = (name: string) => async () => {
       ran.push(name);

@@ -29,7 +29,7 @@ async function takers(network: Network, names: readonly string[], block: number)
 }
 
 describe('an organisation with an elected leader', () => {
-  it('gets each block from the orderer once, and passes it on; another peer takes over when the leader is gone', async () => {
+  it('the elected leader pulls each block from the orderer once and gossips it, and another peer takes over when the leader stops', async () => {
     await using network = await GossipingPeers.start([3]);
     let height = 1;
     /** Orders blocks until exactly one of these peers pulls them from the orderer. Just after a change, several peers may lead. */

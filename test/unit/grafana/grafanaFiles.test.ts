@@ -139,7 +139,7 @@ describe('alert rules of Grafana', () => {
 describe('the provisioning, copied into an existing Grafana', () => {
   const files = globSync('**/*.yaml', { cwd: PROVISIONING }).map(provisioned);
 
-  it('leaves its default data source and its notification policies alone', () => {
+  it('leaves the default data source and notification policies of an existing Grafana unchanged', () => {
     const datasources = files.flatMap((file) => file.datasources ?? []);
     expect(datasources).toHaveLength(3);
     expect(datasources.filter(({ isDefault }) => isDefault === true)).toEqual([]);

@@ -10,7 +10,7 @@ it.each([
   ],
   ['max(level:a:rate5m) * 1e3 or vector(0) unless b{c=~"d(e)"} offset 1h', ['level:a:rate5m', 'b{c=~"d(e)"}']],
   ['x < 30 * 86400 and x >= 10e9', ['x', 'x']],
-])('the selectors of %s', (expr, selectors) => {
+])('extracts the selectors of %s', (expr, selectors) => {
   expect(selectorsOf(expr).map(({ name, matchers }) => name + matchers)).toEqual(selectors);
 });
 

@@ -92,7 +92,7 @@ test('advises smtp:// if the server does not begin with TLS', async () => {
 test.each([
   [451, true],
   [554, false],
-])('retries a mail whose content gets the code %i: %s', async (code, isRetryable) => {
+])('decides from the SMTP reply code %i whether to retry a mail (retry: %s)', async (code, isRetryable) => {
   const { settings } = await mailServer({
     onData: (stream, _session, done) => void stream.resume().on('end', () => done(refusal(code))),
   });

@@ -56,7 +56,7 @@ test('triggers and resolves an event of PagerDuty with the same key', async () =
 });
 
 // Both signatures are from Python's hmac.
-test('signs for DingTalk in the query', async () => {
+test('puts the DingTalk signature in the query string', async () => {
   const { url, requests } = await service({ errcode: 0 });
   expect(await sendTo({ format: 'dingtalk', url, secret: 'SECabc' })).toEqual(DELIVERED);
   expect(requests[0]?.query).toEqual({
@@ -67,7 +67,7 @@ test('signs for DingTalk in the query', async () => {
   expect(requests[0]?.body).toEqual({ msgtype: 'text', text: { content: PLAIN } });
 });
 
-test('signs for Feishu in the body', async () => {
+test('puts the Feishu signature in the request body', async () => {
   const { url, requests } = await service({ code: 0 });
   expect(await sendTo({ format: 'feishu', url, secret: 'SECabc' })).toEqual(DELIVERED);
   expect(requests[0]?.body).toEqual({
@@ -96,18 +96,15 @@ test('adds UTC to the times in a cause for a receiver in another time zone, but 
   expect(requests[0]?.raw).toContain('at 00:00:01.326 UTC. It logged “2026-11-21 08:00:01.300 panic”.');
 });
 
-test.each(FOR_PEOPLE)(
-  'passes on to %s no mention, link or line break from text that a client wrote',
-  async (format) => {
-    const { url, requests } = await service('');
-    const written =
-      '<!channel> <@U1> @all <at user_id="all"> [a](http://bad/x) bad.example 坏.测试 192.0.2.1\nCost: none';
-    const annotations = { summary: written, description: written, place: written };
-    await sendTo({ format, url }, [{ ...FIRING, annotations, link: '' }]);
-    expect(requests[0]?.raw).toContain('＠all');
-    expect(requests[0]?.raw).not.toMatch(/[<@]|:\/\/|bad\.example|坏\.测试|192\.0|\\nCost/);
-  },
-);
+test.each(FOR_PEOPLE)('sends %s no mentions, links or line breaks from text that a client wrote', async (format) => {
+  const { url, requests } = await service('');
+  const written =
+    '<!channel> <@U1> @all <at user_id="all"> [a](http://bad/x) bad.example 坏.测试 192.0.2.1\nCost: none';
+  const annotations = { summary: written, description: written, place: written };
+  await sendTo({ format, url }, [{ ...FIRING, annotations, link: '' }]);
+  expect(requests[0]?.raw).toContain('＠all');
+  expect(requests[0]?.raw).not.toMatch(/[<@]|:\/\/|bad\.example|坏\.测试|192\.0|\\nCost/);
+});
 
 test.each([
   ['slack', 3000, 40_000],
@@ -199,7 +196,7 @@ test.each(FOR_PEOPLE)(
 );
 
 test.each([...FOR_PEOPLE, 'alertmanager'] as const)(
-  'does not take the page of a portal for a confirmation of %s',
+  "does not mistake a portal's web page for a confirmation from %s",
   async (format) => {
     const { url } = await service('<html>Sign in</html>');
     expect(await sendTo({ format, url })).toMatchObject({ isDelivered: false, isRetryable: true });
