@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { allReports, type InboxSources, isExplained, oneForEachFault } from './inboxItems.ts';
+import { allReports, isExplained, oneForEachFault } from './inboxItems.ts';
 
 const NONE = {
   incidents: [],
@@ -25,7 +25,7 @@ const kind = { code: 'mvcc_conflict', severity: 'warning', count: 2, open: 2, ex
 const followUp = (state: string, id = 'i') => ({ state, subject: { type: 'incident', id } });
 
 function itemsOf(sources: object) {
-  const reports = allReports({ ...NONE, ...sources } as InboxSources);
+  const reports = allReports({ ...NONE, ...sources });
   return oneForEachFault(reports.filter((report) => !isExplained(report)));
 }
 

@@ -109,6 +109,11 @@ export const PAGE = 5000;
 const OUTCOMES = 'items.*.status,items.*.error.type,items.*.error.reason,items.*.error.caused_by';
 const KEEP_ALIVE = '1m';
 
+interface Versioned<T> {
+  readonly document: T | null;
+  readonly version: Version;
+}
+
 /**
  * The few requests that the store uses. Also keeps track of the indices with writes of this process that are not yet visible to searches.
  * The writes of other processes become visible after the index's `refresh_interval` at the latest.
@@ -178,7 +183,7 @@ export class Cluster {
   }
 
   /** Reads a document of `state` by ID. `version` has the parameters with which a write succeeds only if the document is unchanged. */
-  async stateDocument<T>(id: string): Promise<{ readonly document: T | null; readonly version: Version }> {
+  async stateDocument<T>(id: string): Promise<Versioned<T>> {
     const { body } = await this.send<WireHit>({
       method: 'GET',
       path: `/${this.names.state}/_doc/${id}`,

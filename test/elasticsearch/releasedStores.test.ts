@@ -131,7 +131,11 @@ test('repeats a conversion that failed after its first writes', async () => {
   const blockMapping = async (isBlocked: boolean) =>
     askCluster('PUT', `${place.prefix}-traces/_settings`, { 'index.blocks.read_only': isBlocked });
   await blockMapping(true);
-  await place.open().finally(async () => blockMapping(false));
+  try {
+    await place.open();
+  } finally {
+    await blockMapping(false);
+  }
   expect(await formatOf(place)).toBe(7);
   const store = await place.open();
   await refreshAll(store);

@@ -88,7 +88,7 @@ it('asks for another address if the certificate of a discovered port is not vali
   const found = await discovering(undefined, { ca: ca.certificatePem })(
     foundPeer(1, { operations: service.url.origin }),
   );
-  expect(found.lack).toContain('Pass an address that it names');
+  expect(found.lack).toContain('pass an address for which the certificate is valid');
 });
 
 it('does not use a loopback address of a collector on another machine', async () => {
