@@ -30,7 +30,7 @@ export class ChannelDialects {
     if (dialect === null) {
       throw new BlockError('data_hash_mismatch', mismatch);
     }
-    // Always read blocks in Fabric's own format. Otherwise one forged block that arrives first would hide all real blocks.
+    // A block in Fabric's own format is always accepted. Otherwise one forged block that arrives first would hide all real blocks.
     if (dialect !== 'fabric' && dialect !== (established ?? dialect)) {
       throw new BlockError(
         'data_hash_mismatch',

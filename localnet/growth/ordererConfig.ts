@@ -11,7 +11,7 @@ export type ConfigChange = (config: Config) => Config | null;
 
 /**
  * Adds a consenter to a channel, or removes it.
- * @param minId for BFT, whose IDs the update chooses. Reusing a removed consenter's ID would give two orderers the same name in records
+ * @param minId the lowest ID for a new BFT consenter. Reusing a removed consenter's ID would give two orderers the same name in records
  */
 export function consenterChange(consenter: ConsenterProfile, isListed: boolean, minId = 1): ConfigChange {
   return (config) => {

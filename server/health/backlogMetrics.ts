@@ -7,7 +7,7 @@ import { type HistoryReader, readCompleteness } from '#trace/history/readComplet
 /** A timeout for the store, so that a hanging store does not keep the scrape from returning the other metrics. */
 const TIMEOUT_MS = 1000;
 
-/** Returns a function that declares gauges which share one answer of the store. */
+/** Returns a function that declares gauges. All these gauges share the result of one store query. */
 function gaugesOf<T>(registry: Registry, ask: () => Promise<T>) {
   let pending: Promise<T | null> | null = null;
   const read = (): Promise<T | null> =>

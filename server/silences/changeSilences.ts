@@ -101,7 +101,7 @@ function periodOf({ from, to, duration }: NewSilence, now: number): Pick<Silence
   return { from: new Date(start).toISOString(), to: new Date(end).toISOString() };
 }
 
-/** Refuses unknown names, because a misspelt name would be noticed only when the maintenance pages somebody. */
+/** Refuses unknown names, because a misspelt name would be noticed only when an alert pages somebody during the maintenance. */
 async function checkMatch({ store, ruleIds }: Sources, { match }: NewSilence): Promise<void> {
   if (match.rule !== undefined && Object.keys(match).length > 1) {
     throw invalid('match.rule', TEXTS.ruleAlone());

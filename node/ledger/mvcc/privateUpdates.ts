@@ -134,8 +134,8 @@ function checkHash(
 }
 
 /**
- * The metadata of a private key is stored only with its hash, but raises the version of both. The private value gets the version of its
- * hash if it matches the hash.
+ * The metadata of a private data key is stored only with the hashed key. A change of it still raises the version of the private value too,
+ * if that value matches the stored hash.
  */
 async function renewVersions(keys: readonly PrivateKey[], updates: StateUpdates, state: StateReader): Promise<void> {
   for (const { namespace, collection, key } of keys) {
