@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { AFTERMATH_MS } from '#diagnosis/verdict/unrecognizedErrors.ts';
 import { IncidentList, Status } from '#server/incidents/schemas.ts';
 import { Statistics } from '#server/statistics/schemas.ts';
 import { DockerEngine } from '../kit/container/dockerEngine.ts';
@@ -119,6 +120,8 @@ describe.each(cases)(
     });
 
     it('counts invokes as submitted, but not queries', async () => {
+      // The verdict leaves out calls shortly after an incident, and the previous step may have caused one.
+      await sleep((await incidents()).length > 0 ? AFTERMATH_MS : 0);
       await network.invoke('InitLedger');
       expect(await network.query(1, 'GetAllAssets')).toContain('asset6');
       await network.invoke('TransferAsset', 'asset6', 'Christopher');

@@ -78,6 +78,8 @@ program="$1"; shift
 case "$program" in
   ftl) exec ftl "$@" ;;
   node) script="$1"; shift; exec "$FTL_TEST_NODE" "$FTL_ROOT/$script" "$@" ;;
+  # The tests run in their own suite, so this only checks that the command finds some.
+  vitest) shift; cd "$FTL_ROOT" && "$FTL_TEST_NODE" node_modules/vitest/vitest.mjs list --filesOnly "$@" | grep -q 'test[.]ts' ;;
   *) echo "npx $program is unknown here" >&2; exit 1 ;;
 esac
 `;
