@@ -66,6 +66,17 @@ describe('a chaincode service that is started after its definition was committed
     });
   });
 
+  test('ends the incident if the containers started while the peers were still trying to connect, but not long before', async () => {
+    const startedAt = (second: number) =>
+      judged(deployed().blocks(40, 41), ...[P01, P02].map((peer) => container(peer).start(second)));
+    expect(await startedAt(17)).toMatchObject({
+      state: 'ok',
+      chaincode: 'unknown',
+      ended: [{ severity: 'warning', to: 21, cause: expect.not.stringContaining('then started at') }],
+    });
+    expect(await startedAt(0)).toMatchObject({ state: 'unknown', ended: [] });
+  });
+
   test('does not count the wait for the first call as downtime', async () => {
     const later = new Transactions().next(OF_ORG1).next(OF_ORG1).commit();
     expect((await judged(deployed(), later)).ended).toMatchObject([{ to: 21 }]);

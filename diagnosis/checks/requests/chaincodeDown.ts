@@ -92,6 +92,9 @@ const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chain
 /** How long a container must run before this exit for its start to count as a success. A service may take minutes to fail. */
 const trialOf = ({ manner }: Exit): number => (manner === 'failed' ? 10 * MINUTE : IN_A_ROW_MS);
 
+/** A service needs time to listen. So a peer's single attempt to connect before any call can fail although the container has started. */
+const LISTENS_AFTER_MS = 20 * SECOND;
+
 /** When the container of the missing service started; null unless it did, and kept running. */
 function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
   if (!lacksService(error)) {
@@ -99,9 +102,10 @@ function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
   }
   const { starts, exits } = containersOf(timeline);
   const host = hostOf(error.cause!.values['address'] ?? '');
+  const since = error.report.at - (error.report.says.has('launch_in_advance') ? LISTENS_AFTER_MS : 0);
   const times = [...starts.values()]
     .flat()
-    .filter((one) => one.role === 'chaincode' && one.at > error.report.at)
+    .filter((one) => one.role === 'chaincode' && one.at > since)
     .filter((one) => one.workload === host || (one.node === peerOf(error) && mayRun(one, error.chaincode)))
     .filter(
       ({ slot, at }) => !exits.some((exit) => exit.slot === slot && at <= exit.at && exit.at < at + trialOf(exit)),
@@ -131,7 +135,8 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
     const endorsed = msp === null ? null : firstSuccess({ ...question, endorsedBy: msp });
     // Every peer takes part in a committed transaction, but a query involves only the peer that ran it.
     const answered = firstSuccess({ ...question, participant, isCommitted: false });
-    return Math.min(endorsed ?? Infinity, answered ?? Infinity, serviceStart(timeline, last) ?? Infinity);
+    const started = Math.max(serviceStart(timeline, last) ?? Infinity, last.report.at);
+    return Math.min(endorsed ?? Infinity, answered ?? Infinity, started);
   });
   return successEnd(timeline, errors, lastEnd(times)?.at ?? null);
 }
