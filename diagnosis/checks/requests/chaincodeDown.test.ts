@@ -48,6 +48,9 @@ async function judged(...parts: Pick<Scenario, 'records'>[]) {
   }
 }
 
+const judgedWithStartAt = (second: number) =>
+  judged(deployed().blocks(40, 41), ...[P01, P02].map((peer) => container(peer).start(second)));
+
 describe('a chaincode service that is started after its definition was committed', () => {
   test('leaves the verdict unknown while there is no sign of the service and no call has failed', async () => {
     expect(await judged(deployed())).toMatchObject({
@@ -67,14 +70,12 @@ describe('a chaincode service that is started after its definition was committed
   });
 
   test('ends the incident if the containers started while the peers were still trying to connect, but not long before', async () => {
-    const startedAt = (second: number) =>
-      judged(deployed().blocks(40, 41), ...[P01, P02].map((peer) => container(peer).start(second)));
-    expect(await startedAt(17)).toMatchObject({
+    expect(await judgedWithStartAt(17)).toMatchObject({
       state: 'ok',
       chaincode: 'unknown',
       ended: [{ severity: 'warning', to: 21, cause: expect.not.stringContaining('then started at') }],
     });
-    expect(await startedAt(0)).toMatchObject({ state: 'unknown', ended: [] });
+    expect(await judgedWithStartAt(0)).toMatchObject({ state: 'unknown', ended: [] });
   });
 
   test('does not count the wait for the first call as downtime', async () => {
