@@ -5,12 +5,15 @@ import { missingTraffic } from '../harm/describeHarm.ts';
 import { findHarms } from '../harm/findHarms.ts';
 import { placeAt } from '../harm/place.ts';
 import { weigh } from './weigh.ts';
-import { certaintyOf, type Hypothesis, type Seen } from '../checks/hypothesis.ts';
+import { certaintyOf, type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
 import type { IncidentEvidence } from '../signals/evidence.ts';
 import { byTime, isoOf, laterEnd } from '../signals/time.ts';
 import { Timeline } from '../signals/timeline.ts';
-import type { AffectedTransaction, Incident, IncidentReport, Observation } from './incident.ts';
+import type { AffectedTransaction, Clue, Incident, IncidentReport, Observation } from './incident.ts';
 import { CHECKS } from '../checks/checks.ts';
+import type { Scene } from '../clues/clue.ts';
+import { QUESTIONS } from '../clues/questions.ts';
+import { rankClues } from '../clues/rankClues.ts';
 import { lanesOf } from './lanes.ts';
 import { outagesOf } from '../checks/nodes/outages.ts';
 import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
@@ -53,13 +56,33 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     const guarded = (one: Hypothesis): Hypothesis => ({ ...one, fit: (call) => attempt(name, () => one.fit(call)) });
     return attempt(name, () => check(signals).map(guarded)) ?? [];
   });
+  const questions = Object.entries(QUESTIONS).map(([name, question]) => {
+    const ask = attempt(name, () => question(signals));
+    return (scene: Scene) => attempt(name, () => ask?.(scene)) ?? [];
+  });
+  function cluesOf(hypothesis: Hypothesis, { harmed }: Ties): Clue[] {
+    const { from, to, channel, nodes, affectedNodes = [], evidence: seen } = hypothesis;
+    const place = hypothesis.place ?? placeOf(timeline, hypothesis);
+    const failing = harmed.flatMap(({ errors }) => errors.flatMap(({ by, called }) => [by, called]));
+    const involved = new Set(
+      uniqueIds([...nodes, ...place.nodes, ...affectedNodes, ...seen.map(({ node }) => node), ...failing]),
+    );
+    const scene = { from, to, channel, place, involved, transactions: harmed };
+    return rankClues(questions.flatMap((ask) => ask(scene))).map(({ score: _score, suspicion: _suspicion, ...clue }) =>
+      Object.assign(clue, { at: isoOf(clue.at) }),
+    );
+  }
   const kept = [...tieTransactions(attempt('weigh', () => weigh(signals, offered)) ?? [], transactions)]
     .filter(([{ needsTransactions }, { affected }]) => needsTransactions !== true || affected.length > 0)
     .flatMap(
       ([hypothesis, ties]) =>
         attempt(hypothesis.kind, () => ({
           ties,
-          incident: { ...incidentOf(timeline, hypothesis, ties), ...lanesOf(timeline, hypothesis, signals.outages) },
+          incident: {
+            ...incidentOf(timeline, hypothesis, ties),
+            ...lanesOf(timeline, hypothesis, signals.outages),
+            clues: cluesOf(hypothesis, ties),
+          },
         })) ?? [],
     );
   return {
@@ -89,7 +112,7 @@ function placeOf(timeline: Timeline, { harm, nodes, area, kind, chaincode: calle
 function incidentOf(
   timeline: Timeline,
   hypothesis: Hypothesis,
-  { affected, firstAt }: Ties,
+  { affected, harmed }: Ties,
 ): Omit<Incident, 'lanes' | 'blockTimes'> {
   const { kind, area, severity, channel, nodes, accusation, from, title, cause, remedy, relapses = 0 } = hypothesis;
   const to = hypothesis.openUntil === undefined ? hypothesis.to : laterEnd(hypothesis.to, hypothesis.openUntil);
@@ -112,7 +135,9 @@ function incidentOf(
     channel,
     nodes,
     ...(accusation !== undefined && { accusation }),
-    from: isoOf(hypothesis.waitingSince === undefined ? from : Math.min(from, hypothesis.waitingSince, firstAt)),
+    from: isoOf(
+      hypothesis.waitingSince === undefined ? from : Math.min(from, hypothesis.waitingSince, harmed[0]?.at ?? from),
+    ),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     certainty,

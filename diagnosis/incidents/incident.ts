@@ -22,6 +22,18 @@ export interface Observation {
   readonly about?: { readonly channel: string | null; readonly starter?: string | null | undefined };
 }
 
+/** The question that a clue answers: what changed, which log message is new, which metric deviates, or who cannot reach whom. */
+export const CLUE_TYPES = ['change', 'message', 'metric', 'link'] as const;
+
+/** An observation that matches the time and place of an incident. It is a fact, but need not be the cause. */
+export interface Clue extends Observation {
+  readonly type: (typeof CLUE_TYPES)[number];
+  /** A metric's values or a message's counts around the incident, as pairs of milliseconds since 1970 and value. */
+  readonly series?: readonly { readonly node: string; readonly points: readonly (readonly [number, number])[] }[];
+  /** The links that failed. */
+  readonly links?: readonly { readonly from: string; readonly to: string }[];
+}
+
 export const LANE_STATES = ['leader', 'follower', 'no_leader', 'running', 'silent', 'down'] as const;
 
 /** What a node did around the time of an incident. Its state between two periods is unknown. */
@@ -110,6 +122,8 @@ export interface Incident {
   readonly hasUncountedHarm?: true;
   /** Sorted by time. */
   readonly evidence: readonly Observation[];
+  /** The most telling clue comes first. Incidents that an earlier release stored have no clues. */
+  readonly clues?: readonly Clue[];
   readonly lanes: readonly Lane[];
   /** Times of the channel's blocks around the incident, for the time axis of the lanes. */
   readonly blockTimes: readonly string[];

@@ -7,8 +7,8 @@ import type { ReadTransaction } from '../signals/readTransaction.ts';
 export interface Ties {
   readonly affected: AffectedTransaction[];
   readonly related: RelatedTransaction[];
-  /** The start of the first affected transaction. */
-  firstAt: number;
+  /** The transactions of `affected`. */
+  readonly harmed: ReadTransaction[];
 }
 
 interface Candidate {
@@ -31,7 +31,7 @@ export function tieTransactions(
   transactions: readonly ReadTransaction[],
 ): Map<Hypothesis, Ties> {
   const ties = new Map(
-    hypotheses.map((hypothesis): [Hypothesis, Ties] => [hypothesis, { affected: [], related: [], firstAt: Infinity }]),
+    hypotheses.map((hypothesis): [Hypothesis, Ties] => [hypothesis, { affected: [], related: [], harmed: [] }]),
   );
   const waiting = hypotheses.toSorted((a, b) => b.from - a.from);
   let near: Hypothesis[] = [];
@@ -54,7 +54,7 @@ export function tieTransactions(
       own.related.push({ channel, txId, effect: 'unknown' });
     } else {
       own.affected.push({ channel, txId, effect: state === 'valid' || state === 'query' ? 'delayed' : state });
-      own.firstAt = Math.min(own.firstAt, transaction.at);
+      own.harmed.push(transaction);
     }
   }
   return ties;

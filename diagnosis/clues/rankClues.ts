@@ -1,0 +1,18 @@
+import type { Answer } from './clue.ts';
+
+const MIN_SCORE = 0.25;
+const MAX_CLUES = 8;
+/** Each further answer to the same question counts less, so that one question does not crowd out the others. */
+const REPETITION_WEIGHT = 0.75;
+
+const byScore = (a: Answer, b: Answer): number => b.score - a.score || a.at - b.at;
+
+/** The best answers to all questions, the best first. */
+export function rankClues(answers: readonly Answer[]): Answer[] {
+  return [...Map.groupBy(answers.toSorted(byScore), ({ type }) => type).values()]
+    .flatMap((alike) => alike.map((answer, index) => ({ answer, weight: answer.score * REPETITION_WEIGHT ** index })))
+    .filter(({ weight }) => weight >= MIN_SCORE)
+    .toSorted((a, b) => b.weight - a.weight)
+    .slice(0, MAX_CLUES)
+    .map(({ answer }) => answer);
+}
