@@ -2,7 +2,7 @@ import type { Harm } from '../harm/harm.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Hypothesis } from './hypothesis.ts';
-import type { Outage } from './nodes/outages.ts';
+import type { Outage } from '../outages/outages.ts';
 
 /** The input of every check. */
 export interface Signals {

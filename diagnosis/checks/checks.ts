@@ -30,7 +30,7 @@ import { revocation } from './requests/revocations.ts';
 import { setting } from './requests/settings.ts';
 import { conflictStorm } from './requests/conflictStorms.ts';
 import { policyChange } from './requests/policyChanges.ts';
-import { nodeOutage } from './nodes/nodeIncidents.ts';
+import { nodeOutage } from '../outages/nodeIncidents.ts';
 import { blindSpots } from './nodes/blindSpots.ts';
 import { restartLoops } from './nodes/restartLoops.ts';
 import { flappingLeaders } from './ordering/flappingLeaders.ts';

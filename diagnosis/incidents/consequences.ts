@@ -1,9 +1,9 @@
-import { wasStoppedAlone } from '../checks/containers/tearDowns.ts';
+import { wasStoppedAlone } from '../outages/tearDowns.ts';
 import { absorb, type Hypothesis } from '../checks/hypothesis.ts';
-import { withCommonFailures, withCommonLags, withRelapses } from '../checks/nodes/commonFaults.ts';
-import { isOfNode } from '../checks/nodes/nodeIncidents.ts';
-import { withFailingSubmissions } from '../checks/ordering/leaderlessTime.ts';
-import { withLostQuorums } from '../checks/ordering/quorum.ts';
+import { withCommonFailures, withCommonLags, withRelapses } from '../outages/commonFaults.ts';
+import { isOfNode } from '../outages/nodeIncidents.ts';
+import { withFailingSubmissions } from '../ordering/leaderlessTime.ts';
+import { withLostQuorums } from '../ordering/quorum.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type Inhibition, INHIBITIONS, STARVATION } from './inhibitions.ts';
 import { APART_MS } from '../checks/durations.ts';

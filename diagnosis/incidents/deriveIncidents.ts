@@ -15,7 +15,7 @@ import type { Scene } from '../clues/clue.ts';
 import { QUESTIONS } from '../clues/questions.ts';
 import { rankClues } from '../clues/rankClues.ts';
 import { lanesOf } from './lanes.ts';
-import { outagesOf } from '../checks/nodes/outages.ts';
+import { outagesOf } from '../outages/outages.ts';
 import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import { type Ties, tieTransactions } from './tieTransactions.ts';

@@ -1,10 +1,10 @@
 import { absorb, type Hypothesis } from '../checks/hypothesis.ts';
-import { hasVanished, isDeniedLag, isPlainLag, isStarved } from '../checks/nodes/commonFaults.ts';
-import { isOfNode } from '../checks/nodes/nodeIncidents.ts';
-import { beganWithStop } from '../checks/nodes/outages.ts';
-import { withLeaderlessTime } from '../checks/ordering/leaderlessTime.ts';
+import { hasVanished, isDeniedLag, isPlainLag, isStarved } from '../outages/commonFaults.ts';
+import { isOfNode } from '../outages/nodeIncidents.ts';
+import { beganWithStop } from '../outages/outages.ts';
+import { withLeaderlessTime } from '../ordering/leaderlessTime.ts';
 import type { NoLeaderHypothesis } from '../checks/ordering/noLeader.ts';
-import { termBefore } from '../checks/ordering/terms.ts';
+import { termBefore } from '../ordering/terms.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { IncidentKind } from './kinds.ts';
 import {

@@ -5,9 +5,9 @@ import type { Hypothesis } from '../checks/hypothesis.ts';
 import { between, byTime, endOf, isoOf, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
 import type { Moment, NodeHistory, Timeline } from '../signals/timeline.ts';
 import type { Incident, Lane } from './incident.ts';
-import { nodeIncident } from '../checks/nodes/nodeIncidents.ts';
-import type { Outage } from '../checks/nodes/outages.ts';
-import { consentersOf } from '../checks/ordering/consenters.ts';
+import { nodeIncident } from '../outages/nodeIncidents.ts';
+import type { Outage } from '../outages/outages.ts';
+import { consentersOf } from '../ordering/consenters.ts';
 
 type State = Lane['periods'][number]['state'];
 

@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '#base/timeUnits.ts';
-import { standstillMs } from '../checks/ordering/leaderlessTime.ts';
+import { standstillMs } from '../ordering/leaderlessTime.ts';
 import { isBlindSpot } from '../incidents/blindness.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { lengthOf, outside, type Period, within } from './period.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { HOUR_MS } from '#base/timeUnits.ts';
 import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { paragraph } from '#trace/texts/templates.ts';
-import { orderedNothing } from '../checks/ordering/stalls.ts';
+import { orderedNothing } from '../ordering/stalls.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { type AvailabilityEvidence, availabilityOf, timelineOf } from './availability.ts';
 import { daysIn, inIso, lastUnit, lengthOf, periodBefore, periodOf } from './period.ts';

@@ -6,9 +6,9 @@ import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, RECREATION_MS, STARTUP_MS } from '../durations.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import { faultOf } from '../nodes/faultOf.ts';
-import { isOfNode } from '../nodes/nodeIncidents.ts';
-import { tearDownsOf } from './tearDowns.ts';
+import { faultOf } from '../faultOf.ts';
+import { isOfNode } from '../../outages/nodeIncidents.ts';
+import { tearDownsOf } from '../../outages/tearDowns.ts';
 import { AREAS, exitText, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 
 /** Exits this close together count as repetitions of one failure. Kubernetes waits up to 5 minutes before a restart. */

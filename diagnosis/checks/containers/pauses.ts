@@ -3,7 +3,7 @@ import { containersOf } from '../../signals/containers.ts';
 import { endOf, isWithin, overlaps } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, STOPPING_MS } from '../durations.ts';
-import { faultOf } from '../nodes/faultOf.ts';
+import { faultOf } from '../faultOf.ts';
 import { isEffect, KINDS } from './exits.ts';
 import { AREAS, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 

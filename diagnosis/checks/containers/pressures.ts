@@ -7,8 +7,8 @@ import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { NOTICE_MS } from '../durations.ts';
 import { delaysOf } from '../latency/peerPace.ts';
-import { faultOf } from '../nodes/faultOf.ts';
-import { ledChannels } from '../nodes/nodeIncidents.ts';
+import { faultOf } from '../faultOf.ts';
+import { ledChannels } from '../../outages/nodeIncidents.ts';
 import { AREAS, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 
 /** High memory use is reported only after this time, because garbage collection may keep it near the limit for a while. */

@@ -3,7 +3,7 @@ import type { Text } from '#trace/texts/text.ts';
 import type { ContainerSignal, Exit } from '../../signals/containers.ts';
 import { timeValue } from '../../signals/time.ts';
 import type { Seen } from '../hypothesis.ts';
-import { seenAt } from '../nodes/faultOf.ts';
+import { seenAt } from '../faultOf.ts';
 import { declareFigures } from '../runningFigures.ts';
 
 export const TEXTS = defineTexts('incident.container', {

@@ -4,7 +4,7 @@ import { byTime, endOf, endOfAll, groupsOf, timeValue } from '../../signals/time
 import type { Check } from '../check.ts';
 import { APART_MS, NOTICE_MS } from '../durations.ts';
 import { nodeList, uniqueIds } from '../hypothesis.ts';
-import { faultOf } from '../nodes/faultOf.ts';
+import { faultOf } from '../faultOf.ts';
 import { seenOf } from './texts.ts';
 
 const TEXTS = defineTexts('incident.unobserved', {

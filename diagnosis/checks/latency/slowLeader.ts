@@ -4,8 +4,8 @@ import { LATE_MS } from '../../harm/locate.ts';
 import { commonValues } from '../../harm/statistics.ts';
 import { between } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
-import { consentersOf } from '../ordering/consenters.ts';
-import { termBefore } from '../ordering/terms.ts';
+import { consentersOf } from '../../ordering/consenters.ts';
+import { termBefore } from '../../ordering/terms.ts';
 import { delaysOf, keptWorking } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowLeader', {

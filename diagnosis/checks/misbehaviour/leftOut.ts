@@ -1,7 +1,7 @@
 import { between, overlaps, type Period } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Outage } from '../nodes/outages.ts';
-import { consentersOf, quorumOf } from '../ordering/consenters.ts';
+import type { Outage } from '../../outages/outages.ts';
+import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
 import type { Claim } from './claims.ts';
 import { IN_FLIGHT_MS } from '../durations.ts';
 

@@ -5,15 +5,15 @@ import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { between, durationValue, isWithin, MINUTE, runsBy, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Accusation } from '../../incidents/incident.ts';
-import type { Outage } from '../nodes/outages.ts';
-import { consentersOf, toleratedFaults } from '../ordering/consenters.ts';
-import { fitOfStandstill } from '../ordering/orderingFit.ts';
+import type { Outage } from '../../outages/outages.ts';
+import { consentersOf, toleratedFaults } from '../../ordering/consenters.ts';
+import { fitOfStandstill } from '../../ordering/orderingFit.ts';
 import { type Claim, claimsOf } from './claims.ts';
 import { couldHaveOrdered, waitedMs } from './leftOut.ts';
 import { ProofChecker, type Proved } from './proofs.ts';
 import { CAUSES, OBSERVATIONS, REMEDIES, TITLES } from './texts.ts';
 import type { Check, Signals } from '../check.ts';
-import { seenAt } from '../nodes/faultOf.ts';
+import { seenAt } from '../faultOf.ts';
 
 /**
  * Reports this close together belong to one incident. The incident stays open for the same time, because a view change may be over before

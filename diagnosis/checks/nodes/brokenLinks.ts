@@ -14,13 +14,13 @@ import {
   timeValue,
 } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
-import { wereCut } from '../ordering/cuts.ts';
-import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
+import { consentersOf, wasRemoved } from '../../ordering/consenters.ts';
+import { wereCut } from '../../ordering/cuts.ts';
+import { CAUSES, REMEDIES, TITLES } from '../../outages/outageTexts.ts';
 import { BACKOFF_MS, BRIEF_MS, IN_FLIGHT_MS, REPORT_HOLDS_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
 import { centresOf, cutOff, type Link, nodesOf, othersOf, sentencesOf } from './links.ts';
 import type { Check } from '../check.ts';
-import { theOnly } from './faultOf.ts';
+import { theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.link', {
   bothRan: ['Both nodes were running.', '两端都在运行。'],

@@ -1,9 +1,9 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import { firstAfter, isWithin, laterEnd, MINUTE, runsBy, SECOND } from '../../signals/time.ts';
-import { isCensorship } from './symptoms.ts';
+import { isCensorship } from '../../outages/symptoms.ts';
 import type { Check } from '../check.ts';
-import { faultOf } from './faultOf.ts';
+import { faultOf } from '../faultOf.ts';
 import { NOTICE_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.censorship', {

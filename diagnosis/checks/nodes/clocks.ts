@@ -3,7 +3,7 @@ import { uniqueIds } from '../hypothesis.ts';
 import { durationValue, endOfAll, overlaps, runsBy } from '../../signals/time.ts';
 import { NOTICE_MS } from '../durations.ts';
 import type { Check } from '../check.ts';
-import { faultOf, seenAt } from './faultOf.ts';
+import { faultOf, seenAt } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.clock', {
   fast: ['The clock of {node} is {offset} fast', '{node} 的时钟快了 {offset}'],

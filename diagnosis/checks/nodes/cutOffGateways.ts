@@ -3,10 +3,10 @@ import { isWithin, overlaps } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { APART_MS } from '../durations.ts';
 import { explained, nodeList, seenIn } from '../hypothesis.ts';
-import { faultOf } from './faultOf.ts';
+import { faultOf } from '../faultOf.ts';
 import { cutOff } from './links.ts';
-import { CAUSES } from './outageTexts.ts';
-import { gatewayCutsOf } from './submissions.ts';
+import { CAUSES } from '../../outages/outageTexts.ts';
+import { gatewayCutsOf } from '../../outages/submissions.ts';
 
 /** Finds gateways whose link breaks for only seconds at a time. Their submissions fail, although the peer never falls behind. */
 export const cutOffGateway: Check = ({ timeline, outages }) =>

@@ -5,11 +5,11 @@ import { explained, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypo
 import type { Report } from '../../signals/reports.ts';
 import { between, firstAfter, MINUTE, runsBy, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { consentersOf } from '../ordering/consenters.ts';
+import { consentersOf } from '../../ordering/consenters.ts';
 import { NODE_QUIET_MS } from '../requests/episodes.ts';
 import { APART_MS, NOTICE_MS } from '../durations.ts';
-import { faultOf } from './faultOf.ts';
-import { reasonOf } from './outageCase.ts';
+import { faultOf } from '../faultOf.ts';
+import { reasonOf } from '../../outages/outageCase.ts';
 
 const TEXTS = defineTexts('incident.refusal', {
   blocks: ['{node} is denied the blocks of {channel}', '{node} 获取通道 {channel} 的区块被拒绝'],

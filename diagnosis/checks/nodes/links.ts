@@ -3,7 +3,7 @@ import type { Text } from '#trace/texts/text.ts';
 import { APART_MS } from '../durations.ts';
 import { endOfAll, type Period, runsOf, timeValue } from '../../signals/time.ts';
 import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
-import { REMEDIES, TITLES } from './outageTexts.ts';
+import { REMEDIES, TITLES } from '../../outages/outageTexts.ts';
 import type { Report } from '../../signals/reports.ts';
 
 const TEXTS = defineTexts('incident.links', {

@@ -17,8 +17,8 @@ import { BRIEF_MS, STALL_MS } from '../durations.ts';
 import type { Hypothesis } from '../hypothesis.ts';
 import { type Repetition, repetitionsOf } from '../repetitions.ts';
 import { declareFigures } from '../runningFigures.ts';
-import { nodeIncident, seenStart } from './nodeIncidents.ts';
-import { faultOf, theOnly } from './faultOf.ts';
+import { nodeIncident, seenStart } from '../../outages/nodeIncidents.ts';
+import { faultOf, theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.loop', {
   title: ['{node} is in a restart loop: {count} restarts', '{node} 反复重启：已重启 {count} 次'],

@@ -3,9 +3,9 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { absencesOf } from '../../harm/absences.ts';
 import { between, timeValue } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
-import { faultOf } from './faultOf.ts';
+import { faultOf } from '../faultOf.ts';
 import { nodeList } from '../hypothesis.ts';
-import { REMEDIES } from './outageTexts.ts';
+import { REMEDIES } from '../../outages/outageTexts.ts';
 import { SETTLING_MS, STOPPING_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.silentPeers', {

@@ -3,7 +3,7 @@ import { nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import { byTime, timeValue } from '../../signals/time.ts';
 import { APART_MS, STALL_MS } from '../durations.ts';
 import type { Check } from '../check.ts';
-import { faultOf } from './faultOf.ts';
+import { faultOf } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.stopped', {
   title: ['All nodes whose logs FTL reads are stopped', 'FTL 读取其日志的所有节点均已停止'],

@@ -13,17 +13,17 @@ import {
   SECOND,
 } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { lateBlocks } from '../nodes/observedStates.ts';
-import { ledChannels, type NodeHypothesis, nodeIncident } from '../nodes/nodeIncidents.ts';
-import { consentersOf, quorumOf } from './consenters.ts';
-import { type Cut, cutsOf, isDuring } from './cuts.ts';
-import { fitOfLateDelivery, fitOfStandstill } from './orderingFit.ts';
-import { isAwayAt, membersOf, quorumLost, standstillsOf, whatFailed } from './quorum.ts';
-import { orderedNothing, type Stall, stallsAfter } from './stalls.ts';
+import { lateBlocks } from '../../outages/observedStates.ts';
+import { ledChannels, type NodeHypothesis, nodeIncident } from '../../outages/nodeIncidents.ts';
+import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
+import { type Cut, cutsOf, isDuring } from '../../ordering/cuts.ts';
+import { fitOfLateDelivery, fitOfStandstill } from '../../ordering/orderingFit.ts';
+import { isAwayAt, membersOf, quorumLost, standstillsOf, whatFailed } from '../../ordering/quorum.ts';
+import { orderedNothing, type Stall, stallsAfter } from '../../ordering/stalls.ts';
 import { APART_MS, IN_FLIGHT_MS, SETTLING_MS, STALL_MS } from '../durations.ts';
 import { centresOf, cutOff, nodesOf, sentencesOf } from '../nodes/links.ts';
 import type { Check } from '../check.ts';
-import { theOnly } from '../nodes/faultOf.ts';
+import { theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.cut', {
   title: ['Connections among {nodes} are broken', '{nodes} 之间有连接中断'],

@@ -4,11 +4,11 @@ import type { Check, Signals } from '../check.ts';
 import { NOTICE_MS, STALL_MS } from '../durations.ts';
 import { type Hypothesis, nodeList, type Seen, uniqueIds } from '../hypothesis.ts';
 import { repetitionsOf } from '../repetitions.ts';
-import { consentersOf } from './consenters.ts';
+import { consentersOf } from '../../ordering/consenters.ts';
 import { lostOrderers, noLeader } from './noLeader.ts';
-import { fitOfStandstill } from './orderingFit.ts';
-import { termsOf } from './terms.ts';
-import { seenAt } from '../nodes/faultOf.ts';
+import { fitOfStandstill } from '../../ordering/orderingFit.ts';
+import { termsOf } from '../../ordering/terms.ts';
+import { seenAt } from '../faultOf.ts';
 import { declareFigures } from '../runningFigures.ts';
 
 const TEXTS = defineTexts('incident.flapping', {

@@ -1,7 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Hypothesis, seenIn } from '../hypothesis.ts';
 import { isWithin, runsBy, timeValue } from '../../signals/time.ts';
-import { consentersOf } from './consenters.ts';
+import { consentersOf } from '../../ordering/consenters.ts';
 import { REPORT_HOLDS_MS, STALL_MS } from '../durations.ts';
 import type { Check } from '../check.ts';
 

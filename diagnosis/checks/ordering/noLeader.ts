@@ -4,11 +4,11 @@ import { type Hypothesis, nodeList, type Seen, seenIn, uniqueIds } from '../hypo
 import type { Report } from '../../signals/reports.ts';
 import { between, isWithin, lastUntil, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { isRequestTimeout } from '../nodes/symptoms.ts';
-import { consentersOf, quorumOf, toleratedFaults } from './consenters.ts';
-import { fitOfStandstill } from './orderingFit.ts';
+import { isRequestTimeout } from '../../outages/symptoms.ts';
+import { consentersOf, quorumOf, toleratedFaults } from '../../ordering/consenters.ts';
+import { fitOfStandstill } from '../../ordering/orderingFit.ts';
 import { IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../durations.ts';
-import { seenAt, theOnly } from '../nodes/faultOf.ts';
+import { seenAt, theOnly } from '../faultOf.ts';
 import type { Signals } from '../check.ts';
 import { isOfLostProcess } from '../../signals/failures.ts';
 

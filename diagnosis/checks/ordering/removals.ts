@@ -2,12 +2,12 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import { MINUTE, SECOND, timeValue } from '../../signals/time.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
-import { consentersOf, type Removal } from './consenters.ts';
-import { didOrderingFail, fitOfStandstill, submittedAt } from './orderingFit.ts';
+import { consentersOf, type Removal } from '../../ordering/consenters.ts';
+import { didOrderingFail, fitOfStandstill, submittedAt } from '../../ordering/orderingFit.ts';
 import type { Check, Signals } from '../check.ts';
 import { IN_FLIGHT_MS, STOPPING_MS } from '../durations.ts';
-import { ledChannels } from '../nodes/nodeIncidents.ts';
-import { seenAt } from '../nodes/faultOf.ts';
+import { ledChannels } from '../../outages/nodeIncidents.ts';
+import { seenAt } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.removal', {
   title: ['{node} was removed from the consenters of {channel}', '{node} 已从通道 {channel} 的共识节点中移除'],

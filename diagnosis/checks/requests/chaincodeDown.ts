@@ -7,7 +7,7 @@ import { isWithin, MINUTE, overlaps, SECOND, timeValue } from '../../signals/tim
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { explained, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import type { Outage } from '../nodes/outages.ts';
+import type { Outage } from '../../outages/outages.ts';
 import { type End, type Episode, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
 import {
   chaincodeOf,

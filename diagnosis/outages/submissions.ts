@@ -1,9 +1,9 @@
 import { memoised } from '#base/memoised.ts';
-import { readTransactions } from '../../signals/readTransaction.ts';
-import { between, byTime, firstAfter, runsBy } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import { IN_FLIGHT_MS, SETTLING_MS, STALL_MS } from '../durations.ts';
-import { uniqueIds } from '../hypothesis.ts';
+import { readTransactions } from '../signals/readTransaction.ts';
+import { between, byTime, firstAfter, runsBy } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { IN_FLIGHT_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { uniqueIds } from '../checks/hypothesis.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 
 /** The submissions that a gateway gave up, with the orderers that did not respond. Sorted by first error. */

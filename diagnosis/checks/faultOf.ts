@@ -1,6 +1,6 @@
 import type { Text } from '#trace/texts/text.ts';
-import type { Hypothesis, Seen } from '../hypothesis.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import type { Hypothesis, Seen } from './hypothesis.ts';
+import type { Timeline } from '../signals/timeline.ts';
 
 type Usual = 'nodes' | 'area' | 'severity' | 'channel' | 'fit';
 

@@ -1,13 +1,13 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { exitAt } from '../../signals/containers.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import { absorb, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
+import { exitAt } from '../signals/containers.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { absorb, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
 import { REMEDIES } from './outageTexts.ts';
 import { isOfLag } from './symptoms.ts';
-import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../durations.ts';
-import { between, endOf, endOfAll, groupsOf, isWithin, MINUTE, overlaps, runsBy, SECOND } from '../../signals/time.ts';
-import { theOnly } from './faultOf.ts';
+import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { between, endOf, endOfAll, groupsOf, isWithin, MINUTE, overlaps, runsBy, SECOND } from '../signals/time.ts';
+import { theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.common', {
   behind: ['{nodes} are behind', '{nodes} 落后'],

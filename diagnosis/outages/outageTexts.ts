@@ -1,5 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { declareFigures } from '../runningFigures.ts';
+import { declareFigures } from '../checks/runningFigures.ts';
 
 export const TITLES = defineTexts('incident.node.title', {
   down: ['{node} is down', '{node} 已宕机'],

@@ -1,10 +1,10 @@
 import { SLOW_STAGE_US } from '#trace/findings/slowStage.ts';
-import type { Fit, Hypothesis } from '../hypothesis.ts';
-import { endOf, isWithin, type Period, SECOND } from '../../signals/time.ts';
-import { DELAYED_US } from '../../signals/troubledTransaction.ts';
-import { beganWithStop, type Outage } from '../nodes/outages.ts';
-import { isInvalidRequest, type ReadTransaction } from '../../signals/readTransaction.ts';
-import { BACKOFF_MS, SETTLING_MS } from '../durations.ts';
+import type { Fit, Hypothesis } from '../checks/hypothesis.ts';
+import { endOf, isWithin, type Period, SECOND } from '../signals/time.ts';
+import { DELAYED_US } from '../signals/troubledTransaction.ts';
+import { beganWithStop, type Outage } from '../outages/outages.ts';
+import { isInvalidRequest, type ReadTransaction } from '../signals/readTransaction.ts';
+import { BACKOFF_MS, SETTLING_MS } from '../checks/durations.ts';
 
 /** How long a leader may have failed before the others notice. The transactions of its unfinished block are lost with it. */
 const UNNOTICED_MS = 12 * SECOND;

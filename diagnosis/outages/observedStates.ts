@@ -1,17 +1,17 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { explained, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
-import { exitAt } from '../../signals/containers.ts';
-import type { Report } from '../../signals/reports.ts';
-import { between, durationValue, endOf, firstAfter, lastUntil, SECOND, timeValue } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import { explained, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import { exitAt } from '../signals/containers.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, durationValue, endOf, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import type { Lag } from './lags.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { unansweredSubmissions } from './submissions.ts';
 import { seenLate } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
-import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS, STALL_MS } from '../durations.ts';
+import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS, STALL_MS } from '../checks/durations.ts';
 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
 export const OBSERVED_STATES = [down, frozen, stuck, unreachable];

@@ -1,20 +1,20 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { memoised } from '#base/memoised.ts';
-import { causeOf } from '../../signals/causeOf.ts';
-import { exitAt } from '../../signals/containers.ts';
-import { type Fit, type Hypothesis, type Seen, uniqueIds } from '../hypothesis.ts';
-import { isWithin, lastUntil, timeValue } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import { causeOf } from '../signals/causeOf.ts';
+import { exitAt } from '../signals/containers.ts';
+import { type Fit, type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
+import { isWithin, lastUntil, timeValue } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import { didOrderingFail, fitOfOrderer } from '../ordering/orderingFit.ts';
-import { type ReadTransaction, waitedForEndorsers } from '../../signals/readTransaction.ts';
+import { type ReadTransaction, waitedForEndorsers } from '../signals/readTransaction.ts';
 import { channelStopsOf } from './channelStops.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './outageCase.ts';
 import { CAUSES } from './outageTexts.ts';
 import type { Outage } from './outages.ts';
-import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STARTUP_MS } from '../durations.ts';
-import type { Check } from '../check.ts';
-import { seenAt, theOnly } from './faultOf.ts';
+import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
+import type { Check } from '../checks/check.ts';
+import { seenAt, theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.proof', {
   started: ['{node} started', '{node} 已启动'],

@@ -1,23 +1,23 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { hasForeignText } from '../../causes/findCause.ts';
-import { causeOf } from '../../signals/causeOf.ts';
-import { containersOf } from '../../signals/containers.ts';
-import { type Seen, seenIn } from '../hypothesis.ts';
-import { type Failure, isOfLostProcess } from '../../signals/failures.ts';
-import type { Report } from '../../signals/reports.ts';
-import { between, byTime, firstAfter, isWithin, lastUntil, MINUTE, SECOND } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import { tearDownsOf } from '../containers/tearDowns.ts';
+import { hasForeignText } from '../causes/findCause.ts';
+import { causeOf } from '../signals/causeOf.ts';
+import { containersOf } from '../signals/containers.ts';
+import { type Seen, seenIn } from '../checks/hypothesis.ts';
+import { type Failure, isOfLostProcess } from '../signals/failures.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, byTime, firstAfter, isWithin, lastUntil, MINUTE, SECOND } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { tearDownsOf } from './tearDowns.ts';
 import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
 import { wereCut } from '../ordering/cuts.ts';
 import { termBefore } from '../ordering/terms.ts';
-import type { ReadTransaction } from '../../signals/readTransaction.ts';
+import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { backlogsOf, type Lag, lagsOf } from './lags.ts';
-import { APART_MS, BRIEF_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../durations.ts';
+import { APART_MS, BRIEF_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
 import { gatewayCutsOf } from './submissions.ts';
-import { seenAt } from './faultOf.ts';
+import { seenAt } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],

@@ -1,6 +1,6 @@
 import type { LeaderTerm } from '#trace/topology/summaries.ts';
-import type { Period } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import type { Period } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
 
 export const termsOf = ({ evidence }: Timeline, channel: string): LeaderTerm[] =>
   evidence.network.leaders(channel).filter(({ kind }) => kind === 'consensus');

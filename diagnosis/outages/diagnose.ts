@@ -1,11 +1,11 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import { OBSERVED_STATES } from './observedStates.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import { BASES, caseOf, type Diagnosis } from './outageCase.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES } from './outageTexts.ts';
 import { REPORTED_FAULTS } from './reportedFaults.ts';
-import { timeValue } from '../../signals/time.ts';
+import { timeValue } from '../signals/time.ts';
 
 const isContradicted = ({ against = [] }: Diagnosis): boolean => against.length > 0;
 

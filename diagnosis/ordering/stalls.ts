@@ -1,12 +1,12 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { uniqueIds } from '../hypothesis.ts';
-import { between, durationValue, isWithin, lastUntil } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import { uniqueIds } from '../checks/hypothesis.ts';
+import { between, durationValue, isWithin, lastUntil } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { type Cut, cutsOf, isDuring } from './cuts.ts';
 import { termBefore } from './terms.ts';
-import { IN_FLIGHT_MS, STALL_MS } from '../durations.ts';
+import { IN_FLIGHT_MS, STALL_MS } from '../checks/durations.ts';
 
 const TEXTS = defineTexts('incident.stall', {
   stood: ['The channel {channel} ordered no transactions for {time}.', '通道 {channel} 曾有 {time} 未对任何交易排序。'],

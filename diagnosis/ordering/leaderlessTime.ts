@@ -1,24 +1,15 @@
 import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import { absorb, type Hypothesis } from '../hypothesis.ts';
-import { isOfCuts } from './cutIncidents.ts';
-import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from './noLeader.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { absorb, type Hypothesis } from '../checks/hypothesis.ts';
+import { isOfCuts } from '../checks/ordering/cutIncidents.ts';
+import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from '../checks/ordering/noLeader.ts';
 import { didLeaderKeepQuorum, orderedNothing } from './stalls.ts';
 import { gapAround } from './terms.ts';
-import { unansweredSubmissions } from '../nodes/submissions.ts';
-import { SETTLING_MS, STALL_MS } from '../durations.ts';
-import {
-  between,
-  durationValue,
-  endOf,
-  lastUntil,
-  laterEnd,
-  type Period,
-  runsBy,
-  timeValue,
-} from '../../signals/time.ts';
+import { unansweredSubmissions } from '../outages/submissions.ts';
+import { SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { between, durationValue, endOf, lastUntil, laterEnd, type Period, runsBy, timeValue } from '../signals/time.ts';
 
 const TEXTS = defineTexts('incident.consequence', {
   noLeader: [

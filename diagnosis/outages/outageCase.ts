@@ -1,14 +1,14 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
-import type { Cause } from '../../causes/cause.ts';
-import { causeOf } from '../../signals/causeOf.ts';
-import type { Report } from '../../signals/reports.ts';
-import { runsOf, SECOND, timeValue } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import type { Hypothesis } from '../hypothesis.ts';
+import type { Cause } from '../causes/cause.ts';
+import { causeOf } from '../signals/causeOf.ts';
+import type { Report } from '../signals/reports.ts';
+import { runsOf, SECOND, timeValue } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, TITLES } from './outageTexts.ts';
-import { IN_FLIGHT_MS } from '../durations.ts';
+import { IN_FLIGHT_MS } from '../checks/durations.ts';
 
 /** What a diagnosis is based on, from the least direct evidence to the most direct. */
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;

@@ -2,11 +2,11 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { memoised } from '#base/memoised.ts';
 import { nameOf } from '#trace/findings/wording.ts';
 import { nameOf as commonNameOf } from '#trace/topology/nodeGroups.ts';
-import { readMessage } from '../../signals/readMessage.ts';
-import type { Report } from '../../signals/reports.ts';
-import { between, SECOND } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import { SETTLING_MS } from '../durations.ts';
+import { readMessage } from '../signals/readMessage.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, SECOND } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { SETTLING_MS } from '../checks/durations.ts';
 
 export interface Removal {
   readonly at: number;

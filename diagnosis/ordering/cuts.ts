@@ -1,10 +1,10 @@
 import { memoised } from '#base/memoised.ts';
-import type { Report } from '../../signals/reports.ts';
-import { between, endOf, firstAfter, isWithin, lastUntil, runsBy, SECOND } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, endOf, firstAfter, isWithin, lastUntil, runsBy, SECOND } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
 import { consentersOf } from './consenters.ts';
-import { APART_MS, REPORT_HOLDS_MS } from '../durations.ts';
-import type { Link } from '../nodes/links.ts';
+import { APART_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
+import type { Link } from '../checks/nodes/links.ts';
 
 /**
  * Two of FTL's BFT consenters each report that the other does not respond. Both were therefore running, and their connection was broken.

@@ -1,14 +1,14 @@
-import { isOfLostProcess } from '../../signals/failures.ts';
-import { between, endOf, firstAfter, isWithin, lastUntil, type Period, SECOND } from '../../signals/time.ts';
-import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
-import { wasStoppedAlone } from '../containers/tearDowns.ts';
+import { isOfLostProcess } from '../signals/failures.ts';
+import { between, endOf, firstAfter, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
+import type { NodeHistory, Timeline } from '../signals/timeline.ts';
+import { wasStoppedAlone } from './tearDowns.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { cutsOf, wereCut } from '../ordering/cuts.ts';
-import type { ReadTransaction } from '../../signals/readTransaction.ts';
+import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { type Lag, workOutsideLog } from './lags.ts';
 import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
-import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../durations.ts';
+import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../checks/durations.ts';
 
 /** A period in which one node did not work, from the first symptom until the proof that it works again. */
 export interface Outage extends Period, Readonly<ReturnType<typeof byOrigin>> {

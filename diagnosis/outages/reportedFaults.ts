@@ -1,13 +1,13 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { causeOf } from '../../signals/causeOf.ts';
-import { explained, seenIn } from '../hypothesis.ts';
-import type { Report } from '../../signals/reports.ts';
-import { between, byTime, firstAfter, lastUntil, SECOND, timeValue } from '../../signals/time.ts';
+import { causeOf } from '../signals/causeOf.ts';
+import { explained, seenIn } from '../checks/hypothesis.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, byTime, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
 import { channelStopsOf } from './channelStops.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { hasLostChannel } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
-import { BRIEF_MS } from '../durations.ts';
+import { BRIEF_MS } from '../checks/durations.ts';
 
 /** Explanations based on the node's own reports. */
 export const REPORTED_FAULTS = [fullDisk, expiredCertificate, lostDatabase, crashed, stoppedChannel, lostChannel];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readMessage } from '../../signals/readMessage.ts';
-import type { Outage } from '../nodes/outages.ts';
-import type { ReadTransaction } from '../../signals/readTransaction.ts';
+import { readMessage } from '../signals/readMessage.ts';
+import type { Outage } from '../outages/outages.ts';
+import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { fitOfLateDelivery, fitOfOrderer } from './orderingFit.ts';
 
 const outageAfter = (symptom: object) =>

@@ -1,11 +1,11 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { memoised } from '#base/memoised.ts';
-import { observedUntil } from '../../signals/containers.ts';
-import type { OrderedBlock } from '../../signals/channelBlocks.ts';
+import { observedUntil } from '../signals/containers.ts';
+import type { OrderedBlock } from '../signals/channelBlocks.ts';
 import { consentersOf } from '../ordering/consenters.ts';
-import { between, lastUntil } from '../../signals/time.ts';
-import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
-import { BRIEF_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../durations.ts';
+import { between, lastUntil } from '../signals/time.ts';
+import type { NodeHistory, Timeline } from '../signals/timeline.ts';
+import { BRIEF_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
 
 /** Consecutive blocks that a node wrote or committed late, or not at all. */
 export interface Lag {

@@ -1,13 +1,13 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import { EXITS } from '#trace/record/nodeEvents.ts';
-import { containersOf } from '../../signals/containers.ts';
-import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../../signals/time.ts';
-import type { NodeHistory, Timeline, Work } from '../../signals/timeline.ts';
+import { containersOf } from '../signals/containers.ts';
+import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../signals/time.ts';
+import type { NodeHistory, Timeline, Work } from '../signals/timeline.ts';
 import { wereCut } from '../ordering/cuts.ts';
 import { channelStopsOf, retiredAt, stoppedUntil } from './channelStops.ts';
 import { byOrigin, type Symptom } from './symptoms.ts';
-import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
-import type { Report } from '../../signals/reports.ts';
+import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../checks/durations.ts';
+import type { Report } from '../signals/reports.ts';
 
 /** The proof that a node works again. */
 export interface Recovery {

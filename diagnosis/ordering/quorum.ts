@@ -1,14 +1,14 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { absorb, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import { between, endOf, firstAfter, isWithin, MINUTE, type Period, SECOND, timeValue } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
-import type { NodeHypothesis } from '../nodes/nodeIncidents.ts';
-import type { Symptom } from '../nodes/symptoms.ts';
+import { absorb, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import { between, endOf, firstAfter, isWithin, MINUTE, type Period, SECOND, timeValue } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
+import type { Symptom } from '../outages/symptoms.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
-import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../durations.ts';
-import { theOnly } from '../nodes/faultOf.ts';
+import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
+import { theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.quorum', {
   title: ['Nothing can be ordered on {channel}: the quorum is lost', '通道 {channel} 无法排序：已失去法定人数'],
