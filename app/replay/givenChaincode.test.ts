@@ -7,7 +7,7 @@ import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { packChaincode, placeOf } from './givenChaincode.ts';
 
-const PACKAGE = readFileSync(vectorPath('user-files', 'basic.tar.gz'));
+const PACKAGE = readFileSync(vectorPath('user-reports', 'replay-from-package', 'basic.tar.gz'));
 const { code, metadataBytes } = await parsePackage(PACKAGE);
 const SERVICE = await createPackage({ label: 'basic', type: 'ccaas', connection: { address: 'basic.example:9999' } });
 const folder = temporaryFolder();

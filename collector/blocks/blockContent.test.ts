@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { blockFormOf } from './blockContent.ts';
 import { decodeBlock } from './blockSource.ts';
@@ -40,9 +39,9 @@ describe('a block', () => {
   });
 
   it("reads a system channel's block that creates a channel from JSON", () => {
-    const records = decodeBlock(gunzipSync(readFileSync(vectorPath('user-files', 'system-channel_1.json.gz')))).map(
-      ({ record }) => record.ftl,
-    );
+    const records = decodeBlock(
+      readFileSync(vectorPath('user-reports', 'system-channel-block-as-json', 'system-channel_1.json')),
+    ).map(({ record }) => record.ftl);
     expect(records.find(({ point }) => point === 'block.header')).toMatchObject({
       channel: 'system-channel',
       block: { number: 1 },

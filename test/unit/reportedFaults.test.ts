@@ -1,25 +1,41 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { expect, test, vi } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { explainCommand } from '#app/cli/commands/explain.ts';
+import { importCommand } from '#app/cli/commands/import.ts';
 import { statusCommand } from '#app/cli/commands/status.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
 interface Case {
-  readonly args: readonly ['status' | 'explain', ...string[]];
+  readonly args: readonly [keyof typeof COMMANDS, ...string[]];
   readonly stdin?: string;
   readonly holds: readonly string[];
   readonly lacks: readonly string[];
 }
 
-const COMMANDS = { status: statusCommand, explain: explainCommand };
-const NAMES = readdirSync(vectorPath('reported-faults')).filter((name) => name !== 'README.md');
+const COMMANDS = { status: statusCommand, explain: explainCommand, import: importCommand };
+const readJson = (...path: string[]): unknown => JSON.parse(readFileSync(vectorPath(...path), 'utf8'));
+const CASES = [
+  ...readdirSync(vectorPath('reported-faults'))
+    .filter((name) => name !== 'README.md')
+    .map((name) => [`reported-faults/${name}`, readJson('reported-faults', name, 'case.json') as Case] as const),
+  // A replay installs packages from a registry. `givenChaincode.test.ts` reads the package of that case.
+  ...(readJson('user-reports', 'cases.json') as (Case & { name: string })[])
+    .filter(({ args }) => String(args[0]) !== 'replay')
+    .map((one) => [`user-reports/${one.name}`, one] as const),
+];
+const stores = temporaryFolder();
+afterAll(stores.remove);
 
 /** Standard output, then standard error. The command runs in this process, because starting one takes longer than a case. */
-async function outputOf(folder: string, { args: [command, ...files], stdin }: Case): Promise<string> {
-  const args =
-    stdin === undefined ? files.map((file) => join(folder, file)) : [readFileSync(join(folder, stdin), 'utf8')];
+async function outputOf(folder: string, { args: [command, ...words], stdin }: Case): Promise<string> {
+  const args = [
+    ...words.map((word) => (existsSync(join(folder, word)) ? join(folder, word) : word)),
+    ...(stdin === undefined ? [] : [readFileSync(join(folder, stdin), 'utf8')]),
+    ...(command === 'import' ? ['--store', `sqlite:${join(stores.path, `${basename(folder)}.db`)}`] : []),
+  ];
   const { exitCode } = process;
   const writes = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
   try {
@@ -37,9 +53,8 @@ async function outputOf(folder: string, { args: [command, ...files], stdin }: Ca
   }
 }
 
-test.each(NAMES)('diagnoses the reported fault %s correctly', async (name) => {
-  const folder = vectorPath('reported-faults', name);
-  const expected = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Case;
+test.each(CASES)('answers %s correctly', async (name, expected) => {
+  const folder = vectorPath(name);
   const output = await outputOf(folder, expected);
   const matches = (pattern: string) => new RegExp(pattern, 'i').test(output);
   expect(expected.holds.filter(matches), output).toEqual(expected.holds);
