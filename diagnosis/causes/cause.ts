@@ -10,6 +10,8 @@ export interface Cause extends KnownCause {
   readonly releases: Text | null;
   /** The cause is a known defect of Fabric, and the node's release does not rule it out. */
   readonly isDefect: boolean;
+  readonly isAmbiguous: boolean;
+  readonly isRoutine: boolean;
   /** The kind of incident that the message indicates. Null if it concerns only one request, such as an error that a chaincode returned. */
   readonly incident: IncidentKind | null;
   /** The values extracted from the message, such as `address`, `chaincode`, `channel`, `msp` and `limit`. */

@@ -56,6 +56,8 @@ function compile(id: string, entry: CauseEntry) {
     rank: RANKS.indexOf(rank),
     isSymptom: RANKS.indexOf(rank) <= RANKS.indexOf('symptom'),
     isOfChaincode: entry.isOfChaincode === true,
+    isAmbiguous: entry.isAmbiguous ?? RANKS.indexOf(rank) <= RANKS.indexOf('connection'),
+    isRoutine: entry.isRoutine === true,
     incident,
     title: writerOf(id, 'title', entry.title),
     cause: writerOf(id, 'cause', entry.cause),
@@ -217,6 +219,8 @@ function causeOf(entry: Compiled, match: Pick<RegExpExecArray, 'groups'>, text: 
     releases: joined(defect?.releases, entry.releases?.(values), ...possibleDefects(null)),
     isDefect: defect !== undefined,
     isSymptom: entry.isSymptom,
+    isAmbiguous: entry.isAmbiguous,
+    isRoutine: entry.isRoutine,
     incident: entry.incident,
     values,
   };

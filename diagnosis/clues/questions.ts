@@ -1,3 +1,4 @@
 import type { Question } from './clue.ts';
+import { newMessages } from './newMessages.ts';
 
-export const QUESTIONS: Readonly<Record<string, Question>> = {};
+export const QUESTIONS: Readonly<Record<string, Question>> = { newMessages };

@@ -175,6 +175,7 @@ export const CHANNELS: Subject = {
     },
     channel_exists: {
       patterns: [/cannot join: channel already exists/],
+      isRoutine: true,
       example: 'Status: 405 {"error": "cannot join: channel already exists"}',
       title: ['The orderer has already joined the channel', '排序节点已加入该通道'],
       cause: [
@@ -271,6 +272,7 @@ export const CHANNELS: Subject = {
     block_not_found: {
       patterns: [/(?:can't read the block: &\{|got status: &\{|deliver completed with status \(|cause was: )NOT_FOUND/],
       rank: 'general',
+      isRoutine: true,
       example: "Error: can't read the block: &{NOT_FOUND}",
       title: ['The node does not have the channel or the block', '节点没有该通道或区块'],
       cause: [

@@ -16,6 +16,7 @@ export const CLIENTS: Subject = {
         /Commit timeout for \S+ in/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example: 'Error: timed out waiting for txid on all peers',
       title: ['The client did not receive the commit status', '客户端未得知交易结果'],
       cause: [
@@ -36,6 +37,7 @@ export const CLIENTS: Subject = {
         /Discovery (?:status|Server Status) Code: .*?access denied/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example: 'DiscoveryService: trade error: access denied',
       title: ['The discovery service refused the client', '服务发现拒绝了客户端'],
       cause: [

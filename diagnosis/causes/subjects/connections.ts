@@ -167,6 +167,7 @@ export const CONNECTIONS: Subject = {
     },
     too_many_pings: {
       patterns: [/too_many_pings/, /excess pings/],
+      isRoutine: true,
       example:
         'Client received GoAway with error code ENHANCE_YOUR_CALM and debug data equal to ASCII "too_many_pings"',
       title: ['Keepalive pings are too frequent', 'keepalive 探测过于频繁'],

@@ -30,6 +30,7 @@ export const ENDORSEMENT: Subject = {
       ],
       rank: 'general',
       incident: 'misconfiguration',
+      isAmbiguous: true,
       example:
         '9 FAILED_PRECONDITION: no combination of peers can be derived which satisfy the endorsement policy: no peer combination can satisfy the endorsement policy',
       title: ['The known peers cannot satisfy the endorsement policy', '已知节点无法满足背书策略'],
@@ -60,6 +61,7 @@ export const ENDORSEMENT: Subject = {
         /proposal responses have \d+ inconsistent groups/,
         /ENDORSEMENT_MISMATCH|responses from endorsers do not match/,
       ],
+      isAmbiguous: true,
       example: '10 ABORTED: failed to collect enough transaction endorsements: ProposalResponsePayloads do not match',
       title: ['The endorsers returned different results', '背书节点返回了不同的结果'],
       cause: [
@@ -99,6 +101,7 @@ export const ENDORSEMENT: Subject = {
         /Peer \S+ is not running chaincode/,
       ],
       incident: 'chaincode_unavailable',
+      isAmbiguous: true,
       example: '9 FAILED_PRECONDITION: no peers available to evaluate chaincode basic in channel trade',
       title: ['No suitable peer has the chaincode', '没有合适的节点装有该链码'],
       cause: [
@@ -162,6 +165,7 @@ export const ENDORSEMENT: Subject = {
         /orderers (?:is nil|not set)/,
       ],
       incident: 'misconfiguration',
+      isAmbiguous: true,
       example: '14 UNAVAILABLE: no orderer nodes available',
       title: ['No orderer is known', '没有已知的排序节点'],
       cause: [
@@ -202,6 +206,7 @@ export const ENDORSEMENT: Subject = {
     endorsement_timeout: {
       patterns: [/endorsement timeout expired/, /evaluate timeout expired/, /(?:Endorse|Evaluate) call timed out/],
       rank: 'general',
+      isAmbiguous: true,
       example: '4 DEADLINE_EXCEEDED: endorsement timeout expired while collecting first endorsement',
       title: ['An endorser did not answer in time', '背书节点未及时响应'],
       cause: [
@@ -228,6 +233,7 @@ export const ENDORSEMENT: Subject = {
     },
     endorsers_down: {
       patterns: [/due to unavailability of peers: \[(?<peers>[^\]]+)\]/],
+      isAmbiguous: true,
       example:
         'failed to select a set of endorsers that satisfy the endorsement policy due to unavailability of peers: [peer0.org2.example.com:9051]',
       title: ['The gateway cannot reach required endorsers', '网关无法连接所需的背书节点'],
@@ -256,6 +262,7 @@ export const ENDORSEMENT: Subject = {
     },
     transaction_running: {
       patterns: [/txid: \S+\(\S*\) exists/],
+      isRoutine: true,
       example: 'failed to execute transaction 5e0cf7bd: error sending: txid: 5e0cf7bd(trade) exists',
       title: ['The chaincode is already executing this transaction', '链码已在执行此交易'],
       cause: [

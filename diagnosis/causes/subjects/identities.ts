@@ -116,6 +116,7 @@ export const IDENTITIES: Subject = {
     creator_refused: {
       patterns: [/access denied: channel \[[^\]]*\] creator org \[(?<msp>[^\]]*)\]/],
       rank: 'general',
+      isAmbiguous: true,
       example: 'error validating proposal: access denied: channel [trade] creator org [Org1MSP]',
       title: ['The peer did not accept the caller’s identity', '节点未接受调用者的身份'],
       cause: [
@@ -144,6 +145,7 @@ export const IDENTITIES: Subject = {
     },
     false_expiry_warning: {
       patterns: [/expires in less than -2562047h/],
+      isRoutine: true,
       example:
         'Certificate of orderer2 from orderer2:7050 for channel grain expires in less than -2562047h47m16.854775808s',
       title: ['A false warning about a certificate', '关于证书的误报'],
@@ -161,6 +163,7 @@ export const IDENTITIES: Subject = {
         /certificate (?:expires within|will expire within one week)/,
         /Certificate of .*? expires in less than/,
       ],
+      isRoutine: true,
       example: 'The server TLS certificate will expire within one week',
       title: ['A certificate expires soon', '证书即将过期'],
       cause: ['Once the certificate has expired, other nodes refuse it.', '证书过期后，其他节点将拒绝它。'],
@@ -186,6 +189,7 @@ export const IDENTITIES: Subject = {
     creator_malformed: {
       patterns: [/creator org unknown, creator is malformed/],
       rank: 'general',
+      isAmbiguous: true,
       example: 'error validating proposal: access denied: channel [trade] creator org unknown, creator is malformed',
       title: ['The peer does not recognise the caller’s identity', '节点无法识别调用者的身份'],
       cause: [
@@ -301,6 +305,7 @@ export const IDENTITIES: Subject = {
         /Got error &\{FORBIDDEN/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example: "Error: can't read the block: &{FORBIDDEN}",
       title: ['The caller may not read the channel', '调用者无权读取该通道'],
       cause: [

@@ -144,6 +144,7 @@ export const LEDGER: Subject = {
     },
     already_joined: {
       patterns: [/ledger \[(?<channel>[^\]]+)\] already exists with state/, /LedgerID already exists/],
+      isRoutine: true,
       example: 'cannot create ledger from genesis block: ledger [trade] already exists with state [ACTIVE]',
       title: ['The peer has already joined the channel', '节点已加入该通道'],
       cause: [
@@ -158,6 +159,7 @@ export const LEDGER: Subject = {
     },
     not_in_ledger: {
       patterns: [/no such (?:transaction ID|block (?:number|hash)) \[[^\]]*\] in index/, /Entry not found in index/],
+      isRoutine: true,
       example: 'Failed to get transaction with id 5e0cf7bd, error no such transaction ID [5e0cf7bd] in index',
       title: ['The peer’s ledger lacks the transaction or block', '节点的账本中没有该内容'],
       cause: [

@@ -122,6 +122,7 @@ export const LIFECYCLE: Subject = {
         /chaincode already successfully installed/,
         /attempted to redefine uncommitted sequence \(\d+\) for namespace \S+ with unchanged content/,
       ],
+      isRoutine: true,
       example: "chaincode already successfully installed (package ID 'basic_1.0:e27b8b3a')",
       title: ['This step was already done', '此步骤已完成'],
       cause: [

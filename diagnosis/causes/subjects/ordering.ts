@@ -23,6 +23,7 @@ export const ORDERING: Subject = {
     no_raft_leader: {
       patterns: [/no Raft leader/, /No leader is present, cluster size is \d+/],
       rank: 'general',
+      isAmbiguous: true,
       example: 'got unexpected status: SERVICE_UNAVAILABLE -- no Raft leader',
       title: ['The orderer knows no Raft leader', '排序节点没有 Raft 领导者'],
       cause: [
@@ -36,6 +37,7 @@ export const ORDERING: Subject = {
     },
     raft_quorum_inactive: {
       patterns: [/stepped down to follower since quorum is not active/],
+      isAmbiguous: true,
       example: '2 stepped down to follower since quorum is not active',
       title: ['The Raft leader lost its quorum', 'Raft 领导者失去了法定人数'],
       cause: [
@@ -54,6 +56,7 @@ export const ORDERING: Subject = {
         /SERVICE_UNAVAILABLE,? (?:info=|-- )(?:EOF|aborted)/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example: 'rejected by Order: timed out (7s) waiting on forwarding to 3',
       title: ['An orderer could not forward a transaction to the leader', '排序节点无法将交易转发给领导者'],
       cause: [
@@ -91,6 +94,7 @@ export const ORDERING: Subject = {
         /Got error &\{SERVICE_UNAVAILABLE/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example: 'received bad status SERVICE_UNAVAILABLE from orderer',
       title: ['The orderer is not delivering blocks', '排序节点目前不分发区块'],
       cause: [
@@ -105,6 +109,7 @@ export const ORDERING: Subject = {
     bft_quorum_missed: {
       patterns: [/insufficient number of orderers could successfully process transaction/],
       rank: 'general',
+      isAmbiguous: true,
       example: 'insufficient number of orderers could successfully process transaction to satisfy quorum requirement',
       title: ['Too few BFT orderers accepted the transaction', '接受交易的 BFT 排序节点太少'],
       cause: [
@@ -131,6 +136,7 @@ export const ORDERING: Subject = {
     },
     bft_leader_silent: {
       patterns: [/Heartbeat timeout (?:\(\S+\) from \d+ )?expired/, /leader-forwarding timeout expired/],
+      isAmbiguous: true,
       example: 'Heartbeat timeout expired, complaining about leader: 1',
       title: ['A BFT orderer complains about its leader', 'BFT 排序节点对其领导者提出异议'],
       cause: [
@@ -200,6 +206,7 @@ export const ORDERING: Subject = {
     submit_timeout: {
       patterns: [/submit timeout expired while broadcasting/, /Submit call timed out while broadcasting/],
       rank: 'general',
+      isAmbiguous: true,
       example: '4 DEADLINE_EXCEEDED: submit timeout expired while broadcasting to ordering service',
       title: ['The ordering service did not answer in time', '排序服务未及时响应'],
       cause: [
@@ -300,6 +307,7 @@ export const ORDERING: Subject = {
         /Failed to reach implicit threshold of \d+ sub-policies, required \d+ remaining: permission denied/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example:
         "FORBIDDEN -- implicit policy evaluation failed - 0 sub-policies were satisfied, but this policy requires 1 of the 'Writers' sub-policies to be satisfied: permission denied",
       title: ['The signer may not write to the channel', '签名者无权写入该通道'],
@@ -316,6 +324,7 @@ export const ORDERING: Subject = {
       patterns: [
         /expected block number is \[(?<expected>\d+)\] but actual block number inside block is \[(?<actual>\d+)\]/,
       ],
+      isAmbiguous: true,
       example: 'could not be verified: expected block number is [113] but actual block number inside block is [112]',
       title: ['A block arrived out of sequence', '区块未按顺序到达'],
       cause: [
@@ -438,6 +447,7 @@ export const ORDERING: Subject = {
     },
     bft_request_known: {
       patterns: [/failed to submit request: request already (?:exists|processed)/],
+      isRoutine: true,
       example: 'SERVICE_UNAVAILABLE -- failed to submit request: request already exists',
       title: ['The BFT orderer already has the transaction', 'BFT 排序节点已有该交易'],
       cause: [
@@ -452,6 +462,7 @@ export const ORDERING: Subject = {
     },
     delivery_given_up: {
       patterns: [/attempted to retry block delivery for more than/],
+      isAmbiguous: true,
       example:
         'attempted to retry block delivery for more than peer.deliveryclient.reconnectTotalTimeThreshold duration 1h0m0s, giving up',
       title: ['The peer gave up reaching the orderers', '节点已放弃连接排序节点'],
@@ -466,6 +477,7 @@ export const ORDERING: Subject = {
     },
     block_censorship: {
       patterns: [/Block censorship detected/, /Censorship suspicion/],
+      isAmbiguous: true,
       example: 'Block censorship detected, block source endpoint: Address: orderer2:7050',
       title: ['An orderer did not deliver a block that others have', '排序节点未分发其他节点已有的区块'],
       cause: [
@@ -483,6 +495,7 @@ export const ORDERING: Subject = {
         /Seen \d+ votes for digest \S+ in view \d+, sequence \d+ but I am in view/,
         /Syncing since the follower with seq \d+ is behind the leader/,
       ],
+      isAmbiguous: true,
       example: 'Syncing since the follower with seq 12 is behind the leader for the last 10 ticks',
       title: ['A BFT orderer is behind the others', 'BFT 排序节点落后于其他节点'],
       cause: [

@@ -36,6 +36,7 @@ export const PRIVATE_DATA: Subject = {
         /fetch missing items from different peers/,
         /Failed to reconcile missing private info/,
       ],
+      isAmbiguous: true,
       example: 'Do not know any peer in the channel( trade ) that matches the policies , aborting',
       title: ['A peer could not fetch private data', '节点无法获取私有数据'],
       cause: [
@@ -100,6 +101,7 @@ export const PRIVATE_DATA: Subject = {
     },
     private_data_missing: {
       patterns: [/private data matching public hash version is not available/],
+      isAmbiguous: true,
       example:
         'GET_STATE failed: transaction ID: 5e0cf7bd: private data matching public hash version is not available. Public hash version = {BlockNum: 9, TxNum: 0}, Private data version = <nil>',
       title: ['The peer has only the hash of the private data', '节点只有私有数据的哈希'],
@@ -118,6 +120,7 @@ export const PRIVATE_DATA: Subject = {
         /Failed disseminating private RWSet/,
         /Requested to send to at least \d+ peers, but know only of \d+ suitable peers/,
       ],
+      isAmbiguous: true,
       example:
         'failed to distribute private collection, txID 5e0cf7bd, channel trade: Failed disseminating 1 out of 2 private dissemination plans',
       title: ['Too few peers confirmed the private data', '确认收到私有数据的节点太少'],
@@ -261,6 +264,7 @@ export const PRIVATE_DATA: Subject = {
     },
     gossip_peer_silent: {
       patterns: [/Haven't heard from \[[\d ]+\] for/],
+      isAmbiguous: true,
       example: "Haven't heard from [179 216 220 135] for 27.4s",
       title: ['A peer no longer hears from another', '节点不再收到另一个节点的消息'],
       cause: [

@@ -10,6 +10,7 @@ export const VALIDATION: Subject = {
         /invalidation due to (?:hash )?version mismatch/,
         /(?:invalid transaction event\. Transaction ID \w+ status|submit tran?saction with status code:) 11\b/,
       ],
+      isRoutine: true,
       example: 'Transaction 2f72cee4 failed to commit with status code 11 (MVCC_READ_CONFLICT)',
       title: ['Another transaction changed a key first', '另一笔交易先修改了某个键'],
       cause: [
@@ -27,6 +28,7 @@ export const VALIDATION: Subject = {
         /(?:commit with status code:?|[\da-f]{8} code) 12\b/,
         /(?:invalid transaction event\. Transaction ID \w+ status|submit tran?saction with status code:) 12\b/,
       ],
+      isRoutine: true,
       example: 'transaction invalidated with status (PHANTOM_READ_CONFLICT)',
       title: ['Another transaction changed a range of keys first', '另一笔交易先修改了某个键范围'],
       cause: [
@@ -47,6 +49,7 @@ export const VALIDATION: Subject = {
         /(?:invalid transaction event\. Transaction ID \w+ status|submit tran?saction with status code:) 10\b/,
       ],
       rank: 'general',
+      isAmbiguous: true,
       example: 'transaction invalidated with status (ENDORSEMENT_POLICY_FAILURE)',
       title: ['The endorsements do not satisfy the policy', '背书不满足策略'],
       cause: [
@@ -60,6 +63,7 @@ export const VALIDATION: Subject = {
     },
     duplicate_transaction: {
       patterns: [/DUPLICATE_TXID/, /duplicate transaction found/, /commit with status code:? 9\b/],
+      isRoutine: true,
       example: 'marked as invalid by committer. Reason code [DUPLICATE_TXID]',
       title: ['The transaction ID was used before', '该交易 ID 已被使用'],
       cause: [
