@@ -58,3 +58,19 @@ test('names the columns of ended incidents only on a terminal', () => {
   expect(heading.indexOf('INCIDENT')).toBe(line.indexOf(ENDED.title));
   expect(drawIncidents([ENDED], null, PLAIN)).toBe(`Ended incidents (UTC):\n${line}\n`);
 });
+
+test('lists all clues of one incident, and only the first clue in the status unless the cause quotes it', () => {
+  const seen = INCIDENT_EXAMPLE.evidence[0]!;
+  const clues = [
+    { ...seen, type: 'change', message: 'It restarted.' },
+    { ...seen, type: 'metric', message: 'It got slow.' },
+  ] as const;
+  const incident = { ...INCIDENT_EXAMPLE, clues };
+  const statusWith = (cause: string) => drawStatus({ ...STATUS_EXAMPLE, open: [{ ...incident, cause }] }, PLAIN);
+  expect(drawIncident(incident, null, PLAIN)).toContain(
+    '  1. 00:20:41  change   It restarted.\n  2. 00:20:41  metric   It got slow.',
+  );
+  expect(drawIncident(incident, null, PLAIN)).not.toContain('First clue');
+  expect(statusWith('Calls fail.')).toContain('  First clue    It restarted.\n  Transactions');
+  expect(statusWith('Calls fail. It restarted.')).not.toContain('First clue');
+});

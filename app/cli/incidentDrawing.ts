@@ -105,14 +105,18 @@ export function drawIncidents(unsafe: readonly IncidentSummaryJson[], at: string
   ]);
 }
 
-/** One incident with its evidence. */
+/** One incident with its clues and evidence. */
 export function drawIncident(unsafe: IncidentJson, at: string | null, drawing: Drawing): string {
   const incident = terminalTexts(unsafe);
   const sources = incident.evidence.map(({ node }) => (node === null ? 'blocks' : nameOf(node)));
   const width = Math.max(0, ...sources.map(({ length }) => length));
-  const { accusation, ...summary } = incident;
+  const { accusation, clues, ...summary } = incident;
   return asText([
-    incidentLines(summary, at, painter(drawing)),
+    incidentLines({ ...summary, clues: [] }, at, painter(drawing)),
+    titled(
+      'Clues, the best match first (UTC):',
+      clues.map(({ type, at: time, message }, n) => `  ${n + 1}. ${time.slice(11, 19)}  ${type.padEnd(7)}  ${message}`),
+    ),
     ...(accusation?.proof ? proofSections(accusation.proof) : []),
     titled(
       'Evidence (UTC):',
@@ -150,10 +154,12 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: P
   const period = to === null ? `since ${secondOf(from)} UTC` : `${secondOf(from)} to ${secondOf(to)} UTC`;
   const duration = durationOf(incident, at);
   const place = placeText(incident.place);
+  const clue = incident.clues[0]?.message ?? '';
   const fields = {
     When: `${period}${duration === '' ? '' : ` (${duration})`}${channel === null ? '' : `, channel ${channel}`}`,
     Where: place === null ? '' : english(place),
     [CAUSE_LABELS[incident.certainty]]: cause,
+    'First clue': cause.includes(clue) ? '' : clue,
     Proof: incident.accusation?.proof ? `ftl incidents ${id} shows the proof and how to verify it` : '',
     Transactions: impactOf(incident),
     'What to do': remedy,

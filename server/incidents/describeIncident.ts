@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Accusation, Incident } from '#diagnosis/incidents/incident.ts';
+import type { Accusation, Clue, Incident, Observation } from '#diagnosis/incidents/incident.ts';
 import { checkCommands } from '#diagnosis/checks/misbehaviour/checkCommands.ts';
 import { messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -33,6 +33,16 @@ function describeAccusation({ proof, ...accusation }: Accusation) {
   return { ...accusation, proof: proof && { ...proof, commands: checkCommands(proof) } };
 }
 
+function describeObservation({ at, node, text, records }: Observation) {
+  return { at, node, ...messageOf(text), text, records };
+}
+
+const summarizeClue = (clue: Clue) => ({ type: clue.type, ...describeObservation(clue) });
+
+function describeClue({ series, links, ...clue }: Clue) {
+  return { ...summarizeClue(clue), ...(series && { series }), ...(links && { links }) };
+}
+
 export function currentAcknowledgement(acknowledgements: Acknowledgements, subject: FindingSubject) {
   const entry = acknowledgements.get(textOfSubject(subject))?.valid.at(-1);
   return entry ? { at: entry.at, by: entry.by, verified: entry.verified, note: entry.note ?? null } : null;
@@ -55,19 +65,19 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     relapses,
     transactions,
     ...inLanguages({ title, cause, remedy }),
+    clues: incident.clues?.slice(0, 1).map(summarizeClue) ?? [],
     acknowledgement: currentAcknowledgement(acknowledgements, { type: 'incident', id }),
   };
 }
 
 /** Converts an incident to the JSON of the API and the command line. */
 export function describeIncident(incident: Incident, acknowledgements: Acknowledgements): IncidentJson {
-  const { evidence, lanes, blockTimes } = incident;
+  const { clues = [], evidence, lanes, blockTimes } = incident;
   return {
     ...summarizeIncident(incident, acknowledgements),
     ...(incident.isWithdrawn && { isWithdrawn: true }),
-    evidence: evidence.map(({ at, node, text, records }) =>
-      Object.assign({ at, node }, messageOf(text), { text, records }),
-    ),
+    clues: clues.map(describeClue),
+    evidence: evidence.map(describeObservation),
     lanes,
     blockTimes,
   };

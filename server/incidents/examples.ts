@@ -42,6 +42,7 @@ const SUMMARY: IncidentSummaryJson = {
   },
   relapses: 0,
   transactions: { lost: 0, rejected: 22, invalid: 0, delayed: 1 },
+  clues: [],
   acknowledgement: null,
 };
 

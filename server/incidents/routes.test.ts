@@ -44,6 +44,24 @@ const QUORUM = exampleIncident('quorum', {
   transactions: { lost: 1, rejected: 1, invalid: 0, delayed: 0 },
   evidence: [line(PEER1, 'own line'), line(ORDERER, 'secret line'), line(PEER1, 'channel private has stopped')],
 });
+const WITH_CLUES = exampleIncident('clues', {
+  title: said('secret policy'),
+  cause: said(said('secret figure')),
+  remedy: said({ list: ['own line', 'secret error'].map((quote) => ({ quote, by: PEER1 })) }),
+  clues: [
+    { ...line(PEER1, ''), type: 'metric', series: [PEER1, ORDERER].map((node) => ({ node, points: [[1, 2]] })) },
+    { ...line(ORDERER, ''), type: 'metric', text: said('secret figure') },
+    { ...line(PEER1, 'own line'), type: 'message' },
+    { ...line(PEER1, 'a secret error'), type: 'message', about: { channel, starter: 'Org2MSP' } },
+    { ...line(PEER1, ''), type: 'change', text: said({ list: ['secret policy'] }), about: { channel: 'private' } },
+    { ...line(PEER1, ''), type: 'change', text: said({ list: ['secret setting', 'private'] }) },
+    {
+      ...line(ORDERER, 'secret line'),
+      type: 'link',
+      links: [PEER1, 'private:7050'].map((to) => ({ from: ORDERER, to })),
+    },
+  ],
+});
 const ENDED = { kind: 'node_down', area: 'peers', from: '2026-11-21T00:01:00Z', to: '2026-11-21T00:02:00Z' } as const;
 const INCIDENTS = [
   QUORUM,
@@ -156,6 +174,28 @@ describe('incidents', () => {
       endedCount: 2,
     });
     await expectProblem(await post('/acknowledgements', 'none'), 404, 'incident_not_found');
+  });
+
+  it('gives an incident all its clues, and the status only the first clue without its series', async () => {
+    report = exampleReport([WITH_CLUES]);
+    const { clues } = await expectAnswer(await get('/incidents/clues'), Incident);
+    expect(clues).toHaveLength(WITH_CLUES.clues!.length);
+    expect(clues[0]?.series).toHaveLength(2);
+    expect((await expectAnswer(await get('/status'), Status)).open[0]?.clues).toEqual([
+      { ...clues[0], series: undefined },
+    ]);
+  });
+
+  it('hides the clues of other organisations and channels, also where a title, cause or remedy quotes them', async () => {
+    report = exampleReport([WITH_CLUES]);
+    const incident = await expectAnswer(await get('/incidents/clues', 'org1'), Incident);
+    expect(JSON.stringify(incident)).not.toMatch(/secret|private/);
+    expect(incident.remedy).toContain('own line');
+    expect(incident.clues).toMatchObject([
+      { type: 'metric', series: [{ node: PEER1 }] },
+      { type: 'message', records: [expect.any(String)] },
+      { type: 'link', records: [], links: [{ to: PEER1 }] },
+    ]);
   });
 
   it('sends a live event when incidents change without a new record', async () => {

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import {
   ACCUSATION_BASES,
   CERTAINTIES,
+  CLUE_TYPES,
   EFFECTS,
   LANE_STATES,
   PARTIES,
@@ -76,6 +77,27 @@ const Accusation = z.object({
   proof: Proof.nullable().describe('Two commit signatures of the suspect for different blocks of one view and number'),
 });
 
+const Observation = z.object({
+  at: z.string(),
+  node: z.string().nullable().describe('The node that reported it or was asked; null for blocks'),
+  message: z.string(),
+  translations: Translations,
+  text: Text,
+  records: z.array(z.string()),
+});
+
+const Clue = Observation.extend({
+  type: z.enum(CLUE_TYPES).describe('A change, a new log message, a deviating metric, or failed links between nodes'),
+  series: z
+    .array(z.object({ node: z.string(), points: z.array(z.array(z.number()).length(2)) }))
+    .optional()
+    .describe('A metric’s values or a message’s counts, as pairs of milliseconds since 1970 and value'),
+  links: z
+    .array(z.object({ from: z.string(), to: z.string() }))
+    .optional()
+    .describe('The links that failed'),
+});
+
 export const IncidentSummary = z.object({
   ...HEAD,
   area: z.enum(AREAS),
@@ -105,6 +127,7 @@ export const IncidentSummary = z.object({
   transactions: z
     .record(z.enum(EFFECTS), z.int())
     .describe('Number of affected transactions that the user may see. `/traces?incident=ID` lists them'),
+  clues: z.array(Clue.omit({ series: true, links: true })).describe('Only the first clue. `/incidents/{id}` has all'),
   acknowledgement: z
     .object({ at: z.string(), by: z.string(), verified: z.boolean(), note: z.string().nullable() })
     .nullable()
@@ -116,16 +139,10 @@ export const Incident = IncidentSummary.extend({
     .literal(true)
     .optional()
     .describe('Present if later evidence does not support the incident. Lists leave it out'),
-  evidence: z.array(
-    z.object({
-      at: z.string(),
-      node: z.string().nullable().describe('The node that reported it or was asked; null for blocks'),
-      message: z.string(),
-      translations: Translations,
-      text: Text,
-      records: z.array(z.string()),
-    }),
-  ),
+  clues: z
+    .array(Clue)
+    .describe('Facts that match the incident’s time and place, the best match first. A clue need not be the cause'),
+  evidence: z.array(Observation),
   lanes: z
     .array(
       z.object({

@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type AffectedTransaction,
+  type Clue,
   EFFECTS,
   type Incident,
   type IncidentReport,
@@ -111,6 +113,9 @@ export class VisibleIncidents {
 const quotesIn = (text: Text): string[] =>
   valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
 
+const isQuotedIn = (observations: readonly Observation[], words: string): boolean =>
+  observations.some(({ text }) => quotesIn(text).some((quote) => quote.includes(words)));
+
 /** The node or client that a value names or quotes. */
 const partyIn = (value: Exclude<TextValue, string | number>): string | undefined =>
   'node' in value ? value.node : 'client' in value ? value.client : 'quote' in value ? value.by : undefined;
@@ -139,6 +144,11 @@ class Sight {
     return this.#reports.isHiddenName(name ?? '');
   }
 
+  /** @param id a node or an address at one end of a link */
+  #showsEnd(id: string): boolean {
+    return !this.#isStranger(id) && this.#reports.showsWords(id);
+  }
+
   #isOnVisibleChannel({ about, node }: Observation): boolean {
     return this.#reports.showsChannel(about?.channel ?? null) && !this.#isStranger(node);
   }
@@ -151,6 +161,38 @@ class Sight {
       (starter === undefined || isOwn(this.#visibility, starter)) &&
       quotesIn(observation.text).every((words) => this.#reports.showsWords(words))
     );
+  }
+
+  /** A clue that names a hidden channel or chaincode is about that channel, even if it does not say so in `about`. */
+  #isOfHiddenChannel(clue: Clue): boolean {
+    const isHiddenName = (value: TextValue) => typeof value === 'string' && this.#isStranger(value);
+    return !this.#isOnVisibleChannel(clue) || valuesIn(clue.text).some(isHiddenName);
+  }
+
+  /** A node's log and metrics belong to its organisation. Changes and failed links concern all members of a channel. */
+  #showsClue(clue: Clue): boolean {
+    const { type, node } = clue;
+    const isOwnSource = this.#visibility.organizations === null || (node !== null && this.#isOwn(node));
+    return (
+      !this.#isOfHiddenChannel(clue) &&
+      (type === 'change' || type === 'link' || (isOwnSource && this.#showsWordsOf(clue)))
+    );
+  }
+
+  /** Hides what a title, cause or remedy has taken from a hidden clue, unless the user also sees it in `visible`. */
+  #withoutClues(text: Text, clues: readonly Clue[], visible: readonly Observation[]): Text {
+    const hidden = clues.filter((clue) => !visible.includes(clue));
+    const sentences = hidden.filter((clue) => !this.#showsClue(clue)).map((clue) => clue.text);
+    const names = hidden.filter((clue) => this.#isOfHiddenChannel(clue)).flatMap((clue) => valuesIn(clue.text));
+    const withoutSentence = <T extends TextValue>(value: T) =>
+      sentences.some((one) => isDeepStrictEqual(one, value)) ? HIDDEN_VALUE : value;
+    return mapValues(withoutSentence(mapValues(text, withoutSentence)), (value) => {
+      const isHidden =
+        typeof value === 'object' && 'quote' in value
+          ? isQuotedIn(hidden, value.quote) && !isQuotedIn(visible, value.quote)
+          : typeof value === 'string' && value !== '' && names.includes(value);
+      return isHidden ? HIDDEN_VALUE : value;
+    });
   }
 
   /** All members depend on the ordering service. The problems of a peer concern only its organisation. */
@@ -176,15 +218,31 @@ class Sight {
   }
 
   shown(incident: Incident, transactions: Counts): Incident {
-    const { channel, title, cause, remedy, evidence, lanes, blockTimes } = incident;
+    const { channel, title, cause, remedy, evidence, clues = [], lanes, blockTimes } = incident;
     const nodes = incident.nodes.filter((id) => !this.#isStranger(id));
     const isElsewhere = [incident.place.organization, ...incident.place.nodes].some((one) => this.#isStranger(one));
     const place = isElsewhere ? { ...incident.place, ...NOWHERE } : incident.place;
     const mayBeOfHidden = channel === null && this.#reports.hidesChannels;
     // Causes quote parts of the reports. If some reports are hidden, only text from a visible report is safe to show.
-    const visible = evidence.filter((one) => this.#showsWordsOf(one));
-    const sources = visible.length === evidence.length ? null : visible.flatMap(({ text }) => quotesIn(text));
+    const shownClues = clues.filter((clue) => this.#showsClue(clue));
+    const visible = [...evidence, ...shownClues].filter((one) => this.#showsWordsOf(one));
+    const sources = evidence.every((one) => visible.includes(one))
+      ? null
+      : visible.flatMap(({ text }) => quotesIn(text));
     const limit = (text: Text) => this.#text(mayBeOfHidden ? this.#withoutCalls(incident, text) : text, sources);
+    const limitWithClues = (text: Text) => limit(this.#withoutClues(text, clues, visible));
+    const sourceOf = ({ at, node, records }: Omit<Observation, 'text'>) => ({
+      at,
+      node,
+      records: node !== null && this.#isOwn(node) ? records : [],
+    });
+    const limitClue = ({ type, text, series, links, ...source }: Clue): Clue => ({
+      ...sourceOf(source),
+      type,
+      text: limitWithClues(text),
+      ...(series && { series: series.filter(({ node }) => this.#isOwn(node)) }),
+      ...(links && { links: links.filter(({ from, to }) => [from, to].every((id) => this.#showsEnd(id))) }),
+    });
     return {
       ...incident,
       place: mayBeOfHidden
@@ -192,19 +250,15 @@ class Sight {
         : place,
       // The holder of a revoked certificate is a client, so only its own organisation sees the name.
       nodes: nodes.filter((id) => incident.kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(id))),
-      title: limit(title),
-      cause: limit(cause),
-      remedy: limit(remedy),
+      title: limitWithClues(title),
+      cause: limitWithClues(cause),
+      remedy: limitWithClues(remedy),
       transactions,
       evidence: evidence
         .filter(({ node }) => !this.#isStranger(node))
         .filter(({ node }) => channel !== null || node === null || this.#nodes.has(node) || nodes.includes(node))
-        .map(({ at, node, text, records }) => ({
-          at,
-          node,
-          text: limit(text),
-          records: node !== null && this.#isOwn(node) ? records : [],
-        })),
+        .map((one) => Object.assign(sourceOf(one), { text: limit(one.text) })),
+      clues: shownClues.map(limitClue),
       lanes: lanes.filter(({ node }) => this.#isOwn(node) || this.#isOrderer(node) || nodes.includes(node)),
       blockTimes: mayBeOfHidden ? [] : blockTimes,
     };

@@ -66,7 +66,10 @@ async function follower() {
     const { incidents } = await reader.read();
     const [result] = look.mock.settledResults;
     return {
-      incidents: incidents.map(({ blockTimes: _sample, ...rest }) => rest),
+      // The clues of an incident that spans the horizon keep the counts that they had when the horizon moved.
+      incidents: incidents.map(({ blockTimes: _sample, clues, ...rest }) =>
+        Object.assign(rest, { clues: clues?.map(({ type }) => type) }),
+      ),
       factsRead: result?.type === 'fulfilled' ? result.value.evidence.network.facts.length : NaN,
     };
   };

@@ -49,9 +49,9 @@ function withoutPace(this: { readonly id?: unknown }, key: string, value: unknow
     : value;
 }
 
-/** An incident without its sample evidence and lanes, and without the pace of a repetition, which only reflects the recent rounds. */
-const statementOf = ({ evidence: _evidence, lanes: _lanes, blockTimes: _times, ...stated }: Incident): unknown =>
-  JSON.parse(JSON.stringify(stated, withoutPace));
+/** An incident without its sample evidence, clues and lanes, and without the pace of a repetition, which only reflects the recent rounds. */
+const statementOf = ({ evidence: _seen, clues: _clues, lanes: _lanes, blockTimes: _times, ...stated }: Incident) =>
+  JSON.parse(JSON.stringify(stated, withoutPace)) as unknown;
 
 /**
  * The part of an incident that a derivation from recent evidence at the same moment lacks. Null unless both parts together equal the whole
@@ -96,6 +96,8 @@ export function earlierPart(
         from: whole.incident.from,
         relapses: incident.relapses + whole.incident.relapses - part.incident.relapses,
         transactions: countEffects(affected),
+        // Clues compare the start of an incident with the time before it, which the recent evidence lacks.
+        clues: whole.incident.clues ?? [],
         evidence: withoutRepetitions([
           ...whole.incident.evidence.filter(({ at }) => at < border),
           ...incident.evidence.filter(({ at }) => at >= border),

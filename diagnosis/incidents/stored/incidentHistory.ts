@@ -3,7 +3,7 @@ import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { isoOf } from '../../signals/time.ts';
 import { withoutNewSilences } from '../blindness.ts';
 import { byUrgency } from '../deriveIncidents.ts';
-import type { Incident, IncidentReport, RetiredIncident } from '../incident.ts';
+import type { Clue, Incident, IncidentReport, RetiredIncident } from '../incident.ts';
 import type { Look } from '../reading/horizon.ts';
 import type { IncidentStore, WholeIncidentSource } from './incidentStore.ts';
 import { IncidentTable } from './incidentTable.ts';
@@ -66,7 +66,8 @@ export class IncidentHistory {
       // If retention has deleted the incident's evidence, the incident is deleted with it.
       return isoOf(last < keptSince ? last : Math.max(last, evidence.at));
     };
-    const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn });
+    const isIrreplaceable = ({ at }: Clue) => Date.parse(at) < keptSince;
+    const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn, isIrreplaceable });
     this.table.update(report.failedChecks ? provisional(next, stored) : next, report.isLive);
     return { ...report, ...reportOf([...this.table.all.values()].filter(isKept)) };
   }

@@ -122,3 +122,21 @@ test.for(['exampleIncident.said', 'removed.text'])(
 test.for(['{"incid', 'null', '{"incident":{"kind":"new"}}'])('ignores the unreadable row %s', (json) => {
   expect(decodeIncident(json)).toBeNull();
 });
+
+test.for([
+  [true, 'old'],
+  [false, 'new'],
+] as const)('keeps the stored clues only if their evidence was deleted (%s)', ([isDeleted, expected]) => {
+  const [old, recent] = ['old', 'new'].map((words) =>
+    diagnosis('a', 'x', { clues: [{ type: 'change', at: at(0), node: null, text: said(words), records: [] }] }),
+  );
+  const next = reconcile({
+    stored: new Map([['a', decodeIncident(encodeIncident(old!).json)!]]),
+    derived: [recent!],
+    settled: new Map(),
+    basisOf: () => BASIS,
+    endOfWithdrawn: () => at(100),
+    isIrreplaceable: () => isDeleted,
+  });
+  expect(next.get('a')?.incident.clues).toMatchObject([{ text: said(expected) }]);
+});

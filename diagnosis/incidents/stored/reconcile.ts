@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { endOf, isWithin, overlaps } from '../../signals/time.ts';
-import type { Incident } from '../incident.ts';
+import type { Clue, Incident } from '../incident.ts';
 import { likeness, shortIdOf } from './likeness.ts';
 import { type BasisChange, MARGIN_MS, type PeriodBasis, SLACK_MS } from './periodBasis.ts';
 import { endedAtOf, periodOf, type StoredIncident } from './storedIncident.ts';
@@ -14,6 +14,8 @@ export interface Reconciliation {
   readonly basisOf: (incident: Incident) => PeriodBasis;
   /** Returns the end time for an open incident that is no longer derived. */
   readonly endOfWithdrawn: (incident: Incident) => string;
+  /** Whether the evidence of a clue was deleted, so that a new derivation cannot find the clue again. */
+  readonly isIrreplaceable?: (clue: Clue) => boolean;
 }
 
 /** Returns the stored incidents after a new derivation. No ID is removed, and an untouched incident stays the same object. */
@@ -44,9 +46,10 @@ export function reconcile(input: Reconciliation): Map<string, StoredIncident> {
     ids.set(one, id);
     if (whole === undefined) {
       const own = withoutTransactionsOf(near, one);
+      const clues = before?.incident.clues ?? [];
       next.set(id, {
         ...own,
-        incident: { ...own.incident, id },
+        incident: { ...own.incident, id, ...(clues.some((clue) => input.isIrreplaceable?.(clue)) && { clues }) },
         createdAt: (before ?? one).createdAt,
         ...(to !== null && { basis: basisOf(one.incident) }),
       });

@@ -4,7 +4,7 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { COMMA, joined } from '#trace/texts/phrases.ts';
 import { render } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
+import type { Language, Text } from '#trace/texts/text.ts';
 import { type Alert, alertOf } from './alerts.ts';
 
 const COSTS = defineTexts('alertCost', {
@@ -21,6 +21,8 @@ const COSTS = defineTexts('alertCost', {
   ],
   uncounted: ['Missing or waiting calls are not counted yet.', '缺失或仍在等待的调用尚未计入。'],
 });
+
+const MAX_CLUES = 3;
 
 type Labels = Readonly<Record<string, string>>;
 type LabelFields = Pick<Incident, 'id' | 'kind' | 'severity' | 'channel' | 'nodes'>;
@@ -69,6 +71,8 @@ export function describeAsAlert(incident: Incident): { readonly labels: Labels; 
   const remedy = render(incident.remedy);
   const where = placeText(incident.place);
   const place = where && render(where);
+  const clues = (incident.clues ?? []).slice(0, MAX_CLUES).map(({ text }) => render(text));
+  const listed = (language: Language) => clues.map((clue) => clue[language].replaceAll('\n', ' ')).join('\n');
   return {
     labels: alertLabels(incident),
     annotations: {
@@ -82,6 +86,7 @@ export function describeAsAlert(incident: Incident): { readonly labels: Labels; 
       remedy_zh: remedy.zh,
       certainty: incident.certainty,
       ...(place && { place: place.en, place_zh: place.zh }),
+      ...(clues.length > 0 && { clues: listed('en'), clues_zh: listed('zh') }),
     },
   };
 }

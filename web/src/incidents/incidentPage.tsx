@@ -18,6 +18,7 @@ import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { IncidentSilence } from '../shared/silences/silenceButton.tsx';
 import { namedNodes, NodeLinks, Proof } from './accusation.tsx';
+import { ClueList } from './clueList.tsx';
 import { EvidenceTable, evidenceWords } from './evidenceTable.tsx';
 import './incidentPages.css';
 import { Lanes } from './lanes.tsx';
@@ -105,6 +106,12 @@ function IncidentView({ incident, openAt }: ShownIncident) {
         </dl>
         <PartialNote />
       </section>
+      {incident.clues.length > 0 && (
+        <section className="panel pad" aria-labelledby="h-clues">
+          <h2 id="h-clues">{text('clues')}</h2>
+          <ClueList clues={incident.clues} hasLogs />
+        </section>
+      )}
       {accusation?.proof && (
         <section className="panel pad" aria-labelledby="h-proof">
           <h2 id="h-proof">{text('proof')}</h2>

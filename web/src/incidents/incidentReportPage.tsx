@@ -15,6 +15,7 @@ import { withCode } from '../shared/parts/withCode.tsx';
 import { ReportHead, ReportPart } from '../shared/report/reportHead.tsx';
 import { ReportLoading } from '../shared/report/reportLoading.tsx';
 import { namedNodes, Proof } from './accusation.tsx';
+import { ClueList } from './clueList.tsx';
 import { EvidenceTable } from './evidenceTable.tsx';
 import './incidentPages.css';
 import { Lanes } from './lanes.tsx';
@@ -84,6 +85,11 @@ function Report({ incident, openAt }: ShownIncident) {
       <ReportPart title={incidentTexts.text('whatToDo')}>
         <p>{withCode(incidentText(incident, 'remedy'))}</p>
       </ReportPart>
+      {incident.clues.length > 0 && (
+        <ReportPart title={text('clues')}>
+          <ClueList clues={incident.clues} hasLogs={false} />
+        </ReportPart>
+      )}
       {accusation?.proof && (
         <ReportPart title={text('proof')}>
           <Proof proof={accusation.proof} />

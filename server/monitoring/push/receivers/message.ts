@@ -20,6 +20,7 @@ const TEXTS = defineTexts('alertMessage', {
   cost: ['Cost: {value}', '影响：{value}'],
   suspicion: ['Suspicion: {value}', '疑似原因：{value}'],
   description: ['{value}', '{value}'],
+  clue: ['Clue: {value}', '线索：{value}'],
   remedy: ['What to do: {value}', '处理建议：{value}'],
   key: ['Alert: {value}', '告警：{value}'],
 });
@@ -54,12 +55,14 @@ export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number
   // Omit the remedy if the description no longer ends with it, as in a superseded alert, whose description was replaced.
   const remedy = said('description').endsWith(said('remedy')) ? said('remedy') : '';
   const isSuspected = remedy !== '' && annotations['certainty'] === 'suspected';
+  const clues = remedy === '' ? [] : said('clues').split('\n');
   const lines = [
     render(periodOf(alert, sending))[language],
     line(TEXTS.channel, labels['channel']),
     line(TEXTS.place, said('place')),
     line(TEXTS.cost, said('cost')),
     line(isSuspected ? TEXTS.suspicion : TEXTS.description, said('description').replace(remedy, '')),
+    ...clues.filter((clue) => !said('description').includes(clue)).map((clue) => line(TEXTS.clue, clue)),
     line(TEXTS.remedy, remedy),
     line(TEXTS.key, fingerprintOf(labels)),
   ].filter((one) => one !== '');
