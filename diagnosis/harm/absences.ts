@@ -11,14 +11,10 @@ import type { MeasuredSlot } from './traffic.ts';
 const TEXTS = defineTexts('incident.absence', {
   title: ['No transactions or endorsements from {organization}', '没有 {organization} 的交易和背书'],
   cause: [
-    'From about {time}, {organization} was missing from the valid transactions, both as creator and as endorser. It normally takes part in {share} % of them. The cause is unknown.',
-    '约从 {time} 起，{organization} 既未创建也未背书有效交易。正常情况下它参与其中的 {share}%。原因未知。',
+    'From about {time}, {organization} was missing from the valid transactions, both as creator and as endorser, although it normally takes part in {share} % of them. The cause is unknown.',
+    '约从 {time} 起，{organization} 既未创建也未背书有效交易，而正常情况下它参与其中的 {share}%。原因未知。',
   ],
-  wouldTell: ['The logs of its peers and clients would show the cause.', '其节点和客户端的日志可以说明原因。'],
-  remedy: [
-    'Check whether the peers and the chaincode of {organization} run and can be reached.',
-    '请检查 {organization} 的节点和链码是否在运行且可以访问。',
-  ],
+  remedy: ['Read the logs of the peers and clients of {organization}.', '请阅读 {organization} 的节点和客户端的日志。'],
 });
 
 /**
@@ -106,7 +102,6 @@ function absenceOf(
     to: slots[end]?.at ?? null,
     title,
     cause: TEXTS.cause({ organization, time: timeValue(from), share: Math.round(100 * sum(shares)) }),
-    wouldTell: TEXTS.wouldTell(),
     remedy: TEXTS.remedy({ organization }),
     evidence: [{ at: from, node: null, text: title, records: [] }],
     fit: () => null,

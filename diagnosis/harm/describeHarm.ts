@@ -9,8 +9,8 @@ import type { Timeline } from '../signals/timeline.ts';
 import type { Harm } from './harm.ts';
 import { durationOf, usualDuration } from './normal.ts';
 import { MIN_COMPARED } from './place.ts';
-import { median, quantile, shareOf } from './statistics.ts';
-import { HARM, STAGES, TITLES, WOULD_TELL } from './texts.ts';
+import { median, quantile } from './statistics.ts';
+import { HARM, NEXT_STEPS, OBSERVED, STAGES, TITLES } from './texts.ts';
 import { SLOT_MS } from './traffic.ts';
 
 function placeText({ step: stage, place: { nodes } }: Harm): TextValue {
@@ -22,62 +22,38 @@ function placeText({ step: stage, place: { nodes } }: Harm): TextValue {
     : HARM.onNodes({ stage: STAGES[stage](), nodes: nodeList(nodes) });
 }
 
-/** How the calls differed from normal. */
-function extentOf(harm: Harm): (Text | null)[] {
-  const { effect, outcome, transactions, located, normal, share } = harm;
-  const place = placeText(harm);
-  if (effect !== 'slow' && effect !== 'waiting') {
-    const usual = Math.round((100 * (normal.outcomes.get(outcome) ?? 0)) / normal.calls);
-    const values = { share: wholePercent(share), place };
-    return [
-      // If the very first calls failed, the time before the harm is not a usable baseline.
-      usual < values.share ? HARM.failed({ ...values, usual }) : HARM.failedWithoutNormal(values),
-      effect === 'invalid' ? HARM.code({ code: outcome }) : null,
-    ];
-  }
-  const { stage } = harm.place;
-  const own = located.filter((one) => one.stage === harm.step);
-  const isInStage = harm.step !== null && own.length >= located.length / 2;
-  // Take all medians over the same calls. Otherwise one stage could seem longer than the whole call.
-  const typical = isInStage && own.length > 0 ? own.map(({ transaction }) => transaction) : transactions;
-  const usualMs = median(typical.map(({ summary }) => usualDuration(summary, normal) ?? 0));
-  const usual = durationValue(usualMs);
-  if (effect === 'waiting') {
-    return [HARM.waiting({ time: timeValue(harm.from), usual })];
-  }
-  const whole = HARM.slow({
-    time: durationValue(median(typical.map(({ summary }) => durationOf(summary)))),
-    usual,
-  });
-  if (!isInStage) {
-    return [whole];
-  }
-  const time = durationValue(median(own.map(({ ms }) => ms)));
-  const before = stage === null || stage === 'deliver' ? undefined : normal.ms[stage];
-  return [
-    whole,
-    before === undefined || before > usualMs
-      ? HARM.spent({ time, place })
-      : HARM.spentInstead({ time, place, usual: durationValue(before) }),
-    harm.step === 'client' ? HARM.pause() : null,
-  ];
+/** The function is passed as a key value, which hides it from other organisations. */
+function functionText({ place: { chaincode }, function: known, missingFunction }: Harm): TextValue {
+  const key = known ?? missingFunction;
+  const text = known === null ? HARM.likelyFunction : HARM.function;
+  return chaincode === null || key === null ? '' : text({ name: { key }, chaincode });
 }
 
-/** The function is passed as a key value, which hides it from other organisations. */
-function functionText({ place: { chaincode, nodes }, transactions, ...harm }: Harm): Text | null {
-  if (chaincode === null) {
-    return null;
+/** Says in one sentence what the clients saw. */
+export function describeHarm(harm: Harm): Text {
+  const { effect, outcome, located, normal, key, step } = harm;
+  if (effect === 'waiting') {
+    return HARM.waiting({ time: timeValue(harm.from) });
   }
-  if (harm.function !== null) {
-    return HARM.function({ name: { key: harm.function }, chaincode });
+  const { organization, nodes } = harm.place;
+  const clients = organization !== null && nodes.length === 0 ? HARM.clients({ organization }) : '';
+  const [called, place] = [functionText(harm), placeText(harm)];
+  if (effect !== 'slow') {
+    const [error] = effect === 'rejected' ? commonErrors(harm) : [];
+    const reason = effect === 'invalid' ? HARM.code({ code: outcome }) : error ? errorText(error) : '';
+    return HARM.failed({ clients, called, place, reason, key: key ? HARM.key({ key: { key: key.key } }) : '' });
   }
-  if (shareOf(transactions, ({ summary }) => summary.function === null) <= 0.5) {
-    return null;
-  }
-  if (harm.missingFunction !== null) {
-    return HARM.missingFunction({ name: { key: harm.missingFunction }, chaincode });
-  }
-  return nodes.length === 0 ? HARM.unnamedFunction({ chaincode }) : null;
+  const own = located.filter(({ stage }) => stage === step);
+  const isInStage = step !== null && own.length >= located.length / 2;
+  // Take all medians over the same calls. Otherwise one stage could seem longer than the whole call.
+  const typical = (isInStage ? own : located).map(({ transaction }) => transaction.summary);
+  return HARM.slow({
+    clients,
+    called,
+    time: durationValue(median(typical.map(durationOf))),
+    usual: durationValue(median(typical.map((summary) => usualDuration(summary, normal) ?? 0))),
+    spent: isInStage ? HARM.spent({ time: durationValue(median(own.map(({ ms }) => ms))), place }) : '',
+  });
 }
 
 /** Detects work such as a nightly batch: functions without a baseline that take long everywhere and delay no other calls. */
@@ -93,16 +69,18 @@ const isNewWork = ({ effect, place, transactions, normal: { fastest } }: Harm): 
   ) &&
   transactions.some(({ summary }) => summary.function !== null);
 
-export function describeHarm(harm: Harm): Text {
-  const { organization, party, nodes } = harm.place;
-  return paragraph(
-    ...extentOf(harm),
-    functionText(harm),
-    isNewWork(harm) ? HARM.newWork() : null,
-    harm.key && HARM.key({ key: { key: harm.key.key } }),
-    organization !== null && nodes.length === 0 ? HARM.clients({ organization }) : null,
-    organization !== null && party === 'other' ? HARM.other({ organization }) : null,
-  );
+/** The figures and observations for which the cause has no room. */
+function detailsOf(harm: Harm): Text[] {
+  const { effect, outcome, normal, missingFunction, transactions } = harm;
+  const share = wholePercent(harm.share);
+  const usual = Math.round((100 * (normal.outcomes.get(outcome) ?? 0)) / normal.calls);
+  return [
+    // If the very first calls failed, the time before the harm is not a usable baseline.
+    OBSERVED.share({ share, usual: usual < share ? OBSERVED.usual({ usual }) : '' }),
+    missingFunction !== null && OBSERVED.missingFunction({ name: { key: missingFunction } }),
+    isNewWork(harm) && OBSERVED.newWork(),
+    effect === 'rejected' && transactions.some(({ summary }) => summary.state === 'valid') && OBSERVED.committed(),
+  ].filter((text) => text !== false);
 }
 
 /** The first reports of the error that most of the calls have. */
@@ -127,13 +105,12 @@ function commonErrors({ channel, transactions }: Harm): Parameters<typeof seenIn
 const errorText = ({ message, node, starter }: Parameters<typeof seenIn>[0]): Text =>
   HARM.error({ quote: { quote: message, ...(starter === mspIdOf(node) && { by: node }) } });
 
-type Offer = Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy'> & Partial<Hypothesis>;
+export type Offer = Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy'> & Partial<Hypothesis>;
 
 /** Builds a hypothesis for a harm. Its period, place, transactions and comparison with the baseline come from the harm. */
 export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
   const { channel, from, to, place, outcome, effect } = harm;
   const own = new Set(harm.transactions);
-  const errors = commonErrors(harm);
   return {
     harm,
     area:
@@ -151,29 +128,29 @@ export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
     subject: `${channel} ${outcome} ${harm.transactions[0]!.summary.txId.slice(0, 8)}`,
     fit: (transaction) => (own.has(transaction) ? 'by_node' : null),
     ...offer,
-    cause: paragraph(offer.cause, effect === 'rejected' && errors[0] ? errorText(errors[0]) : null, describeHarm(harm)),
+    cause: paragraph(offer.cause, describeHarm(harm)),
     evidence: [
-      { at: from, node: null, text: HARM.first(), records: [] },
-      ...[...errors, ...harm.untraced].map(seenIn),
-      { at: harm.lastAt, node: null, text: HARM.last(), records: [] },
+      { at: from, node: null, text: OBSERVED.first(), records: [] },
+      ...[...commonErrors(harm), ...harm.untraced].map(seenIn),
+      ...[OBSERVED.last(), ...detailsOf(harm)].map((text) => ({ at: harm.lastAt, node: null, text, records: [] })),
       ...(offer.evidence ?? []),
     ],
   };
 }
 
-export const unexplained = (harm: Harm): Hypothesis =>
-  hypothesisFor(harm, {
-    kind:
-      harm.effect === 'slow'
-        ? 'transactions_slow'
-        : harm.effect === 'waiting'
-          ? 'blocks_overdue'
-          : 'transactions_failing',
-    title: TITLES[harm.effect]({ place: placeText(harm) }),
+export function unexplained(harm: Harm): Hypothesis {
+  const { effect, step, from, place } = harm;
+  return hypothesisFor(harm, {
+    kind: effect === 'slow' ? 'transactions_slow' : effect === 'waiting' ? 'blocks_overdue' : 'transactions_failing',
+    title: TITLES[effect]({ place: placeText(harm) }),
     cause: HARM.unknown(),
-    wouldTell: WOULD_TELL[harm.step ?? 'client'](),
-    remedy: HARM.remedy({ time: timeValue(harm.from) }),
+    remedy: paragraph(
+      place.party === 'other' ? NEXT_STEPS.other({ organization: place.organization! }) : null,
+      NEXT_STEPS[step ?? 'client'](),
+      NEXT_STEPS.since({ time: timeValue(from) }),
+    ),
   });
+}
 
 /** The calls per second in each slot shortly before a time. */
 export const ratesBefore = ({ evidence }: Timeline, channel: string, at: number): number[] =>

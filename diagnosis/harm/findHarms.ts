@@ -1,12 +1,13 @@
 import { isChaincodeText } from '../causes/findCause.ts';
+import { consentersOf } from '../ordering/consenters.ts';
 import { isInvalidRequest, type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
-import { between, byTime, groupsOf, MINUTE, SECOND } from '../signals/time.ts';
+import { between, byTime, groupsOf, MINUTE, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
 import { batchTimeoutsAt } from './batchTimeouts.ts';
 import type { Harm, Located } from './harm.ts';
 import { LATE_MS, locateDelays, locateFailure } from './locate.ts';
-import { durationOf, exceedsChance, FELT_MS, outcomeOf, SLOW, steadyShare } from './normal.ts';
+import { durationOf, exceedsChance, FELT_MS, isRare, outcomeOf, SLOW, steadyShare } from './normal.ts';
 import { awaitedEndorsers, MIN_COMPARED, missingFunction, placeOf, spanOf, splitByPlace } from './place.ts';
 import { commonValues, median } from './statistics.ts';
 import { type Call, SLOT_MS } from './traffic.ts';
@@ -21,18 +22,20 @@ const IDLE_MS = 15 * MINUTE;
 const MIN_MOMENTS = 4;
 /** This many calls that failed or waited for seconds are more than a brief glitch. */
 const MANY_CALLS = 100;
+/** In sparse traffic, this many harmed calls in a row are harm. */
+const MIN_STREAK = 4;
 
 /** The baseline share of an outcome that hardly ever occurs. */
 const RARE = 0.02;
 
 /** Finds the failures, losses and delays that clients experienced, whatever the cause. @param transactions sorted by start */
 export function findHarms(timeline: Timeline, transactions: readonly ReadTransaction[]): Harm[] {
-  const harms = [...Map.groupBy(transactions, (one) => harmfulOutcome(timeline, one))].flatMap(([outcome, alike]) => {
+  const outcomes = new Map(transactions.map((one) => [one, harmfulOutcome(timeline, one)]));
+  const harms = [...Map.groupBy(transactions, (one) => outcomes.get(one) ?? null)].flatMap(([outcome, alike]) => {
     if (outcome === null) {
       return [];
     }
-    const series = Map.groupBy(alike, ({ summary }) => `${summary.channel} ${summary.chaincode}`);
-    const runs = [...series.values()].flatMap((all) => excessRuns(timeline, outcome, all));
+    const runs = byChaincode(alike).flatMap((all) => excessRuns(timeline, outcome, all));
     // Join overlapping runs of one channel, because one fault may harm several chaincodes.
     return groupsOf(
       runs.toSorted((a, b) => a[0]!.at - b[0]!.at),
@@ -43,13 +46,44 @@ export function findHarms(timeline: Timeline, transactions: readonly ReadTransac
       return [...parts.values()].flatMap((run) => harmsOfRun(timeline, outcome, run));
     });
   });
-  return [...harms, ...timeline.channels.flatMap((channel) => standstillOf(timeline, channel))];
+  harms.forEach((harm) => harm.transactions.forEach((one) => outcomes.delete(one)));
+  const standstills = timeline.channels.flatMap((channel) => standstillOf(timeline, channel));
+  return [...harms, ...streaksOf(timeline, outcomes), ...standstills];
+}
+
+const byChaincode = (all: Iterable<ReadTransaction>): ReadTransaction[][] => [
+  ...Map.groupBy(all, ({ summary }) => `${summary.channel} ${summary.chaincode}`).values(),
+];
+
+/** Finds harmed calls in a row where the traffic is too sparse for statistics. Each streak is described by its most frequent outcome. */
+function streaksOf(timeline: Timeline, outcomes: ReadonlyMap<ReadTransaction, string | null>): Harm[] {
+  const { traffic } = timeline.evidence;
+  const rare = outcomes.keys().filter((one) => {
+    const { at, summary } = one;
+    const isSparse = outcomes.get(one) !== null && traffic.countAround(summary, at, at) <= MIN_STREAK;
+    return isSparse && isRare(traffic.normalAt(summary, at)!, outcomes.get(one)!);
+  });
+  // A query between two transactions does not show that transactions work.
+  const isApart = (before: ReadTransaction, { at, summary }: ReadTransaction) =>
+    isQuiet(timeline, before, at) ||
+    traffic.calls(summary, before.at, at).find((one) => one.summary.state !== 'query' || summary.state === 'query')
+      ?.at !== at;
+  return byChaincode(rare)
+    .flatMap((all) => runsOf(all, isApart))
+    .filter((run) => run.length >= MIN_STREAK && run.at(-1)!.at - run[0]!.at >= SLOT_MS)
+    .map((run) => {
+      const outcome = commonValues(run, (one) => [outcomes.get(one)], 0)[0]!;
+      const alike = run.filter((one) => outcomes.get(one) === outcome);
+      return Object.assign(harmOf(timeline, outcome, locate(timeline, outcome, alike)), { isBrief: areAttempts(run) });
+    });
 }
 
 function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): string | null {
   const normal = timeline.evidence.traffic.normalAt(summary, at);
   const outcome = normal && outcomeOf(summary, normal);
-  if (outcome !== SLOW || summary.state === 'query' || summary.state === 'rejected') {
+  const isBatched = summary.state !== 'query' && summary.state !== 'rejected';
+  // BFT ignores the channel's batch timeout.
+  if (outcome !== SLOW || !isBatched || consentersOf(timeline, summary.channel).isBft) {
     return outcome;
   }
   // Do not count the wait for the batch timeout. When the load falls, blocks no longer fill, and every block waits for it.
@@ -70,7 +104,8 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
   const { traffic } = timeline.evidence;
   const runs: ReadTransaction[][] = [];
   for (let first = 0; first < alike.length; ) {
-    const steady = steadyShare(traffic.normalAt(alike[first]!.summary, alike[first]!.at)!, outcome);
+    const normal = traffic.normalAt(alike[first]!.summary, alike[first]!.at)!;
+    const steady = steadyShare(normal, outcome);
     const faulty = Math.max(0.1, (4 * steady) / (1 + 3 * steady));
     const [gain, loss] = [Math.log(faulty / steady), Math.log((1 - steady) / (1 - faulty))];
     let [score, best, last] = [gain, gain, first];
@@ -87,7 +122,7 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
     const run = alike.slice(first, last + 1);
     // Waits for the same peers need less evidence, because our gateways may see only a few calls that another organisation's fault affects.
     const isOfOnePeer = () =>
-      outcome === SLOW && steady < RARE && awaitedEndorsers(locate(timeline, outcome, run)).length > 0;
+      outcome === SLOW && isRare(normal, outcome, RARE) && awaitedEndorsers(locate(timeline, outcome, run)).length > 0;
     if ((best >= MIN_EVIDENCE && exceedsChance(run.length, calls(), steady)) || isOfOnePeer()) {
       runs.push(run);
     }
@@ -107,7 +142,7 @@ function unharmedBeside({ evidence: { traffic } }: Timeline, located: readonly L
 }
 
 const locate = (timeline: Timeline, outcome: string, run: readonly ReadTransaction[]): Located[] =>
-  outcome === SLOW ? locateDelays(timeline, run) : run.map(locateFailure);
+  outcome === SLOW ? locateDelays(timeline, run) : run.map((one) => locateFailure(timeline, one));
 
 function harmsOfRun(timeline: Timeline, outcome: string, run: readonly ReadTransaction[]): Harm[] {
   const all = locate(timeline, outcome, run);
@@ -146,7 +181,7 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
   return {
     ...placeOf(timeline, located, unharmedBeside(timeline, located)),
     missingFunction:
-      effect === 'rejected'
+      effect === 'rejected' && first.summary.function === null
         ? missingFunction(normal, traffic.calls(first.summary, from, Math.min(lastAt, from + IDLE_MS)))
         : null,
     untraced: between(timeline.reports, from, lastAt).filter(

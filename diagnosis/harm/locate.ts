@@ -1,4 +1,6 @@
+import { memoised } from '#base/memoised.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
+import { consentersOf } from '../ordering/consenters.ts';
 import type { OrderedBlock } from '../signals/channelBlocks.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { SECOND } from '../signals/time.ts';
@@ -10,22 +12,22 @@ import { NEARLY_ALL, sum } from './statistics.ts';
 /** A step that normally takes milliseconds counts as late if it takes at least this long. */
 export const LATE_MS = SECOND / 2;
 
-const BY_NUMBER = new WeakMap<readonly OrderedBlock[], Map<number, OrderedBlock>>();
+const byNumber = memoised((blocks: readonly OrderedBlock[]) => new Map(blocks.map((block) => [block.number, block])));
 
-export function blockOf(timeline: Timeline, { summary }: ReadTransaction, offset = 0): OrderedBlock | undefined {
-  const blocks = timeline.blocks(summary.channel);
-  const known = BY_NUMBER.get(blocks) ?? new Map(blocks.map((block) => [block.number, block]));
-  BY_NUMBER.set(blocks, known);
-  return summary.block === null ? undefined : known.get(summary.block.number + offset);
-}
+export const blockOf = (timeline: Timeline, { summary }: ReadTransaction, offset = 0): OrderedBlock | undefined =>
+  summary.block === null ? undefined : byNumber(timeline.blocks(summary.channel)).get(summary.block.number + offset);
 
-export function locateFailure(transaction: ReadTransaction): Located {
-  const { summary, errors, orderers, submittedAfter, isSampled } = transaction;
+/** The orderers that a gateway tried in turn. With BFT, it calls all at once, so their order points to none of them. */
+const triedOrderers = (timeline: Timeline, { summary, orderers, isSampled }: ReadTransaction): readonly string[] =>
+  isSampled && !consentersOf(timeline, summary.channel).isBft ? orderers : [];
+
+export function locateFailure(timeline: Timeline, transaction: ReadTransaction): Located {
+  const { summary, errors, submittedAfter, isSampled } = transaction;
   if (summary.state === 'invalid') {
     return { transaction, stage: 'commit', nodes: [], ms: 0 };
   }
   if (summary.state === 'lost' || submittedAfter !== null) {
-    return { transaction, stage: 'order', nodes: isSampled ? orderers.slice(-1) : [], ms: 0 };
+    return { transaction, stage: 'order', nodes: triedOrderers(timeline, transaction).slice(-1), ms: 0 };
   }
   const called = errors.flatMap((error) => error.called ?? []);
   const nodes = called.length > 0 ? called : errors.flatMap(({ by }) => by ?? []);
@@ -112,7 +114,7 @@ export function locateDelays(timeline: Timeline, run: readonly ReadTransaction[]
 }
 
 function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usual }: Normal): Located {
-  const { at, summary, submission, gateway, orderers, isSampled } = transaction;
+  const { at, summary, submission, gateway, isSampled } = transaction;
   const found = (stage: Located['stage'], nodes: readonly string[], ms: number) => ({ transaction, stage, nodes, ms });
   const whole = durationOf(summary);
   if (!isSampled) {
@@ -133,6 +135,7 @@ function locateDelay(timeline: Timeline, transaction: ReadTransaction, { ms: usu
     return found('endorse', slowEndorsers(transaction, endorse), endorse);
   }
   if (afterOrdering < least) {
+    const orderers = triedOrderers(timeline, transaction);
     return submission === null ? found(null, [], whole) : found('order', orderers.slice(0, 1), rest);
   }
   if (

@@ -73,6 +73,10 @@ export function outcomeOf(summary: TraceSummary, normal: Times | null): string |
   if (normal !== null && isMuchLonger(durationOf(summary), usualDuration(summary, normal))) {
     return SLOW;
   }
+  // The client got an error from Submit, although the transaction was ordered.
+  if (state === 'valid') {
+    return findings.find((one) => one.code === 'rejected_by_orderer')?.code ?? null;
+  }
   // An endorser's error also counts as a failure, because without a gateway no node knows whether the client gave up.
   const hasFailed =
     state === 'rejected' || (state === 'unknown' && findings.some((one) => one.code === 'endorsement_failed'));
@@ -84,6 +88,10 @@ export function outcomeOf(summary: TraceSummary, normal: Times | null): string |
 /** The share of calls that may have this outcome in a healthy network. It errs on the high side, more so for a small sample. */
 export const steadyShare = ({ calls, outcomes }: Normal, outcome: string): number =>
   Math.min(0.99, Math.max(0.005, (1.3 * (outcomes.get(outcome) ?? 0) + 1) / calls));
+
+/** Whether several calls in a row hardly have this outcome by chance. The first of them may already be part of the baseline. */
+export const isRare = ({ calls, outcomes }: Normal, outcome: string, share = outcome === SLOW ? 0.15 : 0.05): boolean =>
+  (outcomes.get(outcome) ?? 0) - 1 <= share * calls;
 
 function medians<T>(items: readonly T[], valueOf: (item: T, name: (typeof MEASURES)[number]) => number | undefined) {
   const lists = MEASURES.map(
@@ -144,3 +152,7 @@ export const exceedsChance = (count: number, calls: number, share: number): bool
 
 export const isUnusual = ({ calls, outcomes }: Normal, normal: Normal): boolean =>
   [...outcomes].some(([outcome, count]) => exceedsChance(count, calls, steadyShare(normal, outcome)));
+
+/** Whether every call had a rare outcome. Unlike `isUnusual`, this also works with a baseline of a few calls. */
+export const isStreak = ({ calls, outcomes }: Normal, normal: Normal): boolean =>
+  sum([...outcomes.values()]) === calls && outcomes.keys().every((outcome) => isRare(normal, outcome));

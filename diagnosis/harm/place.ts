@@ -29,7 +29,9 @@ function setsApart(
   const [value] = commonValues(own, (one) => [one]);
   const share = (others.filter((one) => one === value).length + 1) / (others.length + 2);
   const isKnown = own.length >= Math.max(MIN_COMPARED, harmed.length / 2) && others.length >= MIN_COMPARED;
-  return isKnown && share < 0.6 && share ** own.length < 0.01 ? (value ?? null) : null;
+  // Each harmed call with another value cancels one that has this value.
+  const support = sum(own.map((one) => (one === value ? 1 : -1)));
+  return isKnown && share < 0.6 && share ** support < 0.01 ? (value ?? null) : null;
 }
 
 /** Go logs do not name functions. If the calls of one function fail, only that function loses its usual share of the blocks. */
@@ -149,12 +151,33 @@ const lacksComparison = (located: readonly Located[], shared: readonly string[],
     ({ stage, transaction: { summary } }) => stage === 'endorse' && summary.endorsers.every((id) => peers.includes(id)),
   ) > 0.5;
 
+/** The peer that is at one end of nearly all failed calls between peers, both as the caller and as the endorser. */
+function commonEnd(located: readonly Located[]): string[] {
+  const links = located.map(({ transaction }) =>
+    transaction.errors.filter(({ by, called }) => called && called !== by),
+  );
+  const ends = commonValues(links, (all) => all.flatMap(({ by, called }) => [by, called]));
+  const isAt = (end: 'by' | 'called') => links.flat().some((one) => one[end] === ends[0]);
+  return ends.length === 1 && isAt('by') && isAt('called') ? ends : [];
+}
+
+/** The organisation whose calls both its own and other peers refused, while only other clients' transactions succeeded. */
+function refusedOrganization(located: readonly Located[], unharmed: readonly Call[]): string | null {
+  const [organization = null] = commonValues(located, ({ transaction }) => [mspIdOf(transaction.gateway ?? '')]);
+  const isWidelyRefused = located.some(({ transaction: { errors, gateway } }) => {
+    const peers = errors.flatMap(({ failure, called }) => (failure === null ? (called ?? []) : []));
+    return peers.includes(gateway!) && peers.some((id) => mspIdOf(id) !== organization);
+  });
+  const starters = unharmed.flatMap(({ summary }) => (summary.block && starterOf(summary)) ?? []);
+  return isWidelyRefused && shareOf(starters, (one) => one !== organization) > NEARLY_ALL ? organization : null;
+}
+
 function gatewaysAtFault(timeline: Timeline, located: readonly Located[], unharmed: readonly Call[]): string[] {
   const { stage, ms } = located[0] ?? {};
   if (stage === 'order') {
     return ms === 0 ? refusedGateways(located, unharmed) : overtakenGateways(timeline, located, unharmed);
   }
-  return stage === 'endorse' ? outpacedGateways(located) : [];
+  return stage === 'endorse' ? [...new Set([...outpacedGateways(located), ...commonEnd(located)])] : [];
 }
 
 /** Locates a harm by what distinguishes the harmed transactions from the other transactions of the same period. */
@@ -173,7 +196,7 @@ export function placeOf(
   // A refused caller can claim any organisation, so an organisation is named only if its nodes are collected. If only another organisation
   // refuses the caller, that organisation may be at fault itself.
   const [caller] = commonValues(own, ({ transaction }) => transaction.errors.flatMap(({ refused }) => refused ?? []));
-  const ofCaller = placeAt(timeline, null, [], mspIdOf(caller ?? ''));
+  const ofCaller = placeAt(timeline, null, [], mspIdOf(caller ?? '') ?? refusedOrganization(own, unharmed));
   if (ofCaller.party === 'own' && shared.every((id) => mspIdOf(id) === ofCaller.organization)) {
     return { place: { ...ofCaller, stage: most }, step: most, function: null, key: null };
   }

@@ -1,7 +1,7 @@
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { between, indexAfter, MINUTE, SECOND } from '../signals/time.ts';
-import { combine, fastestOf, isUnusual, measure, type Normal } from './normal.ts';
+import { combine, fastestOf, isStreak, isUnusual, measure, type Normal } from './normal.ts';
 import { sum } from './statistics.ts';
 
 export const SLOT_MS = 10 * SECOND;
@@ -13,6 +13,8 @@ const MAX_SLOTS = 50_000;
 const NORMAL_SLOTS = 60;
 const MIN_SLOTS = 2;
 const MIN_CALLS = 15;
+/** In sparse traffic, this many slots are a baseline, however few calls they have. */
+const SPARSE_SLOTS = 5;
 /** Behaviour that has lasted this long begins to count as normal. */
 export const HABIT_MS = 60 * MINUTE;
 const HABIT_SLOTS = HABIT_MS / SLOT_MS;
@@ -95,17 +97,20 @@ class Series {
     slot.measured = measure(calls, normal);
     // Judge a lone harmed call with the previous slots. One call is never unusual, so in sparse traffic a fault would become normal.
     const isLoneHarm = slot.measured.calls === 1 && slot.measured.outcomes.size > 0;
-    const judged = isLoneHarm
-      ? combine(this.slots.slice(Math.max(0, index - 2), index + 1).map(({ measured }) => measured!))
-      : slot.measured;
-    const isOdd = normal !== null && isUnusual(judged, normal);
+    const latest = (count: number) =>
+      combine(this.slots.slice(Math.max(0, index + 1 - count), index + 1).map(({ measured }) => measured!));
+    const isOdd =
+      normal !== null &&
+      slot.measured.outcomes.size > 0 &&
+      (isUnusual(isLoneHarm ? latest(3) : slot.measured, normal) || isStreak(latest(2), normal));
     const isUsual = slot.calls.size > 0 && (!isOdd || unusualFor >= HABIT_SLOTS);
     const fastest = fastestOf(isUsual ? calls : [], before);
     slot.after = { normal, isUsual, fastest, unusualFor: Math.max(0, unusualFor + (isOdd ? 1 : -1)) };
     if (isUsual) {
       const usual = this.#usualUntil(index);
       const next = { fastest, ...combine(usual) };
-      slot.after = { ...slot.after, normal: usual.length >= MIN_SLOTS && next.calls >= MIN_CALLS ? next : normal };
+      const needed = next.calls >= MIN_CALLS ? MIN_SLOTS : SPARSE_SLOTS;
+      slot.after = { ...slot.after, normal: usual.length >= needed ? next : normal };
     }
   }
 

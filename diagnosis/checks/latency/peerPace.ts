@@ -1,18 +1,10 @@
-import { defineTexts } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
+import { hypothesisFor, type Offer } from '../../harm/describeHarm.ts';
 import type { Harm } from '../../harm/harm.ts';
 import { LATE_MS } from '../../harm/locate.ts';
 import { FELT_MS } from '../../harm/normal.ts';
 import { median, quantile, shareOf } from '../../harm/statistics.ts';
-import type { Signals } from '../check.ts';
+import type { Check, Signals } from '../check.ts';
 import { between, indexAfter, runsOf } from '../../signals/time.ts';
-
-const TEXTS = defineTexts('incident.peerPace', {
-  wouldTell: [
-    'The peer’s CPU use and throttling would show whether the whole peer was slow.',
-    '节点的 CPU 使用率和限流情况可以说明是否整个节点都很慢。',
-  ],
-});
 
 /** How a peer processed one block. Times are in milliseconds. */
 interface Commit {
@@ -33,8 +25,17 @@ interface Commit {
 export const delaysOf = ({ harms }: Signals): Harm[] =>
   harms.filter(({ effect, isBrief }) => effect === 'slow' && !isBrief);
 
+/** Makes a check from a rule that may explain one delay. */
+export const delayCheck =
+  (explain: (harm: Harm, commits: readonly Commit[], timeline: Signals['timeline']) => Offer | null): Check =>
+  (signals) =>
+    delaysOf(signals).flatMap((harm) => {
+      const offer = explain(harm, commitsOf(signals, harm), signals.timeline);
+      return offer === null ? [] : hypothesisFor(harm, offer);
+    });
+
 /** The commits of the affected peers during a harm. */
-export function commitsOf(
+function commitsOf(
   { timeline, transactions }: Signals,
   { channel, from, lastAt, place, transactions: harmed }: Harm,
 ): Commit[] {
@@ -67,12 +68,10 @@ export function commitsOf(
 
 /**
  * A peer that is short of CPU measures its own pauses as time spent waiting for other components. A time that only one peer measured
- * therefore counts only if that peer began its commits promptly. Otherwise this returns a text that names the evidence needed.
+ * therefore counts only if that peer began its commits promptly.
  */
-export const doubtOfPeer = ({ place }: Harm, commits: readonly Commit[]): Text | null =>
-  place.nodes.length === 1 && (commits.length === 0 || shareOf(commits, ({ idle }) => idle >= LATE_MS) > 0.05)
-    ? TEXTS.wouldTell()
-    : null;
+export const mayBeStarved = ({ place }: Harm, commits: readonly Commit[]): boolean =>
+  place.nodes.length === 1 && (commits.length === 0 || shareOf(commits, ({ idle }) => idle >= LATE_MS) > 0.05);
 
 /** Whether the peer itself pauses: it starts commits late, which chaincode cannot cause, yet some are fast, unlike with a slow database. */
 export function keepsPausing(commits: readonly Commit[]): boolean {

@@ -1,12 +1,9 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { hypothesisFor } from '../../harm/describeHarm.ts';
 import { LATE_MS } from '../../harm/locate.ts';
 import { acceptedAtOnce } from '../../harm/place.ts';
 import { median, NEARLY_ALL, shareOf } from '../../harm/statistics.ts';
-import { WOULD_TELL } from '../../harm/texts.ts';
-import type { Check } from '../check.ts';
 import { nodeList } from '../hypothesis.ts';
-import { commitsOf, delaysOf, isSteady, keptWorking } from './peerPace.ts';
+import { delayCheck, isSteady, keptWorking } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowLink', {
   title: ['Slow link between {nodes} and the orderers', '{nodes} 与排序节点之间的链路缓慢'],
@@ -14,6 +11,7 @@ const TEXTS = defineTexts('incident.slowLink', {
     'Messages between {nodes} and the orderers arrived late, while endorsing and committing there took no longer than usual.',
     '{nodes} 与排序节点之间的消息延迟到达，而其背书和提交用时正常。',
   ],
+  wouldTell: ['The peer or its source of blocks may be slow instead.', '缓慢的也可能是该节点或其区块来源。'],
   remedy: [
     'Check the latency, bandwidth and packet loss between {nodes} and the orderers, including proxies.',
     '请检查 {nodes} 与排序节点之间（包括代理）的延迟、带宽和丢包。',
@@ -21,32 +19,30 @@ const TEXTS = defineTexts('incident.slowLink', {
 });
 
 /** Finds a peer that works at its usual speed, while only the messages between it and the orderers are late. */
-export const slowLink: Check = (signals) =>
-  delaysOf(signals).flatMap((harm) => {
-    const commits = commitsOf(signals, harm);
-    const isPeerFast =
-      median(commits.map(({ took }) => took)) < LATE_MS &&
-      shareOf(harm.located, ({ stage }) => stage !== 'endorse') > NEARLY_ALL;
-    if (harm.place.stage !== 'deliver' || !isPeerFast || !keptWorking(commits)) {
-      return [];
-    }
-    const nodes = nodeList(harm.place.nodes);
-    // Late blocks alone could also be caused by a slow gossip leader or by a clock that is fast.
-    const submitted = harm.located.filter(({ transaction }) => transaction.submission !== null);
-    const isSteadilyLate = isSteady(commits.map(({ arrival }) => arrival));
-    if (acceptedAtOnce(submitted) > 0.5 && !isSteadilyLate) {
-      return [];
-    }
-    const isBothWays =
-      acceptedAtOnce(submitted) <= 0.5 &&
-      (isSteadilyLate || shareOf(submitted, ({ transaction }) => (transaction.submission!.ms ?? 0) >= LATE_MS) > 0.5);
-    return hypothesisFor(harm, {
-      kind: 'link_slow',
-      title: TEXTS.title({ nodes }),
-      cause: TEXTS.cause({ nodes }),
-      remedy: TEXTS.remedy({ nodes }),
-      ...(isBothWays && submitted.some(({ transaction }) => transaction.gateway !== null)
-        ? { explains: ['peer_behind', 'node_cut_off', 'clock_skew'] }
-        : { wouldTell: WOULD_TELL.deliver() }),
-    });
-  });
+export const slowLink = delayCheck((harm, commits) => {
+  const isPeerFast =
+    median(commits.map(({ took }) => took)) < LATE_MS &&
+    shareOf(harm.located, ({ stage }) => stage !== 'endorse') > NEARLY_ALL;
+  if (harm.place.stage !== 'deliver' || !isPeerFast || !keptWorking(commits)) {
+    return null;
+  }
+  const nodes = nodeList(harm.place.nodes);
+  // Late blocks alone could also be caused by a slow gossip leader or by a clock that is fast.
+  const submitted = harm.located.filter(({ transaction }) => transaction.submission !== null);
+  const isSteadilyLate = isSteady(commits.map(({ arrival }) => arrival));
+  if (acceptedAtOnce(submitted) > 0.5 && !isSteadilyLate) {
+    return null;
+  }
+  const isBothWays =
+    acceptedAtOnce(submitted) <= 0.5 &&
+    (isSteadilyLate || shareOf(submitted, ({ transaction }) => (transaction.submission!.ms ?? 0) >= LATE_MS) > 0.5);
+  return {
+    kind: 'link_slow',
+    title: TEXTS.title({ nodes }),
+    cause: TEXTS.cause({ nodes }),
+    remedy: TEXTS.remedy({ nodes }),
+    ...(isBothWays && submitted.some(({ transaction }) => transaction.gateway !== null)
+      ? { explains: ['peer_behind', 'node_cut_off', 'clock_skew'] }
+      : { wouldTell: TEXTS.wouldTell() }),
+  };
+});

@@ -1,14 +1,12 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { hypothesisFor } from '../../harm/describeHarm.ts';
 import { LATE_MS } from '../../harm/locate.ts';
 import { median, sum } from '../../harm/statistics.ts';
 import { durationValue } from '../../signals/time.ts';
-import type { Check } from '../check.ts';
 import { nodeList } from '../hypothesis.ts';
-import { commitsOf, delaysOf, doubtOfPeer, keepsPausing } from './peerPace.ts';
+import { delayCheck, mayBeStarved, keepsPausing } from './peerPace.ts';
 
 const TEXTS = defineTexts('incident.slowStateDatabase', {
-  title: ['Slow state database of {nodes}', '{nodes} 的状态数据库缓慢'],
+  title: ['Slow state database access on {nodes}', '{nodes} 访问状态数据库缓慢'],
   cause: [
     '{nodes} took {time} to commit a block to the ledger and the state database.',
     '{nodes} 将一个区块提交到账本和状态数据库用时 {time}。',
@@ -17,10 +15,7 @@ const TEXTS = defineTexts('incident.slowStateDatabase', {
     '{nodes} waited {time} for the state database while committing a block.',
     '{nodes} 提交一个区块时等待状态数据库 {time}。',
   ],
-  wouldTell: [
-    'The database’s own response times would distinguish this from a slow disk or slow chaincode.',
-    '数据库自身的响应时间可以将其与磁盘或链码缓慢区分开。',
-  ],
+  wouldTell: ['The peer, its disk or a chaincode may be slow instead.', '缓慢的也可能是该节点、其磁盘或某个链码。'],
   remedy: [
     'Check the load and the disk of the state database. With CouchDB, also check the connection, compactions and index builds.',
     '请检查状态数据库的负载和磁盘。如使用 CouchDB，还请检查连接、压缩和索引构建。',
@@ -28,35 +23,30 @@ const TEXTS = defineTexts('incident.slowStateDatabase', {
 });
 
 /** Finds peers whose commits mostly spend long in the state database, although no simulation blocks them. */
-export const slowStateDatabase: Check = (signals) =>
-  delaysOf(signals).flatMap((harm) => {
-    const commits = commitsOf(signals, harm);
-    const slow = commits.filter(
-      ({ took, parts, wasLocked }) => !wasLocked && took >= LATE_MS && (parts?.state ?? took) > 0.7 * took,
-    );
-    // The slow commits may also dominate by their total time, because the blocks that queued up behind them are committed quickly.
-    const isMost =
-      slow.length >= 0.4 * commits.length || sum(slow.map(({ took }) => took)) >= 0.4 * (harm.lastAt - harm.from);
-    if (slow.length < 2 || !isMost || keepsPausing(commits)) {
-      return [];
-    }
-    // Long simulations cast doubt on the database as the cause, because some of them may have held the lock without a record.
-    const hasLongSimulations = harm.transactions.some(({ simulations }) => simulations.some(({ ms }) => ms >= LATE_MS));
-    const doubt = doubtOfPeer(harm, commits);
-    const isMeasured =
-      doubt === null &&
-      slow.every(({ parts }) => parts !== null) &&
-      (!hasLongSimulations || slow.some(({ readsMs }) => readsMs >= LATE_MS / 2));
-    const values = {
-      nodes: nodeList(harm.place.nodes),
-      time: durationValue(median(slow.map(({ parts, took }) => parts?.state ?? took))),
-    };
-    return hypothesisFor(harm, {
-      kind: 'state_database_slow',
-      title: TEXTS.title({ nodes: values.nodes }),
-      cause: (isMeasured ? TEXTS.measured : TEXTS.cause)(values),
-      remedy: TEXTS.remedy(),
-      explains: ['peer_behind', 'node_slow', 'clock_skew', ...(isMeasured ? ['chaincode_slow' as const] : [])],
-      ...(!isMeasured && { wouldTell: doubt ?? TEXTS.wouldTell() }),
-    });
-  });
+export const slowStateDatabase = delayCheck((harm, commits) => {
+  const slow = commits.filter(
+    ({ took, parts, wasLocked }) => !wasLocked && took >= LATE_MS && (parts?.state ?? took) > 0.7 * took,
+  );
+  // The slow commits may also dominate by their total time, because the blocks that queued up behind them are committed quickly.
+  const isMost =
+    slow.length >= 0.4 * commits.length || sum(slow.map(({ took }) => took)) >= 0.4 * (harm.lastAt - harm.from);
+  if (slow.length < 2 || !isMost || keepsPausing(commits)) {
+    return null;
+  }
+  // Long simulations cast doubt on the database as the cause, because some of them may have held the lock without a record.
+  const hasLongSimulations = harm.transactions.some(({ simulations }) => simulations.some(({ ms }) => ms >= LATE_MS));
+  const isMeasured =
+    !mayBeStarved(harm, commits) &&
+    slow.every(({ parts }) => parts !== null) &&
+    (!hasLongSimulations || slow.some(({ readsMs }) => readsMs >= LATE_MS / 2));
+  const nodes = nodeList(harm.place.nodes);
+  const time = durationValue(median(slow.map(({ parts, took }) => parts?.state ?? took)));
+  return {
+    kind: 'state_database_slow',
+    title: TEXTS.title({ nodes }),
+    cause: (isMeasured ? TEXTS.measured : TEXTS.cause)({ nodes, time }),
+    remedy: TEXTS.remedy(),
+    explains: ['peer_behind', 'node_slow', 'clock_skew', ...(isMeasured ? ['chaincode_slow' as const] : [])],
+    ...(!isMeasured && { wouldTell: TEXTS.wouldTell() }),
+  };
+});

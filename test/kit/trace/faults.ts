@@ -22,7 +22,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: ({ isSettle }) => (isSettle ? { simulate: () => 2 } : {}),
     kind: 'chaincode_slow',
     place: { stage: 'endorse', chaincode: 'basic', nodes: [] },
-    words: /4.02 s in endorsement, instead of 20 ms. The affected calls .* call the function Settle/,
+    words: /^Slow chaincode.*call to the function Settle .* the usual 230 ms, and spent 4.02 s in endorsement/,
   },
   'a slow state database': {
     fault: () => ({ state: on(P02, 3) }),
@@ -40,7 +40,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: ({ index }) => ({ reach: on(P02, 3), deliver: on(P02, 2.5 + (index % 3)) }),
     kind: 'node_slow',
     place: { nodes: [P02.id], party: 'own' },
-    words: /^Slow peer peer0.org2/,
+    words: /^Suspected: Slow peer peer0.org2.*waited for its network/,
   },
   'a slow leader': {
     fault: ({ orderer }) => ({ order: 4, accept: orderer === O2 ? 2 : 0 }),
@@ -59,25 +59,25 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     fault: () => ({ reach: on(P02, 4) }),
     kind: 'transactions_slow',
     place: { stage: 'endorse', nodes: [P02.id] },
-    words: /cause is unknown.*the usual 230 ms.*would show/,
+    words: /cause is unknown.*the usual 230 ms.*in endorsement on peer0.org2/,
   },
   'clients that submit late': {
     fault: ({ gateway }) => (gateway.msp === P02.msp ? { pause: 9 } : {}),
     kind: 'transactions_slow',
     place: { stage: null, organization: P02.msp, nodes: [], chaincode: null },
-    words: /between endorsement and submission. No node recorded work.*logs of the clients/,
+    words: /clients of Org2MSP.*9 s between endorsement and submission/,
   },
   'failures without a cause': {
     fault: ({ gateway }) => (gateway.msp === P02.msp ? { code: 'INVALID_OTHER_REASON' } : {}),
     kind: 'transactions_failing',
     place: { stage: 'commit', organization: P02.msp },
-    words: /the usual 0 %.*INVALID_OTHER_REASON.*clients of Org2MSP/,
+    words: /clients of Org2MSP failed.*INVALID_OTHER_REASON/,
   },
   'a function with oversized transactions': {
     fault: ({ isSettle }) => (isSettle ? { order: Infinity, response: TOO_LARGE } : {}),
     kind: 'repeated_error',
     place: { stage: 'order', party: null, chaincode: 'basic' },
-    words: /too large.*function Settle of basic appeared in blocks far less often than usual/,
+    words: /too large.*probably to the function Settle of basic/,
   },
   'a standstill': {
     fault: () => ({ order: Infinity }),
