@@ -1,3 +1,4 @@
+import { COUNTED } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { Decoded, StrayLines, StreamDecoder } from '../decoders/decoder.ts';
 import { describeLastWords, isLastWords } from '../sources/lastWords.ts';
@@ -134,6 +135,9 @@ export class LogFacts {
     if (name !== undefined) {
       this.#node(name, record);
       this.#lastWriter = name;
+    }
+    if (ftl.stage === COUNTED) {
+      return;
     }
     if (ftl.event === 'unrecognised') {
       this.#unrecognised.add(record);

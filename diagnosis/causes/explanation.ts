@@ -74,8 +74,11 @@ function explained({ cause: found, line }: FoundError): ExplainedCause {
 }
 
 const MAX_IDS = 10;
-/** A full transaction ID. Does not match the hash of a package (`basic_1.0:e27b…`) or of an image. */
-const FULL_ID = new RegExp(`(?<!(?<!tx_?id|transaction ?id)[:-])${POSSIBLE_TX_ID}`, 'gi');
+/** A full transaction ID. Does not match the hash of a package (`basic_1.0:e27b…`) or an image, a PKI-ID or another digest. */
+const FULL_ID = new RegExp(
+  `(?<!(?<!tx_?id|transaction ?id)[:-]|pki[_-]?id: |expected |but got |digest |hash(?:=\\[|:? ))${POSSIBLE_TX_ID}`,
+  'gi',
+);
 /** Peers log the first 8 characters. */
 const SHORT_ID = /(?<=\btx_?id[:= ]{1,3})[\da-f]{8}\b|(?<=\[)[\da-f]{8}(?=\])/gi;
 

@@ -135,14 +135,18 @@ interface Candidate {
 }
 
 /**
- * Compares two entries of the same rank. If both match the same words, the entry that also matches their context wins. Otherwise the
- * innermost error wins. It ends last, because Go wraps errors as `outer: inner`.
+ * Compares two entries of the same rank. If both match the same words, the entry that also matches their context wins. Otherwise a reason
+ * wins over an ambiguous effect, and then the innermost error. It ends last, because Go wraps errors as `outer: inner`.
  */
 function beats(one: Candidate, other: Candidate): boolean {
   const overlaps = one.match.index < endOf(other.match) && other.match.index < endOf(one.match);
   const contextOf = ({ entry, match }: Candidate) => (entry.context === undefined ? 0 : match[0].length);
   const byContext = overlaps ? contextOf(one) - contextOf(other) : 0;
-  return (byContext || endOf(one.match) - endOf(other.match)) > 0;
+  return (
+    (byContext ||
+      Number(other.entry.isAmbiguous) - Number(one.entry.isAmbiguous) ||
+      endOf(one.match) - endOf(other.match)) > 0
+  );
 }
 
 /**

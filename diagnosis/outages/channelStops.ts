@@ -7,7 +7,8 @@ import { BRIEF_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
 /** The reports that a channel has failed while the node's process keeps running. Go nodes also log this event for other reasons. */
 export const channelStopsOf = (own: readonly Report[]): Report[] =>
   own.filter(
-    ({ kind, source, says }) => kind === 'channel_stopped' && (source === 'node' || says.has('ledger_not_loaded')),
+    ({ kind, source, says }) =>
+      kind === 'channel_stopped' && (source === 'node' || says.has('ledger_not_loaded') || says.has('chain_halted')),
   );
 
 /** When the orderer was stopped for good after its removal from the stopped channel; null if it was not. */

@@ -129,14 +129,13 @@ function stoppedChannel(known: Case): Diagnosis | null {
     title: (isOpen ? TITLES.channelStopped : TITLES.channelHadStopped)(values),
     cause: paragraph(
       wasAway ? CAUSES.wasAway({ node, time: timeValue(outage.from) }) : null,
-      (last.source === 'log' ? CAUSES.notLoaded : CAUSES.channelStopped)(values),
+      (last.says.has('ledger_not_loaded') ? CAUSES.notLoaded : CAUSES.channelStopped)(values),
       explained(cause, last),
       afterwards(known, last.at + BRIEF_MS),
     ),
-    remedy:
-      last.source === 'log'
-        ? paragraph(cause?.remedy ?? null, REMEDIES.loadAgain())
-        : (cause?.remedy ?? REMEDIES.repairChannel({ node })),
+    remedy: last.says.has('ledger_not_loaded')
+      ? paragraph(cause?.remedy ?? null, REMEDIES.loadAgain())
+      : (cause?.remedy ?? REMEDIES.repairChannel({ node })),
   };
 }
 

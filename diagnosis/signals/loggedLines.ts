@@ -1,8 +1,8 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import { starterOf } from '#trace/organizationOf.ts';
-import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
+import { COUNTED, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { ReadTransaction, TransactionError } from './readTransaction.ts';
-import type { Report } from './reports.ts';
+import { type Report, reportsOf } from './reports.ts';
 import { byTime } from './time.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -44,15 +44,20 @@ export function loggedLines(timeline: Timeline, transactions: readonly ReadTrans
   const ofCalls = transactions
     .filter(({ isSampled }) => isSampled)
     .flatMap((call) => call.errors.filter(({ by }) => by !== null).map((error) => reportOfCall(call, error)));
-  const latest = new Map<string, Report>();
-  return [...timeline.reports.filter(isLogged), ...ofCalls].toSorted(byTime).flatMap((report) => {
-    const { at, node, channel, message, count = 1 } = report;
+  const counts = timeline.evidence.network
+    .factsAt('node.event')
+    .flatMap(({ id, record }) => (record.ftl.stage === COUNTED ? { id, record, release: undefined } : []));
+  const ofNodes = [...timeline.reports, ...reportsOf(counts, timeline.names, timeline)].filter(isLogged);
+  const latest = new Map<string, { at: number; total: number }>();
+  return [...ofNodes, ...ofCalls].toSorted(byTime).flatMap((report) => {
+    const { at, node, channel, message } = report;
     const template = templateOf(message);
     const key = `${node} ${channel} ${template}`;
     const before = latest.get(key);
-    latest.set(key, report);
-    // A record has the running total of its burst, and one line can give several records.
-    const added = Math.max(before?.at === at ? 0 : 1, count - (before?.count ?? 1));
+    // A count is the running total of its burst, and one line can give several records.
+    const total = report.count ?? (before?.total ?? 0) + Number(before?.at !== at);
+    latest.set(key, { at, total });
+    const added = Math.max(Number(before?.at !== at), total - (before?.total ?? total));
     return added === 0 ? [] : { at, template, count: added, report };
   });
 }

@@ -24,6 +24,7 @@ const STATEMENTS = {
   following: /^My height: /,
   kafka: /\bKafka (?:broker|topic)/,
   ledger_not_loaded: /^Failed to load (?:ledger|chain) /,
+  chain_halted: /cowardly halting|^Failed to start chain, aborting/,
   no_channel: /channel does not exist|because channel \S+ not found|channel creation request not allowed/,
 
   // Delivery, gossip and the parts of a peer

@@ -1,4 +1,4 @@
-import { eventRecords } from '#trace/topology/eventRecords.ts';
+import type { eventRecords } from '#trace/topology/eventRecords.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { NO_LONGER_ATTEMPTED, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import type { NodeNames } from './nodeNames.ts';
@@ -56,11 +56,11 @@ export interface LeaderComplaint {
 
 /** Sorted by time. */
 export function reportsOf(
-  { facts }: Network,
+  records: ReturnType<typeof eventRecords>,
   names: NodeNames,
   { views, complaints }: { readonly views: readonly LeaderView[]; readonly complaints: readonly LeaderComplaint[] },
 ): Report[] {
-  return eventRecords(facts).flatMap(({ id, record, release }): Report[] => {
+  return records.flatMap(({ id, record, release }): Report[] => {
     const { event, sender, receiver, channel, stage, error, source, duration_us } = record.ftl;
     if (event === undefined || error === NO_LONGER_ATTEMPTED) {
       return [];

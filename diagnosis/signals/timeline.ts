@@ -1,3 +1,4 @@
+import { eventRecords } from '#trace/topology/eventRecords.ts';
 import { channelBlocks, type ClockOffset, type OrderedBlock } from './channelBlocks.ts';
 import type { IncidentEvidence } from './evidence.ts';
 import { NodeNames } from './nodeNames.ts';
@@ -73,7 +74,7 @@ export class Timeline {
     );
     this.views = leaderViewsOf(evidence.network, this.names);
     this.complaints = leaderComplaintsOf(evidence.network, this.names);
-    this.reports = reportsOf(evidence.network, this.names, this);
+    this.reports = reportsOf(eventRecords(evidence.network.facts), this.names, this);
     this.#addFacts();
     this.#addTransactions();
     this.#addBlocks();

@@ -101,6 +101,9 @@ export const wordsWithoutNumbers = (text: string): string =>
     .filter((word) => !/\d/.test(word))
     .join(' ');
 
+/** The `stage` of a record that only counts log lines for clues, and belongs to no event. */
+export const COUNTED = 'counted';
+
 /** Up to this number, each unrecognised line of a group gets a record. Higher counts are lower bounds. */
 export const EXACT_LINE_COUNT = 8;
 

@@ -1,3 +1,4 @@
+import { COUNTED } from '../record/nodeEvents.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
 import { releasesOf } from './releases.ts';
 
@@ -18,7 +19,7 @@ export function eventRecords(
   facts: readonly StoredRecord[],
   releaseAt = releasesOf(facts, writerOf),
 ): (StoredRecord & { readonly release: string | undefined })[] {
-  const events = facts.filter(({ record }) => record.ftl.point === 'node.event');
+  const events = facts.filter(({ record }) => record.ftl.point === 'node.event' && record.ftl.stage !== COUNTED);
   const located = new Set(
     events.flatMap(({ record }) => {
       const { event, error = '' } = record.ftl;

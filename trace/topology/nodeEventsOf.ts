@@ -1,5 +1,5 @@
 import type { Identity, PartialIdentity } from '../record/identity.ts';
-import { eventKey, EXITS, type NodeEvent } from '../record/nodeEvents.ts';
+import { COUNTED, eventKey, EXITS, type NodeEvent } from '../record/nodeEvents.ts';
 import type { StoredRecord } from '../record/record.ts';
 import { eventRecords, writerOf } from './eventRecords.ts';
 import { Folds } from './folds.ts';
@@ -10,6 +10,8 @@ export const SILENCE_MS = 5 * 60_000;
 
 /** For long events, only the first and the latest reports are kept. */
 const MAX_RECORDS = 20;
+/** Only recent counts of log lines are needed, because incidents are stored with their clues. */
+const MAX_COUNTS = 2000;
 
 /**
  * Combines reports of problems into events. Reports with the same kind and channel, and for some kinds with the same other node, belong to one
@@ -35,7 +37,8 @@ export function nodeEventsOf(records: readonly StoredRecord[], resolve: Resolve,
 export function redundantReports(records: readonly StoredRecord[], resolve: Resolve): string[] {
   const { events, passed } = follow(records, resolve);
   const named = new Set(events.flatMap((event) => event.records));
-  return passed.filter((id) => !named.has(id));
+  const counts = records.filter(({ record }) => record.ftl.stage === COUNTED).map(({ id }) => id);
+  return [...passed.filter((id) => !named.has(id)), ...counts.slice(0, -MAX_COUNTS)];
 }
 
 type Resolve = (partial: PartialIdentity) => Identity;

@@ -12,12 +12,12 @@ import { errorOf } from './record.ts';
 import type { IndexedRules, Rule } from './rule.ts';
 import { settleMismatches } from './rules/mismatch.ts';
 import { acceptError, httpServerTime, isHttpServerLine, utcOffsetOf } from './rules/httpServer.ts';
-import { isIgnored } from './rules/ignoredLines.ts';
+import { COUNTED_LINES, isIgnored } from './rules/ignoredLines.ts';
 import { crashed, isCommandError, isCrash, isRuntimeError, lastWords, locatedCrash, panicRule } from './rules/panic.ts';
 import { settleCalls } from './rules/proposalCalls.ts';
 import { startRecords } from './rules/startup.ts';
 import { rulesOf } from './rules/table.ts';
-import { unrecognised } from './rules/unrecognised.ts';
+import { countingRule, unrecognised } from './rules/unrecognised.ts';
 import { isWarningConsole, isWarningJson, isWarningLogfmt } from './severity.ts';
 import { FabricState } from './state.ts';
 
@@ -54,7 +54,14 @@ function fallback(line: string, { logger, at }: Located, isFatal: boolean): Rule
   if (isFatal) {
     return panicRule;
   }
-  return line.length > MAX_LINE || isIgnored(line, logger, at) ? undefined : UNRECOGNISED;
+  if (line.length > MAX_LINE) {
+    return undefined;
+  }
+  return isIgnored(line, logger, at, COUNTED_LINES)
+    ? countingRule
+    : isIgnored(line, logger, at)
+      ? undefined
+      : UNRECOGNISED;
 }
 
 /** A console entry whose message may continue on the next lines. */

@@ -3,6 +3,7 @@ import { eventKey, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { RefusedCertificate } from '#trace/record/recordedNetwork.ts';
 import type { Entry } from './entry.ts';
+import { countSilently } from './lineGroups.ts';
 import { makeRecord } from './record.ts';
 import type { FabricState } from './state.ts';
 
@@ -39,15 +40,19 @@ export function reportProblem(entry: Told, state: FabricState, trouble: NodeProb
   // A line that is older than the last report comes from another file, so it starts a new problem.
   const isNew = known === undefined || known.over || since < 0;
   if (!isNew && since < (known.silent === true ? FLAPS_MS : LASTS_MS)) {
-    return undefined;
+    return count(entry, state, trouble, false);
   }
   if (known !== undefined && isNew && since >= 0 && since < FLAPS_MS) {
     state.troubles.set(key, { told: known.told, over: false, silent: true });
-    return undefined;
+    return count(entry, state, trouble, false);
   }
   state.troubles.set(key, { told: entry.time, over: false });
-  return tell(entry, state, trouble, isNew || known.silent === true ? 'began' : 'lasts');
+  const duplicates = count(entry, state, trouble, true)?.ftl.duplicates;
+  return tell(entry, state, trouble, isNew || known.silent === true ? 'began' : 'lasts', duplicates);
 }
+
+const count = (entry: Told, state: FabricState, { channel, error }: NodeProblem, isTold: boolean) =>
+  error && /warn|error/.test(entry.level) ? countSilently(state, { entry, channel, error }, isTold) : undefined;
 
 /** Handles a line that reports a recovery. Ignored if the problem was not reported. */
 export function reportRecovery(entry: Told, state: FabricState, trouble: NodeProblem): TraceRecord | undefined {
@@ -70,7 +75,7 @@ function keyOf({ event, channel, receiver, error }: NodeProblem): string {
   return eventKey(event, channel, receiver?.address ?? receiver?.name ?? receiver?.pki_id ?? receiver?.seat, error);
 }
 
-function tell(entry: Told, state: FabricState, trouble: NodeProblem, stage: string): TraceRecord {
+function tell(entry: Told, state: FabricState, trouble: NodeProblem, stage: string, duplicates?: number): TraceRecord {
   const { event, channel, receiver, error, waitedMs, certificate } = trouble;
   return makeRecord(entry, state, 'node.event', {
     ...(channel === undefined || channel === '' ? {} : { channel }),
@@ -78,6 +83,7 @@ function tell(entry: Told, state: FabricState, trouble: NodeProblem, stage: stri
     ...(receiver === undefined ? {} : { receiver }),
     event,
     stage,
+    ...(duplicates !== undefined && { duplicates }),
     ...(error === undefined || error === '' ? {} : { error }),
     ...(waitedMs === undefined ? {} : { duration_us: waitedMs * 1000 }),
     ...(certificate === undefined ? {} : { refused_certificate: certificate }),

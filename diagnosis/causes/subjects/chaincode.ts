@@ -64,8 +64,8 @@ export const CHAINCODE: Subject = {
         'could not launch chaincode basic_1.0:e27b8b3a: error cannot create connection for basic_1.0:e27b8b3a: error creating grpc connection to basic:9999: failed to create new connection: connection refused',
       title: ['The peer cannot reach the chaincode service', '节点无法连接链码服务'],
       cause: [
-        'The peer could not connect to the chaincode service at {address}. The service is not running, or the address or the TLS settings in the package’s `connection.json` are wrong.',
-        '节点无法连接位于 {address} 的链码服务。该服务未运行，或链码包的 `connection.json` 中的地址或 TLS 设置有误。',
+        'The peer could not connect to the chaincode service at {address}. The service is not running or is cut off, or the address or the TLS settings in the package’s `connection.json` are wrong.',
+        '节点无法连接到 {address} 上的链码服务。该服务未运行或连接中断，或者链码包的 `connection.json` 中的地址或 TLS 设置有误。',
       ],
       remedy: [
         'Start the chaincode service, and check that the peer can reach it at {address} (`CHAINCODE_SERVER_ADDRESS`). The peer connects again at the next call.',
@@ -78,8 +78,8 @@ export const CHAINCODE: Subject = {
       example: 'failed to execute transaction 5e0cf7bd: error sending: chaincode stream terminated',
       title: ['The chaincode disconnected during the call', '链码在调用期间断开连接'],
       cause: [
-        'The connection to the chaincode ended while it executed the transaction. It crashed, ran out of memory or was stopped.',
-        '链码执行交易期间与节点的连接中断。它已崩溃、内存耗尽或被停止。',
+        'The connection to the chaincode ended while it executed the transaction. It crashed, ran out of memory, was stopped or was cut off.',
+        '链码执行交易期间，与它的连接中断了。它已崩溃、内存耗尽、被停止或网络中断。',
       ],
       details: [
         [
@@ -116,8 +116,8 @@ export const CHAINCODE: Subject = {
       example: 'failed to execute transaction 5e0cf7bd: error sending: timeout expired while executing transaction',
       title: ['The chaincode did not respond in time', '链码未及时响应'],
       cause: [
-        'The chaincode did not finish within the peer’s limit. It hangs, does too much in one call, or waits for a slow state database.',
-        '链码未在节点的时限内完成。它已卡住、在一次调用中处理过多，或在等待缓慢的状态数据库。',
+        'The chaincode did not finish within the peer’s limit. It hangs, is cut off, does too much in one call, or waits for a slow state database.',
+        '链码未在节点的时限内完成。它已挂起、连接中断、单次调用的工作过多，或在等待缓慢的状态数据库。',
       ],
       remedy: [
         'Check the chaincode’s output and CouchDB. Use indexes and pagination for large queries. The limit is `chaincode.executetimeout` (30 s).',

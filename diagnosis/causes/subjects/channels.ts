@@ -53,6 +53,19 @@ export const CHANNELS: Subject = {
       ],
       remedy: ['Compare the two JSON files with `diff`.', '请用 `diff` 比较两个 JSON 文件。'],
     },
+    update_channel_differs: {
+      patterns: [/ConfigUpdate for channel (?:\S+ )?but envelope for channel/],
+      example: "ConfigUpdate for channel '' but envelope for channel 'grain'",
+      title: ['The update and its envelope name different channels', '更新与其信封指定的通道不同'],
+      cause: [
+        '`channel_id` in `config_update` is empty or differs from the envelope’s channel.',
+        '`config_update` 中的 `channel_id` 为空，或与信封的通道不同。',
+      ],
+      remedy: [
+        'Run `configtxlator compute_update` with `--channel_id`, and name the same channel in the envelope.',
+        '请在运行 `configtxlator compute_update` 时加上 `--channel_id`，并在信封中指定同一通道。',
+      ],
+    },
     one_consenter_at_a_time: {
       patterns: [/update of more than one consenter at a time is not supported/],
       example:

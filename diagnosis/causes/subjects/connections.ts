@@ -43,12 +43,14 @@ export const CONNECTIONS: Subject = {
     },
     connection_refused: {
       patterns: [/connection refused/, /ECONNREFUSED/, /actively refused it/],
+      // The name server refused the connection, not the node.
+      unless: /lookup \S+ on \S+ (?:read|dial|write) udp /,
       rank: 'connection',
       example: 'transport: Error while dialing: dial tcp 172.20.0.13:7050: connect: connection refused',
       title: ['The connection was refused', '连接被拒绝'],
       cause: [
-        'Nothing accepted the connection. The node is not running, or the address or port is wrong.',
-        '没有程序接受连接。节点未运行，或者地址或端口有误。',
+        'Nothing accepted the connection. The node is not running, the address or port is wrong, or a firewall rejects it.',
+        '没有任何程序接受该连接。节点未运行，地址或端口有误，或防火墙拒绝了连接。',
       ],
       details: [
         [/(?:dial tcp|ECONNREFUSED) (?<address>[\w.[\]:-]+:\d+)/, 'The address was {address}.', '地址为 {address}。'],
@@ -79,6 +81,7 @@ export const CONNECTIONS: Subject = {
     },
     deadline_exceeded: {
       patterns: [
+        /keepalive ping failed to receive ACK|timed out waiting for connection message/,
         /context deadline exceeded/,
         /DEADLINE_?EXCEEDED/,
         /REQUEST.TIMEOUT/,
@@ -149,6 +152,7 @@ export const CONNECTIONS: Subject = {
     },
     call_cancelled: {
       patterns: [
+        /the client connection is closing/,
         /CANCELLED: Call cancelled/,
         /CANCELLED: Cancelled on client/,
         /code = Canceled desc = context canceled/,
@@ -195,7 +199,7 @@ export const CONNECTIONS: Subject = {
     },
     host_unknown: {
       patterns: [
-        /lookup (?<host>[\w.-]+)(?: on \S+)?:? (?:no such host|server misbehaving|Temporary failure|Try again)/,
+        /lookup (?<host>[\w.-]+)(?: on \S+)?:? (?:no such host|server misbehaving|Temporary failure|Try again|(?:read|dial|write) udp \S+ (?:\w+: )?[\w/ ]+|i\/o timeout)/,
         /Name resolution failed for target (?:dns:)?(?<host>[\w.-]+)/,
         /(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:|Unable to resolve host|DNS resolution failed for) (?<host>[\w.-]+)/,
       ],

@@ -35,7 +35,7 @@ export const ENDORSEMENT: Subject = {
         '9 FAILED_PRECONDITION: no combination of peers can be derived which satisfy the endorsement policy: no peer combination can satisfy the endorsement policy',
       title: ['The known peers cannot satisfy the endorsement policy', '已知节点无法满足背书策略'],
       cause: [
-        'The peer does not know enough peers with this chaincode to satisfy the endorsement policy. The channel has no anchor peers, a needed peer has no external endpoint, is down or lacks the chaincode, or the policy names an organisation or role that no peer has.',
+        'The peer does not know enough peers with this chaincode to satisfy the endorsement policy. The channel has no anchor peers, a needed peer has no external endpoint, is down, is cut off or lacks the chaincode, or the policy names an organisation or role that no peer has.',
         '该节点所知的装有此链码的节点不足以满足背书策略。通道没有锚节点，所需节点没有外部端点、已停止或未安装链码，或者策略指定了任何节点都不具备的组织或角色。',
       ],
       remedy: [
@@ -103,10 +103,10 @@ export const ENDORSEMENT: Subject = {
       incident: 'chaincode_unavailable',
       isAmbiguous: true,
       example: '9 FAILED_PRECONDITION: no peers available to evaluate chaincode basic in channel trade',
-      title: ['No suitable peer has the chaincode', '没有合适的节点装有该链码'],
+      title: ['The gateway found no peer to run the chaincode', '网关未找到可运行该链码的节点'],
       cause: [
-        'The gateway knows no running peer of the needed organisations that has this chaincode. Its name is wrong, it is not installed and approved there, or the peers are down or not known through gossip.',
-        '网关不知道所需组织中有运行中且装有此链码的节点。链码名称有误、未在那里安装并批准，或节点已停止或未通过 gossip 被发现。',
+        'The gateway knew too few suitable peers. They are down, cut off or not known through gossip, the chaincode’s name is wrong, or it is not installed and approved there.',
+        '网关已知的合适节点太少。这些节点已停机、连接中断或未通过 gossip 被发现，或链码名称有误，或链码未在其上安装并批准。',
       ],
       remedy: [
         'Check the name with `peer lifecycle chaincode querycommitted`, and the peers and their chaincodes with `discover peers --channel CHANNEL`.',
@@ -210,8 +210,8 @@ export const ENDORSEMENT: Subject = {
       example: '4 DEADLINE_EXCEEDED: endorsement timeout expired while collecting first endorsement',
       title: ['An endorser did not answer in time', '背书节点未及时响应'],
       cause: [
-        'The gateway got no answer from an endorser before the deadline. The chaincode or its state database is slow, the chaincode was just being started, or the peer is frozen. Nothing was submitted.',
-        '网关在截止时间前未收到背书节点的响应。链码或其状态数据库缓慢、链码正在启动，或节点卡住。未提交任何内容。',
+        'The gateway got no answer from an endorser before the deadline. The chaincode or its state database is slow, the chaincode was just being started, or the peer is frozen or cut off. Nothing was submitted.',
+        '网关在截止时间前未收到背书节点的应答。链码或其状态数据库较慢，链码正在启动，或节点已冻结或连接中断。没有提交任何内容。',
       ],
       remedy: [
         'Try again, and check the endorsers’ logs. The limits are the client’s deadline and `peer.gateway.endorsementTimeout`.',
@@ -247,7 +247,11 @@ export const ENDORSEMENT: Subject = {
       ],
     },
     endorser_returned_error: {
-      patterns: [/status[:=] ?500,? message[:=] ?\S/, /Chaincode status Code: \(500\) UNKNOWN\. Description: \S/],
+      patterns: [
+        /resulted in chaincode \S+ response status 500/,
+        /status[:=] ?500,? message[:=] ?\S/,
+        /Chaincode status Code: \(500\) UNKNOWN\. Description: \S/,
+      ],
       rank: 'phrase',
       example: 'endorsement failure during query. response: status:500 message:"the asset asset7 does not exist"',
       title: ['The peer answered with an error', '节点返回了错误'],

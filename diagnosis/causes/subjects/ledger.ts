@@ -158,13 +158,16 @@ export const LEDGER: Subject = {
       ],
     },
     not_in_ledger: {
-      patterns: [/no such (?:transaction ID|block (?:number|hash)) \[[^\]]*\] in index/, /Entry not found in index/],
+      patterns: [
+        /no such (?:transaction ID|block (?:number|hash)) \[[^\]]*\] in index/,
+        /Entry not found in index|not available\. Ledger bootstrapped from a snapshot/,
+      ],
       isRoutine: true,
       example: 'Failed to get transaction with id 5e0cf7bd, error no such transaction ID [5e0cf7bd] in index',
       title: ['The peer’s ledger lacks the transaction or block', '节点的账本中没有该内容'],
       cause: [
-        'This peer has no such transaction or block in this channel. The transaction was only evaluated or was never ordered, or the peer has not committed it yet.',
-        '此节点在该通道中没有这笔交易或这个区块。它只是被查询执行过、从未被排序，或节点尚未提交它。',
+        'This peer has no such transaction or block in this channel. The transaction was never ordered, the peer has not committed it yet, or it is older than the snapshot from which the peer joined.',
+        '此节点在该通道中没有这笔交易或这个区块。该交易从未被排序，或节点尚未提交它，或它早于节点加入时所用的快照。',
       ],
       remedy: [
         'Check the ID and the channel, and compare the peer’s height with the others’ (`peer channel getinfo`).',

@@ -330,6 +330,7 @@ export const OLDER_SDKS: Subject = {
     },
     sdk_dependency_mismatch: {
       patterns: [
+        /Channel credentials must be a ChannelCredentials object/,
         /Failed to load gRPC binary module|Cannot find module \S*grpc_node\.node/,
         /(?:NoSuchMethodError|NoClassDefFoundError):.{0,80}(?:io.grpc|io.netty|com.google.(?:protobuf|common))/,
         /Descriptors can ?not (?:not )?be created directly/,
@@ -343,8 +344,8 @@ export const OLDER_SDKS: Subject = {
         '某个依赖（如 gRPC 或 Protocol Buffers）的版本不是 SDK 所需的、被引入了两次，或是为其他运行时构建的。',
       ],
       remedy: [
-        'Pin the versions that the SDK declares (`go mod graph`, `mvn dependency:tree`, `pip check`). After a change of Node.js, run `npm rebuild`.',
-        '请固定为 SDK 声明的版本（`go mod graph`、`mvn dependency:tree`、`pip check`）。更换 Node.js 后请运行 `npm rebuild`。',
+        'Upgrade the SDK to its latest patch release, and pin the versions that it declares (`npm ls @grpc/grpc-js`, `go mod graph`, `mvn dependency:tree`, `pip check`). After a change of Node.js, run `npm rebuild`.',
+        '请将 SDK 升级到最新的补丁版本，并固定为它声明的版本（`npm ls @grpc/grpc-js`、`go mod graph`、`mvn dependency:tree`、`pip check`）。更换 Node.js 后请运行 `npm rebuild`。',
       ],
     },
     sdk_channel_msp_refused: {

@@ -140,8 +140,8 @@ export const ORDERING: Subject = {
       example: 'Heartbeat timeout expired, complaining about leader: 1',
       title: ['A BFT orderer complains about its leader', 'BFT 排序节点对其领导者提出异议'],
       cause: [
-        'The orderer got no heartbeat from the leader, or a request was not ordered in time. The leader is down or cut off, or too few orderers run for a quorum.',
-        '排序节点未收到领导者的心跳，或请求未被及时排序。领导者已停止或连接中断，或者运行中的排序节点不足法定人数。',
+        'The orderer got no heartbeat from the leader, or a request was not ordered in time. The leader is down or slow, one of the two is cut off, or too few orderers run for a quorum.',
+        '排序节点未收到领导者的心跳，或某个请求未被及时排序。领导者已停机或过慢，两者之一连接中断，或运行的排序节点不足法定人数。',
       ],
       remedy: [
         'Check which orderers run. The leader changes by itself if a quorum runs: 3 of 4, or 5 of 7.',
@@ -168,8 +168,8 @@ export const ORDERING: Subject = {
       example: '14 UNAVAILABLE: no orderers could successfully process transaction',
       title: ['No orderer accepted the transaction', '没有排序节点接受该交易'],
       cause: [
-        'The transaction was endorsed, but no orderer confirmed it. They were unreachable or had no leader.',
-        '交易已获背书，但没有排序节点确认接收。它们无法访问，或没有领导者。',
+        'The transaction was endorsed, but no orderer confirmed it. They were unreachable, had no leader or refused it.',
+        '交易已背书，但没有排序节点确认它。它们不可达、没有领导者或拒绝了该交易。',
       ],
       remedy: [
         'The error’s `details` and the gateway peer’s log give the reason for each orderer. When ordering works again, submit the same signed transaction again.',
@@ -270,6 +270,20 @@ export const ORDERING: Subject = {
         '若是有意为之，请对其运行 `osnadmin channel remove`。否则请使用其当前的 TLS 证书将其重新加入共识节点。',
       ],
     },
+    raft_id_outdated: {
+      patterns: [/my ID is probably wrong due to out of date/],
+      destroysData: true,
+      example: 'Received msg to 4, my ID is probably wrong due to out of date, cowardly halting',
+      title: ['The other orderers call this orderer by another Raft ID', '其他排序节点以另一个 Raft ID 称呼此排序节点'],
+      cause: [
+        'The orderer received a message for another Raft ID, as happens when it was removed from the consenters and added again while it was down.',
+        '排序节点收到了发给另一个 Raft ID 的消息；它在停机期间被移出共识节点后又被重新加入时，就会如此。',
+      ],
+      remedy: [
+        'Check that the other consenters have a quorum and all blocks. Then run `osnadmin channel remove` on this orderer, and join it again with the latest configuration block.',
+        '请确认其他共识节点达到法定人数且拥有全部区块。然后对此排序节点运行 `osnadmin channel remove`，并用最新的配置区块重新加入。',
+      ],
+    },
     orderer_not_consenter: {
       patterns: [
         /channel \S+ is not serviced by me/,
@@ -328,8 +342,8 @@ export const ORDERING: Subject = {
       example: 'could not be verified: expected block number is [113] but actual block number inside block is [112]',
       title: ['A block arrived out of sequence', '区块未按顺序到达'],
       cause: [
-        'The peer expected block {expected} and received block {actual}. After a change of the orderers’ addresses, it may get a block a second time.',
-        '节点期望区块 {expected}，却收到区块 {actual}。排序节点地址变更后，它可能会再次收到同一区块。',
+        'The node expected block {expected} and received block {actual}. After it changes its source of blocks, it may get a block a second time.',
+        '节点预期收到区块 {expected}，却收到了区块 {actual}。更换区块来源后，它可能再次收到同一区块。',
       ],
       remedy: [
         'No action is needed if the peer commits the next block. Otherwise restart the peer and compare the orderers’ heights with `osnadmin channel list --channelID CHANNEL`.',
@@ -475,14 +489,27 @@ export const ORDERING: Subject = {
         '此前的日志行给出了原因。若自其最后一个区块以来排序节点的地址或 CA 已变更，请设置 `peer.deliveryclient.addressOverrides` 并重启节点。',
       ],
     },
+    delivery_interrupted: {
+      patterns: [
+        /Disconnected from ordering service|Failed to fetch blocks, count=|cannot enqueue block with sequence/,
+      ],
+      rank: 'phrase',
+      example: 'Disconnected from ordering service. Attempt to re-connect in 100ms',
+      title: ['The peer did not get its next block', '节点未获得下一个区块'],
+      cause: [
+        'The peer’s stream of blocks ended, or skipped ahead of its ledger.',
+        '节点的区块流已中断，或超前于其账本。',
+      ],
+      remedy: ['If it persists, read the peer’s preceding warnings.', '若问题持续，请阅读该节点此前的警告。'],
+    },
     block_censorship: {
       patterns: [/Block censorship detected/, /Censorship suspicion/],
       isAmbiguous: true,
       example: 'Block censorship detected, block source endpoint: Address: orderer2:7050',
       title: ['An orderer did not deliver a block that others have', '排序节点未分发其他节点已有的区块'],
       cause: [
-        'Other orderers announced a block that the peer’s source did not deliver in time. That orderer is behind, is frozen or is withholding blocks.',
-        '其他排序节点已宣告某个区块，而节点的区块来源未及时分发。该排序节点落后、卡住或扣留了区块。',
+        'Other orderers announced a block that the peer’s source did not deliver in time. The link to that orderer is broken, or it is behind, is frozen or is withholding blocks.',
+        '其他排序节点宣告了一个区块，而节点的区块来源未及时交付它。到该排序节点的连接已中断，或者它已落后、冻结或在扣留区块。',
       ],
       remedy: [
         'The peer switches to another orderer automatically. Check the height and the log of the orderer that the message names.',
@@ -513,7 +540,7 @@ export const ORDERING: Subject = {
         /Failed to get latest height and endpoint/,
         /Failed pulling the last config block/,
         /Could not connect to any endpoint of/,
-        /failed to pull block from cluster/,
+        /failed to pull block from cluster|Failed verifying received blocks: buffer is empty/,
       ],
       rank: 'symptom',
       example: 'Failed to get latest height and endpoint, error: failed pulling the last config block',

@@ -13,8 +13,8 @@ export const PRIVATE_DATA: Subject = {
         'could not build private data dissemination plan for chaincode lots and collection quotes: required to disseminate to at least 1 peers, but know of only 0 eligible peers',
       title: ['Too few peers can receive the private data', '可接收私有数据的节点太少'],
       cause: [
-        'The collection’s `requiredPeerCount` is {required}, but the number of other member peers that the endorser knows is {known}. The endorser itself does not count.',
-        '该集合的 `requiredPeerCount` 为 {required}，而背书节点只知道 {known} 个属于集合成员的其他节点。背书节点自身不计在内。',
+        'The collection’s `requiredPeerCount` is {required}, but the number of other member peers that the endorser knows is {known}.',
+        '集合的 `requiredPeerCount` 为 {required}，但背书节点已知的其他成员节点数为 {known}。',
       ],
       details: [
         [
@@ -191,14 +191,14 @@ export const PRIVATE_DATA: Subject = {
         /Remote endpoint claims to be a different peer/,
         /(?:Cannot determine|Failed determining) organization of (?:Endpoint|[\da-f]{64})/,
         /Unable to determine org of message/,
-        /OrgByPeerIdentity.*?Invalid Peer Identity\. It must be different from nil/,
+        /(?:OrgByPeerIdentity|peer\.gossip\.sa).*?Invalid Peer Identity\. It must be different from nil/,
       ],
       rank: 'general',
       example: 'Remote endpoint claims to be a different peer, expected 4a119c7b… but got c83f60d1…',
       title: ['Gossip lacks the certificate that it expects from a peer', 'gossip 缺少它所预期的某个节点的证书'],
       cause: [
-        'Gossip knows each peer by a PKI-ID, a hash of its certificate. It has no certificate for this PKI-ID, or a peer with a different PKI-ID answered at the address. The error persists if the certificate expired before gossip saw the renewed one, or if the address now leads to a peer of another organisation. While peers are starting, it resolves by itself.',
-        'gossip 通过 PKI-ID（证书的哈希）识别各个节点。它没有此 PKI-ID 的证书，或者该节点的地址上出现了另一张证书。如果证书在 gossip 见到续期后的证书之前就已过期，或该地址现在指向另一个组织的节点，此现象会持续。节点启动期间，它会自行消失。',
+        'Gossip has no certificate for a peer’s PKI-ID, or a peer with another certificate answered at its address. This passes while peers start, but persists if the certificate expired before gossip saw the renewed one, or if the address now leads to another organisation.',
+        'gossip 没有某个节点的 PKI-ID 所对应的证书，或者在其地址上应答的节点持有另一张证书。节点启动期间此现象会自行消失；但如果证书在 gossip 见到续期后的证书之前就已过期，或该地址现在指向另一个组织，它就会持续。',
       ],
       remedy: [
         'If it persists, check that the other peer has a valid certificate, and that its address leads to it. Then restart the peers that log this message, because they keep the old PKI-ID in memory.',
@@ -263,7 +263,7 @@ export const PRIVATE_DATA: Subject = {
       ],
     },
     gossip_peer_silent: {
-      patterns: [/Haven't heard from \[[\d ]+\] for/],
+      patterns: [/Closing connection to Endpoint: /, /Haven't heard from \[[\d ]+\] for/],
       isAmbiguous: true,
       example: "Haven't heard from [179 216 220 135] for 27.4s",
       title: ['A peer no longer hears from another', '节点不再收到另一个节点的消息'],

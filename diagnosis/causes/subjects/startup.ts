@@ -93,6 +93,23 @@ export const STARTUP: Subject = {
         '请删除或更正这些键。请以所运行版本的示例文件为基础。',
       ],
     },
+    bft_needs_fabric_3: {
+      patterns: [
+        /Orderer has invalid keys: (?:ConsenterMapping, SmartBFT|ConsenterMapping|SmartBFT)/,
+        /(?:unknown orderer|consenter of|for consensus) type: BFT/,
+      ],
+      context: /BFT|ConsenterMapping/,
+      example: "'Profiles[ChannelUsingBFT].Orderer' has invalid keys: ConsenterMapping, SmartBFT",
+      title: ['BFT needs Fabric 3', 'BFT 需要 Fabric 3'],
+      cause: [
+        'The configuration is for BFT, and the program is older than Fabric 3.',
+        '该配置用于 BFT，而程序的版本低于 Fabric 3。',
+      ],
+      remedy: [
+        'Use the binaries and images of Fabric 3, or a profile for Raft.',
+        '请使用 Fabric 3 的程序和镜像，或改用 Raft 的配置。',
+      ],
+    },
     yaml_invalid: {
       patterns: [/yaml: line \d+: /, /yaml: unknown anchor/],
       rank: 'general',

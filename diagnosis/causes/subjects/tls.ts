@@ -132,12 +132,12 @@ export const TLS: Subject = {
       patterns: [
         /client didn't provide a certificate/,
         /(?:tls:|alert) certificate required/,
-        /didn't send (?:a )?TLS certificate/,
+        /(?:didn't send (?:a )?|Authentication failed: no )TLS certificate/,
         /client didn't include its TLS cert hash/,
         /claimed TLS (?:cert )?hash/,
       ],
       example: "Server TLS handshake failed in 2ms with error tls: client didn't provide a certificate",
-      title: ['The server requires a client certificate', '服务器要求客户端证书'],
+      title: ['The server got no acceptable client certificate', '服务器未收到可接受的客户端证书'],
       cause: [
         'The server uses mutual TLS. The client sent no certificate from a CA that the server accepts, or its request is not bound to that certificate.',
         '服务器使用双向 TLS。客户端未发送由服务器认可的 CA 签发的证书，或其请求未与该证书绑定。',
@@ -202,7 +202,10 @@ export const TLS: Subject = {
       remedy: ['Let the proxy or ingress pass TLS through.', '请让代理或 Ingress 透传 TLS。'],
     },
     tls_handshake_ended: {
-      patterns: [/TLS handshake failed .{0,40}?with error:? (?:EOF|context canceled|context deadline exceeded)/],
+      patterns: [
+        /authentication handshake failed: EOF/,
+        /TLS handshake failed .{0,40}?with error:? (?:EOF|read tcp \S+ i\/o timeout|context canceled|context deadline exceeded)/,
+      ],
       rank: 'connection',
       example: 'Server TLS handshake failed in 394µs with error EOF server=Orderer remoteaddress=10.0.0.1:39890',
       title: ['A TLS handshake was not completed', 'TLS 握手未完成'],

@@ -44,7 +44,7 @@ export const VALIDATION: Subject = {
       patterns: [
         /ENDORSEMENT_POLICY_FAILURE/,
         /(?:commit with status code:?|[\da-f]{8} code) 10\b/,
-        /validation of endorsement policy for (?:chaincode|collection)/,
+        /validation of endorsement policy for (?:chaincode|collection)|validation of key .+ did not satisfy policy/,
         /Endorse?ment policy failure/,
         /(?:invalid transaction event\. Transaction ID \w+ status|submit tran?saction with status code:) 10\b/,
       ],
@@ -56,13 +56,14 @@ export const VALIDATION: Subject = {
         'The endorsements did not satisfy the policy in force at the commit. Too few organisations endorsed, the policy changed in between, a key or collection has its own policy, or an endorser’s certificate lacks the role `peer`.',
         '背书不满足提交时生效的策略。背书的组织太少、策略在此期间发生了变更、某个键或集合有自己的策略，或背书节点的证书缺少 `peer` 角色。',
       ],
+      details: [[/validation of key /, 'Here, a key has its own policy.', '此处是某个键有自己的策略。']],
       remedy: [
         'Send it again with endorsements of all needed organisations. With the `peer` command, give `--peerAddresses` and `--tlsRootCertFiles` for each organisation, including in `lifecycle chaincode commit`. The committing peers log the policy and the endorsers under `vscc`.',
         '请取得所有必需组织的背书后再次发送。使用 `peer` 命令时，请为每个组织给出 `--peerAddresses` 和 `--tlsRootCertFiles`，`lifecycle chaincode commit` 也是如此。提交节点会在 `vscc` 下记录策略和背书者。',
       ],
     },
     duplicate_transaction: {
-      patterns: [/DUPLICATE_TXID/, /duplicate transaction found/, /commit with status code:? 9\b/],
+      patterns: [/DUPLICATE_TXID/, /duplicate (?:transaction|txid \w+) found/, /commit with status code:? 9\b/],
       isRoutine: true,
       example: 'marked as invalid by committer. Reason code [DUPLICATE_TXID]',
       title: ['The transaction ID was used before', '该交易 ID 已被使用'],
@@ -76,12 +77,12 @@ export const VALIDATION: Subject = {
       ],
     },
     definition_changed: {
-      patterns: [/EXPIRED_CHAINCODE|CHAINCODE_VERSION_CONFLICT/],
+      patterns: [/chaincode definition for \S+ changed during invoke/, /EXPIRED_CHAINCODE|CHAINCODE_VERSION_CONFLICT/],
       example: 'transaction invalidated with status (CHAINCODE_VERSION_CONFLICT)',
       title: ['The chaincode changed before the commit', '链码在提交前已变更'],
       cause: [
-        'The chaincode was upgraded between this transaction’s endorsement and its commit.',
-        '在此交易背书与提交之间，链码被升级。',
+        'The chaincode was upgraded between the start of this transaction and its commit.',
+        '链码在此交易开始之后、提交之前被升级。',
       ],
       remedy: ['Send it again as a new transaction.', '请将其作为新交易再次发送。'],
     },

@@ -3,7 +3,14 @@ type Line = readonly [logger: string, starts: string, has?: string];
 
 const ANY = '';
 
-/** Warnings and errors that give no record on purpose. The reference page lists them. Rules take precedence. */
+/** These lines often give the reason for a failure that another line reports. */
+export const COUNTED_LINES: readonly Line[] = [
+  ['grpc', '', 'addrConn.createTransport failed to connect'],
+  ['gossip.privdata', 'Do not know any peer in the channel'],
+  ['gossip.privdata', 'Failed fetching private data from remote peers'],
+];
+
+/** Warnings and errors that give no event on purpose. The reference page lists them. Rules take precedence. */
 export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: readonly Line[] }[] = [
   {
     reason: 'A caller closed its stream, as clients do after each transaction.',
@@ -26,10 +33,10 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
       ['committer.txvalidator', 'Unable to get chaincode data from ledger for txid '],
     ],
   },
+  { reason: 'FTL only counts the line, as a possible clue.', lines: COUNTED_LINES },
   {
     reason: 'Another line about the same failure gives a record.',
     lines: [
-      ['grpc', '', 'addrConn.createTransport failed to connect'],
       ['viperutil', 'Unable to open the config file'],
       ['gateway', 'ProposalResponsePayloads do not match'],
       ['gateway.responsechecker', 'Compared to the initial endorser'],
@@ -40,12 +47,12 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
       ['BlockReceiver', 'Got error while attempting to receive blocks'],
       ['gossip.comm', 'Authentication failed: ', 'failed classifying identity'],
       ['gossip.gossip', 'Message ', " isn't valid"],
+      ['gossip.gossip', 'No such channel '],
+      ['gossip.gossip', 'Failed obtaining gossipChannel of '],
       ['gossip.gossip', 'Deep probe of '],
       ['gossip.discovery', 'Entering '],
       ['gossip.discovery', 'Exiting'],
       ['gossip.discovery', "Haven't heard from "],
-      ['gossip.privdata', 'Do not know any peer in the channel'],
-      ['gossip.privdata', 'Failed fetching private data from remote peers'],
       ['dockercontroller', 'Build Output:'],
       ['orderer.common.cluster', 'Handling of Submit() from '],
       ['orderer.common.cluster.step', 'Send of ', ' but failed due to '],
@@ -79,6 +86,7 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
       ['orderer.consensus.etcdraft', '', ' cannot campaign at term '],
       ['orderer.consensus.smartbft.chain', 'Could not synchronize with remote ', 'already at target height'],
       ['orderer.consensus.smartbft.consensus', 'Node ', ' got viewChange message '],
+      ['orderer.consensus.smartbft.consensus', 'Node ', 'ViewData signed by '],
       ['orderer.consensus.smartbft.consensus', '', ', expected view '],
       ['orderer.consensus.smartbft.consensus', 'Got request from ', ' but the leader is '],
       ['orderer.consensus.smartbft.consensus', 'Heartbeat timeout expired, but current leader'],
@@ -90,8 +98,8 @@ export const IGNORED_LINES: readonly { readonly reason: string; readonly lines: 
 const LINES = IGNORED_LINES.flatMap(({ lines }) => lines);
 
 /** @param at the offset of the message in the raw line */
-export function isIgnored(line: string, logger: string, at: number): boolean {
-  return LINES.some(
+export function isIgnored(line: string, logger: string, at: number, lines: readonly Line[] = LINES): boolean {
+  return lines.some(
     ([wanted, starts, has]) =>
       (wanted === ANY || wanted === logger) &&
       line.startsWith(starts, at) &&

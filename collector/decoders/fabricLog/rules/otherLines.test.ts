@@ -46,7 +46,7 @@ describe('exits of a node', () => {
 describe('problems in the broken networks', () => {
   it('distinguishes a CouchDB error and a missing index from an outage', () => {
     const lines = vector('microfab-couchdb-query/microfab.log').map((one) => one.replace(/^\[ *\w+\] /, ''));
-    expect(kindsOf(lines)).toEqual(['state_database_error began', 'query_without_index began']);
+    expect(kindsOf(lines)).toEqual(['state_database_error began', 'unrecognised counted', 'query_without_index began']);
   });
 
   it('keeps the address that was called and the names of a wrong TLS certificate', () => {
@@ -82,6 +82,26 @@ describe('warnings and errors without a rule', () => {
     const events = eventsOf([...different, line(11, 'ERRO', 'y', 'the end')]);
     expect(events).toHaveLength(10);
     expect(events.at(-1)?.error).toBe('ERRO [y] the end');
+  });
+
+  it('makes room for a new warning once the earlier ones have been silent for a minute', () => {
+    const early = 'abcdefghi'.split('').map((word) => line(0, 'WARN', 'x', word));
+    const countsAt = (second: number) =>
+      eventsOf([...early, ...[0, 1].map(() => line(second, 'WARN', 'x', 'new'))]).length;
+    expect([countsAt(59), countsAt(60)]).toEqual([9, 11]);
+  });
+
+  it('counts the repetitions and other wordings of a known problem, without further events', () => {
+    const failed = (second: number, reason: string) =>
+      line(second, 'WARN', 'peer.blocksprovider', `Could not connect to ordering service: ${reason}`);
+    const lines = [failed(0, 'EOF'), ...Array.from({ length: 70 }, (_, n) => failed(n + 1, 'no such host'))];
+    expect(
+      eventsOf(lines)
+        .map(({ stage, duplicates = 0 }) => `${stage} ${duplicates + 1}`)
+        .join(', '),
+    ).toBe('began 1, counted 1, counted 4, counted 16, lasts 60, counted 64');
+    const { records } = decodeFabric(lines);
+    expect(buildNetwork(records.map((record, id) => ({ id: `${id}`, record }))).events).toHaveLength(1);
   });
 
   it('counts warnings exactly in the report of a file, and lists the last error first', () => {
