@@ -3,10 +3,11 @@ import type { Harm } from '../harm/harm.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ListValue, Text } from '#trace/texts/text.ts';
 import type { Report } from '../signals/reports.ts';
-import type { Period } from '../signals/time.ts';
+import { type Period, laterEnd } from '../signals/time.ts';
 import type { Incident, Observation } from '../incidents/incident.ts';
-import { type IncidentKind, WITHOUT_CAUSE } from '../incidents/kinds.ts';
+import { WITHOUT_CAUSE } from '../incidents/kinds.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
+import type { Element } from '../model/dependencies.ts';
 
 /** An observation with its time as a number. */
 export interface Seen extends Omit<Observation, 'at'> {
@@ -28,26 +29,13 @@ export interface Hypothesis
   /** The incident stays open until this time, although it stopped disturbing the network earlier. Null while it is open. */
   readonly openUntil?: number | null;
   readonly relapses?: number;
-  /** The hypothesis represents a series of faults of its nodes. */
-  readonly isRepetition?: true;
   /** The fault looks like maintenance, so it is not an error unless it affected a transaction. */
   readonly mayBePlanned?: boolean;
   readonly evidence: readonly Seen[];
   /** The harm that this hypothesis explains. Hypotheses for the same harm compete. */
   readonly harm?: Harm;
-  /** Defaults to the place of the hypothesis' nodes and harm. */
-  readonly place?: Incident['place'];
-  /** The chaincode for the incident's place, used while the hypothesis has no harm. */
-  readonly chaincode?: string;
-  /** The chaincode that could not be run, and the peers on which it failed. */
-  readonly unavailable?: { readonly chaincode: string | null; readonly peers: readonly string[] };
-  /** For a hypothesis that explains a harm: the kinds of incidents that are only its effects if they have the same time and place. */
-  readonly explains?: readonly IncidentKind[];
-  /**
-   * Merges this hypothesis into the incidents that pass the test. `context` only adds a sentence, and takes over no harm. `failure` also
-   * rules out maintenance. `cause` also gives those incidents its title and remedy.
-   */
-  readonly joins?: { readonly as: 'context' | 'failure' | 'cause'; readonly test: (other: Hypothesis) => boolean };
+  /** The faulty element, where it differs from what the kind, the nodes and the harm imply. */
+  readonly element?: Partial<Element>;
   /** Evidence that contradicts the hypothesis, which is then reported as suspected. */
   readonly against?: readonly Seen[];
   /** Names the evidence that would confirm the hypothesis. If it is set, the hypothesis is reported as suspected. */
@@ -90,6 +78,14 @@ export function absorb(
     fit,
   };
 }
+
+/** As `absorb`, but the incident also covers the time and the severity of the consequence. */
+export const spanning = (root: Hypothesis, consequence: Hypothesis): Hypothesis => ({
+  ...absorb(root, consequence),
+  from: Math.min(root.from, consequence.from),
+  to: laterEnd(root.to, consequence.to),
+  severity: consequence.severity === 'critical' ? 'critical' : root.severity,
+});
 
 const TEXTS = defineTexts('incident.evidence', {
   reported: ['{node} reported: “{quote}”', '{node} 报告：“{quote}”'],

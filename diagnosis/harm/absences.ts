@@ -96,7 +96,7 @@ function absenceOf(
     severity: place.party === 'other' ? 'warning' : 'error',
     channel,
     nodes: [],
-    place,
+    element: { organization },
     subject: `${channel} ${organization}`,
     from,
     to: slots[end]?.at ?? null,

@@ -62,7 +62,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
   });
   function cluesOf(hypothesis: Hypothesis, { harmed }: Ties): Clue[] {
     const { from, to, channel, nodes, affectedNodes = [], evidence: seen } = hypothesis;
-    const place = hypothesis.place ?? placeOf(timeline, hypothesis);
+    const place = placeOf(timeline, hypothesis);
     const failing = harmed.flatMap(({ errors }) => errors.flatMap(({ by, called }) => [by, called]));
     const involved = new Set(
       uniqueIds([...nodes, ...place.nodes, ...affectedNodes, ...seen.map(({ node }) => node), ...failing]),
@@ -96,7 +96,10 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
 }
 
 /** Locates an incident. The nodes that the hypothesis names take precedence over the place of the observed harm. */
-function placeOf(timeline: Timeline, { harm, nodes, area, kind, chaincode: called }: Hypothesis): Incident['place'] {
+function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }: Hypothesis): Incident['place'] {
+  if (element?.organization !== undefined) {
+    return placeAt(timeline, 'endorse', [], element.organization);
+  }
   // The holder of a certificate may be a client, whose name other organisations must not see.
   const named = nodes.filter(
     (id) => timeline.names.kindOf(id) !== 'client' && timeline.nodes.some((node) => node.id === id),
@@ -105,7 +108,7 @@ function placeOf(timeline: Timeline, { harm, nodes, area, kind, chaincode: calle
   const { stage = isOrdering ? 'order' : null } = harm?.place ?? {};
   // If a whole node fails, every chaincode is affected, so the incident names none.
   const isOfNode = kind.startsWith('node_') || kind.startsWith('state_database_');
-  const chaincode = isOfNode ? null : (harm?.place.chaincode ?? called ?? null);
+  const chaincode = isOfNode ? null : (element?.chaincode ?? harm?.place.chaincode ?? null);
   return harm !== undefined && named.length === 0 ? harm.place : { ...placeAt(timeline, stage, named), chaincode };
 }
 
@@ -141,7 +144,7 @@ function incidentOf(
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     certainty,
-    place: hypothesis.place ?? placeOf(timeline, hypothesis),
+    place: placeOf(timeline, hypothesis),
     title: certainty === 'suspected' ? SUSPICION.title({ title }) : title,
     cause: notes.some((note) => note !== null) ? paragraph(cause, ...notes) : cause,
     remedy: transactions.lost > 0 ? paragraph(remedy, TEXTS.resubmit()) : remedy,

@@ -27,6 +27,8 @@ const TEXTS = defineTexts('incident.consequence', {
   hadNoLeader: ['The channel {channel} had no leader for {time}.', '通道 {channel} 曾有 {time} 没有领导者。'],
 });
 
+export const isLeaderless = (one: Hypothesis): one is NoLeaderHypothesis => 'isLed' in one;
+
 const hadNoLeader = (channel: string, ms: number): Text => TEXTS.hadNoLeader({ channel, time: durationValue(ms) });
 
 /**

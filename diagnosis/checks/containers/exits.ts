@@ -1,25 +1,19 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import { runsNode } from '#trace/record/containerEvent.ts';
-import { type ContainerSignal, containersOf, type Exit, mayRun } from '../../signals/containers.ts';
-import { endOf, isWithin, MINUTE, runsBy, timeValue } from '../../signals/time.ts';
+import { containersOf, type Exit } from '../../signals/containers.ts';
+import { endOf, MINUTE, runsBy, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, RECREATION_MS, STARTUP_MS } from '../durations.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { faultOf } from '../faultOf.ts';
-import { isOfNode } from '../../outages/nodeIncidents.ts';
 import { tearDownsOf } from '../../outages/tearDowns.ts';
-import { AREAS, exitText, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { exitText, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { containerFault } from './containerFault.ts';
 
 /** Exits this close together count as repetitions of one failure. Kubernetes waits up to 5 minutes before a restart. */
 const RELAPSE_MS = 10 * MINUTE;
 const KILLED = 137;
-export const KINDS = {
-  peer: 'node_down',
-  orderer: 'node_down',
-  couchdb: 'state_database_unavailable',
-  chaincode: 'chaincode_unavailable',
-} as const;
 
 /** Finds out-of-memory kills, evictions and exit codes. Repetitions of the same failure form one hypothesis. */
 export const containerExit: Check = ({ timeline }) =>
@@ -31,18 +25,15 @@ export const containerExit: Check = ({ timeline }) =>
 
 function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
   const [first, last, count] = [exits[0]!, exits.at(-1)!, exits.length];
-  const { node, role, event, manner, message, slot } = last;
+  const { node, role, event, manner, message } = last;
   const minutes = Math.max(2, Math.ceil((last.at - first.at) / MINUTE));
   const title = count === 1 ? exitText(last) : TEXTS.repeated({ what: exitText(last), count, minutes });
   // A chaincode's plain exit is not a fault: its container fails whenever its peer stops, and only the next call starts it again.
   const isChaincode = role === 'chaincode';
   const isFault = manner === 'failed' && !(isChaincode && event === 'exited');
   const isNextDue = count > 1 && timeline.at - last.at < Math.min(RELAPSE_MS, 2 * (last.at - exits.at(-2)!.at));
-  return faultOf(timeline, [node], {
-    kind: count > 1 && runsNode(last) ? 'node_crashing' : KINDS[role],
-    area: AREAS[role],
-    severity: isChaincode ? 'warning' : 'error',
-    subject: slot,
+  return containerFault(last, {
+    ...(count > 1 && runsNode(last) && { kind: 'node_crashing' }),
     from: first.at,
     to: isChaincode ? last.at : last.to,
     ...(isNextDue && { openUntil: null }),
@@ -60,31 +51,13 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
     remedy: REMEDIES[event === 'out_of_memory' ? 'memory' : event === 'evicted' ? event : 'log'](),
     evidence: exits.map((exit) => seenOf(exit, exitText(exit))),
     needsTransactions: !isFault,
-    joins: {
-      as: !isFault ? 'context' : event === 'exited' ? 'failure' : 'cause',
-      test: (other) => isEffect(last, other) && exits.some((exit) => coincides(exit, other)),
-    },
+    proves: !isFault ? 'nothing' : event === 'exited' ? 'failure' : 'reason',
+    // A chaincode's exit counts for a limited time, because an old version never starts again.
+    periods: exits.map((exit) => ({
+      from: exit.at,
+      to: Math.min(endOf(exit) + APART_MS, isChaincode ? exit.at + RELAPSE_MS : Infinity),
+    })),
   });
-}
-
-/** Whether an exit overlaps a hypothesis. A chaincode's exit counts for a limited time, because an old version never starts again. */
-const coincides = (exit: Exit, other: Hypothesis): boolean =>
-  exit.at <= endOf(other) &&
-  other.from <= Math.min(endOf(exit) + APART_MS, exit.role === 'chaincode' ? exit.at + RELAPSE_MS : Infinity);
-
-export function isEffect(signal: ContainerSignal, other: Hypothesis): boolean {
-  const { node, role } = signal;
-  const { kind, nodes, affectedNodes = [], unavailable } = other;
-  if (runsNode(signal)) {
-    return (
-      nodes.includes(node) &&
-      (isOfNode(other) || other.isRepetition === true || ['quorum_lost', 'node_down'].includes(kind))
-    );
-  }
-  const isOfPeer = nodes.includes(node) || affectedNodes.includes(node);
-  return role === 'couchdb'
-    ? isOfPeer && (kind === KINDS[role] || (kind === 'peer_behind' && nodes.includes(node)))
-    : unavailable?.peers.includes(node) === true && mayRun(signal, unavailable.chaincode);
 }
 
 /** Mentions a new image in the node's incidents that occur during or shortly after the change. The image is not called their cause. */
@@ -95,8 +68,7 @@ export const imageChange: Check = ({ timeline }) =>
       const { node, at, image } = start;
       const { who, time } = valuesOf(start);
       const title = TEXTS.image({ who, before: { quote: before, by: node }, image: { quote: image!, by: node } });
-      return faultOf(timeline, [node], {
-        kind: KINDS[start.role],
+      return containerFault(start, {
         from: at,
         to: at,
         title,
@@ -104,7 +76,8 @@ export const imageChange: Check = ({ timeline }) =>
         remedy: REMEDIES.log(),
         evidence: [seenOf(start, title)],
         needsTransactions: true,
-        joins: { as: 'context', test: (other) => other.nodes.includes(node) && isWithin(at, other, RELAPSE_MS) },
+        proves: 'nothing',
+        periods: [{ from: at, to: at + RELAPSE_MS }],
       });
     });
 

@@ -1,26 +1,22 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import { containersOf } from '../../signals/containers.ts';
-import { endOf, isWithin, overlaps } from '../../signals/time.ts';
+import { endOf, isWithin } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { APART_MS, STOPPING_MS } from '../durations.ts';
-import { faultOf } from '../faultOf.ts';
-import { isEffect, KINDS } from './exits.ts';
-import { AREAS, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { containerFault } from './containerFault.ts';
 
 /** A paused container. A short pause, as during `docker commit`, is only context. */
 export const containerPause: Check = ({ timeline }) => {
   const { pauses, exits } = containersOf(timeline);
   return pauses.map((pause) => {
-    const { node, role, slot, from, to } = pause;
+    const { slot, from, to } = pause;
     const { who, time } = valuesOf(pause);
     const isBrief = endOf(pause) - from < APART_MS;
     // If the container exits, the pause is not the outage's cause, because the outage then continues for a different reason.
     const hasExited = exits.some((exit) => exit.slot === slot && isWithin(exit.at, pause, 0, STOPPING_MS));
-    return faultOf(timeline, [node], {
-      kind: runsNode(pause) ? 'node_frozen' : KINDS[role],
-      area: AREAS[role],
-      severity: role === 'chaincode' ? 'warning' : 'error',
-      subject: slot,
+    return containerFault(pause, {
+      ...(runsNode(pause) && { kind: 'node_frozen' }),
       from,
       to,
       title: (to === null ? TEXTS.paused : TEXTS.wasPaused)({ who }),
@@ -28,10 +24,7 @@ export const containerPause: Check = ({ timeline }) => {
       remedy: to === null ? REMEDIES.unpause() : REMEDIES.findPauser(),
       evidence: [seenOf(pause, TEXTS.wasPaused({ who }))],
       needsTransactions: isBrief,
-      joins: {
-        as: isBrief ? 'context' : hasExited ? 'failure' : 'cause',
-        test: (other) => isEffect(pause, other) && overlaps(pause, other),
-      },
+      proves: isBrief ? 'nothing' : hasExited ? 'failure' : 'reason',
     });
   });
 };

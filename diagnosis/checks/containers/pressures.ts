@@ -2,23 +2,17 @@ import { hypothesisFor } from '../../harm/describeHarm.ts';
 import type { Harm } from '../../harm/harm.ts';
 import { shareOf } from '../../harm/statistics.ts';
 import { type ContainerSignal, containersOf, mayRun } from '../../signals/containers.ts';
-import { endOf, isWithin, MINUTE } from '../../signals/time.ts';
+import { isWithin, MINUTE } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { NOTICE_MS } from '../durations.ts';
 import { delaysOf } from '../latency/peerPace.ts';
-import { faultOf } from '../faultOf.ts';
 import { ledChannels } from '../../outages/nodeIncidents.ts';
-import { AREAS, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { containerFault } from './containerFault.ts';
 
 /** High memory use is reported only after this time, because garbage collection may keep it near the limit for a while. */
 const LASTING_MS = 5 * MINUTE;
-const EFFECTS = {
-  peer: ['node_slow', 'peer_behind'],
-  orderer: ['node_slow'],
-  couchdb: ['state_database_slow', 'node_slow', 'peer_behind'],
-  chaincode: ['chaincode_slow', 'peer_behind'],
-} as const;
 
 /** Finds calls that are delayed by a throttled container. Throttling that delays no call is the normal effect of a CPU limit. */
 export const cpuThrottling: Check = (signals) =>
@@ -42,7 +36,7 @@ export const cpuThrottling: Check = (signals) =>
       cause: TEXTS.since({ what: title, time: valuesOf(named).time }),
       remedy: REMEDIES.cpu(),
       evidence: throttled.map((one) => seenOf(one, throttlingText(one))),
-      ...(onset === undefined ? { wouldTell: TEXTS.unsure() } : { explains: EFFECTS[onset.role] }),
+      ...(onset === undefined && { wouldTell: TEXTS.unsure() }),
     });
   });
 
@@ -68,16 +62,15 @@ function isAtPlace(timeline: Timeline, signal: ContainerSignal, harm: Harm): boo
 /** Memory or disk is nearly used up. This is a separate warning, unless it has led to an incident that lasts equally long. */
 export const nearLimit: Check = ({ timeline }) =>
   containersOf(timeline).pressures.flatMap((pressure) => {
-    const { event, node, role, slot, from, to } = pressure;
+    const { event, slot, from, to } = pressure;
     if (event !== 'memory_pressure' && event !== 'disk_pressure') {
       return [];
     }
     const isDisk = event === 'disk_pressure';
     const { time, ...values } = valuesOf(pressure);
     const title = TEXTS[event](values);
-    return faultOf(timeline, [node], {
+    return containerFault(pressure, {
       kind: 'resource_pressure',
-      area: AREAS[role],
       severity: 'warning',
       subject: `${slot} ${event}`,
       from,
@@ -87,13 +80,7 @@ export const nearLimit: Check = ({ timeline }) =>
       remedy: isDisk ? REMEDIES.disk() : REMEDIES.memory(),
       evidence: [seenOf(pressure, title)],
       needsTransactions: !isDisk && (to ?? timeline.at) - from < LASTING_MS,
-      joins: {
-        as: 'context',
-        test: (other) =>
-          other.nodes.includes(node) &&
-          other.needsTransactions !== true &&
-          isWithin(other.from, pressure, NOTICE_MS) &&
-          (to ?? timeline.at) <= endOf(other) + MINUTE,
-      },
+      proves: 'nothing',
+      periods: [{ from: (to ?? timeline.at) - MINUTE, to }],
     });
   });

@@ -52,18 +52,6 @@ export const overload: Check = (signals) =>
         title: TEXTS.title({ channel }),
         cause: TEXTS.cause({ factor }),
         remedy: TEXTS.remedy(),
-        ...(factor >= CERTAIN_FACTOR
-          ? {
-              explains: [
-                'resource_pressure',
-                'limit_reached',
-                'peer_behind',
-                'node_slow',
-                'link_slow',
-                'chaincode_slow',
-                'state_database_slow',
-              ],
-            }
-          : { explains: ['limit_reached'], wouldTell: TEXTS.wouldTell() }),
+        ...(factor < CERTAIN_FACTOR && { wouldTell: TEXTS.wouldTell() }),
       });
     });

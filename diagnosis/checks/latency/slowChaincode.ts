@@ -53,7 +53,6 @@ export const slowChaincode = delayCheck((harm, commits, timeline) => {
     title: TEXTS.title({ chaincode }),
     cause: TEXTS.cause({ chaincode, time: durationValue(median(all.map(({ ms }) => ms))), nodes: nodeList(nodes) }),
     remedy: TEXTS.remedy(),
-    explains: ['peer_behind'],
     ...(!isProved && { wouldTell: TEXTS.wouldTell() }),
   };
 });

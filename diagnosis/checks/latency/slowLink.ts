@@ -41,8 +41,8 @@ export const slowLink = delayCheck((harm, commits) => {
     title: TEXTS.title({ nodes }),
     cause: TEXTS.cause({ nodes }),
     remedy: TEXTS.remedy({ nodes }),
-    ...(isBothWays && submitted.some(({ transaction }) => transaction.gateway !== null)
-      ? { explains: ['peer_behind', 'node_cut_off', 'clock_skew'] }
-      : { wouldTell: TEXTS.wouldTell() }),
+    ...(!(isBothWays && submitted.some(({ transaction }) => transaction.gateway !== null)) && {
+      wouldTell: TEXTS.wouldTell(),
+    }),
   };
 });

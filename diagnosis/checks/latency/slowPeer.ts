@@ -39,7 +39,6 @@ export const slowPeer = delayCheck((harm, commits) => {
     title: TEXTS.title({ nodes }),
     cause: TEXTS.cause({ nodes, time, disk: isDiskSlow ? TEXTS.disk() : '' }),
     remedy: TEXTS.remedy({ nodes }),
-    explains: ['peer_behind'],
     ...(!isDiskSlow && !(isMeasured && isEverywhere) && { wouldTell: TEXTS.wouldTell() }),
   };
 });

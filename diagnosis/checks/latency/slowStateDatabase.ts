@@ -46,7 +46,6 @@ export const slowStateDatabase = delayCheck((harm, commits) => {
     title: TEXTS.title({ nodes }),
     cause: (isMeasured ? TEXTS.measured : TEXTS.cause)({ nodes, time }),
     remedy: TEXTS.remedy(),
-    explains: ['peer_behind', 'node_slow', 'clock_skew', ...(isMeasured ? ['chaincode_slow' as const] : [])],
     ...(!isMeasured && { wouldTell: TEXTS.wouldTell() }),
   };
 });

@@ -78,7 +78,7 @@ function loopOf(
     kind: reported?.basis === 'own_reason' ? reported.kind : 'node_crashing',
     channel: theOnly([...channels]),
     subject: id,
-    isRepetition: true,
+    element: { part: 'supervisor' },
     from: Math.min(first, parts[0]?.from ?? first),
     to,
     relapses: events.length - 1,

@@ -29,7 +29,7 @@ export const silentPeers: Check = ({ timeline, outages }) => {
   const begun = absences.filter((one) => one.to === null && Math.abs(one.from - from) <= SETTLING_MS);
   const ids = logged
     .map(({ id }) => id)
-    .filter((id) => begun.some(({ place }) => place?.organization === mspIdOf(id)))
+    .filter((id) => begun.some(({ element }) => element?.organization === mspIdOf(id)))
     .filter((id) => !outages.some(({ node, to }) => node === id && to === null));
   // If the peers logged a stop, the cause is known and nothing has to be suspected.
   if (ids.length === 0 || between(timeline.reports, from - STOPPING_MS, from).some(({ kind }) => kind === 'stopped')) {

@@ -51,7 +51,6 @@ export const flappingLeaders: Check = (signals) =>
             channel,
             nodes,
             subject: `leaders ${channel}`,
-            isRepetition: true,
             from: period.from,
             to: period.to,
             relapses: events.length - 1,

@@ -57,8 +57,6 @@ export interface NoLeaderHypothesis extends Hypothesis {
   readonly hasNeverHadOne: boolean;
   /** A quorum had a leader, and only the reporting orderers did not know it. */
   readonly isLed: boolean;
-  /** The orderers that had no leader, according to their logs or their responses to a peer. */
-  readonly orderers: readonly string[];
 }
 
 export const NEVER_HAD_LEADER = TEXTS.never();
@@ -160,6 +158,10 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     isFirstElection &&
     !views.some(({ leader }) => leader !== null) &&
     timeline.blocks(channel).every(({ number }) => number === 0);
+  // If only one orderer lacked a leader, the fault may be its own.
+  const orderers = uniqueIds(
+    signs.map(({ kind, node, other }) => (kind === 'delivery_refused' ? (other ?? node) : node)),
+  );
   return {
     kind: 'no_leader',
     area: 'ordering',
@@ -171,7 +173,7 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     to: end?.at ?? null,
     hasNeverHadOne,
     isLed,
-    orderers: uniqueIds(signs.map(({ kind, node, other }) => (kind === 'delivery_refused' ? (other ?? node) : node))),
+    ...(orderers.length === 1 && { element: { nodes: orderers } }),
     needsTransactions:
       isLed ||
       (isOpen && isElected) ||

@@ -166,7 +166,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
     // End the incident at its last error, because the first call may come long after the service has started.
     ...(isUncalled && to !== null && !hasStarted && { to: errors.at(-1)!.at }),
     ...(isUncalled && to === null && { wouldTell: TEXTS.untried() }),
-    unavailable: { chaincode, peers },
+    element: { chaincode, nodes: peers },
     nodes: isLocal ? peers : [],
     title: isNamed ? (to === null ? TEXTS.down : TEXTS.wasDown)({ chaincode }) : (cause?.title ?? TEXTS.some()),
     details: [

@@ -51,7 +51,7 @@ function particularsOf({ evidence }: Timeline, errors: Errors): Particulars {
     .map(({ record }) => Date.parse(record['@timestamp']))
     .findLast((time) => time <= at && at - time < MINUTE);
   const defined = changed === undefined ? null : TEXTS.defined({ time: timeValue(changed) });
-  return { area: 'chaincode', chaincode, details: [TEXTS.called({ chaincode }), defined] };
+  return { area: 'chaincode', element: { chaincode }, details: [TEXTS.called({ chaincode }), defined] };
 }
 
 const isOfChaincode = (errors: Errors): boolean => errors[0]!.kind !== 'clock_skew' && chaincodeOf(errors) !== null;

@@ -1,0 +1,97 @@
+import { memoised } from '#base/memoised.ts';
+import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
+import type { IncidentKind } from '../incidents/kinds.ts';
+import { isOfNode } from '../outages/nodeIncidents.ts';
+import { beganWithStop } from '../outages/outages.ts';
+import { between, endOf, isWithin, type Period, SECOND } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { type Need, needsOf } from './dependencies.ts';
+import { elementOf } from './elements.ts';
+import { isStarved } from '../outages/commonFaults.ts';
+
+/** Faults that only slow an element down. They do not explain that something is down. */
+const SLOWDOWNS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
+  'overload',
+  'resource_pressure',
+  'limit_reached',
+  'node_slow',
+  'link_slow',
+  'chaincode_slow',
+  'state_database_slow',
+]);
+
+/** `certain`: the dependent element cannot work without the faulty one. `possible`: it may. */
+export type Dependence = 'certain' | 'possible' | null;
+
+const agree = (a: string | null, b: string | null): boolean => a === null || b === null || a === b;
+
+/** How much an element with these needs depends on the element that a hypothesis blames. */
+export function dependenceOn(root: Hypothesis, needs: readonly Need[]): Dependence {
+  const { part, nodes, channel, chaincode } = elementOf(root);
+  const isOfChannel =
+    ['ordering', 'quorum', 'load', 'network'].includes(part) || (part === 'configuration' && nodes.length === 0);
+  // A link or a certificate also fails at the other end. The nodes that only report an outage do not share it.
+  const ends = isOfNode(root) ? nodes : nodes.concat(root.affectedNodes ?? []);
+  const found = needs
+    .filter(
+      (need) =>
+        need.part === part && part !== 'none' && agree(need.channel, channel) && agree(need.chaincode, chaincode),
+    )
+    .map((need): Dependence => {
+      const isNamed = isOfChannel ? part !== 'configuration' : need.nodes.some((node) => ends.includes(node));
+      const mayBeMeant =
+        isNamed || isOfChannel || ends.length === 0 || (need.nodes.length === 0 && root.area !== 'ordering');
+      return isNamed && need.isCertain ? 'certain' : mayBeMeant ? 'possible' : null;
+    });
+  return found.includes('certain') ? 'certain' : found.includes('possible') ? 'possible' : null;
+}
+
+/** Whether a symptom began when the root could have caused it. A fault that was harmless for long does not explain a new symptom. */
+export const beganWith = (root: Period, { from }: Period, dependence: Dependence): boolean =>
+  dependence !== null &&
+  isWithin(from, root, dependence === 'certain' ? NOTICE_MS : STALL_MS, SETTLING_MS) &&
+  (dependence === 'certain' || from - root.from <= NOTICE_MS);
+
+const needsOfSymptom = memoised((timeline: Timeline) =>
+  memoised((symptom: Hypothesis) =>
+    needsOf(timeline, { ...elementOf(symptom), ...(isStarved(symptom) && { part: 'commit' }) }, symptom.from).slice(1),
+  ),
+);
+
+/** Whether the hypothesis says only that something did not work, and leaves open why. */
+export const isSymptom = (one: Hypothesis): boolean => certaintyOf(one) === 'unknown' || one.kind === 'no_leader';
+
+/** How well the fault of one element explains the fault of another. Happening at the same time is not enough. */
+export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Dependence {
+  const outlasts =
+    Math.min(endOf(symptom), timeline.at) >
+    endOf(root) + (isSymptom(symptom) && symptom.harm === undefined ? BACKOFF_MS : NOTICE_MS);
+  // An outage ends with proof that the node works. A later outage is a new fault, and a brief restart must not hide a longer fault.
+  const hasRecovered =
+    isOfNode(root) &&
+    symptom.nodes.includes(root.outage.node) &&
+    (isOfNode(symptom) || root.needsTransactions === true);
+  if (!beganWith(root, symptom, 'certain') || outlasts || hasRecovered || hasFailedAfter(timeline, root, symptom)) {
+    return null;
+  }
+  const dependence = dependenceOn(root, needsOfSymptom(timeline)(symptom));
+  // A fault with evidence of its own gives way only to a root that is certainly needed, and that is grave enough.
+  const isEnough =
+    isSymptom(symptom) ||
+    (isStarved(symptom) && !isSymptom(root)) ||
+    (dependence === 'certain' &&
+      symptom.accusation === undefined &&
+      (SLOWDOWNS.has(symptom.kind) || !SLOWDOWNS.has(root.kind)));
+  return isEnough && beganWith(root, symptom, dependence) ? dependence : null;
+}
+
+/** Whether the root began only after the symptom was over. A node may have failed before that was noticed, unless it logged or worked. */
+function hasFailedAfter(timeline: Timeline, root: Hypothesis, symptom: Period): boolean {
+  if (!isOfNode(root) || root.from <= endOf(symptom) + SECOND) {
+    return false;
+  }
+  const { outage } = root;
+  const work = between(timeline.node(outage.node).work, symptom.from, outage.from);
+  return beganWithStop(outage) || work.some(({ block }) => block.at > symptom.from);
+}
