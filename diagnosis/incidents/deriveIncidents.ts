@@ -5,20 +5,21 @@ import { missingTraffic } from '../harm/describeHarm.ts';
 import { findHarms } from '../harm/findHarms.ts';
 import { placeAt } from '../harm/place.ts';
 import { weigh } from './weigh.ts';
-import { certaintyOf, type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
+import { type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
 import type { IncidentEvidence } from '../signals/evidence.ts';
 import { byTime, isoOf, laterEnd } from '../signals/time.ts';
 import { Timeline } from '../signals/timeline.ts';
 import type { AffectedTransaction, Clue, Incident, IncidentReport, Observation } from './incident.ts';
 import { CHECKS } from '../checks/checks.ts';
-import type { Scene } from '../clues/clue.ts';
+import type { Scene, Answer } from '../clues/clue.ts';
 import { QUESTIONS } from '../clues/questions.ts';
 import { rankClues } from '../clues/rankClues.ts';
 import { lanesOf } from './lanes.ts';
 import { outagesOf } from '../outages/outages.ts';
 import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
-import { type Ties, tieTransactions } from './tieTransactions.ts';
+import { affectedOf, type Ties, tieTransactions } from './tieTransactions.ts';
+import { type Examined, statementOf, withCommonLeads } from './followClues.ts';
 
 const TEXTS = defineTexts('incident.remedy', {
   resubmit: ['Submit the lost transactions again.', '请重新提交丢失的交易。'],
@@ -60,36 +61,25 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     const ask = attempt(name, () => question(signals));
     return (scene: Scene) => attempt(name, () => ask?.(scene)) ?? [];
   });
-  function cluesOf(hypothesis: Hypothesis, { harmed }: Ties): Clue[] {
-    const { from, to, channel, nodes, affectedNodes = [], evidence: seen } = hypothesis;
-    const place = placeOf(timeline, hypothesis);
-    const failing = harmed.flatMap(({ errors }) => errors.flatMap(({ by, called }) => [by, called]));
-    const involved = new Set(
-      uniqueIds([...nodes, ...place.nodes, ...affectedNodes, ...seen.map(({ node }) => node), ...failing]),
-    );
-    const scene = { from, to, channel, place, involved, transactions: harmed };
-    return rankClues(questions.flatMap((ask) => ask(scene))).map(({ score: _score, suspicion: _suspicion, ...clue }) =>
-      Object.assign(clue, { at: isoOf(clue.at) }),
-    );
-  }
-  const kept = [...tieTransactions(attempt('weigh', () => weigh(signals, offered)) ?? [], transactions)]
-    .filter(([{ needsTransactions }, { affected }]) => needsTransactions !== true || affected.length > 0)
-    .flatMap(
-      ([hypothesis, ties]) =>
-        attempt(hypothesis.kind, () => ({
-          ties,
-          incident: {
-            ...incidentOf(timeline, hypothesis, ties),
-            ...lanesOf(timeline, hypothesis, signals.outages),
-            clues: cluesOf(hypothesis, ties),
-          },
-        })) ?? [],
-    );
+  const examine = (hypotheses: readonly Hypothesis[]): Examined[] =>
+    [...tieTransactions(hypotheses, transactions)]
+      .filter(([{ needsTransactions }, { harmed }]) => needsTransactions !== true || harmed.length > 0)
+      .map(([hypothesis, ties]) => {
+        const scene = sceneOf(timeline, hypothesis, ties);
+        return { hypothesis, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
+      });
+  const kept = (attempt('weigh', () => withCommonLeads(examine(weigh(signals, offered)))) ?? []).flatMap(
+    (one) =>
+      attempt(one.hypothesis.kind, () => ({
+        ties: one.ties,
+        incident: { ...incidentOf(timeline, one), ...lanesOf(timeline, one.hypothesis, signals.outages) },
+      })) ?? [],
+  );
   return {
     at: isoOf(evidence.at),
     isLive: evidence.followedSince !== null,
     incidents: kept.map(({ incident }) => incident).toSorted(byUrgency),
-    affected: new Map(kept.map(({ incident, ties }) => [incident.id, ties.affected])),
+    affected: new Map(kept.map(({ incident, ties }) => [incident.id, affectedOf(ties)])),
     related: new Map(kept.map(({ incident, ties }) => [incident.id, ties.related])),
     ...(failedChecks.size > 0 && { failedChecks }),
   };
@@ -112,22 +102,30 @@ function placeOf(timeline: Timeline, { harm, nodes, area, kind, element }: Hypot
   return harm !== undefined && named.length === 0 ? harm.place : { ...placeAt(timeline, stage, named), chaincode };
 }
 
-function incidentOf(
-  timeline: Timeline,
-  hypothesis: Hypothesis,
-  { affected, harmed }: Ties,
-): Omit<Incident, 'lanes' | 'blockTimes'> {
-  const { kind, area, severity, channel, nodes, accusation, from, title, cause, remedy, relapses = 0 } = hypothesis;
+function sceneOf(timeline: Timeline, hypothesis: Hypothesis, { harmed }: Ties): Scene {
+  const { from, to, channel, nodes, affectedNodes = [], evidence } = hypothesis;
+  const place = placeOf(timeline, hypothesis);
+  const failing = harmed.flatMap(({ errors }) => errors.flatMap(({ by, called }) => [by, called]));
+  const involved = [nodes, place.nodes, affectedNodes, evidence.map(({ node }) => node), failing];
+  return { from, to, channel, place, involved: new Set(uniqueIds(involved.flat())), transactions: harmed };
+}
+
+const clueOf = ({ score: _score, suspicion: _suspicion, ...clue }: Answer): Clue => ({ ...clue, at: isoOf(clue.at) });
+
+function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lanes' | 'blockTimes'> {
+  const { hypothesis, ties, clues } = examined;
+  const { harmed } = ties;
+  const { kind, area, severity, channel, nodes, accusation, from, relapses = 0 } = hypothesis;
   const to = hypothesis.openUntil === undefined ? hypothesis.to : laterEnd(hypothesis.to, hypothesis.openUntil);
-  const certainty = certaintyOf(hypothesis);
+  const { certainty, title, cause, remedy } = statementOf(examined);
   const against = (hypothesis.against ?? []).map((one) =>
     Object.assign({}, one, { text: SUSPICION.against({ text: one.text }) }),
   );
   const missing = missingTraffic(timeline, hypothesis);
-  const isPlanned = hypothesis.mayBePlanned === true && affected.length === 0;
+  const isPlanned = hypothesis.mayBePlanned === true && harmed.length === 0;
   const isOpenError = to === null && !isPlanned && severity === 'error';
-  const notes = [certainty === 'suspected' ? SUSPICION.cause() : null, hypothesis.wouldTell ?? null, missing];
-  const transactions = countEffects(affected);
+  const notes = [certainty === 'suspected' ? SUSPICION.cause() : null, missing];
+  const transactions = countEffects(affectedOf(ties));
   // Later evidence may change the diagnosis of a node's outage. The ID must stay the same, so it depends only on the node.
   const subject = hypothesis.subject ?? ('outage' in hypothesis ? nodes[0] : `${kind} ${channel} ${nodes[0]}`);
   return {
@@ -151,6 +149,7 @@ function incidentOf(
     transactions,
     ...(isOpenError && (missing !== null || hypothesis.harm !== undefined) && { hasUncountedHarm: true }),
     evidence: selectEvidence([...hypothesis.evidence, ...against]),
+    clues: clues.map(clueOf),
   };
 }
 

@@ -1,15 +1,21 @@
 import { certaintyOf, type Hypothesis, type Fit, FITS } from '../checks/hypothesis.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import { endOf, MINUTE } from '../signals/time.ts';
-import { type AffectedTransaction, CERTAINTIES, type RelatedTransaction } from './incident.ts';
+import { type AffectedTransaction, CERTAINTIES, EFFECTS, type RelatedTransaction } from './incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 
 export interface Ties {
-  readonly affected: AffectedTransaction[];
   readonly related: RelatedTransaction[];
-  /** The transactions of `affected`. */
+  /** The transactions that count as the incident's cost, oldest first. */
   readonly harmed: ReadTransaction[];
 }
+
+export const affectedOf = ({ harmed }: Ties): AffectedTransaction[] =>
+  harmed.map(({ summary: { channel, txId, state } }) => ({
+    channel,
+    txId,
+    effect: EFFECTS.find((one) => one === state) ?? 'delayed',
+  }));
 
 interface Candidate {
   readonly hypothesis: Hypothesis;
@@ -30,9 +36,7 @@ export function tieTransactions(
   hypotheses: readonly Hypothesis[],
   transactions: readonly ReadTransaction[],
 ): Map<Hypothesis, Ties> {
-  const ties = new Map(
-    hypotheses.map((hypothesis): [Hypothesis, Ties] => [hypothesis, { affected: [], related: [], harmed: [] }]),
-  );
+  const ties = new Map(hypotheses.map((hypothesis): [Hypothesis, Ties] => [hypothesis, { related: [], harmed: [] }]));
   const waiting = hypotheses.toSorted((a, b) => b.from - a.from);
   let near: Hypothesis[] = [];
   for (const transaction of transactions) {
@@ -53,7 +57,6 @@ export function tieTransactions(
     } else if (state === 'unknown' || state === 'in_progress') {
       own.related.push({ channel, txId, effect: 'unknown' });
     } else {
-      own.affected.push({ channel, txId, effect: state === 'valid' || state === 'query' ? 'delayed' : state });
       own.harmed.push(transaction);
     }
   }

@@ -46,7 +46,7 @@ export function elementOfHarm({ place: { stage, nodes, chaincode }, channel, eff
 /** The element of the network that a hypothesis blames. If its kind implies no part, that is the place of its harm. */
 export function elementOf(hypothesis: Hypothesis): Element {
   const { kind, nodes, channel, harm, accusation, element } = hypothesis;
-  const observed = harm === undefined ? 'none' : elementOfHarm(harm).part;
+  const observed = harm === undefined ? (kind === 'repeated_error' ? 'client' : 'none') : elementOfHarm(harm).part;
   return {
     part: PARTS.get(kind) ?? observed,
     nodes: accusation?.suspect == null ? nodes : [accusation.suspect],
