@@ -4,6 +4,7 @@ import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import type { ConfigChange, ConfigUpdate } from '#trace/record/recordedNetwork.ts';
 import { creatorKind, identityOf } from './blockIdentity.ts';
+import { differingFields } from './configFields.ts';
 import { configPolicyText, configValueText } from './configValueText.ts';
 import { printable } from './printable.ts';
 
@@ -62,7 +63,10 @@ function compare(place: Place, changes: ConfigChange[]): void {
     if (read.valueVersions.get(name) === version) {
       continue;
     }
-    const texts = textsOf(configValueText(name, old?.values.get(name)), configValueText(name, bytes));
+    const was = old === undefined ? undefined : (old.values.get(name) ?? new Uint8Array());
+    const short = [configValueText(name, old?.values.get(name)), configValueText(name, bytes)];
+    const [before, after] = was !== undefined && short[0] === short[1] ? differingFields(name, was, bytes) : short;
+    const texts = textsOf(before, after);
     changes.push({ path: member(name), kind: 'value', change: version === 0 ? 'added' : 'changed', ...texts });
   }
   for (const [name, policy] of write.policies) {
@@ -108,7 +112,7 @@ function removed(old: ConfigGroupNode, now: ConfigGroupNode, member: (name: stri
   ];
 }
 
-/** Omits both texts if they are equal, which means that the change is in a part that they do not show, such as certificates. */
+/** Omits both texts if they are equal, which means that the change is in a part that they do not show, such as `mod_policy`. */
 function textsOf(before: string | undefined, after: string | undefined): Pick<ConfigChange, 'before' | 'after'> {
   if (before === after) {
     return {};

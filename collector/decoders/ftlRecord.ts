@@ -307,6 +307,7 @@ function isPlainFtl(ftl: Record<string, unknown>): boolean {
       case 'contents':
       case 'config':
       case 'definition':
+      case 'settings':
       case 'refused_certificate':
       case 'misbehaviour':
       case 'container':

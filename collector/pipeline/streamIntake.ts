@@ -235,7 +235,8 @@ export class StreamIntake implements LineHandler, CheckpointSource {
   #earlierId(name: string, record: TraceRecord): string {
     const first = firstLines.get(record);
     if (first === undefined) {
-      return contentId(name, JSON.stringify(record));
+      // Leave out the settings, so that the record has the same ID as in stores of earlier releases.
+      return contentId(name, JSON.stringify({ ...record, ftl: { ...record.ftl, settings: undefined } }));
     }
     const bytes = Buffer.from(first.line);
     return this.#ids.of(name, bytes, 0, bytes.length, first.index);

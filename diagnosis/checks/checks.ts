@@ -1,10 +1,9 @@
 import type { Check } from './check.ts';
-import { containerExit, imageChange, tearDown } from './containers/exits.ts';
+import { containerExit, tearDown } from './containers/exits.ts';
 import { containerPause } from './containers/pauses.ts';
 import { cpuThrottling, nearLimit } from './containers/pressures.ts';
 import { unobservedNodes } from './containers/unobserved.ts';
 import { overload } from './latency/overload.ts';
-import { raisedBatchTimeout } from './latency/raisedBatchTimeout.ts';
 import { slowChaincode } from './latency/slowChaincode.ts';
 import { slowStateDatabase } from './latency/slowStateDatabase.ts';
 import { slowLink } from './latency/slowLink.ts';
@@ -29,7 +28,7 @@ import { repeatedError } from './requests/repeatedErrors.ts';
 import { revocation } from './requests/revocations.ts';
 import { setting } from './requests/settings.ts';
 import { conflictStorm } from './requests/conflictStorms.ts';
-import { policyChange } from './requests/policyChanges.ts';
+import { harmfulChange } from './requests/harmfulChanges.ts';
 import { nodeOutage } from '../outages/nodeIncidents.ts';
 import { blindSpots } from './nodes/blindSpots.ts';
 import { restartLoops } from './nodes/restartLoops.ts';
@@ -46,7 +45,6 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   slowLink,
   slowPeer,
   slowLeader,
-  raisedBatchTimeout,
   nodeOutage,
   consenterCut,
   restartLoops,
@@ -74,10 +72,9 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   revocation,
   setting,
   conflictStorm,
-  policyChange,
+  harmfulChange,
   containerExit,
   containerPause,
-  imageChange,
   cpuThrottling,
   nearLimit,
   tearDown,

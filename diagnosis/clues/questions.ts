@@ -1,4 +1,5 @@
 import type { Question } from './clue.ts';
+import { whatChanged } from './whatChanged.ts';
 import { newMessages } from './newMessages.ts';
 
-export const QUESTIONS: Readonly<Record<string, Question>> = { newMessages };
+export const QUESTIONS: Readonly<Record<string, Question>> = { whatChanged, newMessages };

@@ -109,14 +109,6 @@ export const containersOf = memoised((timeline: Timeline) => {
     const requestedAt = requests.find((one) => isSameRun(one, exit) && exit.at - one.at < MAX_STOP_MS)?.at;
     return Object.assign({ from: exit.at, to, requestedAt, manner: mannerOf(timeline, exit, requestedAt) }, exit);
   });
-  const upgrades = [...starts.values()].flatMap((own) => {
-    const images = runsBy(
-      own.filter(({ image }) => image !== undefined),
-      [],
-      (a, b) => a.image !== b.image,
-    );
-    return images.slice(1).map(([start], index) => ({ start: start!, before: images[index]![0]!.image! }));
-  });
   const periods = runsBy(
     all.filter(({ stage }) => stage !== undefined),
     ['slot', 'event'],
@@ -133,7 +125,7 @@ export const containersOf = memoised((timeline: Timeline) => {
   const pauses = periods
     .filter(({ event }) => event === 'paused')
     .map((pause) => Object.assign(pause, { to: backAt(timeline, pause, pause.to) }));
-  return { starts, exits, upgrades, pressures, pauses, unobserved, handovers };
+  return { starts, exits, pressures, pauses, unobserved, handovers };
 });
 
 const isSameRun = (a: ContainerSignal, b: ContainerSignal): boolean => a.slot === b.slot && a.startedAt === b.startedAt;

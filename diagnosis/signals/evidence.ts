@@ -1,3 +1,4 @@
+import type { NetworkChange } from '#trace/changes/networkChanges.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
@@ -34,6 +35,8 @@ export interface IncidentEvidence {
   readonly blocks: ReadonlyMap<string, readonly BlockWork[]>;
   /** Sorted by start. */
   readonly transactions: readonly TroubledTransaction[];
+  /** The changes of configurations, chaincodes and key-level policies, with the times of their requests. */
+  readonly ledgerChanges: readonly NetworkChange[];
   readonly traffic: Traffic;
   /** Returns the start of the first matching transaction; null if there is none. */
   readonly firstSuccess: (question: SuccessQuestion) => number | null;

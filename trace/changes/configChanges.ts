@@ -36,7 +36,7 @@ export function configChanges(evidence: ConfigEvidence): RuleChange[] {
   }
   const old = configs.find(({ value }) => value.sequence === now.sequence - 1)?.value ?? null;
   const compared = old === null ? [] : [...memberChanges(old, now), ...consenterChanges(old, now)];
-  const listed = changes ?? (old === null ? [] : [...endorsementChanges(old, now), ...settingChanges(old, now)]);
+  const listed = changes ?? (old === null ? [] : comparedChanges(old, now));
   const gaps = [
     old === null && TEXTS.noEarlierConfig(),
     old !== null && changes === null && TEXTS.noUpdate(),
@@ -110,13 +110,14 @@ const policiesOf = ({ endorsement, organizations }: ChannelConfig) =>
       ),
   ]);
 
-/** Compares the endorsement policies that the configuration records themselves contain. */
-function endorsementChanges(old: ChannelConfig, now: ChannelConfig): ConfigChange[] {
+/** Compares the endorsement policies and settings that the configuration records themselves contain. */
+export function comparedChanges(old: ChannelConfig, now: ChannelConfig): ConfigChange[] {
   const earlier = policiesOf(old);
-  return [...policiesOf(now)].flatMap(([path, after]) => {
+  const policies = [...policiesOf(now)].flatMap(([path, after]): ConfigChange[] => {
     const before = earlier.get(path);
     return before && after && before !== after ? [{ path, kind: 'policy', change: 'changed', before, after }] : [];
   });
+  return [...policies, ...settingChanges(old, now)];
 }
 
 const ORGANIZATION = /^\/Channel\/(Application|Orderer)\/[^/]+$/;
@@ -129,7 +130,9 @@ function isAmong(compared: readonly RuleChange[], { path, kind, change, before, 
   const has = (wanted: RuleChange['kind']) => compared.some((one) => one.kind === wanted);
   return kind === 'group'
     ? change !== 'changed' && ORGANIZATION.test(path) && has('member')
-    : CONSENTERS.test(path) && has('consenter') && consensusOf(before) === consensusOf(after);
+    : CONSENTERS.test(path) &&
+        has('consenter') &&
+        (path.endsWith('/Orderers') || consensusOf(before) === consensusOf(after));
 }
 
 function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfig): RuleChange {
@@ -159,10 +162,10 @@ function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfi
   if (name === 'MSP' || name === 'ACLs') {
     return name === 'MSP'
       ? { kind: 'member', text: TEXTS.msp({ name: parent }) }
-      : { kind: 'policy', text: TEXTS.acls() };
+      : { kind: 'policy', text: TEXTS.acls(), ...values };
   }
   if (CONSENTERS.test(path)) {
-    const isDetail = old !== null && change === 'changed' && after === undefined;
+    const isDetail = old !== null && change === 'changed' && (after === undefined || after.includes('='));
     return { kind: 'consenter', text: isDetail ? TEXTS.consenterDetails() : TEXTS[change]({ path }), ...values };
   }
   return { kind: 'setting', text: TEXTS[change]({ path }), ...values };

@@ -216,6 +216,8 @@ export const FtlFields = z.looseObject({
   duplicates: z.int().min(0).optional(),
   /** Release of the node's software (`node.start`). */
   node_version: z.string().optional(),
+  /** For `node.identity`: the settings that a Go node logged at its start, as `name=value`, without secrets. */
+  settings: z.array(z.string()).optional(),
   commit_hash: z.string().optional(),
   endorsers: z.array(PartialIdentity).optional(),
   /** Time that the client put into the channel header. */

@@ -105,6 +105,8 @@ export class FabricState {
   isStarting: boolean;
   /** Time of the entry with which this run of the process failed. */
   failedAt: string | undefined;
+  /** A hash of the settings that were recorded last. */
+  settings: string | undefined;
   /** By `channel/MSP ID`, the line that says that the organisation has no anchor peers; empty if it has some. */
   readonly anchorPeers: BoundedMap<string, string>;
   unrecognised: readonly LineGroup[];
@@ -165,6 +167,7 @@ export class FabricState {
     this.slowRuns = from.slowRuns ?? [];
     this.isStarting = from.isStarting ?? false;
     this.failedAt = from.failedAt;
+    this.settings = from.settings;
     this.anchorPeers = new BoundedMap(64, from.anchorPeers);
     this.bursts = from.bursts ?? [];
     this.unrecognised = from.unrecognised ?? [];
@@ -216,6 +219,7 @@ export class FabricState {
       ...(this.forwarded === undefined ? {} : { forwarded: this.forwarded }),
       ...(this.slowRuns.length === 0 ? {} : { slowCalls: [...this.slowCalls], slowRuns: [...this.slowRuns] }),
       ...(this.isStarting && { isStarting: true }),
+      ...(this.settings === undefined ? {} : { settings: this.settings }),
       ...(this.failedAt === undefined ? {} : { failedAt: this.failedAt }),
       ...(this.anchorPeers.size === 0 ? {} : { anchorPeers: this.anchorPeers.entries() }),
       ...(this.bursts.length === 0 ? {} : { bursts: [...this.bursts] }),

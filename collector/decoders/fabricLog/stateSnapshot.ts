@@ -193,6 +193,7 @@ export const Snapshot = z.object({
   mismatches: z.array(Mismatch).optional(),
   unmet: Unmet.optional(),
   isStarting: z.boolean().optional(),
+  settings: z.string().optional(),
   failedAt: z.string().optional(),
   anchorPeers: Names.optional(),
   unrecognised: z.array(LineGroup).optional(),

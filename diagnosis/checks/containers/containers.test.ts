@@ -37,13 +37,14 @@ async function found(second: number, ...parts: Pick<Scenario, 'records'>[]) {
     parts.flatMap(({ records }) => records),
     { since: 0, until },
   );
-  return incidents.map(({ kind, severity, certainty, to, title, cause }) => ({
+  return incidents.map(({ kind, severity, certainty, to, title, cause, clues = [] }) => ({
     kind,
     severity,
     certainty,
     isOpen: to === null,
     title: english(title),
     cause: english(cause),
+    clues: clues.map(({ text }) => english(text)).join(' '),
     forOrg2: english(textSeenBy({ organizations: [P02.msp] }, cause)),
   }));
 }
@@ -194,7 +195,7 @@ test('reports no incident during an upgrade of the only known container, and aft
     .start(50, O3)
     .blocks(20, 70, { timeOf: (node, at) => (node === O3 ? Math.max(at, 52) : at) });
   expect(await found(70, done, probed(22, [O3]), container.start(49, 'fabric:3.1.5'))).toMatchObject([
-    { severity: 'warning', isOpen: false, cause: having(/from fabric:3.1.4 to fabric:3.1.5/) },
+    { severity: 'warning', isOpen: false, clues: having(/from fabric:3.1.4 to fabric:3.1.5/) },
   ]);
 });
 

@@ -60,27 +60,6 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
   });
 }
 
-/** Mentions a new image in the node's incidents that occur during or shortly after the change. The image is not called their cause. */
-export const imageChange: Check = ({ timeline }) =>
-  containersOf(timeline)
-    .upgrades.filter(({ start }) => start.role !== 'chaincode')
-    .map(({ start, before }) => {
-      const { node, at, image } = start;
-      const { who, time } = valuesOf(start);
-      const title = TEXTS.image({ who, before: { quote: before, by: node }, image: { quote: image!, by: node } });
-      return containerFault(start, {
-        from: at,
-        to: at,
-        title,
-        cause: TEXTS.at({ what: title, time }),
-        remedy: REMEDIES.log(),
-        evidence: [seenOf(start, title)],
-        needsTransactions: true,
-        proves: 'nothing',
-        periods: [{ from: at, to: at + RELAPSE_MS }],
-      });
-    });
-
 /**
  * A network that was stopped on purpose is a warning while it is down. Afterwards it remains an incident only if the stop was long or
  * affected a transaction.

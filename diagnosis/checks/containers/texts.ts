@@ -33,7 +33,6 @@ export const TEXTS = defineTexts('incident.container', {
     'That code means SIGKILL. The platform did not report an out-of-memory kill.',
     '该退出码表示 SIGKILL。平台未报告内存不足。',
   ],
-  image: ['{who} changed its image from {before} to {image}', '{who} 的镜像从 {before} 更换为 {image}'],
   cpu_throttled: [
     '{who} was throttled by its CPU limit {percent} % of the time',
     '{who} 有 {percent} % 的时间受到 CPU 限额的限制',

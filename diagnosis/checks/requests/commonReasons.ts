@@ -6,7 +6,7 @@ import { commonValues, shareOf } from '../../harm/statistics.ts';
 import { causeOf } from '../../signals/causeOf.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import type { Check } from '../check.ts';
-import { isEndorsedEnough } from './policyChanges.ts';
+import { isEndorsedEnough } from '../../signals/endorsements.ts';
 
 const TEXTS = defineTexts('incident.commonReason', {
   tooFew: [
@@ -38,8 +38,7 @@ export const commonReason: Check = ({ timeline, harms }) =>
     // Check whether too few endorsers is the reason. Skip transactions without a creator, whose logs may also omit endorsers.
     const known =
       outcome === 'ENDORSEMENT_POLICY_FAILURE' ? transactions.filter(({ summary }) => summary.creator !== null) : [];
-    const areTooFew =
-      shareOf(known, (one) => isEndorsedEnough(timeline, one, one.summary.block?.number ?? 0) === false) === 1;
+    const areTooFew = shareOf(known, (one) => isEndorsedEnough(timeline.evidence.network, one.summary) === false) === 1;
     return hypothesisFor(harm, {
       ...(outcome.endsWith('READ_CONFLICT')
         ? { kind: 'conflict_storm', severity: 'warning' }

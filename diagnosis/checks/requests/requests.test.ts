@@ -269,5 +269,5 @@ test('names the chaincode and its new definition from the first call that needs 
   all.next(OF_ORG1).step(0.02, P01, { point: 'gateway.endorse', stage: 'failed', chaincode: 'basic', error });
   const [incident] = (await incidentsOf(all.records)).incidents;
   expect(incident!.place.chaincode).toBe('basic');
-  expect(render(incident!.cause).en).toContain('chaincode basic. Its definition changed');
+  expect(render(incident!.cause).en).toMatch(/Block \d+.* basic /);
 });

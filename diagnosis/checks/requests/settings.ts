@@ -1,5 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
-import { between, isWithin, lastUntil, MINUTE, SECOND, timeValue } from '../../signals/time.ts';
+import { changesOf, isNamedIn } from '../../signals/changes.ts';
+import { between, isWithin, lastUntil, MINUTE, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { uniqueIds } from '../hypothesis.ts';
@@ -18,7 +19,6 @@ import { NOTICE_MS, STARTUP_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.setting', {
   called: ['It concerns the chaincode {chaincode}.', '涉及链码 {chaincode}。'],
-  defined: ['Its definition changed at {time}.', '其定义于 {time} 变更。'],
 });
 
 /** Finds failures that are caused by a setting of a channel, a node or a chaincode, or by a caller's clock. */
@@ -34,24 +34,24 @@ export const setting: Check = (signals) => {
     .map((episode) => namedCause(timeline, episode, particularsOf(timeline, episode.errors)));
 };
 
-function particularsOf({ evidence }: Timeline, errors: Errors): Particulars {
+function particularsOf(timeline: Timeline, errors: Errors): Particulars {
   if (!isOfChaincode(errors)) {
     return {};
   }
+  const { at, report } = errors[0]!;
+  const change = between(changesOf(timeline), at - MINUTE, report.at).findLast(
+    (one) =>
+      (isNamedIn(one, report.message) || one.chaincode === chaincodeOf(errors)) &&
+      errors.every((error) => error.report.channel === one.channel),
+  );
   if (errors.some(({ transaction }) => transaction?.submission != null)) {
-    return { area: 'ordering' };
+    return { area: 'ordering', details: [change?.text ?? null] };
   }
   const [chaincode, ...others] = uniqueIds(errors.map((one) => one.chaincode));
   if (chaincode === undefined || others.length > 0) {
     return { area: 'chaincode' };
   }
-  const { at, report } = errors[0]!;
-  const changed = evidence.network.facts
-    .filter(({ record: { ftl } }) => ftl.definition?.name === chaincode && ftl.channel === report.channel)
-    .map(({ record }) => Date.parse(record['@timestamp']))
-    .findLast((time) => time <= at && at - time < MINUTE);
-  const defined = changed === undefined ? null : TEXTS.defined({ time: timeValue(changed) });
-  return { area: 'chaincode', element: { chaincode }, details: [TEXTS.called({ chaincode }), defined] };
+  return { area: 'chaincode', element: { chaincode }, details: [change?.text ?? TEXTS.called({ chaincode })] };
 }
 
 const isOfChaincode = (errors: Errors): boolean => errors[0]!.kind !== 'clock_skew' && chaincodeOf(errors) !== null;

@@ -17,6 +17,7 @@ import { IncidentHistory } from '../stored/incidentHistory.ts';
 import type { WholeIncidentSource } from '../stored/incidentStore.ts';
 import { periodOf } from '../stored/storedIncident.ts';
 import { Horizon } from './horizon.ts';
+import { LedgerChanges } from './ledgerChanges.ts';
 import { NearbyBlocks } from './nearbyBlocks.ts';
 import { Successes } from './successes.ts';
 import { timeOf, TroubledTransactions } from './troubledTransactions.ts';
@@ -43,6 +44,7 @@ export class IncidentReader {
   readonly #transactions: TroubledTransactions;
   readonly #blocks: NearbyBlocks;
   readonly #successes: Successes;
+  readonly #changes: LedgerChanges;
   readonly #history: IncidentHistory;
   readonly #backfill: BackfillFilter;
   readonly #horizon = new Horizon();
@@ -58,6 +60,7 @@ export class IncidentReader {
     this.#transactions = new TroubledTransactions(store);
     this.#blocks = new NearbyBlocks(store);
     this.#successes = new Successes(store);
+    this.#changes = new LedgerChanges(store);
     this.#backfill = new BackfillFilter(store, now);
     this.#history = new IncidentHistory(store, now);
   }
@@ -116,6 +119,7 @@ export class IncidentReader {
       const evidence: IncidentEvidence = {
         ...part,
         certificates: this.#needsCertificates ? await store.certificates() : [],
+        ledgerChanges: await this.#changes.read(part),
         logEnds,
         blocks,
         traffic: this.#transactions.traffic,

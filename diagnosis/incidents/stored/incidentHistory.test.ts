@@ -18,6 +18,7 @@ const EVIDENCE = {
   blocks: new Map(),
   transactions: [],
   traffic: new Traffic(),
+  ledgerChanges: [],
   firstSuccess: () => null,
   at: START + 10 * MINUTE,
   followedSince: null,

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { parse } from 'yaml';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
@@ -5,6 +6,7 @@ import type { Entry } from '../entry.ts';
 import { isReachable, makeRecord } from '../record.ts';
 import type { LoggerRules, Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
+import { settingsIn } from './settings.ts';
 
 /** Rules for the start of a node, with its name, MSP ID, addresses and release. */
 export const startupRules: Readonly<Record<string, LoggerRules>> = {
@@ -54,7 +56,7 @@ export function startRecords(state: FabricState): TraceRecord[] {
   ];
 }
 
-/** Returns one record per address. Known facts are omitted. */
+/** Returns one record per address. Known facts are omitted. The first record has the settings of a dump, unless they are unchanged. */
 function identities(
   entry: Entry,
   state: FabricState,
@@ -63,11 +65,15 @@ function identities(
 ): TraceRecord[] {
   const reachable = [...new Set(addresses)].filter(isReachable);
   const records: TraceRecord[] = [];
+  const settings = settingsIn(entry.message);
+  const digest = settings.length === 0 ? state.settings : hash('sha256', settings.join('\n'));
   for (const address of reachable.length === 0 ? [undefined] : reachable) {
     const fact = address === undefined ? identity : { ...identity, address };
     const key = `${fact.kind ?? ''}:${fact.msp ?? ''}/${fact.name ?? ''}@${address ?? ''}`;
-    if (state.isNew(key)) {
-      records.push(makeRecord(entry, state, 'node.identity', { sender: fact }));
+    const hasChanged = digest !== state.settings;
+    state.settings = digest;
+    if (state.isNew(key) || hasChanged) {
+      records.push(makeRecord(entry, state, 'node.identity', { sender: fact, ...(hasChanged && { settings }) }));
     }
   }
   return records;

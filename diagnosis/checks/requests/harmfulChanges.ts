@@ -1,0 +1,142 @@
+import { starterOf } from '#trace/organizationOf.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { MIN_COMPARED } from '../../harm/place.ts';
+import { causeOf } from '../../signals/causeOf.ts';
+import { CHANGE_TEXTS, effectsOn, follows, IN_FLIGHT_MS, proofOf, remedyFor } from '../../signals/changeEffects.ts';
+import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
+import type { ReadTransaction } from '../../signals/readTransaction.ts';
+import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
+import type { Timeline } from '../../signals/timeline.ts';
+import type { Check, Signals } from '../check.ts';
+import { explained, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
+
+const TEXTS = defineTexts('incident.harmfulChange', {
+  oldPolicy: [
+    'Transactions that were endorsed for the old policy do not satisfy the new one (ENDORSEMENT_POLICY_FAILURE).',
+    '按旧策略背书的交易不满足新策略（ENDORSEMENT_POLICY_FAILURE）。',
+  ],
+  keyPolicy: [
+    'Transactions that write keys with their own policy are invalid (ENDORSEMENT_POLICY_FAILURE), although their endorsers satisfy the chaincode’s policy.',
+    '写入带有键级策略的键的交易无效（ENDORSEMENT_POLICY_FAILURE），尽管其背书节点满足链码的背书策略。',
+  ],
+  untested: [
+    'The blocks of the invalid transactions would show whether their endorsers satisfy the old policy.',
+    '无效交易所在的区块可以说明其背书节点是否满足旧策略。',
+  ],
+  batching: [
+    'The load does not fill blocks quickly, so transactions wait for this timeout.',
+    '当前负载无法很快填满区块，因此交易要等待此超时。',
+  ],
+  undone: ['The harm began with this change, and ended when it was undone.', '损害随此变更开始，并在其撤销后结束。'],
+  resubmit: [
+    'Submit the invalid transactions again as new ones. If failures continue, update the clients that choose their endorsers themselves.',
+    '请将无效的交易作为新交易重新提交。如果仍然失败，请更新自行选择背书节点的客户端。',
+  ],
+});
+
+/** Failures that begin later than this after the change, or that pause for this long, have a different cause. */
+const REACH_MS = 5 * MINUTE;
+
+const hasFailed = ({ summary }: ReadTransaction): boolean => summary.state !== 'valid' && summary.state !== 'query';
+
+interface Blame {
+  readonly change: Change;
+  readonly proof: NonNullable<ReturnType<typeof proofOf>> | 'batching' | 'undone';
+  readonly calls: readonly ReadTransaction[];
+  readonly to: number | null;
+}
+
+/** Finds the changes that are proved to have harmed calls. A change that is only suspected remains a clue. */
+export const harmfulChange: Check = (signals) => {
+  const { timeline, harms } = signals;
+  const byCalls = changesOf(timeline).flatMap((change) =>
+    change.element === 'start' ? [] : blameByCalls(signals, change),
+  );
+  const byCourse = harms.flatMap((harm): Blame | [] => {
+    const [effect, ...rivals] = effectsOn(timeline, { ...harm, involved: new Set() }).filter(
+      ({ change, isAtPlace, isBatching, endedWithNext }) =>
+        isBatching ||
+        (isAtPlace && endedWithNext && !harm.isBrief && change.next!.isUndoing && change.node === undefined),
+    );
+    return effect === undefined || rivals.length > 0 || harm.transactions.length < MIN_COMPARED
+      ? []
+      : {
+          change: effect.change,
+          proof: effect.isBatching ? 'batching' : 'undone',
+          calls: harm.transactions,
+          to: harm.to,
+        };
+  });
+  // An error that proves a kind of incident has its own check, which says more.
+  const all = [...byCalls, ...byCourse].filter(
+    ({ calls }) => !calls[calls.length >> 1]!.errors.some(({ message }) => causeOf(message)?.incident),
+  );
+  const byEvent = Map.groupBy(all, ({ change: { channel, block, node, at } }) => [channel, block, node, at].join());
+  return Array.from(byEvent.values(), (blames) => incidentOf(timeline, blames));
+};
+
+function blameByCalls({ timeline, transactions }: Signals, change: Change): Blame | [] {
+  const { at, next, failed, isUndoing } = change;
+  const isShown = (one: ReadTransaction) => proofOf(timeline, change, one) !== null;
+  const until = (next?.at ?? Infinity) + IN_FLIGHT_MS;
+  const first = between(transactions, at - MINUTE, Math.min(until, failed ? Infinity : at + REACH_MS)).find(isShown);
+  // An error that occurred before the change as well has another cause.
+  if (first === undefined || first.endedAt < at - IN_FLIGHT_MS) {
+    return [];
+  }
+  const proof = proofOf(timeline, change, first)!;
+  const later = between(transactions, first.at - 1, until + MINUTE).filter(isShown);
+  const calls = runsOf(later, (a, b) => b.at - a.at > REACH_MS)[0]!;
+  const last = calls.at(-1)!;
+  const { channel, chaincode } = last.summary;
+  const like = { after: last.at, channel, ...(chaincode !== null && { chaincode }) };
+  const valid = timeline.evidence.firstSuccess({ ...like, isCommitted: true });
+  // Logs name only invalid transactions, so the first valid one may be in a block that was not read.
+  const success = Math.min(valid ?? Infinity, timeline.evidence.firstSuccess({ ...like, isUnknown: true }) ?? Infinity);
+  // While the change is in force, other calls succeed between the failures, so these must also have paused.
+  const hasPaused = next !== undefined || timeline.at - last.at > Math.min(MINUTE, 2 * (last.at - first.at));
+  const to = valid !== null && hasPaused ? Math.max(success, last.endedAt) : null;
+  // A name in an error proves nothing if the new value worked for a while, or if the calls succeeded at another node.
+  const isWeak = isUndoing || calls.filter(hasFailed).length < 2 || !follows(timeline, at, first.at, first);
+  return proof === 'named' && isWeak ? [] : { change, proof, calls, to };
+}
+
+function incidentOf(timeline: Timeline, blames: readonly Blame[]): Hypothesis {
+  const { change, proof, calls } = blames[0]!;
+  const { at, name, text, channel = null, chaincode, organization, node = null, element } = change;
+  const own = new Set(blames.flatMap((one) => one.calls));
+  const { summary, errors, at: firstAt } = calls[0]!;
+  const error = errors.find(({ message, by }) => by !== null && isNamedIn(change, message));
+  const report =
+    error &&
+    ({
+      ...error,
+      node: error.by!,
+      kind: 'request_refused',
+      source: 'log',
+      channel: summary.channel,
+      starter: starterOf(summary),
+    } as const);
+  const isOfPolicy = proof === 'oldPolicy' || proof === 'keyPolicy' || proof === 'untested';
+  const isOfOrdering = element.startsWith('/Channel/Orderer') || timeline.names.kindOf(node ?? '') === 'orderer';
+  return {
+    kind: isOfPolicy ? 'policy_changed' : 'misconfiguration',
+    area: isOfPolicy || chaincode !== undefined ? 'chaincode' : isOfOrdering ? 'ordering' : 'peers',
+    severity: 'error',
+    channel,
+    nodes: uniqueIds([node]),
+    element: { chaincode: chaincode ?? null, ...(organization !== undefined && { organization }) },
+    subject: isOfPolicy ? summary.chaincode! : element,
+    from: firstAt - at > REACH_MS ? firstAt : at,
+    to: blames.map(({ to }) => to).reduce(laterEnd),
+    title: CHANGE_TEXTS[calls.some(hasFailed) && proof !== 'batching' ? 'failing' : 'slow']({ name }),
+    cause: paragraph(
+      text,
+      proof === 'named' || proof === 'untested' ? (report ? explained(null, report) : null) : TEXTS[proof](),
+    ),
+    remedy: isOfPolicy ? TEXTS.resubmit() : remedyFor(change),
+    evidence: [{ at, node, text, records: [] }, ...(report ? [seenIn(report)] : [])],
+    ...(proof === 'untested' && { wouldTell: TEXTS.untested() }),
+    fit: (transaction) => (own.has(transaction) ? 'by_cause' : null),
+  };
+}

@@ -1,0 +1,119 @@
+import { describe, expect, test } from 'vitest';
+import { textSeenBy } from '#store/visible/hideText.ts';
+import { CHANNEL, hex, P01, P02, policyFacts, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
+import { type FaultScenario, on, recordsOf } from '#test/kit/trace/faultScenario.ts';
+import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
+import { english } from '#trace/texts/render.ts';
+
+/** Updates that switch one element of the configuration back and forth. The scenarios' faults last from second 60 to 92. */
+const updates = (path: string, ...seconds: number[]): StoredRecord[] =>
+  seconds.flatMap((second, index) => {
+    const [before, after] = index % 2 === 0 ? ['old:7050', 'new:7050'] : ['new:7050', 'old:7050'];
+    const [at, id, place] = [T0 + second * 1e6, hex(`${index}`), { channel: CHANNEL, block: { number: 4 + index } }];
+    const changes = [{ path: `/Channel/${path}`, kind: 'value', change: 'changed', before, after } as const];
+    const config = { ...policyFacts()[0]!.record.ftl.config!, sequence: 2 + index };
+    return [
+      stored(at, null, { ...place, point: 'channel.config', config }),
+      stored(at, null, { ...place, point: 'block.header', txs: [{ id, type: 'CONFIG', code: 'VALID' }] }),
+      stored(at, null, {
+        ...place,
+        point: 'block.tx',
+        tx_id: id,
+        tx_index: 0,
+        tx_type: 'CONFIG',
+        config_update: { changes, signers: [] },
+      }),
+    ];
+  });
+
+async function only(...records: StoredRecord[][]) {
+  const { incidents } = await incidentsOf(records.flat());
+  expect(incidents).toHaveLength(1);
+  const { kind, certainty, title, cause, clues = [], to } = incidents[0]!;
+  const changes = clues.filter(({ type }) => type === 'change').map(({ text }) => text);
+  const role = english(title).includes('after a change') ? certainty : changes.length > 0 ? 'clue' : 'none';
+  return { kind, role, to, cause: english(cause), changes };
+}
+
+function failing(error: string, more: Partial<FaultScenario> = {}): StoredRecord[] {
+  const records = recordsOf({ fault: () => ({ error }), until: 170, ...more });
+  for (const { record } of records.filter((one) => one.record.ftl.stage === 'returned')) {
+    Reflect.deleteProperty(record.ftl, 'stage');
+  }
+  return records;
+}
+
+describe('a configuration update', () => {
+  test.for([
+    ['undoing it ended the harm', 'Application/ACLs', [59, 92], 'established'],
+    ['the harm ended while it stayed in force', 'Application/ACLs', [59], 'clue'],
+    ['it was undone long after the harm', 'Application/ACLs', [59, 130], 'clue'],
+    ['it concerns another stage', 'Orderer/BatchSize', [59], 'clue'],
+    ['it only undid an earlier update', 'Application/ACLs', [30, 56], 'clue'],
+    ['calls went well after it', 'Application/ACLs', [40, 92], 'none'],
+    ['it came after the harm had begun', 'Application/ACLs', [70, 92], 'none'],
+  ] as const)('is ranked if %s', async ([, path, seconds, role]) => {
+    expect(await only(failing('odd'), updates(path, ...seconds))).toMatchObject({ role });
+  });
+
+  test.for([
+    ['cannot use new:7050', 59, true],
+    ['cannot use renew:7050', 59, false],
+    ['cannot use old:7050', 59, false],
+    ['cannot use new:7050', 30, false],
+    ['cannot use new:7050', 75, false],
+  ] as const)('is the cause of “%s” if it came at second %i: %s', async ([error, second, isCause]) => {
+    const { role } = await only(failing(error), updates('Orderer/Org/Endpoints', second));
+    expect(role === 'established').toBe(isCause);
+  });
+
+  test('is just before the harm if no call was made in between', async () => {
+    const records = failing('odd', { rate: (second) => (second === 28 ? 1 / 32 : 1) });
+    const { cause, changes } = await only(records, updates('Application/ACLs', 29, 92));
+    expect(cause).toContain('Block 4 changed /Channel/Application/ACLs from old:7050 to new:7050. The harm began');
+    expect(changes.map((one) => english(one))).toEqual([expect.stringContaining('was undone at')]);
+  });
+
+  test.for([
+    ['Application/ACLs', [59], 'suspected'],
+    ['Application/ACLs', [30, 56], 'clue'],
+    ['Application/Admins', [59], 'clue'],
+    ['Orderer/BatchSize', [59], 'clue'],
+  ] as const)('of %s at %j is ranked for an open harm as: %s', async ([path, seconds, role]) => {
+    expect(await only(failing('odd', { until: 90 }), updates(path, ...seconds))).toMatchObject({ role });
+  });
+
+  test('keeps its incident open while some calls fail and others succeed', async () => {
+    const records = failing('', { fault: ({ isSettle }) => (isSettle ? { error: 'no new:7050' } : {}), until: 90 });
+    expect(await only(records, updates('Application/ACLs', 59))).toMatchObject({ role: 'established', to: null });
+  });
+});
+
+test.for([
+  [true, [P01, P02], true],
+  [false, [P01, P02], false],
+  [true, [P01], false],
+] as const)(
+  'blames a key-level policy only if one was set and the chaincode’s is satisfied (%#)',
+  async ([isSet, endorsers, isCause]) => {
+    const records = recordsOf({ fault: () => ({ code: 'ENDORSEMENT_POLICY_FAILURE', endorsers }) });
+    const setter = records.find(({ record: { ftl } }) => ftl.point === 'block.tx' && ftl.block?.number === 68)!;
+    setter.record.ftl.rw_sets![0]!['metadata_writes'] = [{ key: isSet ? 'asset' : 'other' }];
+    const { kind, cause } = await only(records, policyFacts());
+    expect([kind === 'policy_changed', cause.startsWith('Block 68 changed a key-level')]).toEqual([isCause, isCause]);
+  },
+);
+
+test('shows the settings that differ, and their values only to the node’s organisation', async () => {
+  const dumps = [0, 59].map((second) =>
+    stored(T0 + second * 1e6, P01, {
+      point: 'node.identity',
+      sender: P01.full,
+      settings: ['peer.a=1', `peer.b=${second}`],
+    }),
+  );
+  const { changes } = await only(recordsOf({ fault: () => ({ simulate: on(P01, 4) }) }), dumps);
+  expect(english(changes[0]!)).toMatch(/changed its settings from peer.b=0 to peer.b=59\.$/);
+  expect(english(textSeenBy({ organizations: [P02.msp] }, changes[0]!))).not.toContain('peer.b');
+});

@@ -1,0 +1,24 @@
+import { paragraph } from '#trace/texts/templates.ts';
+import { CHANGE_TEXTS as TEXTS, effectsOn, remedyFor } from '../signals/changeEffects.ts';
+import { timeValue } from '../signals/time.ts';
+import type { Answer, Question } from './clue.ts';
+
+/** Ranks the changes that came just before a harm. */
+export const whatChanged: Question =
+  ({ timeline }) =>
+  (scene) =>
+    effectsOn(timeline, scene).flatMap(({ change, isAtPlace, isNamed, isBatching, endedWithNext }): Answer | [] => {
+      const { at, name, text, next, node = null, channel = null, isUndoing, element } = change;
+      // A start alone changes nothing that FTL knows of, and an undoing restores a state that worked.
+      const isHarmless = element === 'start' || (isUndoing === true && !endedWithNext);
+      const isShown = isNamed || isBatching || (isAtPlace && endedWithNext);
+      // A harm that has ended while the change stayed in force probably had another cause.
+      const isPossible = endedWithNext || (isAtPlace && (scene.to ?? Infinity) >= (next?.at ?? Infinity));
+      const score = isHarmless || !(isShown || isPossible) ? (isAtPlace ? 0.4 : 0.3) : isShown ? 1 : 0.7;
+      // The title of an incident without a channel also reaches accounts that must not see the channel of the change.
+      const isPublic = channel === null || scene.channel !== null || timeline.channels.length === 1;
+      const suspicion = { title: TEXTS.suspected({ name }), cause: text, remedy: remedyFor(change) };
+      const told = next?.isUndoing === true ? paragraph(text, TEXTS.undone({ time: timeValue(next.at) })) : text;
+      const answer = { type: 'change', at, node, text: told, records: [], about: { channel }, score } as const;
+      return isHarmless && !isAtPlace ? [] : { ...answer, ...(score > 0.5 && isPublic && { suspicion }) };
+    });
