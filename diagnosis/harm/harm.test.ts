@@ -37,7 +37,9 @@ describe.for(Object.entries(FAULTS))('%s', ([, fault]) => {
   });
 
   test('detects and locates the fault without any check', async () => {
-    expect(await withChecks([], recordsOf(fault))).toMatchObject([{ certainty: 'unknown', place: fault.place }]);
+    // An error that the catalogue knows is a clue, from which a suspicion follows without any check.
+    const certainty = fault === FAULTS['a function with oversized transactions'] ? 'suspected' : 'unknown';
+    expect(await withChecks([], recordsOf(fault))).toMatchObject([{ certainty, place: fault.place }]);
   });
 });
 

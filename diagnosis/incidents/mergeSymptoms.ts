@@ -59,9 +59,8 @@ function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
   // Repeated errors share one kind, but have many causes.
   return (
     (isOfNode(root) || other.harm !== undefined) &&
-    own.part === its.part &&
     isAtPlace &&
-    (root.kind !== 'repeated_error' || root.title.id === other.title.id)
+    (root.kind === 'repeated_error' ? root.title.id === other.title.id : own.part === its.part)
   );
 }
 
