@@ -3,6 +3,7 @@ import { CodedError } from '#base/codedError.ts';
 /** Error codes of the collector. Invalid lines are dead letters, not errors. */
 export type CollectorErrorCode =
   | 'bad_nodes_file'
+  | 'bad_metrics'
   | 'bad_deliver_list'
   | 'bad_beats_address'
   | 'beats_listen'

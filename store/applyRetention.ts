@@ -1,3 +1,4 @@
+import { withoutMetricsBefore } from '#trace/checkpoints/metricHistory.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { withoutSamplesBefore } from '#trace/checkpoints/usageHistory.ts';
 import type { TraceStore } from './traceStore.ts';
@@ -9,7 +10,10 @@ export async function applyRetention(
   sumsTime?: string,
 ): ReturnType<TraceStore['dropBefore']> {
   const dropped = await store.dropBefore(time, sumsTime);
-  const checkpoints = await withoutSamplesBefore(store, Date.parse(time));
+  const checkpoints = new Map([
+    ...(await withoutSamplesBefore(store, Date.parse(time))),
+    ...(await withoutMetricsBefore(store, Date.parse(time))),
+  ]);
   if (dropped.records > 0) {
     checkpoints.set(RETENTION_MARK, time);
   }

@@ -4,6 +4,7 @@ import { type CollectorOptions, readsStdin } from '#collector/openSources.ts';
 import type { CollectorModules } from '#collector/options.ts';
 import { SIGN_IN_CHECKPOINT } from '#server/access/signInMarker.ts';
 import { ALERT_PREFIX } from '#trace/checkpoints/alertMarks.ts';
+import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
 import { StoreError } from '#store/errors.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
@@ -162,9 +163,9 @@ export class StoreCollector implements RunningCollector {
   }
 }
 
-/** The checkpoints without the server's notes about sign-in and alerts, which it also writes to a new store. */
+/** The checkpoints without the server's notes about sign-in, alerts and metrics, which it also writes to a new store. */
 async function positionsIn(store: Pick<TraceStore, 'checkpoints'>): Promise<[string, string][]> {
   return [...(await store.checkpoints())].filter(
-    ([name]) => name !== SIGN_IN_CHECKPOINT && !name.startsWith(ALERT_PREFIX),
+    ([name]) => name !== SIGN_IN_CHECKPOINT && !name.startsWith(ALERT_PREFIX) && !name.startsWith(METRIC_PREFIX),
   );
 }

@@ -1,3 +1,4 @@
+import type { MetricChunk } from '#trace/metrics/metricChunk.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import { CollectorError, codeOf } from '../errors.ts';
@@ -16,6 +17,7 @@ import { contentHead, type ContentReader, openContent } from './contentReader.ts
 import { documentLines } from './documentLines.ts';
 import { HEAD_BYTES } from './fileIdentity.ts';
 import { findFiles, type FoundFile, readErrorReason } from './findFiles.ts';
+import { readMetricDump } from './metricDump.ts';
 import { skipReason } from './recogniseFile.ts';
 import { groupByStream, streamPathOf } from './rotation.ts';
 import { oldestFirst } from './rotationOrder.ts';
@@ -40,6 +42,7 @@ export interface ImportFilesOptions {
   readonly onProgress?: (progress: ImportProgress) => void;
   /** The time of a log's last line in milliseconds. `writer` is empty for a log of several nodes. */
   readonly onLogEnd?: (writer: string, at: number) => void;
+  readonly onMetrics?: (chunks: ReadonlyMap<number, MetricChunk>) => Promise<void>;
   readonly signal?: AbortSignal;
   readonly ignore: (path: string) => boolean;
   /** Returns the node that writes a file, if configured in `nodes.yaml`. */
@@ -112,12 +115,13 @@ class ImportRun {
     }
     const blocks = found.files.filter(hasBlocks).toSorted((a, b) => byBlockNumber(a.path, b.path));
     const logs = found.files.filter(isLog);
-    const others = found.files.filter((file) => !hasBlocks(file) && !isLog(file));
+    const dumps = found.files.filter(({ kind }) => kind.kind === 'metrics');
+    const others = found.files.filter((file) => !hasBlocks(file) && !isLog(file) && !dumps.includes(file));
     for (const { name, kind } of others) {
       this.#reports.push({ file: name, isRead: false, summary: skipReason(kind) });
     }
-    this.#filesTotal = blocks.length + logs.length;
-    this.#bytesTotal = [...blocks, ...logs].reduce((sum, file) => sum + file.size, 0);
+    this.#filesTotal = blocks.length + logs.length + dumps.length;
+    this.#bytesTotal = [...blocks, ...logs, ...dumps].reduce((sum, file) => sum + file.size, 0);
     const { history } = this.#modules;
     const ledgers = await openImportedLedgers(
       blocks.map(({ path }) => path),
@@ -132,6 +136,9 @@ class ImportRun {
     for (const index of writers.order) {
       const writer = writers.writerOf(index);
       writers.learn(index, writer, await this.#stream(streams[index]!, writer));
+    }
+    for (const dump of dumps) {
+      await this.#metrics(dump);
     }
     return {
       logs: logs.length,
@@ -243,6 +250,18 @@ class ImportRun {
     }
     splitter.finish();
     this.#lines += splitter.lines;
+  }
+
+  async #metrics(file: FoundFile): Promise<void> {
+    const dump = await readMetricDump(file.path, () => this.#checkAbort()).catch((error: unknown) => {
+      this.#checkAbort();
+      this.#fail(file.name, codeOf(error) ?? 'unreadable_file', readErrorReason(error));
+    });
+    if (dump !== undefined) {
+      await this.#options.onMetrics?.(dump.chunks);
+      this.#reports.push({ file: file.name, isRead: true, summary: dump.summary });
+    }
+    this.#fileDone(file);
   }
 
   /** Reads an exported document. */

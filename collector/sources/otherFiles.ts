@@ -18,6 +18,8 @@ const TEXTS: readonly (readonly [pattern: RegExp, what: string, way?: string])[]
   [/^Certificate:\s+Data:/, 'a certificate as `openssl x509 -text` prints it', NO_LOG],
   [/^\s*<(?:!doctype html|html)/i, 'a web page', 'A download may have returned an error page'],
   [/^(?:Error: )?can't read the block: &\{/, 'the error message of `peer channel fetch`', 'Fetch the block again'],
+  [/^\{__name__="/, 'the output of `promtool tsdb dump`', 'Use `promtool tsdb dump-openmetrics` instead'],
+  [/^# EOF\s*$/, 'an empty dump of metrics', "Check promtool's folder and time range"],
   [/^# (?:HELP|TYPE) \w+ /m, 'metrics of a node', 'Set the operations service with --operations instead'],
   [/^\s*(?:[0-9a-f]{64}\s+)*[0-9a-f]{64}\s*$/, 'a list of transaction IDs', 'Run `ftl trace ID` to show a transaction'],
   [

@@ -8,6 +8,7 @@ import { documentLines } from './documentLines.ts';
 import { describeKnownError, describeLastWords, isLastWords } from './lastWords.ts';
 import { hasLedgerFileName, isLevelDbFile } from './ledgerFolders.ts';
 import { linesOf } from './linesOf.ts';
+import { isMetricDump } from './metricDump.ts';
 import { encodedMail, officeFile } from './officeFiles.ts';
 import { describeOther, type OtherFile, otherFile } from './otherFiles.ts';
 import { unsupportedCompression } from './compression.ts';
@@ -18,7 +19,7 @@ import { textOf } from '#base/textEncoding.ts';
  * with many blocks. `unknown`: no known lines or other known content yet.
  */
 export type FileKind =
-  | { readonly kind: 'log' | 'document' | 'block' | 'ledger' | 'empty' }
+  | { readonly kind: 'log' | 'document' | 'block' | 'ledger' | 'metrics' | 'empty' }
   | { readonly kind: 'unknown'; readonly lastWords?: string }
   | { readonly kind: 'archive'; readonly form: ArchiveForm }
   | { readonly kind: 'other'; readonly other: OtherFile };
@@ -78,6 +79,9 @@ async function recogniseHead(path: string, bytes: number): Promise<FileKind> {
   // A debug log may contain any bytes, because nodes print raw messages.
   if (lines.some(isKnownLine) || spreadObjects(lines).some(isKnownLine) || holdsPieces(lines)) {
     return { kind: 'log' };
+  }
+  if (isMetricDump(lines)) {
+    return { kind: 'metrics' };
   }
   const known = otherFile(head, text);
   if (known === null && head.length >= bytes && bytes < MAX_PEEK_BYTES) {
@@ -167,6 +171,8 @@ export function notFollowedReason(found: FileKind, wanted: 'log' | 'block'): str
       return wanted === 'block' ? null : 'a ledger file, not a log. Pass it with --blocks';
     case 'document':
       return 'an exported document, which cannot be followed. Read it with `ftl import`';
+    case 'metrics':
+      return skipReason(found);
     case 'archive':
       return 'an archive. Read it with `ftl import`';
     case 'other':
@@ -180,6 +186,9 @@ export function notFollowedReason(found: FileKind, wanted: 'log' | 'block'): str
 export function skipReason(found: FileKind): string {
   if (found.kind === 'other') {
     return describeOther(found.other);
+  }
+  if (found.kind === 'metrics') {
+    return 'a dump of metrics. Read it with `ftl import`';
   }
   if (found.kind === 'unknown' && found.lastWords !== undefined) {
     return describeLastWords(found.lastWords);

@@ -1,5 +1,6 @@
 import type { Question } from './clue.ts';
+import { deviatingMetrics } from './metrics/deviatingMetrics.ts';
 import { whatChanged } from './whatChanged.ts';
 import { newMessages } from './newMessages.ts';
 
-export const QUESTIONS: Readonly<Record<string, Question>> = { whatChanged, newMessages };
+export const QUESTIONS: Readonly<Record<string, Question>> = { whatChanged, newMessages, deviatingMetrics };

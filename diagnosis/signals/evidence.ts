@@ -1,4 +1,5 @@
 import type { NetworkChange } from '#trace/changes/networkChanges.ts';
+import type { StoredChunk } from '#trace/checkpoints/metricHistory.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
@@ -38,6 +39,8 @@ export interface IncidentEvidence {
   /** The changes of configurations, chaincodes and key-level policies, with the times of their requests. */
   readonly ledgerChanges: readonly NetworkChange[];
   readonly traffic: Traffic;
+  /** The nodes' metrics, oldest first. */
+  readonly metrics?: readonly StoredChunk[];
   /** Returns the start of the first matching transaction; null if there is none. */
   readonly firstSuccess: (question: SuccessQuestion) => number | null;
   /** Now if a collector is running, otherwise the time of the last record. */

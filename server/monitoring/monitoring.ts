@@ -17,6 +17,7 @@ import { withContainerPanels } from './containerPanels.ts';
 import type { Heights } from './heights.ts';
 import { LogSpecFolder, InMemoryLogSpecs } from './logSpecs/savedLogSpecs.ts';
 import { LogSpecs } from './logSpecs/logSpecs.ts';
+import { MetricRecorder } from './metricRecorder.ts';
 import type { MetricsSource } from './metricsSource.ts';
 import { NodeClient } from './nodes/nodeClient.ts';
 import { NodeStates } from './nodes/nodeStates.ts';
@@ -96,6 +97,7 @@ export class Monitoring {
   readonly targets: () => readonly NodeTarget[];
   readonly #scraper: Scraper | null;
   readonly #probes: NodeProbes | null;
+  readonly #recorder: MetricRecorder | null = null;
   readonly #discovered: DiscoveredTargets | null;
 
   constructor(
@@ -123,6 +125,7 @@ export class Monitoring {
         ? null
         : new NodeProbes(options.probes ?? {}, { store, logger, targets, client, prometheus: asked, isRunning });
     if (store !== undefined) {
+      this.#recorder = new MetricRecorder({ store, logger, targets, prometheus: asked });
       const incidents = async () => {
         // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
         const lag = await readLag(store);
@@ -147,7 +150,8 @@ export class Monitoring {
       const own = alertmanager === undefined ? this.#ownAlerts(options) : null;
       const onRound = (): void => void own?.evaluate();
       const scraped = () => uniqueTargets([...targets(), ...(this.#discovered?.recentTargets() ?? [])]);
-      this.#scraper = new Scraper(options.scraper ?? {}, { targets: scraped, client, registry, onRound });
+      const onScrape = this.#recorder?.addScrape.bind(this.#recorder);
+      this.#scraper = new Scraper(options.scraper ?? {}, { targets: scraped, client, registry, onRound, onScrape });
       this.source = this.#scraper;
       this.alerts = own ?? alertmanagerAlerts({ url: alertmanager as string, ...how });
     } else {
@@ -186,6 +190,7 @@ export class Monitoring {
     this.#discovered?.start();
     this.#scraper?.start();
     this.#probes?.start();
+    this.#recorder?.start();
     this.push?.start();
     void this.logSpecs.resume();
   }
@@ -193,6 +198,7 @@ export class Monitoring {
   /** Stops scraping and restores log specifications. */
   async close(): Promise<void> {
     this.#discovered?.close();
+    this.#recorder?.close();
     this.states.close();
     await Promise.all([this.source.close(), this.#probes?.close(), this.push?.close(), this.logSpecs.close()]);
   }

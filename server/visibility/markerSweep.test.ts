@@ -208,6 +208,13 @@ it.each([
   );
 });
 
+it('shows an unlimited account clues with markers of channels, chaincodes and other organisations', () => {
+  const answers = unlimited.filter(({ call }) => call.operation === 'getIncident');
+  const clues = JSON.stringify(answers.map((answer) => bodyOf(answer)['clues']));
+  const words = ['"type":"metric"', MARKERS.channel, MARKERS.chaincode, MARKERS.nodeLog];
+  expect(words.filter((word) => !clues.includes(word))).toEqual([]);
+});
+
 it('shows every marker to an unlimited account, and markers in each export and stream', () => {
   const seen = new Set(Object.keys(placesOf(unlimited, ALL)).flatMap((place) => place.split(' ')));
   const outputs = ['live', ...SWEPT.map(({ id }) => id).filter((id) => id.startsWith('export'))];

@@ -2,6 +2,7 @@ import { ALERT_SENDER_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
 import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
+import { METRIC_PREFIX } from '#trace/checkpoints/metricHistory.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { RETENTION_WAIT_PREFIX } from '#trace/checkpoints/retentionWaits.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
@@ -21,6 +22,7 @@ const POLLED = [
   HISTORY_PREFIX,
   INVENTORY_PREFIX,
   LOG_END_PREFIX,
+  METRIC_PREFIX,
   RETENTION_MARK,
   RETENTION_WAIT_PREFIX,
 ];
@@ -50,7 +52,7 @@ export async function readCheckpoints(
     // Read-only credentials cannot refresh the index. An outdated checkpoint is harmless, because it only causes records to be read again.
     await cluster.refresh(state).catch(ignoreRefusal);
   }
-  if (POLLED.includes(prefix)) {
+  if (POLLED.includes(prefix) || prefix.startsWith(METRIC_PREFIX)) {
     polledCheckpoints.add(prefix);
   }
   const start = /^[ -~]{1,200}/.exec(prefix)?.[0];

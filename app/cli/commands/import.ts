@@ -11,7 +11,7 @@ export function importCommand(): Command {
     .description('Import log files and blocks into the store')
     .argument(
       '<files...>',
-      'log files, block files, ledger folders, or folders and archives of them (.gz, .zip, .tar.gz …)',
+      'log files, block files, ledger folders, OpenMetrics dumps, or folders and archives of them (.gz, .zip, .tar.gz …)',
     )
     .option('--json', 'print the result as JSON, with a report for each file')
     .option('--quiet', 'no progress bar');

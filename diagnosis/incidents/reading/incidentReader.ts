@@ -5,6 +5,7 @@ import type { Network } from '#trace/topology/network.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
 import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
 import { LOG_END_PREFIX, readLogEnds } from '#trace/checkpoints/logEnds.ts';
+import { readMetrics, type StoredChunk } from '#trace/checkpoints/metricHistory.ts';
 import type { Point } from '#trace/record/points.ts';
 import type { Changes } from '#trace/reader.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
@@ -48,6 +49,7 @@ export class IncidentReader {
   readonly #history: IncidentHistory;
   readonly #backfill: BackfillFilter;
   readonly #horizon = new Horizon();
+  #metrics: readonly StoredChunk[] = [];
   #needsCertificates = false;
   #revision: number | null = null;
   #oldest = -Infinity;
@@ -105,7 +107,10 @@ export class IncidentReader {
     // Records before the retention mark may exist: they may have been imported since, and Elasticsearch deletes them late.
     const firstEvent = Date.parse(network.events[0]?.from ?? '') || Infinity;
     const keptSince = Math.min(await readRetentionMark(store), this.#oldest, firstEvent);
-    const inputs = [stored, this.#revision, network, transactions, seen, heartbeat?.until, keptSince, lag === null];
+    const metrics = await readMetrics(store, this.#metrics);
+    this.#horizon.noteChange(metrics.find((chunk) => !this.#metrics.includes(chunk))?.from ?? Infinity);
+    this.#metrics = metrics;
+    const inputs = [stored, this.#revision, network, transactions, metrics, seen, heartbeat?.until, keptSince, !lag];
     if (this.#last?.inputs.every((input, index) => input === inputs[index]) === true) {
       return this.#last.report;
     }
@@ -121,6 +126,7 @@ export class IncidentReader {
         certificates: this.#needsCertificates ? await store.certificates() : [],
         ledgerChanges: await this.#changes.read(part),
         logEnds,
+        metrics,
         blocks,
         traffic: this.#transactions.traffic,
         firstSuccess: this.#successes.first,

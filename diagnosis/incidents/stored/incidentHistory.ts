@@ -1,4 +1,6 @@
 import type { Lag } from '#trace/lagSchema.ts';
+import { KEPT_MS } from '#trace/metrics/metricChunk.ts';
+import { BASELINE_MS } from '../../clues/metrics/deviation.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { isoOf } from '../../signals/time.ts';
 import { withoutNewSilences } from '../blindness.ts';
@@ -66,7 +68,9 @@ export class IncidentHistory {
       // If retention has deleted the incident's evidence, the incident is deleted with it.
       return isoOf(last < keptSince ? last : Math.max(last, evidence.at));
     };
-    const isIrreplaceable = ({ at }: Clue) => Date.parse(at) < keptSince;
+    // Metrics are deleted in chunks, and a clue may come minutes after its baseline.
+    const metricsSince = Math.max(keptSince, (evidence.metrics?.at(-1)?.from ?? 0) - KEPT_MS) + 2 * BASELINE_MS;
+    const isIrreplaceable = ({ type, at }: Clue) => Date.parse(at) < (type === 'metric' ? metricsSince : keptSince);
     const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn, isIrreplaceable });
     this.table.update(report.failedChecks ? provisional(next, stored) : next, report.isLive);
     return { ...report, ...reportOf([...this.table.all.values()].filter(isKept)) };

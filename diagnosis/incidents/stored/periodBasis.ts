@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { chunksIn } from '#trace/checkpoints/metricHistory.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { between, byTime, countFactsUntil, indexAfter, MINUTE, SECOND } from '../../signals/time.ts';
 import { isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
@@ -12,7 +13,7 @@ export const SLACK_MS = 10 * SECOND;
 /** Measures the evidence from which an ended incident was derived. */
 export interface PeriodBasis {
   /** Late evidence raises one of these amounts. Retention and the read limits only lower them. */
-  readonly amounts: Readonly<Record<'until' | 'facts' | 'settings' | 'logs' | 'blocks' | 'renamed', number>>;
+  readonly amounts: Readonly<Record<string, number>>;
   /** A checksum of the troubled transactions. */
   readonly transactions: number;
   readonly hasTransactions: boolean;
@@ -24,13 +25,12 @@ export interface PeriodBasis {
 export type BasisChange = 'same' | 'grown' | 'reduced';
 
 export function changeOf(before: PeriodBasis, now: PeriodBasis): BasisChange {
-  const lacksBlocks = before.amounts.blocks > 0 && now.amounts.blocks === 0;
+  const lacksBlocks = before.amounts['blocks'] !== 0 && now.amounts['blocks'] === 0;
   const lacksTraffic = before.hasTransactions && !now.hasTransactions && now.transactions === before.transactions;
   if (now.since > before.since + SLACK_MS || lacksBlocks || lacksTraffic) {
     return 'reduced';
   }
-  const known: Readonly<Record<string, number>> = before.amounts;
-  const hasGrown = Object.entries(now.amounts).some(([name, amount]) => amount > (known[name] ?? Infinity));
+  const hasGrown = Object.entries(now.amounts).some(([name, amount]) => amount > (before.amounts[name] ?? Infinity));
   return hasGrown || now.transactions !== before.transactions ? 'grown' : 'same';
 }
 
@@ -58,6 +58,7 @@ export function basisReader(evidence: IncidentEvidence, readSince: number): (inc
           countFactsUntil(network.factsAt('container.event'), to),
         logs: indexAfter(logs, to),
         blocks: between(blocks, from, to).reduce((sum, { records }) => sum + records, 0),
+        metrics: chunksIn(evidence.metrics ?? [], from, to).reduce((sum, chunk) => sum + chunk.nodes, 0),
         renamed: incident.nodes.filter((id) => !nodes.has(id)).length,
       },
       hasTransactions: transactions.length > 0,

@@ -22,7 +22,7 @@ const TEXTS = defineTexts('prometheusSource', {
 });
 
 const Labels = z.record(z.string(), z.string());
-const Matrix = z.object({
+export const Matrix = z.object({
   /** For example from Thanos, if some of its stores are unavailable. */
   warnings: z.array(z.string()).optional(),
   data: z.object({

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_LINES, type Panel, PANELS, WINDOW_S } from '#diagnosis/metricPanels.ts';
-import type { MetricSample } from './prometheusText.ts';
+import type { MetricSample } from '#trace/metrics/prometheusText.ts';
 import { MAX_NODE_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
 import { timesOf } from '../panelLines.ts';
 

@@ -1,7 +1,7 @@
 import type { PanelLines, RangeQuery } from '../metricsSource.ts';
 import { firstLines, timesOf } from '../panelLines.ts';
 import { type Panel, WINDOW_S } from '#diagnosis/metricPanels.ts';
-import type { MetricSample } from './prometheusText.ts';
+import type { MetricSample } from '#trace/metrics/prometheusText.ts';
 
 /** Number of scrapes after which a value is stale. */
 const STALE_AFTER = 3;

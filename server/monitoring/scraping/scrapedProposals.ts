@@ -1,6 +1,6 @@
 import type { ProposalCount } from '#diagnosis/verdict/evidence.ts';
 import { PROPOSALS } from '../proposals.ts';
-import { type MetricSample, parseSamples } from './prometheusText.ts';
+import { type MetricSample, parseSamples } from '#trace/metrics/prometheusText.ts';
 import type { SampleHistory } from './sampleHistory.ts';
 
 /** A history splits a metric by one label, so each value of `success` becomes a metric of its own. */

@@ -12,7 +12,7 @@ import { MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitor
 import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import { PANELS, panelsOf } from '#diagnosis/metricPanels.ts';
-import { parseSamples } from './prometheusText.ts';
+import { parseSamples } from '#trace/metrics/prometheusText.ts';
 import { MAX_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
 
 const TEXTS = defineTexts('scraper', {
@@ -43,6 +43,7 @@ interface ScraperModules {
   readonly now?: () => number;
   /** Called after each round of scrapes of the reachable nodes. */
   readonly onRound?: () => void;
+  readonly onScrape?: ((node: string, at: number, text: string) => void) | undefined;
 }
 
 const CONCURRENCY = 12;
@@ -199,6 +200,7 @@ export class Scraper implements MetricsSource {
       }
       this.#cut.inc(history.add(this.#now(), withProposalSeries(parseSamples(text, this.#wanted))));
       this.#nodes.set(id, { target, history, failure: null });
+      this.#modules.onScrape?.(id, this.#now(), text);
     } catch (error) {
       if (this.#stop.signal.aborted) {
         return;

@@ -8,6 +8,10 @@ import { ownExporter } from '#evidence/exporter.ts';
 import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
 import type { Principal } from '#server/http/principal.ts';
 import { LIVE_EVENTS } from '#server/live/eventNames.ts';
+import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { withMetrics } from '#trace/checkpoints/metricHistory.ts';
+import { ChunkBuilder, STEP_MS } from '#trace/metrics/metricChunk.ts';
 import { EvidenceFiles } from '../evidence/changedEvidence.ts';
 import { operationsService } from '../monitoring/operationsService.ts';
 import type { Call } from '../server/everyCall.ts';
@@ -48,6 +52,7 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     records,
   );
   stack.defer(() => server.stop());
+  await addMetrics(server.store);
   const owned = stack.move();
   return {
     store: server.store,
@@ -70,6 +75,23 @@ export async function markedServer({ records, endsAt }: ReturnType<typeof marked
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
+}
+
+/** A peer's launches fail at the start of each incident. Org2's metrics, and the metrics of hidden channels, have markers. */
+async function addMetrics(store: TraceStore): Promise<void> {
+  const builder = new ChunkBuilder();
+  for (const { from, channel, place } of (await readIncidents(store)).incidents) {
+    for (const node of place.nodes) {
+      const own = node.startsWith('Org2MSP/') ? MARKERS.nodeLog : 'basic';
+      const labels =
+        channel === null ? { node, chaincode: `${MARKERS.chaincode}_1.0` } : { node, channel, chaincode: own };
+      const add = builder.series({ name: 'chaincode_launch_failures', labels });
+      for (let step = -6; step < 30; step++) {
+        add?.(Date.parse(from) + step * STEP_MS, Math.max(0, step));
+      }
+    }
+  }
+  await store.append([], await withMetrics(store, builder.chunks));
 }
 
 function evidenceWithoutBlocks(folder: string): EvidenceExport {

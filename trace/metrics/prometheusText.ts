@@ -9,7 +9,7 @@ export interface MetricSample {
  * Parses the samples with these names (Prometheus exposition format 0.0.4). Does not parse the lines of other metrics, which are the
  * majority, and skips malformed lines.
  */
-export function* parseSamples(text: string, wanted: ReadonlySet<string>): Generator<MetricSample> {
+export function* parseSamples(text: string, wanted: Pick<ReadonlySet<string>, 'has'>): Generator<MetricSample> {
   for (let start = 0; start < text.length; ) {
     let end = text.indexOf('\n', start);
     if (end < 0) {

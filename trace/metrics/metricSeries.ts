@@ -1,0 +1,52 @@
+import { isCounter } from './fabricMetrics.ts';
+import { type MetricChunk, TIME } from './metricChunk.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+export interface MetricPoint {
+  readonly at: number;
+  readonly value: number;
+}
+
+/** A counter as its rate per second, a histogram as its mean, or a gauge. A point describes the time since the previous scrape. */
+export interface MetricSeries {
+  /** The labels of the node. */
+  readonly target: Labels;
+  readonly name: string;
+  readonly labels: Labels;
+  readonly how: 'rate' | 'mean' | 'gauge';
+  readonly points: readonly MetricPoint[];
+}
+
+/** @param chunks oldest first */
+export function* seriesIn(chunks: readonly MetricChunk[]): Generator<MetricSeries> {
+  for (const node of new Set(chunks.flatMap(Object.keys))) {
+    const parts = chunks.flatMap((chunk) => chunk[node] ?? []);
+    const scrapes = parts.flatMap((part) => part[TIME]!.flatMap((at, step) => (at === null ? [] : { at, part, step })));
+    const keys = new Set(parts.flatMap(Object.keys));
+    const column = (key: string) => scrapes.map(({ part, step }) => part[key]?.[step] ?? NaN);
+    const target = JSON.parse(node) as Labels;
+    for (const key of keys) {
+      const [, name, sum, labels] = /^(\S+?)(_sum)? (.*)$/s.exec(key) ?? [];
+      if (name === undefined || (keys.has(`${name.replace(/_count$/, '_sum')} ${labels}`) && name.endsWith('_count'))) {
+        continue;
+      }
+      const how = sum ? 'mean' : isCounter(name) ? 'rate' : 'gauge';
+      const divisors = sum ? column(`${name}_count ${labels}`) : scrapes.map(({ at }) => at / 1000);
+      const values = how === 'gauge' ? column(key) : ratiosOf(column(key), divisors);
+      const points = scrapes
+        .map(({ at }, n) => ({ at, value: values[n]! }))
+        .filter(({ value }) => Number.isFinite(value));
+      yield { target, name, labels: JSON.parse(labels!) as Labels, how, points };
+    }
+  }
+}
+
+/** Divides the increases of two counters. An absent counter is 0, because Fabric omits it until it counts. A reset gives no value. */
+function ratiosOf(counter: readonly number[], divisor: readonly number[]): number[] {
+  const increase = (values: readonly number[], n: number) => {
+    const by = (values[n] || 0) - (values[n - 1] || 0);
+    return n === 0 || by < 0 ? NaN : by;
+  };
+  return counter.map((_, n) => increase(counter, n) / increase(divisor, n));
+}
