@@ -10,8 +10,7 @@ import { slowLink } from './latency/slowLink.ts';
 import { slowPeer } from './latency/slowPeer.ts';
 import { slowLeader } from './latency/slowLeader.ts';
 import { brokenLink } from './nodes/brokenLinks.ts';
-import { cutOffGateway } from './nodes/cutOffGateways.ts';
-import { lastingRefusal } from './nodes/lastingRefusals.ts';
+import { deniedBlocks } from './nodes/deniedBlocks.ts';
 import { withheldBlocks } from './nodes/censorship.ts';
 import { misbehavingOrderer } from './misbehaviour/misbehaviourIncidents.ts';
 import { clockSkew } from './nodes/clocks.ts';
@@ -34,7 +33,6 @@ import { blindSpots } from './nodes/blindSpots.ts';
 import { restartLoops } from './nodes/restartLoops.ts';
 import { flappingLeaders } from './ordering/flappingLeaders.ts';
 import { stoppedNetwork } from './nodes/stoppedNetwork.ts';
-import { consenterCut } from './ordering/cutIncidents.ts';
 import { noLeader } from './ordering/noLeader.ts';
 import { silentPeers } from './nodes/silentPeers.ts';
 
@@ -46,7 +44,6 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   slowPeer,
   slowLeader,
   nodeOutage,
-  consenterCut,
   restartLoops,
   flappingLeaders,
   blindSpots,
@@ -54,8 +51,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   stoppedNetwork,
   silentPeers,
   brokenLink,
-  cutOffGateway,
-  lastingRefusal,
+  deniedBlocks,
   withheldBlocks,
   misbehavingOrderer,
   clockSkew,

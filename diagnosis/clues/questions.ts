@@ -1,6 +1,12 @@
+import { whoReachesWhom } from '../reach/linkClues.ts';
 import type { Question } from './clue.ts';
 import { deviatingMetrics } from './metrics/deviatingMetrics.ts';
 import { whatChanged } from './whatChanged.ts';
 import { newMessages } from './newMessages.ts';
 
-export const QUESTIONS: Readonly<Record<string, Question>> = { whatChanged, newMessages, deviatingMetrics };
+export const QUESTIONS: Readonly<Record<string, Question>> = {
+  whoReachesWhom,
+  whatChanged,
+  newMessages,
+  deviatingMetrics,
+};

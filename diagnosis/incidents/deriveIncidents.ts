@@ -50,7 +50,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
   const signals = {
     timeline,
     transactions,
-    outages: attempt('outages', () => outagesOf(timeline, transactions)) ?? [],
+    outages: attempt('outages', () => outagesOf(timeline)) ?? [],
     harms: attempt('harms', () => findHarms(timeline, transactions)) ?? [],
   };
   const offered = Object.entries(CHECKS).flatMap(([name, check]) => {

@@ -3,9 +3,8 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { absorb, type Hypothesis } from '../checks/hypothesis.ts';
-import { isOfCuts } from '../checks/ordering/cutIncidents.ts';
 import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from '../checks/ordering/noLeader.ts';
-import { didLeaderKeepQuorum, orderedNothing } from './stalls.ts';
+import { CONSENTER_CUT, didLeaderKeepQuorum, orderedNothing } from './stalls.ts';
 import { gapAround } from './terms.ts';
 import { unansweredSubmissions } from '../outages/submissions.ts';
 import { SETTLING_MS, STALL_MS } from '../checks/durations.ts';
@@ -52,7 +51,7 @@ function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderH
     const time = Math.min(endOf(gap), timeline.at) - gap.from;
     return time >= STALL_MS ? text(channel, time) : null;
   };
-  if (isOfCuts(cause) && didLeaderKeepQuorum(timeline, channel, period.from)) {
+  if (cause.subject === CONSENTER_CUT && didLeaderKeepQuorum(timeline, channel, period.from)) {
     return null;
   }
   // Do not use the gap between terms for a misbehaving leader, or one whose followers wait: its term lasts until the view change.

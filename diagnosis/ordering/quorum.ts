@@ -37,7 +37,8 @@ const TEXTS = defineTexts('incident.quorum', {
     'Only {node} reports this, and it may be cut off itself. The log of another orderer would show whether it is.',
     '只有 {node} 报告了这一情况，它自身也可能连接中断。另一个排序节点的日志可以说明。',
   ],
-  since: ['{what} (from {time}).', '{what}（自 {time} 起）。'],
+  since: ['{what} (from {time})', '{what}（自 {time} 起）'],
+  failed: ['{faults}.', '{faults}。'],
   start: ['Start or reconnect at least {count} of {nodes}.', '启动或重新连接 {nodes} 中的至少 {count} 个。'],
   repair: [
     'Repair the channel on {nodes}. The incident of each orderer gives its cause. No consenter can be replaced until the quorum is back.',
@@ -168,7 +169,10 @@ export const quorumLost = (channel: string, period: Period) =>
     fit: fitOfStandstill(channel, period),
   }) as const;
 
-export const whatFailed = ({ title, from }: Hypothesis): Text => TEXTS.since({ what: title, time: timeValue(from) });
+export function whatFailed(faults: readonly Hypothesis[]): Text | null {
+  const list = faults.map(({ title, from }) => TEXTS.since({ what: title, time: timeValue(from) }));
+  return list.length === 0 ? null : TEXTS.failed({ faults: { list } });
+}
 
 /** An orderer without a collected log may have recovered unnoticed, so old complaints do not prove that it is still unavailable. */
 export function isAwayAt(timeline: Timeline, hypothesis: NodeHypothesis, at: number): boolean {
@@ -226,7 +230,7 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
       (!isKnown ? TEXTS.atMost : !isOpen ? TEXTS.responded : responding === 1 ? TEXTS.oneResponds : TEXTS.respond)(
         values,
       ),
-      ...away.map(whatFailed),
+      whatFailed(away),
       consenters.isComplete ? null : TEXTS.asLogged(),
     ),
     remedy: isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) }),

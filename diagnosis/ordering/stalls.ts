@@ -4,13 +4,17 @@ import { uniqueIds } from '../checks/hypothesis.ts';
 import { between, durationValue, isWithin, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
-import { type Cut, cutsOf, isDuring } from './cuts.ts';
+import { isDuring, mutualCutsOf } from '../reach/cuts.ts';
+import type { Link } from '../reach/matrix.ts';
 import { termBefore } from './terms.ts';
 import { IN_FLIGHT_MS, STALL_MS } from '../checks/durations.ts';
 
 const TEXTS = defineTexts('incident.stall', {
   stood: ['The channel {channel} ordered no transactions for {time}.', '通道 {channel} 曾有 {time} 未对任何交易排序。'],
 });
+
+/** The ID of a cut between BFT consenters uses this fixed subject, because its nodes change with each further report. */
+export const CONSENTER_CUT = 'cut';
 
 /** A channel made no block although a transaction waited. */
 export interface Stall {
@@ -25,10 +29,10 @@ export const orderedNothing = (channel: string, ms: number): Text => TEXTS.stood
  * The longest stall of each channel that began with one of these broken links. A stall may end without a view change, so nodes may not
  * report it. @param cuts sorted by start
  */
-export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
+export function stallsAfter(timeline: Timeline, cuts: readonly Link[]): Stall[] {
   const near = between(timeline.evidence.transactions, cuts[0]!.from - STALL_MS - 1, cuts.at(-1)!.from + STALL_MS);
   const stalls = near.flatMap(({ at, summary: { channel, stages } }): Stall[] => {
-    const isAtCut = ({ channel: own, from }: Cut) =>
+    const isAtCut = ({ channel: own, from }: Link) =>
       own === channel && isWithin(at, { from, to: from }, STALL_MS, STALL_MS);
     if ((stages.order ?? 0) < STALL_MS * 1000 || !cuts.some(isAtCut)) {
       return [];
@@ -47,7 +51,7 @@ export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
 export function didLeaderKeepQuorum(timeline: Timeline, channel: string, at: number): boolean {
   const leader = termBefore(timeline, channel, at)?.node;
   const count = consentersOf(timeline, channel).at(at).length;
-  const lost = cutsOf(timeline)
+  const lost = mutualCutsOf(timeline)
     .filter((cut) => cut.channel === channel && cut.ends.some((id) => id === leader) && isDuring(at, cut))
     .flatMap(({ ends }) => ends.filter((id) => id !== leader));
   return leader !== undefined && count - uniqueIds(lost).length >= quorumOf(count, true);

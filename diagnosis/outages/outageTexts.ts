@@ -99,7 +99,6 @@ export const CAUSES = defineTexts('incident.node.cause', {
   ownLogWouldTell: ['Its own log would show which.', '它自己的日志可以说明是哪种情况。'],
   logEnds: ['FTL has no record of its activity after {time}.', 'FTL 没有它在 {time} 之后的工作记录。'],
   cutOff: ['{node} was running, but could not reach {others}.', '{node} 在运行，但无法访问 {others}。'],
-  orderingWentOn: ['They continued to produce blocks.', '这些排序节点仍在继续出块。'],
   lacks: [
     '{node} lacks block {block} and later blocks of {channel}, which other nodes have had since {time}.',
     '{node} 缺少通道 {channel} 中自 {block} 起的区块，其他节点自 {time} 起已有这些区块。',
@@ -159,6 +158,7 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     'Check the network, firewall and DNS between {node} and {others}.',
     '检查 {node} 与 {others} 之间的网络、防火墙和 DNS。',
   ],
+  networkAmong: ['Check the network, firewall and DNS among {nodes}.', '检查 {nodes} 之间的网络、防火墙和 DNS。'],
   catchUp: [
     'Check the load, the disk and the state database of {node}, and its connection to the orderers. Until it has caught up, send queries and proposals to other peers.',
     '检查 {node} 的负载、磁盘和状态数据库，以及它与排序节点的连接。在它追上之前，请将查询和提案发送到其他节点。',

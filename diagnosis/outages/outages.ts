@@ -3,8 +3,7 @@ import { between, endOf, firstAfter, isWithin, lastUntil, type Period, SECOND } 
 import type { NodeHistory, Timeline } from '../signals/timeline.ts';
 import { wasStoppedAlone } from './tearDowns.ts';
 import { consentersOf } from '../ordering/consenters.ts';
-import { cutsOf, wereCut } from '../ordering/cuts.ts';
-import type { ReadTransaction } from '../signals/readTransaction.ts';
+import { cutsOf, isLogged, starvingCut } from '../reach/cuts.ts';
 import { type Lag, workOutsideLog } from './lags.ts';
 import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
@@ -30,8 +29,8 @@ export const beganWithStop = ({ symptoms: [first] }: Outage): boolean =>
 const MIN_SILENCE_MS = 8 * SECOND;
 
 /** The outages of all nodes, sorted by start. */
-export function outagesOf(timeline: Timeline, transactions: readonly ReadTransaction[]): Outage[] {
-  return [...symptomsOf(timeline, transactions)]
+export function outagesOf(timeline: Timeline): Outage[] {
+  return [...symptomsOf(timeline)]
     .flatMap(([id, symptoms]) => {
       // A node may also fail while it is cut off.
       const { ofCut = [], own = [] } = Object.groupBy(symptoms, (one) => (isOfCut(timeline, one) ? 'ofCut' : 'own'));
@@ -92,7 +91,8 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
 }
 
 function isOfCut(timeline: Timeline, symptom: Symptom): boolean {
-  if (!wereCut(timeline, [symptom.node], symptom.at)) {
+  const starving = starvingCut(timeline, symptom.node, symptom.at);
+  if (starving === undefined) {
     return false;
   }
   if (symptom.type === 'lag') {
@@ -102,6 +102,7 @@ function isOfCut(timeline: Timeline, symptom: Symptom): boolean {
   // A peer's complaint about a silent orderer also counts, because peers report an orderer that lacks blocks.
   return (
     isOfLag(symptom) ||
+    (symptom.type === 'complaint' && symptom.failure === 'inactive' && isLogged(starving)) ||
     (symptom.type === 'complaint' && symptom.failure === 'silent' && timeline.names.kindOf(symptom.by) === 'peer')
   );
 }
@@ -239,7 +240,7 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
     hasLostIt ||
     certain.some(staysAway) ||
     certain.some(
-      ({ failure, isStanding }) => failure === 'refused' || failure === 'unresolved' || isStanding === true,
+      ({ failure, isStanding }) => (isOfLostProcess(failure) && failure !== 'closed') || isStanding === true,
     ) ||
     new Set(certain.map(({ by }) => by)).size > 1 ||
     certain.at(-1)!.at - certain[0]!.at >= APART_MS

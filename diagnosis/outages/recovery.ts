@@ -3,7 +3,7 @@ import { EXITS } from '#trace/record/nodeEvents.ts';
 import { containersOf } from '../signals/containers.ts';
 import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../signals/time.ts';
 import type { NodeHistory, Timeline, Work } from '../signals/timeline.ts';
-import { wereCut } from '../ordering/cuts.ts';
+import { starvingCut } from '../reach/cuts.ts';
 import { channelStopsOf, retiredAt, stoppedUntil } from './channelStops.ts';
 import { byOrigin, type Symptom } from './symptoms.ts';
 import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, STALL_MS, STOPPING_MS } from '../checks/durations.ts';
@@ -110,7 +110,7 @@ function contactAfter(
   const hasCrashed = own.some(({ kind }) => EXITS.has(kind) && kind !== 'stopped');
   const holdsAt = contact.at + (hasCrashed ? STALL_MS : contact.source === 'log' ? APART_MS : 0);
   // Missing blocks do not count against a node that is cut off, because it cannot get them however well it works.
-  const isBehind = owesBlock(timeline, node, from, holdsAt) && !wereCut(timeline, [node.id], holdsAt);
+  const isBehind = owesBlock(timeline, node, from, holdsAt) && !starvingCut(timeline, node.id, holdsAt);
   return holdsAt > timeline.at || isBehind ? null : { at: contact.at, work: null, holdsAt };
 }
 

@@ -1,7 +1,6 @@
 import { runsNode } from '#trace/record/containerEvent.ts';
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { hasForeignText } from '../causes/findCause.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import { containersOf } from '../signals/containers.ts';
 import { type Seen, seenIn } from '../checks/hypothesis.ts';
@@ -11,12 +10,11 @@ import { between, byTime, firstAfter, isWithin, lastUntil, MINUTE, SECOND } from
 import type { Timeline } from '../signals/timeline.ts';
 import { tearDownsOf } from './tearDowns.ts';
 import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
-import { wereCut } from '../ordering/cuts.ts';
+import { wereCut } from '../reach/cuts.ts';
+import { failedCallsOf } from '../reach/matrix.ts';
 import { termBefore } from '../ordering/terms.ts';
-import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { backlogsOf, type Lag, lagsOf } from './lags.ts';
-import { APART_MS, BRIEF_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
-import { gatewayCutsOf } from './submissions.ts';
+import { APART_MS, BRIEF_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
 import { seenAt } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
@@ -91,7 +89,7 @@ const ABOUT_OTHERS = new Set<NodeEventKind>([
 const OF_REQUESTS = new Set<NodeEventKind>(['request_refused', 'chaincode_unavailable', 'query_without_index']);
 
 /** The symptoms of each node, sorted by time. */
-export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransaction[]): Map<string, Symptom[]> {
+export function symptomsOf(timeline: Timeline): Map<string, Symptom[]> {
   const own = timeline.reports
     .filter((one) => !one.isEnd && (one.source === 'probe' || isOwnFailure(timeline, one)))
     .filter((one) => !isWaitAtStart(timeline, one) && !isRetirement(timeline, one))
@@ -100,10 +98,8 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
       const { at, node, source } = report;
       return { type: source === 'probe' ? 'probe' : 'own', at, node, report, seen: seenIn(report) };
     });
-  const all = [...reported(timeline), ...lostLeaders(timeline), ...failedCalls(transactions)];
-  const ofCutOffPeers = new Set(timeline.nodes.flatMap(({ id }) => madeWhileCutOff(timeline, id, all)));
-  const complaints = all
-    .filter((one) => !ofCutOffPeers.has(one) && !REFUTATIONS.some((refutes) => refutes(timeline, one)))
+  const complaints = [...reported(timeline), ...lostLeaders(timeline), ...failedCalls(timeline)]
+    .filter((one) => !REFUTATIONS.some((refutes) => refutes(timeline, one)))
     .map((one) => (isEarly(timeline, one) ? Object.assign(one, { isEarly: true }) : one));
   const lags = timeline.nodes.flatMap((node) =>
     [...lagsOf(timeline, node), ...backlogsOf(timeline, node)].map(
@@ -123,11 +119,10 @@ function isOfTearDown(timeline: Timeline, one: Symptom): boolean {
 /** Reasons why a complaint says nothing about the node that it names. */
 const REFUTATIONS: readonly ((timeline: Timeline, complaint: Complaint) => boolean)[] = [
   (timeline, { node, by, at }) => node === by || wasRemoved(timeline, node, at),
-  (timeline, { node, by, seen }) => wereCut(timeline, [node, by], seen.at),
-  (timeline, { node, by, at }) =>
-    gatewayCutsOf(timeline).some(
-      (cut) => cut.node === by && cut.orderers.includes(node) && isWithin(at, cut, STALL_MS, STALL_MS),
-    ),
+  // Missed heartbeats in Go's logs are kept, because they are the first sign of a cut.
+  (timeline, { node, by, seen, failure, source }) =>
+    (failure !== 'inactive' || source !== 'log' || timeline.node(node).life.length === 0) &&
+    wereCut(timeline, [node, by], seen.at),
   hasThawed,
   showsLife,
   isIgnored,
@@ -250,40 +245,12 @@ function* lostLeaders(timeline: Timeline): Generator<Complaint> {
   }
 }
 
-function* failedCalls(transactions: readonly ReadTransaction[]): Generator<Complaint> {
-  for (const errors of new Set(transactions.map((one) => one.errors))) {
-    for (const { at, by, called, record, says, failure, message } of errors) {
-      // Timeouts do not count, because a call also times out if the node waits for a leader or a chaincode.
-      if (
-        by !== null &&
-        called !== null &&
-        isOfLostProcess(failure) &&
-        !says.has('relayed') &&
-        !hasForeignText(message)
-      ) {
-        const common = { at, channel: null, source: 'log' } as const;
-        const seen = seenIn({ ...common, node: by, kind: 'peer_unreachable', message, record });
-        yield { ...common, type: 'complaint', node: called, by, failure: failure!, isOfCall: true, seen };
-      }
-    }
+function* failedCalls(timeline: Timeline): Generator<Complaint> {
+  for (const call of failedCallsOf(timeline).filter(({ failure }) => isOfLostProcess(failure))) {
+    const { at, node: by, other, failure, source } = call;
+    const seen = seenIn({ ...call, channel: null });
+    yield { type: 'complaint', at, node: other!, by, channel: null, source, failure: failure!, isOfCall: true, seen };
   }
-}
-
-/** If only one peer loses contact with several orderers, while other nodes receive new blocks, that peer is cut off. */
-function madeWhileCutOff(timeline: Timeline, peer: string, all: readonly Complaint[]): Complaint[] {
-  const lags = timeline.names.kindOf(peer) === 'peer' ? lagsOf(timeline, timeline.node(peer)) : [];
-  return lags
-    .filter(({ isProved }) => isProved)
-    .flatMap(({ first, until }) => {
-      const during = all.filter(
-        ({ node, at }) =>
-          timeline.names.kindOf(node) === 'orderer' &&
-          isWithin(at, { from: first.at, to: until }, APART_MS, SETTLING_MS),
-      );
-      const confirmed = new Set(during.flatMap(({ node, by }) => (by === peer ? [] : node)));
-      const own = during.filter(({ node }) => !confirmed.has(node));
-      return new Set(own.map(({ node }) => node)).size > 1 ? own : [];
-    });
 }
 
 /** A node that was frozen finds that all its timers have expired, and then catches up. Its complaints are not about the other nodes. */

@@ -1,20 +1,23 @@
 /**
  * How a call to another node failed.
  *
- * - `refused`: nothing listens at its address
- * - `unresolved`: its name does not resolve, or no route leads to it
+ * - `refused`: nothing listens at its address, or a firewall rejects the connection
+ * - `unresolved`: its name does not resolve
+ * - `unroutable`: no route leads to it
  * - `closed`: a connection broke
  * - `silent`: no response in time
  * - `inactive`: the consensus or gossip misses its heartbeats
  */
-export type Failure = 'refused' | 'unresolved' | 'closed' | 'silent' | 'inactive';
+export type Failure = 'refused' | 'unresolved' | 'unroutable' | 'closed' | 'silent' | 'inactive';
 
 const FAILURES: readonly (readonly [RegExp, Failure | null])[] = [
   // The caller had no free socket, which says nothing about the called node.
   [/too many open files/, null],
   // A TLS error shows that the called node responded.
-  [/x509:|tls: (?:bad|expired|unknown|failed to verify)|bad status|access denied|not authorized/i, null],
-  [/no such host|no route to host|server misbehaving|ENOTFOUND|EHOSTUNREACH/i, 'unresolved'],
+  [/x509:|\btls: |bad status|access denied|not authorized/i, null],
+  // A lookup also ends with a refusal or a timeout if the name server does not respond.
+  [/no such host|server misbehaving|\blookup \S+(?: on \S+)?: |name resolver error|ENOTFOUND|EAI_AGAIN/i, 'unresolved'],
+  [/no route to host|network is unreachable|E(?:HOST|NET)UNREACH/i, 'unroutable'],
   [/refused/i, 'refused'],
   [/ActiveNodes|^Closing connection to |^consenter \d+ has not responded/, 'inactive'],
   [/deadline ?exceeded|timed out|timeout|keepalive ping failed|context cancell?ed$/i, 'silent'],
@@ -29,4 +32,4 @@ export const failureOf = (message: string): Failure | null =>
 
 /** Whether the failure shows that the process is gone. A frozen process causes none of these failures. */
 export const isOfLostProcess = (failure: Failure | null): boolean =>
-  failure === 'refused' || failure === 'unresolved' || failure === 'closed';
+  failure === 'refused' || failure === 'unresolved' || failure === 'unroutable' || failure === 'closed';

@@ -42,6 +42,8 @@ const STATEMENTS = {
 
   // Certificates
   tls: /x509|tls/i,
+  tls_failed: /\btls: |handshake failed: x509: |^x509: /,
+  certificate_rejected: /remote error: tls: (?:bad|unknown) certificate/,
   own_certificate_expired: /^The .* certificate has expired/,
   refused_as_expired: /remote error: tls: expired/,
   /** The other peer has responded, with a certificate that is not valid. */
@@ -54,6 +56,9 @@ const STATEMENTS = {
   relayed: /rejected by Order|status=|response from orderer|chaincode|couchdb|_all_docs/i,
   /** The peer's own error, which a chaincode has passed on. */
   peer_error: PEER_ERROR,
+  /** A timeout of the connection, and not of the work that the called node does. */
+  not_connected:
+    /waiting for connections|keepalive ping|while dialing|i\/o timeout|connection timed out|new connection/,
   timed_out: /timed out|deadline|timeout|canceled/i,
   forbidden: /FORBIDDEN|\b403\b|access denied|permission denied/,
   /** An orderer rejects these requests regardless of its own state. */

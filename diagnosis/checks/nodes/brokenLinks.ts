@@ -1,121 +1,145 @@
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { explained, type Hypothesis } from '../hypothesis.ts';
-import type { Report } from '../../signals/reports.ts';
-import {
-  between,
-  endOfAll,
-  firstAfter,
-  groupsOf,
-  isWithin,
-  MINUTE,
-  overlaps,
-  runsBy,
-  SECOND,
-  timeValue,
-} from '../../signals/time.ts';
+import { paragraph } from '#trace/texts/templates.ts';
+import { fitOfLateDelivery, fitOfStandstill } from '../../ordering/orderingFit.ts';
+import { splitQuorums } from '../../ordering/splitQuorums.ts';
+import { CONSENTER_CUT, orderedNothing, type Stall, stallsAfter } from '../../ordering/stalls.ts';
+import { ledChannels, nodeIncident } from '../../outages/nodeIncidents.ts';
+import { cutsOf, isDuring, isLogged, mutualCutsOf, shareEnd, starvingCut, wereCut } from '../../reach/cuts.ts';
+import { nodesOf, reportsIn } from '../../reach/describeLinks.ts';
+import { explainLinks } from '../../reach/explainLinks.ts';
+import { failedLinksOf, type Link } from '../../reach/matrix.ts';
+import { newAddressesOf } from '../../reach/newAddresses.ts';
+import { between, endOf, endOfAll, isWithin, laterEnd, MINUTE, overlaps, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { consentersOf, wasRemoved } from '../../ordering/consenters.ts';
-import { wereCut } from '../../ordering/cuts.ts';
-import { CAUSES, REMEDIES, TITLES } from '../../outages/outageTexts.ts';
-import { BACKOFF_MS, BRIEF_MS, IN_FLIGHT_MS, REPORT_HOLDS_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
-import { centresOf, cutOff, type Link, nodesOf, othersOf, sentencesOf } from './links.ts';
-import type { Check } from '../check.ts';
+import type { Check, Signals } from '../check.ts';
+import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STOPPING_MS } from '../durations.ts';
 import { theOnly } from '../faultOf.ts';
+import { absorb, bestFit, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
 
-const TEXTS = defineTexts('incident.link', {
-  bothRan: ['Both nodes were running.', '两端都在运行。'],
-  noEndorsements: [
-    'It is a committer, and its endorsers refuse proposals while it is unavailable.',
-    '它是提交节点，其背书节点在没有它时会拒绝提案。',
-  ],
-});
-
-/** Finds connections that fail although both nodes are running. */
-export const brokenLink: Check = ({ timeline, outages }) => {
-  const links = linksOf(timeline).filter(({ ends, from, to, reports }) => {
-    const reach = reports[0]!.source === 'log' ? BACKOFF_MS : IN_FLIGHT_MS;
-    const isExplained = outages.some(
-      (outage) =>
-        ends.includes(outage.node) &&
-        (isWithin(from, outage, STOPPING_MS, reach) ||
-          (outage.from > from && outage.from < from + MINUTE && outage.from < (to ?? Infinity))),
-    );
-    return !isExplained && !wereCut(timeline, ends, from) && !wasRemoved(timeline, ends[1], from);
+/** Finds links that fail although no outage explains it, with the blocks that they delay and the quorums that they break. */
+export const brokenLink: Check = (signals) => {
+  const { timeline, outages } = signals;
+  const links = [...cutsOf(timeline), ...failedLinksOf(timeline).filter((one) => isUnexplained(signals, one))];
+  let groups: Link[][] = [];
+  for (const link of links.toSorted(byStart)) {
+    const joined = groups.filter((group) => group.some((one) => isSameFault(timeline, one, link)));
+    groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), link].toSorted(byStart)];
+  }
+  const quorums = splitQuorums(timeline, outages);
+  const incidents = groups.flatMap((group) => {
+    const incident = incidentOf(signals, group);
+    const isPart = (quorum: Hypothesis) =>
+      incident.subject === CONSENTER_CUT &&
+      (incident.channel ?? quorum.channel) === quorum.channel &&
+      overlaps(incident, quorum) &&
+      // A broken link that had already kept a node from receiving its blocks is a separate incident.
+      incident.from >= quorum.from - (incident.severity === 'warning' ? MINUTE : STALL_MS) &&
+      Math.min(endOf(incident), timeline.at) <= endOf(quorum) + MINUTE &&
+      (incident.to !== null || quorum.to === null);
+    const index = quorums.findIndex(isPart);
+    if (index >= 0) {
+      quorums[index] = absorb(quorums[index]!, incident);
+      return [];
+    }
+    return (incident.subject === CONSENTER_CUT ? stallsAfter(timeline, group) : [])
+      .filter((stall) => !quorums.some((one) => one.channel === stall.channel && overlaps(one, stall)))
+      .reduce(withStall, incident);
   });
-  return groupsOf(
-    links.toSorted((a, b) => a.from - b.from),
-    (a, b) => overlaps(a, b) && a.ends.some((id) => b.ends.includes(id)),
-  ).map((group) => incidentOf(timeline, group));
+  return [...incidents, ...quorums];
 };
 
-const hasLapsed = (last: Report, at: number) => last.source === 'log' && at - last.at > 2 * REPORT_HOLDS_MS;
+const byStart = (a: Link, b: Link): number => a.from - b.from;
 
-/** The first end of each link is the caller. */
-function linksOf(timeline: Timeline): Link[] {
-  const calls = timeline.reports.filter(
-    ({ kind, other, source, isEnd, failure }) =>
-      kind.endsWith('_unreachable') &&
-      other !== null &&
-      source !== 'probe' &&
-      (isEnd || source === 'node' || (failure ?? 'inactive') !== 'inactive'),
+/** FTL's nodes report the exact period of a failure, so their links count without a sign of life from the called node. */
+function isUnexplained({ timeline, outages }: Signals, link: Link): boolean {
+  const { ends, failedUntil, reports } = link;
+  const { at, kind } = reports[0]!;
+  return (
+    !isLogged(link) &&
+    kind !== 'handshake_failed' &&
+    failedUntil - at >= BRIEF_MS &&
+    !wereCut(timeline, ends, at) &&
+    !outages.some(
+      (one) =>
+        ends.includes(one.node) &&
+        (isWithin(at, one, STOPPING_MS, IN_FLIGHT_MS) ||
+          (one.from > at && one.from < Math.min(at + MINUTE, endOf(link)))),
+    )
   );
-  return runsBy(calls, ['node', 'other'], (a, b) => a.isEnd || hasLapsed(a, b.at)).flatMap((run) => {
-    const [first, last] = [run[0]!, run.at(-1)!];
-    const { node, other, source, at: from } = first;
-    const reports = run.filter(({ isEnd }) => !isEnd);
-    const restart = firstAfter(timeline.node(node).starts, last.at)?.at ?? null;
-    const to = last.isEnd || hasLapsed(last, timeline.at) ? last.at : restart;
-    const failedAt = reports.at(-1)?.at ?? from;
-    const isProved =
-      source === 'node'
-        ? (to ?? timeline.at) - from >= BRIEF_MS
-        : failedAt - from >= MINUTE - SECOND &&
-          between(timeline.node(other!).life, from + BRIEF_MS, failedAt).length > 0;
-    return isProved ? calledIn(timeline, first, to).map((id): Link => ({ ends: [node, id], from, to, reports })) : [];
-  });
 }
 
-/** The nodes that a report is about. FTL's peers name only the first orderer, but report only when they can reach none. */
-function calledIn(timeline: Timeline, { at, kind, source, channel, other }: Report, to: number | null): string[] {
-  const isOfAll = kind === 'orderer_unreachable' && source === 'node' && channel !== null;
-  const all = isOfAll ? consentersOf(timeline, channel).at(at) : [];
-  return [
-    other!,
-    ...all.filter((id) => id !== other && between(timeline.node(id).life, at, to ?? Infinity).length > 0),
-  ];
+/** Whether two links broke together, or are the same link before and after a restart or a moment in which it worked. */
+function isSameFault(timeline: Timeline, first: Link, next: Link): boolean {
+  const [update, nextUpdate] = [first, next].map((link) => newAddressesOf(timeline).get(link)?.at);
+  if (update !== undefined || nextUpdate !== undefined) {
+    return update === nextUpdate;
+  }
+  if (first.ends.every((id) => next.ends.includes(id))) {
+    const starts = first.ends.flatMap((id) => between(timeline.node(id).starts, first.from, next.from + SECOND));
+    return isWithin(next.from, first, 0, starts.length > 0 || isLogged(next) ? SETTLING_MS : APART_MS);
+  }
+  const isOfCluster = [first, next].every(
+    (one) => one.channel === first.channel && mutualCutsOf(timeline).includes(one),
+  );
+  return isOfCluster
+    ? overlaps(first, next) && next.from - first.from <= MINUTE
+    : shareEnd(first, next) && isWithin(next.from, first, 0, isLogged(next) ? SETTLING_MS : 0);
 }
 
-function incidentOf(timeline: Timeline, links: readonly Link[]): Hypothesis {
-  const { from, ends, reports } = links[0]!;
-  const [caller, called] = ends;
-  const [to, all] = [endOfAll(links), nodesOf(links)];
-  const isSilent = (id: string) =>
-    between(timeline.node(id).life, from + SECOND, to ?? Infinity).length === 0 &&
-    !links.some((link) => link.ends[0] === id);
-  // An endorser polls its committer every second, so a committer that does not respond is the cause.
-  const isLostCommitter = reports[0]!.says.has('committer_silent') && isSilent(called);
-  const centre = theOnly(centresOf(links)) ?? (isLostCommitter ? called : caller);
-  const values = { node: { node: centre }, others: othersOf(links, centre), time: timeValue(from) };
-  const what = all.some(isSilent) ? [CAUSES.cutOff(values)] : [...sentencesOf(links), TEXTS.bothRan()];
-  return {
-    ...cutOff(links, centre),
-    area: all.some((id) => timeline.names.kindOf(id) === 'orderer') && isSilent(called) ? 'ordering' : 'peers',
-    severity: 'warning',
-    channel: theOnly(timeline.channels.filter((channel) => all.every((id) => timeline.node(id).channels.has(channel)))),
-    cause: paragraph(...what, explained(null, reports[0]!)),
-    fit: ({ at, errors, summary }) =>
-      (summary.state === 'rejected' || summary.state === 'valid') &&
-      isWithin(at, { from, to }, STALL_MS) &&
-      errors.some((error) => links.some((link) => link.ends[0] === error.by && link.ends[1] === error.called))
-        ? 'by_node'
-        : null,
-    ...(isSilent(centre) && {
-      kind: 'node_unreachable',
-      severity: 'error',
-      nodes: [centre],
-      title: (to === null ? TITLES.unreachable : TITLES.wasUnreachable)({ node: values.node }),
-      cause: paragraph(CAUSES.unreachable(values), isLostCommitter ? TEXTS.noEndorsements() : null),
-      remedy: REMEDIES.reach({ node: values.node }),
-    }),
+const withStall = (hypothesis: Hypothesis, stall: Stall): Hypothesis => ({
+  ...absorb(hypothesis, { evidence: [], nodes: [], fit: fitOfStandstill(stall.channel, stall) }),
+  severity: 'critical',
+  cause: paragraph(hypothesis.cause, orderedNothing(stall.channel, stall.to - stall.from)),
+});
+
+/** Matches the calls that failed on one of the links, or whose gateway then knew too few peers. */
+const fitOfLinks =
+  (links: readonly Link[]): Hypothesis['fit'] =>
+  ({ errors, summary: { state } }) => {
+    const isOnLink = errors.some(({ at, by, called, says, failure }) =>
+      links.some(
+        (link) =>
+          link.ends[0] === by &&
+          isDuring(at, link) &&
+          (called === null
+            ? says.has('too_few_peers') && link.reports[0]!.kind === 'peer_unreachable'
+            : called === link.ends[1] && (failure !== null || says.has('tls_failed'))),
+      ),
+    );
+    return isOnLink && (state === 'rejected' || state === 'valid') ? 'by_node' : null;
   };
+
+function incidentOf({ timeline, outages, transactions }: Signals, links: readonly Link[]): Hypothesis {
+  const starved = outages.filter((one) => one.isIsolated && links.includes(starvingCut(timeline, one.node, one.from)!));
+  const from = Math.min(links[0]!.from, isLogged(links[0]!) ? (starved[0]?.from ?? Infinity) : Infinity);
+  const [all, healed] = [nodesOf(links), endOfAll(links)];
+  const consenters = nodesOf(links.filter(({ ends }) => timeline.names.kindOf(ends[0]) === 'orderer'));
+  const named = uniqueIds(links.map(({ channel }) => channel));
+  const led = consenters.flatMap((node) => ledChannels(timeline, { node, from })).filter((one) => named.includes(one));
+  const fitOfCalls = fitOfLinks(links);
+  const fits = [
+    fitOfCalls,
+    // A leader that is cut off from too many consenters produces no block.
+    ...led.map((one) => fitOfStandstill(one, { from, to: timeline.blockAfter(one, from + IN_FLIGHT_MS) ?? healed })),
+    fitOfLateDelivery(led, { from, to: healed }),
+  ];
+  const isFelt =
+    starved.length > 0 ||
+    between(transactions, from - NOTICE_MS, healed ?? Infinity).some(
+      (one) => one.summary.state === 'rejected' && fitOfCalls(one) !== null,
+    );
+  const shared = timeline.channels.filter((one) => all.filter((id) => timeline.node(id).channels.has(one)).length > 1);
+  const hypothesis: Hypothesis = {
+    area: consenters.length > 0 ? 'ordering' : 'peers',
+    severity: isFelt ? 'error' : 'warning',
+    channel: theOnly(links.some(({ channel }) => channel === null) ? shared : named),
+    ...(links.some((one) => mutualCutsOf(timeline).includes(one)) && { subject: CONSENTER_CUT }),
+    affectedNodes: all,
+    from,
+    to: starved.map(({ to }) => to ?? (links.every(isLogged) ? null : healed)).reduce(laterEnd, healed),
+    needsTransactions: !isFelt && links.every((one) => isLogged(one) && one.failedUntil - from < SETTLING_MS),
+    evidence: reportsIn(links).map(seenIn),
+    fit: (transaction) => bestFit(fits.map((fit) => fit(transaction))),
+    ...explainLinks(timeline, links, starved),
+  };
+  return starved.map((one) => nodeIncident(timeline, one)).reduce(absorb, hypothesis);
 }

@@ -1,0 +1,65 @@
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import type { Report } from '../signals/reports.ts';
+import { timeValue } from '../signals/time.ts';
+import type { Link } from './matrix.ts';
+
+const TEXTS = defineTexts('incident.links', {
+  oneWay: ['{ones} could not reach {others}, starting at about {time}.', '约自 {time} 起，{ones} 无法访问 {others}。'],
+  had: [
+    '{ones} had no connection with {others}, starting at about {time}.',
+    '{ones} 约自 {time} 起与 {others} 没有连接。',
+  ],
+  some: [
+    'Connections from {ones} to {others} failed, starting at about {time}.',
+    '约自 {time} 起，从 {ones} 到 {others} 的连接出现失败。',
+  ],
+});
+
+/** The failures that say most about their cause come first. */
+const FAILURES = defineTexts('incident.links.failure', {
+  tls: ['A TLS handshake failed.', 'TLS 握手失败。'],
+  unresolved: ['The lookup of a host name in DNS failed.', '主机名的 DNS 解析失败。'],
+  unroutable: ['There was no route to the host.', '没有通往该主机的路由。'],
+  refused: ['Connections were refused.', '连接被拒绝。'],
+  silent: ['Calls timed out.', '调用超时。'],
+  inactive: ['Heartbeats were missed.', '未收到心跳。'],
+  closed: ['Open connections broke.', '已建立的连接中断。'],
+});
+
+export const nodesOf = (links: readonly Link[]): string[] => uniqueIds(links.flatMap(({ ends }) => ends));
+export const reportsIn = (links: readonly Link[]): Report[] => [...new Set(links.flatMap(({ reports }) => reports))];
+
+/** How the links failed, with the report that shows it. */
+export function clearestFailure(links: readonly Link[]) {
+  const found = Map.groupBy(reportsIn(links), ({ failure, says }) => failure ?? (says.has('tls_failed') && 'tls'));
+  const how = (Object.keys(FAILURES) as (keyof typeof FAILURES)[]).find((one) => found.has(one));
+  return { how, text: how ? FAILURES[how]() : null, report: how ? found.get(how)![0]! : links[0]!.reports[0]! };
+}
+
+/**
+ * The smallest cause of the links: one node, one link or one partition. Returns two groups with a failed link between any two of their
+ * nodes, the smaller group first. Null if the links have another shape.
+ */
+export function sidesOf(links: readonly Link[]): readonly [string[], string[]] | null {
+  const lostBy = (id: string) => nodesOf(links.filter(({ ends }) => ends.includes(id))).filter((one) => one !== id);
+  const others = lostBy(links[0]!.ends[0]);
+  const ones = nodesOf(links).filter((id) => !others.includes(id));
+  const haveLost = (side: string[], rest: string[]) => side.every((id) => lostBy(id).join() === rest.join());
+  if (!haveLost(ones, others) || !haveLost(others, ones)) {
+    return null;
+  }
+  return ones.length <= others.length ? [ones, others] : [others, ones];
+}
+
+/** Says in one sentence who did not reach whom. @param links sorted by start */
+export function describeLinks(links: readonly Link[]): Text {
+  const callers = uniqueIds(reportsIn(links).map(({ node }) => node));
+  const called = uniqueIds([...links.map(({ ends }) => ends[1]), ...reportsIn(links).map(({ other }) => other)]);
+  const sides = sidesOf(links);
+  const isMutual = sides?.every((side) => side.some((id) => callers.includes(id))) === true;
+  const [ones, others] = isMutual ? sides : [callers, called];
+  const write = isMutual ? TEXTS.had : sides === null ? TEXTS.some : TEXTS.oneWay;
+  return write({ ones: nodeList(ones), others: nodeList(others), time: timeValue(links[0]!.from) });
+}

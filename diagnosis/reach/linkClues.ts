@@ -1,0 +1,42 @@
+import { paragraph } from '#trace/texts/templates.ts';
+import { APART_MS } from '../checks/durations.ts';
+import type { Answer, Question } from '../clues/clue.ts';
+import { endOf, groupsOf, MINUTE } from '../signals/time.ts';
+import { cutsOf, shareEnd } from './cuts.ts';
+import { clearestFailure, describeLinks, nodesOf } from './describeLinks.ts';
+import { failedLinksOf, type Link } from './matrix.ts';
+
+/** Who did not reach whom during the incident? */
+export const whoReachesWhom: Question = ({ timeline }) => {
+  const ofCuts = new Set(cutsOf(timeline).flatMap(({ reports }) => reports));
+  // Healthy connections close now and then.
+  const all = failedLinksOf(timeline).filter(
+    ({ from, failedUntil, reports }) => failedUntil - from >= APART_MS || reports[0]!.failure !== 'closed',
+  );
+  return (scene) => {
+    const during = all.filter(({ from, failedUntil }) => from <= endOf(scene) && failedUntil >= scene.from - APART_MS);
+    const pairs = [...Map.groupBy(during, ({ ends }) => ends.join()).values()];
+    const failedCalls = new Set(
+      scene.transactions.flatMap(({ errors }) => errors.map(({ by, called }) => [by, called].join())),
+    );
+    return groupsOf(pairs, ([a], [b]) => shareEnd(a!, b!)).map((group): Answer => {
+      const links = group.flat();
+      const { from: at } = links[0]!;
+      const { text, report } = clearestFailure(links);
+      const isAtPlace = nodesOf(links).some((id) => scene.involved.has(id));
+      const isDecisive = ({ ends, reports }: Link) => failedCalls.has(ends.join()) || ofCuts.has(reports[0]!);
+      // A link that had long been failing does not explain why the harm began now.
+      const weight = at < scene.from - MINUTE ? 0.5 : 1;
+      return {
+        type: 'link',
+        at,
+        node: report.node,
+        text: paragraph(describeLinks(links), text),
+        records: [report.record],
+        about: { channel: report.channel },
+        links: group.map(([link]) => ({ from: link!.ends[0], to: link!.ends[1] })),
+        score: weight * (!isAtPlace ? 0.3 : links.some(isDecisive) ? 0.9 : 0.6),
+      };
+    });
+  };
+};

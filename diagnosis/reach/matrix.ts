@@ -1,0 +1,108 @@
+import { memoised } from '#base/memoised.ts';
+import { hasForeignText } from '../causes/findCause.ts';
+import { NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
+import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
+import { isOfLostProcess } from '../signals/failures.ts';
+import { readTransactions } from '../signals/readTransaction.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, byTime, firstAfter, lastUntil, type Period, runsBy, SECOND } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+
+/** A period in which one node did not reach another. The fault may be in either node, or between them. */
+export interface Link extends Period {
+  /** The caller comes first. */
+  readonly ends: readonly [string, string];
+  readonly channel: string | null;
+  /** The link is known to have failed until this time. */
+  readonly failedUntil: number;
+  readonly reports: readonly Report[];
+}
+
+/** The calls of gateways that got no connection. Other timeouts do not count, because the node may wait for a leader or a chaincode. */
+export const failedCallsOf = memoised(({ evidence, names }: Timeline): Report[] => {
+  const failed = evidence.transactions.filter(
+    ({ isSampled, details }) => isSampled && details?.steps.some(({ called, error }) => called && error),
+  );
+  return readTransactions(failed, names).flatMap(({ errors, summary }) =>
+    errors.flatMap(({ by: node, called: other, ...error }): Report | [] => {
+      const { failure, says, message } = error;
+      const isOfLink =
+        failure === null ? says.has('tls_failed') : isOfLostProcess(failure) || says.has('not_connected');
+      return node === null || other === null || !isOfLink || says.has('relayed') || hasForeignText(message)
+        ? []
+        : { ...error, node, other, channel: summary.channel || null, kind: 'call_failed', isEnd: false, source: 'log' };
+    }),
+  );
+});
+
+/** Leaves out Raft's list of active nodes, because a follower only relays it. */
+const isAttempt = ({ kind, source, isEnd, failure, says }: Report): boolean =>
+  (kind.endsWith('_unreachable') || kind === 'handshake_failed') &&
+  source !== 'probe' &&
+  !says.has('active_nodes') &&
+  (isEnd || source === 'node' || failure !== null || says.has('tls_failed'));
+
+/** Who did not reach whom, and when. Gossip, delivery, consensus and the gateway each have their own links. Sorted by start. */
+export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {
+  const attempts = [...timeline.reports.filter(isAttempt), ...failedCallsOf(timeline)].toSorted(byTime);
+  // A peer that receives blocks again does not name the orderer, so this report ends all its attempts.
+  return runsBy(attempts, ['node', 'kind', 'channel'], ({ isEnd, other }) => isEnd && other === null)
+    .flatMap((all) => {
+      const ends = all.filter(({ isEnd }) => isEnd);
+      const endOf = ({ at, other }: Report) => ends.find((one) => one.at >= at && (one.other ?? other) === other);
+      return runsBy(all, ['other'], (a, b) => a.isEnd || b.at > lapseOf(timeline, a))
+        .filter(([first]) => !first!.isEnd && (first!.other ?? first!.node) !== first!.node)
+        .map((run) => linkOf(timeline, run, endOf(run.at(-1)!)));
+    })
+    .filter(({ ends, from }) => !ends.some((id) => wasRemoved(timeline, id, from)))
+    .flatMap((link) => withOtherOrderers(timeline, link))
+    .toSorted((a, b) => a.from - b.from);
+});
+
+/** Raft logs only the first failed send. It keeps sending until the caller follows a third orderer. */
+function raftSendsUntil({ views }: Timeline, { at, node, other, channel, says }: Report): number {
+  const own = says.has('step_failed') ? views.filter((one) => one.orderer === node && one.channel === channel) : [];
+  const since = lastUntil(own, at)?.at;
+  return since === undefined
+    ? at
+    : (own.find((one) => one.at >= since && ![null, node, other].includes(one.leader))?.at ?? Infinity);
+}
+
+/** When a report no longer says anything: it would have been repeated, or it is about an earlier process. */
+function lapseOf(timeline: Timeline, report: Report): number {
+  const { at, node, other, kind, source } = report;
+  const restartOf = (id: string) => firstAfter(timeline.node(id).starts, at)?.at ?? Infinity;
+  const holdsMs = kind === 'call_failed' ? NOTICE_MS : source === 'log' ? 2 * REPORT_HOLDS_MS : REPORT_HOLDS_MS;
+  const due = Math.max(at + holdsMs, raftSendsUntil(timeline, report));
+  return Math.min(due, restartOf(node), source === 'log' ? restartOf(other ?? node) : Infinity);
+}
+
+function linkOf(timeline: Timeline, run: readonly Report[], success: Report | undefined): Link {
+  const reports = run.filter(({ isEnd }) => !isEnd);
+  const [{ at, waitedMs, node, other, channel, kind, source }, last] = [reports[0]!, reports.at(-1)!];
+  const lapse = lapseOf(timeline, last);
+  const link = { ends: [node, other!], channel, from: at - (waitedMs ?? 0), reports } as const;
+  if (source === 'node') {
+    // FTL's nodes repeat a report until its end, unless they have exited or are frozen.
+    const lapsed = lapse > timeline.at ? null : (lastUntil(timeline.node(node).life, lapse - SECOND)?.at ?? last.at);
+    const to = success !== undefined && success.at <= lapse ? success.at : lapsed;
+    return { ...link, to, failedUntil: to ?? timeline.at };
+  }
+  const contact = between(timeline.node(other!).contacts, last.at, lapse).find(({ by }) => by === node);
+  const reachedAt = (success ?? contact)?.at ?? Infinity;
+  // Gossip and delivery keep trying, so they failed until their success. Other callers may just have had nothing to send.
+  const keptTrying = kind !== 'consenter_unreachable' && (success?.at ?? Infinity) <= lapse + NOTICE_MS;
+  const triedUntil = keptTrying ? reachedAt : raftSendsUntil(timeline, last);
+  const failedUntil = Math.max(last.at, Math.min(triedUntil, reachedAt, lapse, timeline.at));
+  return { ...link, failedUntil, to: Math.min(reachedAt, lapse) > timeline.at ? null : failedUntil };
+}
+
+/** FTL's peers name only the first orderer, but report only when they can reach none. */
+function withOtherOrderers(timeline: Timeline, link: Link): Link[] {
+  const { at, node, other, kind, source, channel } = link.reports[0]!;
+  const isOfAll = kind === 'orderer_unreachable' && source === 'node' && channel !== null;
+  const running = (isOfAll ? consentersOf(timeline, channel).at(at) : []).filter(
+    (id) => id !== other && (firstAfter(timeline.node(id).life, at)?.at ?? Infinity) <= link.failedUntil,
+  );
+  return [link, ...running.map((id): Link => ({ ...link, ends: [node, id] }))];
+}

@@ -1,0 +1,44 @@
+import { memoised } from '#base/memoised.ts';
+import { NOTICE_MS } from '../checks/durations.ts';
+import { between, MINUTE } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { failedLinksOf } from './matrix.ts';
+
+/** Even on a quiet channel, some node tries a new address within this time. */
+const FIRST_USE_MS = 10 * MINUTE;
+
+function addedAddresses(timeline: Timeline, channel: string) {
+  const configs = timeline.evidence.network.configs(channel);
+  const addresses = configs.map(({ value: { orderer_addresses: global = [], organizations, consenters = [] } }) =>
+    global.concat(
+      organizations.flatMap(({ orderer_endpoints: endpoints = [] }) => endpoints),
+      consenters.map(({ address }) => address),
+    ),
+  );
+  return configs.flatMap(({ block, at: created }, index) =>
+    addresses[index]!.filter((address) => addresses[index - 1]?.includes(address) === false).map((address) => {
+      const at = timeline.blocks(channel).find(({ number }) => number === block)?.at ?? Date.parse(created);
+      return { channel, block, at, id: timeline.names.of({ kind: 'orderer', address }) };
+    }),
+  );
+}
+
+/** The failed links to an orderer's address that has not worked since a configuration update added it, each with that update. */
+export const newAddressesOf = memoised((timeline: Timeline) => {
+  const updates = timeline.channels.flatMap((channel) => addedAddresses(timeline, channel));
+  const entries = updates.flatMap((update) => {
+    const { at, id, channel } = update;
+    const links = failedLinksOf(timeline).filter(
+      (one) => one.ends[1] === id && one.from >= at && (one.channel ?? channel) === channel,
+    );
+    const { life, contacts } = timeline.node(id);
+    // Peers and consenters may call the same orderer at different addresses.
+    const kind = timeline.names.kindOf(links[0]?.ends[0] ?? id);
+    const contact = between(contacts, at, Infinity).find(({ by }) => timeline.names.kindOf(by ?? id) === kind);
+    const reachedAt = contact?.at ?? Infinity;
+    // An orderer with a log may have been used without a record, so it must be missed at once.
+    const isNew = (links[0]?.from ?? Infinity) < Math.min(reachedAt, at + (life.length > 0 ? NOTICE_MS : FIRST_USE_MS));
+    return links.filter(({ from }) => isNew && from < reachedAt + NOTICE_MS).map((link) => [link, update] as const);
+  });
+  return new Map(entries);
+});
