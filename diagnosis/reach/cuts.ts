@@ -1,12 +1,12 @@
 import { memoised } from '#base/memoised.ts';
-import { APART_MS, BACKOFF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { APART_MS, BACKOFF_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
 import { uniqueIds } from '../checks/hypothesis.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { lagsOf } from '../outages/lags.ts';
 import { causeOf } from '../signals/causeOf.ts';
-import { between, byTime, endOf, firstAfter, isWithin, lastUntil, MINUTE, SECOND } from '../signals/time.ts';
+import { between, byTime, endOf, firstAfter, isWithin, MINUTE, SECOND } from '../signals/time.ts';
 import type { Moment, Timeline } from '../signals/timeline.ts';
-import { failedLinksOf, type Link } from './matrix.ts';
+import { byStart, failedLinksOf, type Link } from './matrix.ts';
 import { newAddressesOf } from './newAddresses.ts';
 
 /** The failed links that the absence of a node cannot explain. Sorted by start. */
@@ -22,7 +22,7 @@ export const cutsOf = memoised((timeline: Timeline): readonly Link[] => {
     signsOfLife(timeline, link.ends[1], failingSince(link), link.failedUntil + APART_MS).length > 0 &&
     (link.failedUntil - link.from >= APART_MS || link.reports[0]!.failure !== 'closed');
   const cuts = logged.filter((one) => proved.has(one) || isPart(one));
-  return [...mutualCutsOf(timeline), ...cuts].toSorted((a, b) => a.from - b.from);
+  return [...mutualCutsOf(timeline), ...cuts].toSorted(byStart);
 });
 
 export const isLogged = ({ reports }: Link): boolean => reports[0]!.source === 'log';
@@ -48,10 +48,10 @@ export const starvingCut = (timeline: Timeline, node: string, at: number): Link 
 /** A node that fails may still write records for a moment, and the last heartbeat before a failure is earlier than the failure. */
 const failingSince = ({ reports: [first] }: Link): number => first!.at + IN_FLIGHT_MS - (first!.waitedMs ?? 0) / 2;
 
-/** The node's own records. Without its log, its signatures, its endorsements and the calls that reached it count instead. */
+/** The node's own records. Where its log is missing, its signatures, its endorsements and the calls that reached it count instead. */
 function signsOfLife(timeline: Timeline, id: string, from: number, to: number): Moment[] {
   const { life, contacts } = timeline.node(id);
-  if (life.length > 0) {
+  if (firstAfter(life, from) !== undefined) {
     return between(life, from, to);
   }
   const endorsed = (timeline.names.kindOf(id) === 'peer' ? timeline.channels : [])
@@ -70,8 +70,9 @@ const LASTING_MS = MINUTE - APART_MS;
 function failedWhileRunning(timeline: Timeline, link: Link): boolean {
   const { ends, from, reports } = link;
   const until = Math.min(link.failedUntil, from + 3 * BACKOFF_MS);
-  // Healthy connections close now and then, and two such calls do not show that the link failed between them.
-  if (until - from < STALL_MS || (reports[0]!.kind === 'call_failed' && reports.length < 3)) {
+  // Healthy connections close now and then, and two such reports do not show that the link failed between them.
+  const isSporadic = reports.length < 3 && reports.at(-1)!.failure === 'closed' && reports.at(-1)!.at === until;
+  if (until - from < STALL_MS || isSporadic) {
     return false;
   }
   // A TLS error is a response.
@@ -80,16 +81,16 @@ function failedWhileRunning(timeline: Timeline, link: Link): boolean {
   if (signs[0] === undefined) {
     return false;
   }
-  const { at: since } = signs[0];
-  const absences = ends.map((id) => longestAbsence(timeline, id, from - NOTICE_MS, since));
+  const [since, last] = [signs[0].at, signs.at(-1)!.at];
+  const absences = ends.map((id) => longestAbsence(timeline, id, from - NOTICE_MS, last));
   const lateMs = Math.min(since - failingSince(link), BACKOFF_MS);
-  return signs.at(-1)!.at - since >= Math.max(STALL_MS, lateMs, Math.min(Math.max(...absences), LASTING_MS));
+  return last - since >= Math.max(STALL_MS, lateMs, Math.min(Math.max(...absences), LASTING_MS));
 }
 
 /** The longest time without a sign of life that ended in this period. After a restart, gossip needs time to accept the peer again. */
 function longestAbsence(timeline: Timeline, id: string, from: number, to: number): number {
   const signs = [...signsOfLife(timeline, id, from - LASTING_MS, to), { at: to }];
-  const hasStarted = (lastUntil(timeline.node(id).starts, to)?.at ?? 0) > from;
+  const hasStarted = between(timeline.node(id).starts, from, to - BRIEF_MS).length > 0;
   return signs.reduce(
     (most, { at }, index) => (at > from ? Math.max(most, at - (signs[index - 1]?.at ?? 0)) : most),
     hasStarted ? NOTICE_MS : 0,
@@ -153,7 +154,7 @@ export const mutualCutsOf = memoised((timeline: Timeline): readonly Link[] => {
     .flatMap((all) =>
       all.flatMap((one) => all.flatMap((other) => (one.ends[0] < other.ends[0] ? mutual(timeline, one, other) : []))),
     )
-    .toSorted((a, b) => a.from - b.from);
+    .toSorted(byStart);
 });
 
 /** The overlap of two silences, if both ends ran during it. One end may have failed with an open report before the other was started. */

@@ -3,17 +3,20 @@ import type { Text } from '#trace/texts/text.ts';
 import { nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
 import { timeValue } from '../signals/time.ts';
-import type { Link } from './matrix.ts';
+import { byStart, type Link } from './matrix.ts';
 
 const TEXTS = defineTexts('incident.links', {
-  oneWay: ['{ones} could not reach {others}, starting at about {time}.', '约自 {time} 起，{ones} 无法访问 {others}。'],
+  oneWay: [
+    '{ones} could not reach {others}, starting at about {time} or earlier.',
+    '最晚约自 {time} 起，{ones} 无法访问 {others}。',
+  ],
   had: [
-    '{ones} had no connection with {others}, starting at about {time}.',
-    '{ones} 约自 {time} 起与 {others} 没有连接。',
+    '{ones} had no connection with {others}, starting at about {time} or earlier.',
+    '{ones} 最晚约自 {time} 起与 {others} 没有连接。',
   ],
   some: [
-    'Connections from {ones} to {others} failed, starting at about {time}.',
-    '约自 {time} 起，从 {ones} 到 {others} 的连接出现失败。',
+    'Connections from {ones} to {others} failed, starting at about {time} or earlier.',
+    '最晚约自 {time} 起，从 {ones} 到 {others} 的连接出现失败。',
   ],
 });
 
@@ -30,6 +33,14 @@ const FAILURES = defineTexts('incident.links.failure', {
 
 export const nodesOf = (links: readonly Link[]): string[] => uniqueIds(links.flatMap(({ ends }) => ends));
 export const reportsIn = (links: readonly Link[]): Report[] => [...new Set(links.flatMap(({ reports }) => reports))];
+
+/** Groups links that are related, directly or through other links. Each group is sorted by start. */
+export function faultsAmong(links: readonly Link[], areRelated: (first: Link, next: Link) => boolean): Link[][] {
+  return links.toSorted(byStart).reduce<Link[][]>((groups, link) => {
+    const joined = groups.filter((group) => group.some((one) => areRelated(one, link)));
+    return [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), link].toSorted(byStart)];
+  }, []);
+}
 
 /** How the links failed, with the report that shows it. */
 export function clearestFailure(links: readonly Link[]) {

@@ -68,7 +68,10 @@ function newAddress(timeline: Timeline, links: readonly Link[]): Explanation | n
 
 /** Callers often log only a timeout. The called node logs the failed handshake, but does not name the caller. */
 function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanation | null {
-  const [ones = [], others = []] = sidesOf(links) ?? [];
+  // A handshake error names the called node by its IP address, so prefer the other links.
+  const named = links.filter(({ reports }) => reports[0]!.kind !== 'handshake_failed');
+  const shown = named.length > 0 ? named : links;
+  const [ones = [], others = []] = sidesOf(shown) ?? [];
   const centre = ones.length === 1 && others.length > 1 ? ones[0] : undefined;
   const atServers = links
     .filter(({ reports }) => reports[0]!.failure === 'silent' || reports[0]!.failure === 'closed')
@@ -82,7 +85,7 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanati
     return null;
   }
   const isRejected = report.says.has('certificate_rejected');
-  const node = { node: centre ?? (isRejected ? null : report.other) ?? report.node };
+  const node = { node: centre ?? (isRejected ? report.node : shown[0]!.ends[1]) };
   const why = isRejected ? TEXTS.rejected({ node: { node: report.node } }) : explained(null, report);
   return {
     kind: 'misconfiguration',
@@ -90,7 +93,7 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanati
     severity: 'error',
     nodes: [node.node],
     title: (endOfAll(links) === null ? TEXTS.handshakes : TEXTS.hadNoHandshakes)({ node }),
-    cause: paragraph(describeLinks(links), why),
+    cause: paragraph(describeLinks(shown), why),
     remedy: TEXTS.compare({ node }),
     evidence: [report, ...reportsIn(links)].map(seenIn),
   };

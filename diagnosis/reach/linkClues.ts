@@ -1,9 +1,9 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import { APART_MS } from '../checks/durations.ts';
 import type { Answer, Question } from '../clues/clue.ts';
-import { endOf, groupsOf, MINUTE } from '../signals/time.ts';
+import { endOf, MINUTE } from '../signals/time.ts';
 import { cutsOf, shareEnd } from './cuts.ts';
-import { clearestFailure, describeLinks, nodesOf } from './describeLinks.ts';
+import { clearestFailure, describeLinks, faultsAmong, nodesOf } from './describeLinks.ts';
 import { failedLinksOf, type Link } from './matrix.ts';
 
 /** Who did not reach whom during the incident? */
@@ -15,12 +15,10 @@ export const whoReachesWhom: Question = ({ timeline }) => {
   );
   return (scene) => {
     const during = all.filter(({ from, failedUntil }) => from <= endOf(scene) && failedUntil >= scene.from - APART_MS);
-    const pairs = [...Map.groupBy(during, ({ ends }) => ends.join()).values()];
     const failedCalls = new Set(
       scene.transactions.flatMap(({ errors }) => errors.map(({ by, called }) => [by, called].join())),
     );
-    return groupsOf(pairs, ([a], [b]) => shareEnd(a!, b!)).map((group): Answer => {
-      const links = group.flat();
+    return faultsAmong(during, shareEnd).map((links): Answer => {
       const { from: at } = links[0]!;
       const { text, report } = clearestFailure(links);
       const isAtPlace = nodesOf(links).some((id) => scene.involved.has(id));
@@ -34,7 +32,7 @@ export const whoReachesWhom: Question = ({ timeline }) => {
         text: paragraph(describeLinks(links), text),
         records: [report.record],
         about: { channel: report.channel },
-        links: group.map(([link]) => ({ from: link!.ends[0], to: link!.ends[1] })),
+        links: [...new Map(links.map(({ ends: [from, to] }) => [`${from} ${to}`, { from, to }])).values()],
         score: weight * (!isAtPlace ? 0.3 : links.some(isDecisive) ? 0.9 : 0.6),
       };
     });

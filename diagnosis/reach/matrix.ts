@@ -18,6 +18,8 @@ export interface Link extends Period {
   readonly reports: readonly Report[];
 }
 
+export const byStart = (a: Link, b: Link): number => a.from - b.from;
+
 /** The calls of gateways that got no connection. Other timeouts do not count, because the node may wait for a leader or a chaincode. */
 export const failedCallsOf = memoised(({ evidence, names }: Timeline): Report[] => {
   const failed = evidence.transactions.filter(
@@ -35,9 +37,9 @@ export const failedCallsOf = memoised(({ evidence, names }: Timeline): Report[] 
   );
 });
 
-/** Leaves out Raft's list of active nodes, because a follower only relays it. */
+/** Leaves out Raft's list of active nodes, which a follower only relays, and aborted handshakes, which name only an IP address. */
 const isAttempt = ({ kind, source, isEnd, failure, says }: Report): boolean =>
-  (kind.endsWith('_unreachable') || kind === 'handshake_failed') &&
+  (kind.endsWith('_unreachable') || (kind === 'handshake_failed' && failure === null)) &&
   source !== 'probe' &&
   !says.has('active_nodes') &&
   (isEnd || source === 'node' || failure !== null || says.has('tls_failed'));
@@ -50,13 +52,17 @@ export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {
     .flatMap((all) => {
       const ends = all.filter(({ isEnd }) => isEnd);
       const endOf = ({ at, other }: Report) => ends.find((one) => one.at >= at && (one.other ?? other) === other);
-      return runsBy(all, ['other'], (a, b) => a.isEnd || b.at > lapseOf(timeline, a))
+      return runsBy(
+        all,
+        ['other'],
+        (a, b) => a.isEnd || b.at > Math.min(lapseOf(timeline, a), contactAfter(timeline, a)),
+      )
         .filter(([first]) => !first!.isEnd && (first!.other ?? first!.node) !== first!.node)
         .map((run) => linkOf(timeline, run, endOf(run.at(-1)!)));
     })
     .filter(({ ends, from }) => !ends.some((id) => wasRemoved(timeline, id, from)))
     .flatMap((link) => withOtherOrderers(timeline, link))
-    .toSorted((a, b) => a.from - b.from);
+    .toSorted(byStart);
 });
 
 /** Raft logs only the first failed send. It keeps sending until the caller follows a third orderer. */
@@ -77,6 +83,13 @@ function lapseOf(timeline: Timeline, report: Report): number {
   return Math.min(due, restartOf(node), source === 'log' ? restartOf(other ?? node) : Infinity);
 }
 
+/** When a Go node next reached the other node. It does not log the end of every failure. */
+function contactAfter(timeline: Timeline, report: Report): number {
+  const { at, node, other, source } = report;
+  const contacts = source === 'log' && other !== null ? timeline.node(other).contacts : [];
+  return between(contacts, at, lapseOf(timeline, report)).find(({ by }) => by === node)?.at ?? Infinity;
+}
+
 function linkOf(timeline: Timeline, run: readonly Report[], success: Report | undefined): Link {
   const reports = run.filter(({ isEnd }) => !isEnd);
   const [{ at, waitedMs, node, other, channel, kind, source }, last] = [reports[0]!, reports.at(-1)!];
@@ -88,10 +101,11 @@ function linkOf(timeline: Timeline, run: readonly Report[], success: Report | un
     const to = success !== undefined && success.at <= lapse ? success.at : lapsed;
     return { ...link, to, failedUntil: to ?? timeline.at };
   }
-  const contact = between(timeline.node(other!).contacts, last.at, lapse).find(({ by }) => by === node);
-  const reachedAt = (success ?? contact)?.at ?? Infinity;
+  const reachedAt = Math.min(success?.at ?? Infinity, contactAfter(timeline, last));
   // Gossip and delivery keep trying, so they failed until their success. Other callers may just have had nothing to send.
-  const keptTrying = kind !== 'consenter_unreachable' && (success?.at ?? Infinity) <= lapse + NOTICE_MS;
+  const keptTrying =
+    kind !== 'consenter_unreachable' &&
+    (success?.at ?? Infinity) <= lapse + (last.failure === 'closed' ? 0 : NOTICE_MS);
   const triedUntil = keptTrying ? reachedAt : raftSendsUntil(timeline, last);
   const failedUntil = Math.max(last.at, Math.min(triedUntil, reachedAt, lapse, timeline.at));
   return { ...link, failedUntil, to: Math.min(reachedAt, lapse) > timeline.at ? null : failedUntil };

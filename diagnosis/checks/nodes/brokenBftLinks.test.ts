@@ -44,8 +44,8 @@ test('reports a BFT leader that is cut off from all others as one incident, with
     {
       what: ['node_cut_off', 'critical', 19, 60, 'Leader orderer1 was cut off from orderer2, orderer3 and orderer4'],
       cause:
-        'orderer1 had no connection with orderer2, orderer3 and orderer4, starting at about T. Both nodes were running, and each reported that the other did not respond. ' +
-        'orderer1 received blocks 11 to 15 of mychannel up to 19 s late. The channel mychannel ordered no transactions for 22 s.',
+        'orderer1 had no connection with orderer2, orderer3 and orderer4, starting at about T or earlier. Both sides were running, and each reported the other as unreachable. ' +
+        'The channel mychannel ordered no transactions for 22 s.',
     },
   ]);
 });
@@ -163,8 +163,8 @@ test('reports a BFT channel that is split in half as a lost quorum, during the p
     {
       what: ['quorum_lost', 'critical', 19, 61, 'The ordering service of mychannel lost its quorum'],
       cause:
-        '3 of the 4 orderers must all be able to reach each other, and no group of 3 could. orderer1 had no connection with orderer3 and orderer4, starting at about T. ' +
-        'orderer2 had no connection with orderer3 and orderer4, starting at about T.',
+        '3 of the 4 orderers must all be able to reach each other, and no group of 3 could. ' +
+        'orderer1 and orderer2 had no connection with orderer3 and orderer4, starting at about T or earlier.',
     },
   ]);
 });

@@ -4,7 +4,7 @@ import { splitQuorums } from '../../ordering/splitQuorums.ts';
 import { CONSENTER_CUT, orderedNothing, type Stall, stallsAfter } from '../../ordering/stalls.ts';
 import { ledChannels, nodeIncident } from '../../outages/nodeIncidents.ts';
 import { cutsOf, isDuring, isLogged, mutualCutsOf, shareEnd, starvingCut, wereCut } from '../../reach/cuts.ts';
-import { nodesOf, reportsIn } from '../../reach/describeLinks.ts';
+import { faultsAmong, nodesOf, reportsIn } from '../../reach/describeLinks.ts';
 import { explainLinks } from '../../reach/explainLinks.ts';
 import { failedLinksOf, type Link } from '../../reach/matrix.ts';
 import { newAddressesOf } from '../../reach/newAddresses.ts';
@@ -19,11 +19,7 @@ import { absorb, bestFit, type Hypothesis, seenIn, uniqueIds } from '../hypothes
 export const brokenLink: Check = (signals) => {
   const { timeline, outages } = signals;
   const links = [...cutsOf(timeline), ...failedLinksOf(timeline).filter((one) => isUnexplained(signals, one))];
-  let groups: Link[][] = [];
-  for (const link of links.toSorted(byStart)) {
-    const joined = groups.filter((group) => group.some((one) => isSameFault(timeline, one, link)));
-    groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), link].toSorted(byStart)];
-  }
+  const groups = faultsAmong(links, (first, next) => isSameFault(timeline, first, next));
   const quorums = splitQuorums(timeline, outages);
   const incidents = groups.flatMap((group) => {
     const incident = incidentOf(signals, group);
@@ -46,8 +42,6 @@ export const brokenLink: Check = (signals) => {
   });
   return [...incidents, ...quorums];
 };
-
-const byStart = (a: Link, b: Link): number => a.from - b.from;
 
 /** FTL's nodes report the exact period of a failure, so their links count without a sign of life from the called node. */
 function isUnexplained({ timeline, outages }: Signals, link: Link): boolean {
