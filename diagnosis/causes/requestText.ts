@@ -6,7 +6,7 @@
 const QUOTING: readonly (readonly [words: RegExp, ...causes: string[]])[] = [
   [/No metadata was found for chaincode |could not find chaincode with name /, 'chaincode_not_defined'],
   [/(?:^|[:,] )chaincode \S+ not found|namespace .{1,4096} is not defined/, 'chaincode_not_defined'],
-  [/and try again: chaincode (?!definition for )/, 'chaincode_not_defined'],
+  [/and try again: chaincode (?!definition for )/, 'chaincode_not_defined', 'definition_changed'],
   [/make sure the chaincode (?![\w.+-]+ has been successfully )/, 'chaincode_not_defined'],
   [/\[(?:discovery\.|cc)lifecycle\] Chaincode |Requested Metadata for non-existent channel /, 'peer_lacks_channel'],
   [

@@ -22,7 +22,6 @@ import { chaincodeDown } from './requests/chaincodeDown.ts';
 import { commonReason } from './requests/commonReasons.ts';
 import { differentResults } from './requests/differentResults.ts';
 import { nodeLimit } from './requests/nodeLimits.ts';
-import { openFiles } from './requests/openFiles.ts';
 import { repeatedError } from './requests/repeatedErrors.ts';
 import { revocation } from './requests/revocations.ts';
 import { setting } from './requests/settings.ts';
@@ -63,7 +62,6 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   commonReason,
   differentResults,
   nodeLimit,
-  openFiles,
   repeatedError,
   revocation,
   setting,

@@ -31,7 +31,6 @@ const SURGE = 4;
 type Lines = readonly LoggedLine[];
 
 const totalOf = (lines: Lines): number => lines.reduce((sum, { count }) => sum + count, 0);
-const byTemplate = (lines: Lines) => Map.groupBy(lines, ({ template }) => template);
 
 /** Which warnings and errors are new or surging at the time and place of an incident? */
 export const newMessages: Question = ({ timeline, transactions }) => {
@@ -44,10 +43,11 @@ export const newMessages: Question = ({ timeline, transactions }) => {
       ({ report: { channel } }) => channel === null || channel === (scene.channel ?? channel),
     );
     const calls = scene.transactions.filter(({ at, isSampled }) => isSampled && at <= to);
-    const ofHarm = new Set(calls.flatMap(({ errors }) => errors.map(({ record }) => record)));
-    const answers = [...byTemplate(near).values()].flatMap((alike) => {
-      const harmed = alike.filter(({ report }) => ofHarm.has(report.record)).length;
-      return answerOf(timeline, scene, alike, Math.min(1, harmed / (calls.length || 1)));
+    const callOf = new Map(calls.flatMap((call) => call.errors.map(({ record }) => [record, call] as const)));
+    const answers = [...Map.groupBy(near, ({ template }) => template).values()].flatMap((alike) => {
+      const harmed = new Set(alike.flatMap(({ report }) => callOf.get(report.record) ?? []));
+      // The error of a single call may be chance.
+      return answerOf(timeline, scene, alike, harmed.size / Math.max(2, calls.length));
     });
     // Several layers log one failure in their own words. The best of these lines stands for all.
     const best = answers.toSorted((a, b) => b.answer.score - a.answer.score);
@@ -75,8 +75,7 @@ function answerOf(timeline: Timeline, scene: Scene, alike: Lines, harmShare: num
   const { report, template } = lines.find(isAtPlace) ?? lines[0]!;
   const known = causeOf(report.message, report.release);
   const cause = known === null || isHearsay(report.message, known) ? null : known;
-  const timing = lines.reduce((best, line) => Math.max(best, timingOf(timeline, scene, line)), 0);
-  const novelty = Math.max(harmShare, noveltyOf(lines, past, pastMs) * timing);
+  const novelty = Math.max(harmShare, noveltyOf(lines, past, pastMs) * timingOf(timeline, scene, lines));
   if (novelty < 0.5 || (harmShare < 0.5 && (cause?.isRoutine === true || hasForeignText(report.message)))) {
     return [];
   }
@@ -99,7 +98,7 @@ function answerOf(timeline: Timeline, scene: Scene, alike: Lines, harmShare: num
     series: seriesOf([...past, ...lines]),
     ...(cause?.isSymptom === false && { suspicion: { title: cause.title, cause: cause.cause, remedy: cause.remedy } }),
   };
-  return [{ answer, meaning: cause?.id ?? template.split(': ').at(-1) }];
+  return [{ answer, meaning: known?.id ?? template.split(': ').at(-1) }];
 }
 
 /** 1 for a new message, 0 for a steady one. It counts minutes and not lines, so that an earlier burst does not make a message usual. */
@@ -113,10 +112,11 @@ function noveltyOf(lines: Lines, past: Lines, pastMs: number): number {
   return Math.max(isSurging ? 0.9 : 0, isUnbroken ? 0 : 1 - minutesOf(past) / Math.max(3, pastMs / MINUTE));
 }
 
-/** Discounts a line that is not from the incident's beginning, or that only accompanies a node's start. */
-function timingOf(timeline: Timeline, { from }: Scene, { at, report }: LoggedLine): number {
-  const isOfStart = between(timeline.node(report.node).starts, at - STALL_MS, at + SECOND).length > 0;
-  return at < from - APART_MS || at > from + NOTICE_MS || (isOfStart && !EXITS.has(report.kind)) ? 0.65 : 1;
+/** Discounts a message that stopped before the incident, began long after it, or only accompanies a node's start. */
+function timingOf(timeline: Timeline, { from }: Scene, lines: Lines): number {
+  const isOfStart = ({ at, report }: LoggedLine) =>
+    !EXITS.has(report.kind) && between(timeline.node(report.node).starts, at - STALL_MS, at + SECOND).length > 0;
+  return lines.at(-1)!.at < from - APART_MS || lines[0]!.at > from + NOTICE_MS || lines.every(isOfStart) ? 0.65 : 1;
 }
 
 /** A reason comes before the messages that only wrap it or state its effect. */

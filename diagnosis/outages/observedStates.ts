@@ -16,25 +16,6 @@ import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS, STALL_MS 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
 export const OBSERVED_STATES = [down, frozen, stuck, unreachable];
 
-/** Problems of a node that do not necessarily stop it from working. */
-const WARNINGS = new Set<Report['kind']>([
-  'unrecognised',
-  'state_database_error',
-  'disk_slow',
-  'paused',
-  'object_storage_failed',
-]);
-
-/** The node's last warning around the start of the outage. It is quoted, but not called the cause. */
-function lastWarning({ timeline, outage }: Case, until: number): Text | null {
-  const report = between(timeline.reports, outage.from - STALL_MS, until).findLast(
-    ({ node, kind, isEnd, says }) => node === outage.node && !isEnd && WARNINGS.has(kind) && !says.has('default_used'),
-  );
-  return report === undefined
-    ? null
-    : CAUSES.warned({ time: timeValue(report.at), quote: { quote: report.message, by: report.node } });
-}
-
 function down(known: Case): Diagnosis | null {
   const { timeline, outage, own, probes, complaints, next, node, subject, isOpen } = known;
   const stop = own.find(({ kind }) => kind === 'stopped');
@@ -76,7 +57,7 @@ function down(known: Case): Diagnosis | null {
     title: (isStillDown ? TITLES.down : TITLES.wasDown)({ node: subject }),
     cause: paragraph(
       cause,
-      lastWarning(known, outage.from),
+
       isStillDown ? null : afterwards(known, outage.from),
       mayBeBack(known),
     ),
@@ -184,11 +165,7 @@ function stuck(known: Case): Diagnosis | null {
   const lastLife = timeline.node(outage.node).life.at(-1)?.at ?? outage.from;
   const said = reason ?? unanswered[0];
   const why =
-    said !== undefined
-      ? explained(cause, said)
-      : isAlive
-        ? (lastWarning(known, endOf(outage)) ?? CAUSES.noReason())
-        : CAUSES.silent({ time: timeValue(lastLife) });
+    said !== undefined ? explained(cause, said) : isAlive ? null : CAUSES.silent({ time: timeValue(lastLife) });
   return {
     kind: 'peer_behind',
     basis: 'blocks',

@@ -69,7 +69,6 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} 于 {time} 启动时无法加载通道 {channel} 的账本。它在没有该通道的情况下运行，且不会重试。',
   ],
   also: ['Starting at {time}, it had also reported: {what}.', '自 {time} 起，它还报告过：{what}。'],
-  warned: ['At {time} it logged: “{quote}”.', '它于 {time} 记录了：“{quote}”。'],
   keptRunning: [
     '{others} got no response from {node}, starting at {time}. Its log continues without a restart, so it was paused, slow or cut off.',
     '自 {time} 起，{others} 未收到 {node} 的响应。其日志在未重启的情况下继续，因此它曾暂停、过慢或连接中断。',
@@ -115,7 +114,6 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} received block {first} of {channel} {delay} late.',
     '{node} 获得通道 {channel} 的区块 {first} 晚了 {delay}。',
   ],
-  noReason: ['FTL found no reason in its log.', 'FTL 未在其日志中找到原因。'],
   thenCrashed: ['The peer then crashed at {time}.', '随后该节点于 {time} 崩溃。'],
 });
 declareFigures({ count: 'total' }, TITLES.crashing, CAUSES.crashing);

@@ -133,13 +133,13 @@ describe('a peer whose log stops', () => {
     },
   );
 
-  test('reports a peer whose log stops as down if it refuses connections, and quotes its last warning', async () => {
+  test('reports a peer whose log stops as down if it refuses connections, with its new warning as a clue', async () => {
     const scenario = killed()
       .report(19, P01, 'unrecognised', 'cannot allocate memory')
       .blocks(20, 80, { without: [P01] });
-    expect(await found(scenario, 80)).toMatchObject([
-      { kind: 'node_down', cause: expect.stringContaining('cannot allocate memory') as string },
-    ]);
+    expect(await found(scenario, 80)).toMatchObject([{ kind: 'node_down' }]);
+    const { incidents } = await incidentsOf(scenario.records);
+    expect(incidents[0]!.clues!.map(({ text }) => render(text).en).join()).toContain('cannot allocate memory');
   });
 });
 

@@ -59,6 +59,7 @@ const STATEMENTS = {
   /** A timeout of the connection, and not of the work that the called node does. */
   not_connected:
     /waiting for connections|keepalive ping|while dialing|i\/o timeout|connection timed out|new connection/,
+  of_called_chaincode: /INVOKE_CHAINCODE failed/,
   timed_out: /timed out|deadline|timeout|canceled/i,
   forbidden: /FORBIDDEN|\b403\b|access denied|permission denied/,
   /** An orderer rejects these requests regardless of its own state. */
@@ -68,13 +69,11 @@ const STATEMENTS = {
   /** The peer's own line about a call that it refused without reading it. */
   call_over_limit: /^Too many requests for /,
   too_few_peers:
-    /no combination of peers|no peer combination|no peers available|no endorsement plan|failed to select a set of endorsers|eligible peers/i,
+    /no combination of peers|no peer combination|no peers available|any endorsing peers|no endorsement plan|failed to select a set of endorsers|eligible peers/i,
   too_few_collection_peers: /eligible peers/,
   too_few_endorsements: /failed to collect enough transaction endorsements/,
   /** The level of a line that no rule of the decoder knows. */
   warning: /^WARN /,
-  /** A node warns about a default value at each start, and then works normally. */
-  default_used: /^WARN .*\bdefaulting to\b/i,
   too_few_orderers: /insufficient number of orderers/i,
 } as const;
 

@@ -133,7 +133,7 @@ export const CONNECTIONS: Subject = {
         /hung up without sending status/,
         /(?:deliver stream|failed due to|isn't responsive):? EOF/,
         /RST_STREAM/,
-        /Socket closed/,
+        /Socket closed|^EOF$|failed to write client preface/,
         /could not send: EOF/,
         /participation\/v1\/channels\S* EOF/,
         /Stream refused by server/,
@@ -152,7 +152,7 @@ export const CONNECTIONS: Subject = {
     },
     call_cancelled: {
       patterns: [
-        /the client connection is closing/,
+        /the client connection is closing|^context canceled$|dial tcp \S+ operation was canceled/,
         /CANCELLED: Call cancelled/,
         /CANCELLED: Cancelled on client/,
         /code = Canceled desc = context canceled/,

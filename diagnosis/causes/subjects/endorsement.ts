@@ -55,6 +55,7 @@ export const ENDORSEMENT: Subject = {
     },
     endorsements_differ: {
       patterns: [
+        /^(?:(?:read|write) value|chaincode response) mismatch/,
         /ProposalResponsePayloads do not match/,
         /Proposal response mismatch/,
         /Peer endorsements do not match/,

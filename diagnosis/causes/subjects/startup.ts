@@ -358,7 +358,10 @@ export const STARTUP: Subject = {
       incident: 'limit_reached',
       example: 'accept tcp [::]:7051: accept4: too many open files',
       title: ['The open file limit is reached', '已达到打开文件数上限'],
-      cause: ['The process reached its limit of open files and connections.', '进程打开的文件和连接数已达上限。'],
+      cause: [
+        'The process reached its limit of open files and connections. It cannot accept connections, although established connections still work.',
+        '进程已达到打开文件和连接数的上限。它无法接受新连接，已建立的连接仍可使用。',
+      ],
       remedy: [
         'Raise the limit (`ulimit -n`, `LimitNOFILE`, `--ulimit nofile`). Let applications reuse one gRPC connection.',
         '请提高上限（`ulimit -n`、`LimitNOFILE`、`--ulimit nofile`）。让应用程序复用同一个 gRPC 连接。',

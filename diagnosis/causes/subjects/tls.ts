@@ -203,7 +203,7 @@ export const TLS: Subject = {
     },
     tls_handshake_ended: {
       patterns: [
-        /authentication handshake failed: EOF/,
+        /authentication handshake failed: (?:EOF|context canceled)|i\/o timeout \(called from /,
         /TLS handshake failed .{0,40}?with error:? (?:EOF|read tcp \S+ i\/o timeout|context canceled|context deadline exceeded)/,
       ],
       rank: 'connection',

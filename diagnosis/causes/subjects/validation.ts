@@ -7,7 +7,7 @@ export const VALIDATION: Subject = {
       patterns: [
         /MVCC_READ_CONFLICT/,
         /(?:commit with status code:?|[\da-f]{8} code) 11\b/,
-        /invalidation due to (?:hash )?version mismatch/,
+        /(?:invalidation due to |^)(?:hash )?version mismatch/,
         /(?:invalid transaction event\. Transaction ID \w+ status|submit tran?saction with status code:) 11\b/,
       ],
       isRoutine: true,
@@ -63,7 +63,11 @@ export const VALIDATION: Subject = {
       ],
     },
     duplicate_transaction: {
-      patterns: [/DUPLICATE_TXID/, /duplicate (?:transaction|txid \w+) found/, /commit with status code:? 9\b/],
+      patterns: [
+        /DUPLICATE_TXID|^duplicate transaction ID$/,
+        /duplicate (?:transaction|txid \w+) found/,
+        /commit with status code:? 9\b/,
+      ],
       isRoutine: true,
       example: 'marked as invalid by committer. Reason code [DUPLICATE_TXID]',
       title: ['The transaction ID was used before', '该交易 ID 已被使用'],

@@ -6,7 +6,7 @@ import { waitedForEndorsers } from '../../signals/readTransaction.ts';
 import { isWithin, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
-import { explained, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
+import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import type { Outage } from '../../outages/outages.ts';
 import { type End, type Episode, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
 import {
@@ -24,10 +24,10 @@ const TEXTS = defineTexts('incident.chaincode', {
   down: ['The chaincode {chaincode} is unavailable', '链码 {chaincode} 不可用'],
   wasDown: ['The chaincode {chaincode} was unavailable', '链码 {chaincode} 曾不可用'],
   some: ['A chaincode could not be run', '某个链码无法运行'],
-  latest: ['The latest error: {cause}', '最近的错误：{cause}'],
+  latest: ['The latest error: {cause}.', '最近的错误：{cause}。'],
   place: ['It failed on {nodes}.', '它在 {nodes} 上失败。'],
   ownAddresses: [
-    'These peers use different addresses for the service, so check each of them.',
+    'The peers use different addresses for the service, so check each of them.',
     '这些节点使用不同的服务地址，请逐一检查。',
   ],
   started: ['The container of the service then started at {time}.', '该服务的容器随后于 {time} 启动。'],
@@ -82,9 +82,9 @@ function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors):
   return `${kind} ${call?.chaincode ?? chaincode ?? ''}`;
 }
 
-/** The peer that could not run the chaincode. Null if a gateway found no peer to ask. */
-const peerOf = ({ cause, report, transaction }: ReportedCause): string | null =>
-  cause?.id === 'endorsers_unavailable' ? null : transaction === null ? report.node : (report.other ?? report.node);
+/** The peer that could not run the chaincode. */
+const peerOf = ({ report, transaction }: ReportedCause): string =>
+  transaction === null ? report.node : (report.other ?? report.node);
 
 /** Whether a chaincode service is unreachable. The peer does not start it, and it often starts only after its definition's commit. */
 const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chaincode_service_unreachable';
@@ -124,13 +124,11 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
     return quietEnd(timeline, errors.at(-1)!.report, NODE_QUIET_MS);
   }
   const { firstSuccess } = timeline.evidence;
-  const lastOfEach = new Map(errors.map((one) => [mspIdOf(peerOf(one) ?? '') ?? peerOf(one), one]));
+  const lastOfEach = new Map(errors.map((one) => [mspIdOf(peerOf(one)) ?? peerOf(one), one]));
   const times = [...lastOfEach.values()].map((last) => {
-    const question = { after: last.report.at, chaincode };
+    // Transactions are known by the chaincode that the client called, which may have called the faulty one.
+    const question = { after: last.report.at, chaincode: last.transaction?.summary.chaincode ?? chaincode };
     const participant = peerOf(last);
-    if (participant === null) {
-      return firstSuccess(question);
-    }
     const msp = mspIdOf(participant);
     const endorsed = msp === null ? null : firstSuccess({ ...question, endorsedBy: msp });
     // Every peer takes part in a committed transaction, but a query involves only the peer that ran it.
@@ -138,7 +136,9 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
     const started = Math.max(serviceStart(timeline, last) ?? Infinity, last.report.at);
     return Math.min(endorsed ?? Infinity, answered ?? Infinity, started);
   });
-  return successEnd(timeline, errors, lastEnd(times)?.at ?? null);
+  // The calling chaincode also has functions that work without the called one.
+  const quietMs = errors.at(-1)!.report.says.has('of_called_chaincode') ? MINUTE : 0;
+  return successEnd(timeline, errors, lastEnd(times)?.at ?? null, quietMs);
 }
 
 function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypothesis {
@@ -146,15 +146,16 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   const chaincode = chaincodeOf(errors);
   const { cause } = clearestOf(errors);
   // Also explain the last error if it differs: after a crash, a refused connection or a failed start needs another remedy.
-  const last = errors.findLast(
-    (one) => one.cause?.isSymptom === false && one.cause.id !== 'no_peer_combination' && peerOf(one) !== null,
-  );
+  const last = errors.findLast((one) => one.cause?.isAmbiguous === false);
   const later = last?.cause?.id === cause?.id ? undefined : last;
   const peers = uniqueIds(errors.map(peerOf));
   const isNamed = chaincode !== null && chaincode !== '_lifecycle';
   const from = errors[0]!.at;
   // The chaincode's peers are at fault only if transactions were endorsed without them.
-  const committed = isNamed ? timeline.evidence.firstSuccess({ after: from, chaincode, isCommitted: true }) : null;
+  const invoked = errors[0]!.transaction?.summary.chaincode;
+  const committed = isNamed
+    ? timeline.evidence.firstSuccess({ after: from, chaincode: invoked ?? chaincode, isCommitted: true })
+    : null;
   const isLocal = committed !== null && committed < (to ?? Infinity) && new Set(peers.map(mspIdOf)).size === 1;
   const isUncalled = errors.every((one) => lacksService(one) && one.report.says.has('launch_in_advance'));
   const addresses = new Set(errors.filter(lacksService).map((one) => one.cause!.values['address']));
@@ -170,12 +171,15 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
     nodes: isLocal ? peers : [],
     title: isNamed ? (to === null ? TEXTS.down : TEXTS.wasDown)({ chaincode }) : (cause?.title ?? TEXTS.some()),
     details: [
-      later ? TEXTS.latest({ cause: explained(later.cause, later.report) }) : null,
-      peers.length === 0 ? null : TEXTS.place({ nodes: nodeList(peers) }),
-      addresses.size > 1 && peers.length > 1 ? TEXTS.ownAddresses() : null,
+      later ? TEXTS.latest({ cause: later.cause!.title }) : null,
       hasStarted ? TEXTS.started({ time: timeValue(to) }) : null,
+      TEXTS.place({ nodes: nodeList(peers) }),
     ],
-    remedy: paragraph(cause?.remedy ?? TEXTS.remedy(), later?.cause?.remedy ?? null),
+    remedy: paragraph(
+      cause?.remedy ?? TEXTS.remedy(),
+      later?.cause?.remedy ?? null,
+      addresses.size > 1 && peers.length > 1 ? TEXTS.ownAddresses() : null,
+    ),
     // Errors just after a peer's start count only if they affect a transaction, because its chaincode service often starts later.
     needsTransactions:
       to !== null &&
@@ -183,7 +187,9 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
     fitOfOthers: ({ summary, submittedAfter, errors: own }) => {
       // A plain timeout also fits, because the gateway gives up before the peer does and logs nothing else.
       const hasTimedOut =
-        summary.state === 'rejected' && submittedAfter === null && own.every(({ says }) => says.has('timed_out'));
+        summary.state === 'rejected' &&
+        submittedAfter === null &&
+        own.every(({ says }) => says.has('timed_out') || says.has('too_few_peers'));
       return summary.chaincode === chaincode && (hasTimedOut || waitedForEndorsers(summary)) ? 'by_node' : null;
     },
   });

@@ -39,6 +39,10 @@ export const commonReason: Check = ({ timeline, harms }) =>
     const known =
       outcome === 'ENDORSEMENT_POLICY_FAILURE' ? transactions.filter(({ summary }) => summary.creator !== null) : [];
     const areTooFew = shareOf(known, (one) => isEndorsedEnough(timeline.evidence.network, one.summary) === false) === 1;
+    // Leave an ambiguous reason to the clues, which may tell its causes apart.
+    if (reason.isAmbiguous && !areTooFew) {
+      return [];
+    }
     return hypothesisFor(harm, {
       ...(outcome.endsWith('READ_CONFLICT')
         ? { kind: 'conflict_storm', severity: 'warning' }

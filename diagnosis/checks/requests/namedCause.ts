@@ -1,3 +1,4 @@
+import { english } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { between, firstAfter, isWithin, MINUTE, SECOND, timeValue } from '../../signals/time.ts';
@@ -22,7 +23,7 @@ const TEXTS = defineTexts('incident.cause', {
     'FTL does not know the cause of this error. Read the log of {nodes} before {time}, and check what changed then.',
     'FTL 不知道此错误的原因。请阅读 {nodes} 在 {time} 之前的日志，并检查当时发生了什么变更。',
   ],
-  reportedBy: ['Reported by {nodes}, starting at {time}.', '由 {nodes} 自 {time} 起报告。'],
+  ambiguous: ['The error alone does not show which cause applies.', '仅凭该错误无法确定是哪一种原因。'],
 });
 
 /** After this time without an error, the failing call is considered abandoned, like the installation of a package that was given up. */
@@ -75,19 +76,20 @@ export function refusalEnd(timeline: Timeline, errors: Errors, overdueMs: number
 
 /** The most informative error. */
 export const clearestOf = (errors: Errors): ReportedCause =>
-  errors.find(({ cause }) => cause?.isSymptom === false && cause.id !== 'no_peer_combination') ??
-  errors.find(({ cause }) => cause !== null) ??
-  errors[0]!;
+  errors.find(({ cause }) => cause?.isAmbiguous === false) ?? errors.find(({ cause }) => cause !== null) ?? errors[0]!;
 
 export const chaincodeOf = (errors: Errors): string | null =>
   errors.find(({ chaincode }) => chaincode !== null)?.chaincode ?? null;
 
 export interface Particulars extends Partial<Omit<Hypothesis, 'cause' | 'fit'>> {
-  /** Sentences that follow the catalogue's explanation. */
+  /** Sentences that follow the catalogue's explanation, the most important first. Those that do not fit become evidence. */
   readonly details?: readonly (Text | null)[];
   /** Matches the transactions of the same period whose errors do not name the cause. */
   readonly fitOfOthers?: Hypothesis['fit'];
 }
+
+const MAX_SENTENCES = 3;
+const sentencesIn = (texts: readonly Text[]): number => english(paragraph(...texts)).split(/\. (?=[A-Z\d`])/).length;
 
 /** Builds a hypothesis from the catalogue's texts, overridden by what the check knows more precisely. */
 export function namedCause(
@@ -95,13 +97,16 @@ export function namedCause(
   { subject, errors, to }: Episode<ReportedCause>,
   { details = [], evidence = [], fitOfOthers, ...particulars }: Particulars = {},
 ): Hypothesis {
-  const { kind, at: from } = errors[0]!;
-  const { cause, report } = clearestOf(errors);
+  const from = errors[0]!.at;
+  const { kind, cause, report } = clearestOf(errors);
   const reporters = uniqueIds(errors.map((one) => one.report.node));
   const named = uniqueIds(errors.map((one) => one.report.channel));
   const channels = named.length === 0 ? timeline.channels : named;
   const own = new Set(errors.map(({ transaction }) => transaction));
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
+  const parts = [explained(cause, report), ...details.filter((one) => one !== null)];
+  const stated = parts.filter((_, n) => n === 0 || sentencesIn(parts.slice(0, n + 1)) <= MAX_SENTENCES);
+  const further = parts.slice(stated.length).map((text) => Object.assign(seenIn(report), { text }));
   return {
     kind,
     area: reporters.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
@@ -113,9 +118,10 @@ export function namedCause(
     from,
     to,
     title: cause?.title ?? TEXTS.title(values),
-    cause: paragraph(explained(cause, report), ...details, TEXTS.reportedBy(values)),
+    cause: paragraph(...stated),
+    ...(kind === 'repeated_error' && cause?.isAmbiguous === true && { wouldTell: TEXTS.ambiguous() }),
     remedy: cause?.remedy ?? TEXTS.remedy(values),
-    evidence: [...evidence, ...errors.map((one) => seenIn(one.report))],
+    evidence: [...evidence, ...further, ...errors.map((one) => seenIn(one.report))],
     fit: (transaction) => {
       if (own.has(transaction)) {
         return 'by_cause';
@@ -123,5 +129,13 @@ export function namedCause(
       return isWithin(transaction.at, { from, to }, 5 * SECOND) ? (fitOfOthers?.(transaction) ?? null) : null;
     },
     ...particulars,
+    // Calls that fail for an unknown reason are a symptom, which any fault behind their stage can explain.
+    ...(kind === 'transactions_failing' && {
+      element: {
+        ...particulars.element,
+        part: report.says.has('too_few_peers') ? 'endorsement' : 'client',
+        nodes: reporters,
+      },
+    }),
   };
 }

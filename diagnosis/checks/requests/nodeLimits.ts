@@ -4,21 +4,16 @@ import type { Text } from '#trace/texts/text.ts';
 import { firstAfter, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
-import { uniqueIds } from '../hypothesis.ts';
 import { declareFigures } from '../runningFigures.ts';
-import { type End, IN_A_ROW_MS } from './episodes.ts';
+import { CLIENT_QUIET_MS, type End, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
 import { episodesOfCause, type Errors, namedCause, successEnd } from './namedCause.ts';
-import { isOfOpenFiles, type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
 
 const TEXTS = defineTexts('incident.limit', {
-  refused: [
-    '{count} calls were refused. The log does not name their transactions.',
-    '有 {count} 次调用被拒绝。日志未记录其交易。',
-  ],
-  manyRefused: [
-    'At least {count} calls were refused. The log does not name their transactions.',
-    '至少有 {count} 次调用被拒绝。日志未记录其交易。',
-  ],
+  noFiles: ['{node} has too many open files', '{node} 打开的文件过多'],
+  hadNoFiles: ['{node} had too many open files', '{node} 曾打开过多文件'],
+  refused: ['{count} calls were refused.', '有 {count} 次调用被拒绝。'],
+  manyRefused: ['At least {count} calls were refused.', '至少有 {count} 次调用被拒绝。'],
 });
 declareFigures({ count: 'total' }, TEXTS.refused, TEXTS.manyRefused);
 
@@ -27,26 +22,46 @@ export const nodeLimit: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(
     timeline,
-    reportedCauses(signals, 'limit_reached', 'state_database_unavailable').filter((one) => !isOfOpenFiles(one)),
-    ({ kind, report }) => `${kind} ${report.kind === 'request_refused' ? (report.other ?? report.node) : report.node}`,
+    reportedCauses(signals, 'limit_reached', 'state_database_unavailable'),
+    (one) => `${isOfOpenFiles(one) ? 'open_files' : one.kind} ${nodeOf(timeline, one)}`,
     endOf,
-  ).map((episode) =>
-    namedCause(timeline, episode, {
-      nodes: uniqueIds(episode.errors.map((one) => nodeOf(timeline, one))),
-      details: [refusedCalls(episode.errors)],
-    }),
-  );
+  ).map((episode) => {
+    const { errors, to } = episode;
+    const node = nodeOf(timeline, errors[0]!);
+    return namedCause(timeline, episode, {
+      nodes: [node],
+      ...(isOfOpenFiles(errors[0]!) && { title: (to === null ? TEXTS.noFiles : TEXTS.hadNoFiles)({ node: { node } }) }),
+      details: [refusedCalls(errors)],
+      fitOfOthers: ({ summary, errors: own }) =>
+        summary.state === 'rejected' && own.some(({ called, failure }) => called === node && failure !== null)
+          ? 'by_node'
+          : null,
+    });
+  });
 };
 
-/** Returns the node whose limit was reached. In a node's own report of its limit, `other` is only the caller. */
-const nodeOf = (timeline: Timeline, { transaction, report: { node, other, says } }: ReportedCause): string =>
-  other === null || (transaction === null && says.has('too_many_requests') && timeline.node(other).life.length === 0)
-    ? node
-    : other;
+const isOfOpenFiles = ({ cause }: ReportedCause): boolean => cause?.id === 'too_many_open_files';
+
+/** The node whose limit was reached. In a node's own report, `other` is only the caller. A call without a socket fails in the caller. */
+function nodeOf(timeline: Timeline, error: ReportedCause): string {
+  const { node, other, says } = error.report;
+  const isOwn = isOfOpenFiles(error)
+    ? error.transaction === null || !says.has('relayed')
+    : error.transaction === null && says.has('too_many_requests') && timeline.node(other ?? node).life.length === 0;
+  return isOwn ? node : (other ?? node);
+}
 
 function endOf(timeline: Timeline, errors: Errors, overdueMs: number): End | null {
   const last = errors.at(-1)!;
-  const { at: after, node } = last.report;
+  const { at: after, node, kind } = last.report;
+  // Established connections work without a free file descriptor, so a successful call proves nothing.
+  if (isOfOpenFiles(last)) {
+    return quietEnd(
+      timeline,
+      last.report,
+      Math.max(overdueMs, kind === 'request_refused' ? CLIENT_QUIET_MS : NODE_QUIET_MS),
+    );
+  }
   const isLimit = last.kind === 'limit_reached';
   const at =
     timeline.evidence.firstSuccess({ after, participant: nodeOf(timeline, last) }) ??

@@ -1,7 +1,7 @@
 import { type NodeEventKind, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { hasForeignText, isSpecific, isVague } from '../../causes/findCause.ts';
-import { between, durationValue, isWithin, MINUTE } from '../../signals/time.ts';
+import { between, isWithin, MINUTE } from '../../signals/time.ts';
 import type { Check, Signals } from '../check.ts';
 import { BACKOFF_MS } from '../durations.ts';
 import { uniqueIds } from '../hypothesis.ts';
@@ -10,7 +10,6 @@ import { episodesOfCause, type Errors, namedCause } from './namedCause.ts';
 import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
 
 const TEXTS = defineTexts('incident.repetition', {
-  lasted: ['The error was repeated for {time}.', '该错误在 {time} 内反复出现。'],
   caller: ['The caller presented itself as {client}.', '调用方自称为 {client}。'],
 });
 
@@ -29,30 +28,17 @@ const KINDS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'disk_slow',
   'object_storage_failed',
 ]);
-/** Causes that are ignored, because healthy networks produce them all day, or because another check already handles them. */
+/** Causes that another check or a finding already handles. */
 const NO_EVIDENCE: ReadonlySet<string> = new Set([
-  'already_done',
-  'already_joined',
-  'bft_request_known',
-  'block_not_found',
-  'certificate_expires',
-  'channel_exists',
   'committer_silent',
   'consenter_error',
   'couchdb_no_index',
-  'duplicate_transaction',
   'endorsement_policy_failure',
   'endorsements_differ',
   'endorsers_down',
-  'false_expiry_warning',
   'kafka_unavailable',
-  'mvcc_conflict',
   'no_raft_leader',
-  'not_in_ledger',
-  'phantom_read',
   'private_data_missing',
-  'too_many_pings',
-  'transaction_running',
 ]);
 
 /** An error that proves no fault by itself becomes an incident when it persists, whether or not the catalogue knows it. */
@@ -82,10 +68,7 @@ export const repeatedError: Check = (signals) => {
       const [client, ...others] = uniqueIds(errors.map(({ report }) => report.refused ?? null));
       return namedCause(timeline, episode, {
         severity: failsCalls(errors) ? 'error' : 'warning',
-        details: [
-          client === undefined || others.length > 0 ? null : TEXTS.caller({ client: { client } }),
-          TEXTS.lasted({ time: durationValue(spanOf(errors)) }),
-        ],
+        details: [client === undefined || others.length > 0 ? null : TEXTS.caller({ client: { client } })],
       });
     });
 };
@@ -99,7 +82,7 @@ function isEvidence({ cause, report: { kind, other, says, failure, message }, tr
     return failure === null && !says.has('warning') && !hasForeignText(message);
   }
   // A failed call counts only with a specific reason. Other failed calls are reported as harm with an unknown cause.
-  return !NO_EVIDENCE.has(cause.id) && (transaction === null ? !isVague(cause) : isSpecific(cause));
+  return !cause.isRoutine && !NO_EVIDENCE.has(cause.id) && (transaction === null ? !isVague(cause) : isSpecific(cause));
 }
 
 const subjectOf = ({ cause, report }: ReportedCause): string =>
@@ -149,6 +132,7 @@ function isConsequence(signals: Signals, errors: Errors, clearer: Errors): boole
     'certificate_wrong_name',
     'chaincode_unavailable',
     'misconfiguration',
+    'transactions_failing',
   );
   return !failsCalls(errors) && [...named, ...clearer].some((one) => one.report.node === report.node && isNear(one.at));
 }

@@ -1,8 +1,9 @@
+import { memoised } from '#base/memoised.ts';
 import { type ReleaseAt, releasesOf } from '#trace/topology/releases.ts';
 import type { Cause } from '../../causes/cause.ts';
 import { isChaincodeText, isHearsay, isSpecific } from '../../causes/findCause.ts';
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
-import { starterOf } from '#trace/organizationOf.ts';
+import { reportOfCall } from '../../signals/loggedLines.ts';
 import { causeOf } from '../../signals/causeOf.ts';
 import type { Report } from '../../signals/reports.ts';
 import { between, byTime } from '../../signals/time.ts';
@@ -47,16 +48,11 @@ const OF_OUTAGES: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'state_database_unreachable',
 ]);
 
-const READ = new WeakMap<Timeline, readonly ReportedCause[]>();
+const causesOf = memoised(allCauses);
 
 /** Sorted by time. */
-export function reportedCauses(signals: Signals, ...kinds: readonly IncidentKind[]): ReportedCause[] {
-  const all = READ.get(signals.timeline) ?? allCauses(signals);
-  READ.set(signals.timeline, all);
-  return all.filter(({ kind }) => kinds.includes(kind));
-}
-
-export const isOfOpenFiles = ({ cause }: ReportedCause): boolean => cause?.id === 'too_many_open_files';
+export const reportedCauses = (signals: Signals, ...kinds: readonly IncidentKind[]): ReportedCause[] =>
+  causesOf(signals).filter(({ kind }) => kinds.includes(kind));
 
 /** Whether an orderer rejected the transaction as forbidden. Orderers do not tell the caller why they reject its signature. */
 export const isForbidden = ({ summary, errors }: ReadTransaction): boolean =>
@@ -65,7 +61,7 @@ export const isForbidden = ({ summary, errors }: ReadTransaction): boolean =>
 function allCauses({ timeline, transactions }: Signals): ReportedCause[] {
   const ofNodes = timeline.reports.flatMap((report): ReportedCause[] => {
     const cause = report.isEnd || OF_OUTAGES.has(report.kind) ? null : causeOf(report.message, report.release);
-    const kind = cause?.incident ?? BY_EVENT[report.kind] ?? 'repeated_error';
+    const kind = kindOf(cause) ?? BY_EVENT[report.kind] ?? 'repeated_error';
     if (report.isEnd || isExit(timeline, report) || isOfDeployment(timeline, report)) {
       return [];
     }
@@ -80,7 +76,7 @@ function allCauses({ timeline, transactions }: Signals): ReportedCause[] {
       {
         at: report.at,
         kind,
-        cause: cause?.incident === kind || kind === 'repeated_error' ? cause : null,
+        cause: kindOf(cause) === kind || kind === 'repeated_error' ? cause : null,
         report,
         chaincode: chaincodeName(chaincode),
         transaction: null,
@@ -122,32 +118,26 @@ function ofTransaction(transaction: ReadTransaction, releaseAt: ReleaseAt): Repo
   const proving = known.filter(({ cause }) => cause.incident !== null && KINDS.has(cause.incident));
   // An error that a chaincode returns is the application's concern, however often it occurs.
   const found =
-    proving.find(({ cause }) => !cause.isSymptom) ??
+    proving.find(({ cause }) => !cause.isAmbiguous) ??
     proving[0] ??
     known.find(({ cause, error }) => isSpecific(cause) && !isChaincodeText(error.message));
   // A transaction in a block counts only for unavailable chaincode, where the gateway asked another endorser after a timeout.
-  if (found === undefined || (summary.block !== null && found.cause.incident !== 'chaincode_unavailable')) {
+  if (found === undefined || (summary.block !== null && kindOf(found.cause) !== 'chaincode_unavailable')) {
     return null;
   }
   const { error, cause } = found;
-  const channel = summary.channel === '' ? null : summary.channel;
-  const { by, called, ...read } = error;
-  const report: Report = {
-    ...read,
-    node: by!,
-    kind: 'request_refused',
-    channel,
-    other: called,
-    isEnd: false,
-    starter: starterOf(summary),
-    source: 'log',
-  };
+  const named = chaincodeName(cause.values['chaincode']);
+  const chaincode = error.says.has('of_called_chaincode') ? named : (summary.chaincode ?? named);
   return {
     at,
-    kind: cause.incident ?? 'repeated_error',
+    kind: kindOf(cause) ?? 'repeated_error',
     cause,
-    report,
-    chaincode: summary.chaincode ?? chaincodeName(cause.values['chaincode']),
+    report: reportOfCall(transaction, error),
+    chaincode,
     transaction,
   };
 }
+
+/** An ambiguous error proves only that calls fail. */
+const kindOf = (cause: Cause | null): IncidentKind | null | undefined =>
+  cause?.isAmbiguous === true && KINDS.has(cause.incident!) ? 'transactions_failing' : cause?.incident;

@@ -165,7 +165,9 @@ test('reports the current error of a crashed chaincode, and does not count appli
   }
   const { incidents } = await incidentsOf(records);
   expect(incidents).toMatchObject([{ kind: 'chaincode_unavailable', transactions: { rejected: 31 } }]);
-  expect(render(incidents[0]!.cause).en).toMatch(/connection to the chaincode ended.*The latest error: .*status 1/);
+  expect(render(incidents[0]!.cause).en).toMatch(
+    /connection to the chaincode ended.*The latest error: .*exited before it registered/,
+  );
 });
 
 test('names the client whose certificate has expired', async () => {
@@ -197,7 +199,6 @@ test.for([
 
 test.for([
   ['Another transaction changed a range', { code: 'PHANTOM_READ_CONFLICT' }],
-  ['do not satisfy the policy', { code: 'ENDORSEMENT_POLICY_FAILURE' }],
   ['The chaincode returned an error', { error: 'chaincode response 500, no exchange rate' }],
 ] as const)('gives the common reason of calls that begin to fail: %s', async ([words, effects]) => {
   const { incidents } = await incidentsOf(recordsOf({ fault: () => effects }));
@@ -270,4 +271,30 @@ test('names the chaincode and its new definition from the first call that needs 
   const [incident] = (await incidentsOf(all.records)).incidents;
   expect(incident!.place.chaincode).toBe('basic');
   expect(render(incident!.cause).en).toMatch(/Block \d+.* basic /);
+});
+
+test.for([
+  { code: 'ENDORSEMENT_POLICY_FAILURE' },
+  { error: 'no peers available to evaluate chaincode basic in channel mychannel' },
+  { error: 'no peer combination can satisfy the endorsement policy' },
+] as const)('establishes no cause from an error with several possible causes: %o', async (effects) => {
+  const records = recordsOf({ fault: () => effects });
+  for (const { record } of records.filter((one) => one.record.ftl.stage === 'returned')) {
+    Reflect.deleteProperty(record.ftl, 'stage');
+  }
+  const { incidents } = await incidentsOf(records);
+  expect(incidents).toMatchObject([{ kind: 'transactions_failing' }]);
+  expect(incidents[0]!.certainty).not.toBe('established');
+});
+
+test('names a called chaincode that fails, in one incident although its caller works in between', async () => {
+  const error = 'INVOKE_CHAINCODE failed: could not launch chaincode prices_1.0:62f1853d: container exited with 1';
+  const all = new Transactions();
+  for (let round = 0; round < 2; round++) {
+    all.next(OF_ORG1, 15).step(0.01, P02, { point: 'endorse.response', chaincode: 'basic', status: 500, error });
+    all.next(OF_ORG1, 15).commit();
+  }
+  expect(await found(all, 'chaincode_unavailable')).toMatchObject([
+    { nodes: [P02.id], ...saying('The chaincode prices ') },
+  ]);
 });

@@ -21,13 +21,16 @@ const TEXTS = defineTexts('incident.setting', {
   called: ['It concerns the chaincode {chaincode}.', '涉及链码 {chaincode}。'],
 });
 
-/** Finds failures that are caused by a setting of a channel, a node or a chaincode, or by a caller's clock. */
+/** Finds failures that are caused by a setting of a channel, a node or a chaincode, or by a caller's clock, and failures that may be. */
 export const setting: Check = (signals) => {
   const { timeline } = signals;
   return episodesOfCause(
     timeline,
-    reportedCauses(signals, 'misconfiguration', 'clock_skew').filter((one) => !isOfAbsentPeer(signals, one)),
-    (one) => (one.kind === 'clock_skew' ? one.kind : `${one.kind} ${isOfMissingPeers(one) ? 'peers' : one.cause?.id}`),
+    reportedCauses(signals, 'misconfiguration', 'clock_skew', 'transactions_failing').filter(
+      (one) => !isOfAbsentPeer(signals, one),
+    ),
+    (one) =>
+      one.kind === 'clock_skew' ? one.kind : `misconfiguration ${isOfMissingPeers(one) ? 'peers' : one.cause?.id}`,
     (_, errors, overdueMs) => (isOfChaincode(errors) ? nextCall : refusalEnd)(timeline, errors, overdueMs),
   )
     .filter(({ errors }) => !wasTransient(timeline, errors))
@@ -70,8 +73,10 @@ function nextCall(timeline: Timeline, errors: Errors, overdueMs: number): End | 
   return successEnd(timeline, errors, successAfter(report.at), isPartial ? overdueMs : 0);
 }
 
-const isOfMissingPeers = ({ cause }: ReportedCause): boolean =>
-  cause?.id === 'no_peer_combination' || cause?.id === 'no_anchor_peers';
+const lacksEndorsers = ({ cause }: ReportedCause): boolean =>
+  cause?.id === 'no_peer_combination' || cause?.id === 'endorsers_unavailable';
+const isOfMissingPeers = (error: ReportedCause): boolean =>
+  lacksEndorsers(error) || error.cause?.id === 'no_anchor_peers';
 
 /**
  * Whether too few peers were known only briefly, under one configuration. The log may not show the start or the outage that preceded it.
@@ -87,7 +92,7 @@ function wasTransient(timeline: Timeline, errors: Errors): boolean {
   );
   const configs = timeline.evidence.network.configs(report.channel ?? '');
   return (
-    errors.every(({ cause }) => cause?.id === 'no_peer_combination') &&
+    errors.every(lacksEndorsers) &&
     !configs.some((one) => isWithin(Date.parse(one.at), { from, to }, SECOND)) &&
     (hasFoundPeer || (mayHaveStarted && between(work, at, to).length > 0))
   );
@@ -95,8 +100,8 @@ function wasTransient(timeline: Timeline, errors: Errors): boolean {
 
 /** Whether too few peers were known only because a peer was unavailable or gossip had just started. */
 function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): boolean {
-  const { at, report, cause } = error;
-  if (cause?.id !== 'no_peer_combination' && !report.says.has('too_few_collection_peers')) {
+  const { at, report } = error;
+  if (!lacksEndorsers(error) && !report.says.has('too_few_collection_peers')) {
     return false;
   }
   const hasNoAnchors = timeline.evidence.network

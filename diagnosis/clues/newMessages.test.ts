@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { render } from '#trace/texts/render.ts';
+import type { Signals } from '../checks/check.ts';
+import { readMessage } from '../signals/readMessage.ts';
+import type { Report } from '../signals/reports.ts';
+import type { Scene } from './clue.ts';
+import { newMessages } from './newMessages.ts';
+
+const ODD = 'the index 17 is odd';
+const line = (second: number, message = ODD, more: Partial<Report> = {}) => ({
+  ...readMessage(message),
+  at: second * 1000,
+  node: 'a',
+  kind: 'unrecognised',
+  channel: null,
+  other: null,
+  record: `${second}`,
+  ...more,
+});
+const call = (second: number, message: string) => ({
+  at: second * 1000,
+  isSampled: true,
+  summary: { channel: 'c', creator: null, participants: [] },
+  errors: [{ ...line(second, message), by: 'a', called: null }],
+});
+
+/** The incident is at node `a` on channel `c`, from second 1000 to 1100. */
+function ask(reports: readonly object[], { start = 0, calls = [] as readonly object[] } = {}) {
+  const starts = [{ at: start * 1000 }];
+  const timeline = { reports, node: () => ({ starts, life: starts }), evidence: { network: { factsAt: () => [] } } };
+  const scene = {
+    from: 1_000_000,
+    to: 1_100_000,
+    channel: 'c',
+    place: { nodes: ['a'] },
+    involved: new Set(['a']),
+    transactions: calls,
+  };
+  return newMessages({ timeline, transactions: calls } as unknown as Signals)(scene as unknown as Scene);
+}
+const scores = (...given: Parameters<typeof ask>) => ask(...given).map(({ score }) => Math.round(score * 100));
+const steady = Array.from({ length: 10 }, (_, n) => line(400 + 60 * n));
+
+test.for([
+  ['a new unknown message at the place', [line(1000)], [51]],
+  ['a reason', [line(1000, 'no space left on device')], [60]],
+  ['an ambiguous effect', [line(1000, 'no Raft leader')], [42]],
+  ['a wrapper', [line(1000, 'context deadline exceeded')], [33]],
+  ['a routine message', [line(1000, 'MVCC_READ_CONFLICT')], []],
+  ['a chaincode’s error that harmed no call', [line(1000, 'chaincode response 500, no')], []],
+  ['a message elsewhere', [line(1000, ODD, { node: 'b' })], [30]],
+  ['a message about the place', [line(1000, ODD, { node: 'b', other: 'a' })], [51]],
+  ['a message that a sibling logs too', [line(1000), line(1001, ODD, { node: 'b' })], [47]],
+  ['another channel', [line(1000, ODD, { channel: 'd' })], []],
+  ['probes and recoveries', [line(1000, ODD, { source: 'probe' }), line(1001, ODD, { isEnd: true })], []],
+  ['a message just before', [line(995)], [51]],
+  ['a message that stopped earlier', [line(994)], [33]],
+  ['a message that stopped earlier elsewhere', [line(994, ODD, { node: 'b' })], []],
+  ['a message within half a minute', [line(1030)], [51]],
+  ['a late message', [line(1031)], [33]],
+  ['messages outside the incident', [line(970), line(1102)], []],
+  ['a steady message', [...steady, line(1000)], []],
+  ['a slight rise', [...steady, line(1000, ODD, { count: 13 })], []],
+  ['a surge', [...steady, line(1000, ODD, { count: 14 })], [55]],
+  ['a message after one earlier burst', [line(500), line(501), line(1000)], [46]],
+  ['a message that goes on', [line(969), line(971), line(1000)], []],
+  ['two wordings of one reason', [line(1000, 'x: it broke'), line(1001, 'y: it broke')], [51]],
+] as const)('scores %s', ([, reports, expected]) => {
+  expect(scores(reports)).toEqual(expected);
+});
+
+test('discounts the messages of a start, unless the node exits with them', () => {
+  expect(scores([line(1000)], { start: 991 })).toEqual([33]);
+  expect(scores([line(1000)], { start: 990 })).toEqual([51]);
+  expect(scores([line(1000, ODD, { kind: 'panic' })], { start: 991 })).toEqual([51]);
+});
+
+test('ranks the error of the harmed calls highest, even if it is routine', () => {
+  const calls = [1000, 1001].map((second) => call(second, 'MVCC_READ_CONFLICT'));
+  expect([scores([], { calls }), scores([], { calls: calls.slice(1) })]).toEqual([[90], [75]]);
+});
+
+test('gives the count, the past, the explanation and a suspicion', () => {
+  const full = 'no space left on device';
+  const [answer] = ask([line(500, full), line(1000, full), line(1000, full), line(1012, full, { count: 16 })]);
+  expect(render(answer!.text).en).toMatch(
+    /^a logged at least 15 .* counted 1 there in the preceding 10 min\. A write failed/,
+  );
+  expect(answer!.series![0]!.points.join(' ')).toBe('500000,1 1000000,1 1010000,14');
+  expect(render(answer!.suspicion!.title).en).toBe('The disk is full');
+});
+
+test('suspects nothing from a wrapper, and says nothing about a past that was not logged', () => {
+  expect(ask([line(1000, 'context deadline exceeded')])[0]!.suspicion).toBeUndefined();
+  expect(render(ask([line(1000)], { start: 941 })[0]!.text).en).toBe(`a logged “${ODD}”.`);
+});
