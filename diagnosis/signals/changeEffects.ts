@@ -105,8 +105,9 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
   // A node shows its new release or settings only when it starts, which is after its outage has begun.
   const latest = Math.max(onset + IN_FLIGHT_MS, Math.min(endOf(scene), scene.from + MINUTE));
   return between(changesOf(timeline), onset - CHANGE_REACH_MS, latest).flatMap((change) => {
-    const { at, channel = scene.channel, next, node, element } = change;
-    const isLate = node === undefined ? at > onset + IN_FLIGHT_MS : element === 'start' && at > scene.from;
+    const { at, requestedAt = at, channel = scene.channel, next, node, element } = change;
+    const isLate =
+      node === undefined ? Math.min(at, requestedAt) > onset + IN_FLIGHT_MS : element === 'start' && at > scene.from;
     if (isLate || (scene.channel ?? channel) !== channel || (next?.at ?? Infinity) < scene.from - IN_FLIGHT_MS) {
       return [];
     }

@@ -9,6 +9,8 @@ import type { Timeline } from './timeline.ts';
 export const CHANGE_REACH_MS = 60 * MINUTE;
 
 export interface Change extends NetworkChange {
+  /** The orderers act on an update before the peers commit it. */
+  readonly requestedAt?: number;
   /** The next change of the same element. */
   next?: Change;
   /** It restored the value from before the previous change. */
@@ -22,7 +24,8 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
   const committed = ledgerChanges.map((change) => {
     const blocks = timeline.blocks(change.channel!);
     const block = blocks[countUntil(blocks, ({ number }) => number < change.block!)];
-    return { ...change, at: block !== undefined && block.number === change.block ? block.at : change.at };
+    const at = block !== undefined && block.number === change.block ? block.at : change.at;
+    return Object.assign({ requestedAt: change.at }, change, { at });
   });
   const states = (point: 'node.start' | 'node.identity') =>
     network.factsAt(point).flatMap(({ record }) => {

@@ -90,13 +90,8 @@ export function chaincodeChanges(network: Network, channel: string): NetworkChan
     const place = { at: Date.parse(at), channel, block, chaincode };
     if (old && now && old.expression !== now.expression) {
       const values = { name: TEXTS.policy({ chaincode }), before: old.expression, after: now.expression };
-      return {
-        ...place,
-        ...values,
-        element: `${chaincode}/Endorsement`,
-        text: TEXTS.changed({ block, ...values }),
-        words: [],
-      };
+      const text = TEXTS.changed({ block, ...values });
+      return Object.assign(place, values, { element: `${chaincode}/Endorsement`, text, words: [] });
     }
     const [head, ...rest] = definitionChanges(definition, history);
     const detail = old && rest.find(({ kind }) => kind !== 'unknown');
@@ -104,14 +99,14 @@ export function chaincodeChanges(network: Network, channel: string): NetworkChan
     const text = TEXTS.inBlock({ block, text: (detail ?? head!).text });
     const changed = now?.collections?.filter((one) => detail && !before?.includes(JSON.stringify(one))) ?? [];
     const [name, words] = [TEXTS.definition({ chaincode }), changed.map((one) => one.name)];
-    return { ...place, element: `${chaincode}/definition`, name, text, before, after, words };
+    return Object.assign(place, { element: `${chaincode}/definition`, name, text, before, after, words });
   });
   // Only an approval of the definition in force has an effect of its own: it selects the package that the organisation runs.
   const approved = network.approvals(channel).flatMap(({ block, at, value: { name: chaincode, msp, sequence } }) => {
     const name = TEXTS.approval({ chaincode, msp });
-    const place = { at: Date.parse(at), channel, block, chaincode, organization: msp };
+    const place = { at: Date.parse(at), channel, block, chaincode, organization: msp, words: [] };
     return network.definition(channel, chaincode, block)?.sequence === sequence
-      ? { ...place, element: `${chaincode}/${msp}/approval`, name, text: TEXTS.rewritten({ block, name }), words: [] }
+      ? Object.assign(place, { element: `${chaincode}/${msp}/approval`, name, text: TEXTS.rewritten({ block, name }) })
       : [];
   });
   return [...defined, ...approved];

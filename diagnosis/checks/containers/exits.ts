@@ -8,7 +8,7 @@ import { APART_MS, RECREATION_MS, STARTUP_MS } from '../durations.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { faultOf } from '../faultOf.ts';
 import { tearDownsOf } from '../../outages/tearDowns.ts';
-import { exitText, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
+import { exitText, REMEDIES, seenOf, TEXTS } from './texts.ts';
 import { containerFault } from './containerFault.ts';
 
 /** Exits this close together count as repetitions of one failure. Kubernetes waits up to 5 minutes before a restart. */
