@@ -3,9 +3,12 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { findProgram } from '../kit/processes/program.ts';
 import { Draw } from './faults/draw.ts';
-import { KINDS, planFaults, planHealthy, scenarioOf } from './faults/plan.ts';
+import { KINDS, planFaults, planHealthy, planInOrder, productionKinds, scenarioOf } from './faults/plan.ts';
+import { isIsolated } from './faults/production/hosts.ts';
+import { recordIsolated } from './faults/production/recordIsolated.ts';
 
 const USAGE = `node test/perf/faults.ts record NEW_FOLDER [--seed N] [--count N] [--kinds KIND,…] [--healthy MINUTES]
+node test/perf/faults.ts record NEW_FOLDER --production etcdraft|bft [--seed N] [--kinds KIND,…]
 node test/perf/faults.ts truth FOLDER…
 node test/perf/faults.ts score FOLDER… [--views all,Org1MSP] [--replay SECONDS] [--without all|CHECK,…] [--verbose]`;
 
@@ -16,7 +19,8 @@ const { values, positionals } = parseArgs({
     count: { type: 'string' },
     kinds: { type: 'string' },
     healthy: { type: 'string' },
-    views: { type: 'string', default: 'all,Org1MSP' },
+    production: { type: 'string' },
+    views: { type: 'string' },
     replay: { type: 'string' },
     without: { type: 'string' },
     verbose: { type: 'boolean', default: false },
@@ -42,7 +46,24 @@ function isAvailable(kind: string): boolean {
   return !isMissing;
 }
 
-if (command === 'record' && folder !== undefined && !existsSync(folder)) {
+const { production } = values;
+const isNewRecording = command === 'record' && folder !== undefined && !existsSync(folder);
+
+if (isNewRecording && (production === 'etcdraft' || production === 'bft')) {
+  const [seed, kinds] = [integer('seed') as number, values.kinds?.split(',') ?? productionKinds(production)];
+  if (!process.env['FABRIC_BIN'] || kinds.some((kind) => scenarioOf(kind).consensus === undefined)) {
+    throw new Error('--production needs FABRIC_BIN, and takes only the kinds of test/perf/faults/production');
+  }
+  if (isIsolated()) {
+    const { record } = await import('./faults/recorder.ts');
+    const { writeTruth } = await import('./faults/truth.ts');
+    process.stdin.on('end', () => process.exit(1)).resume();
+    await record(folder, seed, planInOrder(new Draw(seed), kinds), production);
+    writeTruth(folder);
+    process.exit();
+  }
+  await recordIsolated(folder, kinds, ['--production', production, '--seed', values.seed]);
+} else if (isNewRecording && production === undefined) {
   const { record } = await import('./faults/recorder.ts');
   const { writeTruth } = await import('./faults/truth.ts');
   const [seed, minutes] = [integer('seed') as number, integer('healthy')];
@@ -52,6 +73,7 @@ if (command === 'record' && folder !== undefined && !existsSync(folder)) {
     folder,
     seed,
     minutes === null ? planFaults(draw, kinds, integer('count') ?? kinds.length) : planHealthy(draw, minutes),
+    null,
   );
   writeTruth(folder);
 } else if (command === 'truth' && folder !== undefined) {
@@ -60,7 +82,7 @@ if (command === 'record' && folder !== undefined && !existsSync(folder)) {
 } else if (command === 'score' && folder !== undefined) {
   const { printScores } = await import('./faults/score/printScores.ts');
   await printScores(folders, {
-    views: values.views.split(','),
+    views: values.views?.split(',') ?? null,
     replaySeconds: integer('replay'),
     without: values.without?.split(',') ?? [],
     verbose: values.verbose,

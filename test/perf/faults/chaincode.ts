@@ -15,14 +15,44 @@ export interface Defect {
   readonly error?: string;
   /** An additional field in each written value. */
   readonly writes?: 'random' | 'constant' | 'large';
+  /** Further fields in each written value. */
+  readonly fields?: object;
+  /** A method of the stub that is called first, and its arguments. */
+  readonly calls?: readonly [keyof ChaincodeStub, ...unknown[]];
+  /** The name under which `PriceAsset` calls the other chaincode. */
+  readonly callee?: string;
 }
 
-const [organization, address = '', ccid = '', defectsFile = ''] = process.argv.slice(2);
+const [organization, address = '', defectsFile = ''] = process.argv.slice(2);
+const ccid = process.env['CHAINCODE_ID'];
 const FIELDS = { random: randomUUID, constant: () => 'v2', large: () => 'x'.repeat(300_000) };
 
 async function countRange(stub: ChaincodeStub, prefix: string): Promise<number> {
   return (await Array.fromAsync(stub.getStateByRange(prefix, `${prefix}~`))).length;
 }
+
+/** The functions that only the production network uses. */
+const FUNCTIONS: Record<string, (stub: ChaincodeStub, key: string, defect: Defect) => Promise<unknown>> = {
+  GetPrice: (stub, key) => stub.getState(key),
+  async PriceAsset(stub, key, { callee = 'prices' }) {
+    const { status, message } = await stub.invokeChaincode(callee, ['GetPrice', key], '');
+    if (status !== 200) {
+      throw new Error(message);
+    }
+    await stub.putState(key, Buffer.from('{"price":1}'));
+  },
+  async AgreeTerms(stub, key) {
+    const terms = stub.getTransient().get('terms');
+    if (terms === undefined) {
+      throw new Error('terms not found in the transient map');
+    }
+    await stub.putPrivateData('terms', key, terms);
+  },
+  ReadTerms: (stub, key) => stub.getPrivateData('terms', key),
+  // The query is awaited first, because the service hangs if it iterates over a query that has failed.
+  FindAssets: async (stub) => (await stub.getQueryResult('{"selector":{"owner":"owner1"},"sort":["owner"]}')).close(),
+  RecordEvent: (stub, key) => stub.putState(key, Buffer.from('{"seen":true}')),
+};
 
 async function execute(stub: ChaincodeStub): Promise<string> {
   const { fcn, params } = stub.getFunctionAndParameters();
@@ -33,10 +63,18 @@ async function execute(stub: ChaincodeStub): Promise<string> {
       (one.function ?? fcn) === fcn &&
       Math.random() < (one.share ?? 1),
   );
-  const { delayMs = 0, error, writes } = Object.assign({}, ...defects) as Defect;
+  const defect = Object.assign({}, ...defects) as Defect;
+  const { delayMs = 0, error, writes, fields, calls } = defect;
   await delay(delayMs);
   if (error !== undefined) {
     throw new Error(error);
+  }
+  if (calls !== undefined) {
+    await Reflect.apply(stub[calls[0]] as () => Promise<unknown>, stub, calls.slice(1));
+  }
+  if (FUNCTIONS[fcn] !== undefined) {
+    await FUNCTIONS[fcn](stub, key, defect);
+    return key;
   }
   if (fcn === 'ListAssets') {
     return String(await countRange(stub, key));
@@ -47,7 +85,7 @@ async function execute(stub: ChaincodeStub): Promise<string> {
     throw new Error(`asset ${key} does not exist`);
   }
   if (fcn !== 'ReadAsset') {
-    await stub.putState(key, Buffer.from(JSON.stringify({ note: writes && FIELDS[writes](), owner })));
+    await stub.putState(key, Buffer.from(JSON.stringify({ note: writes && FIELDS[writes](), owner, ...fields })));
   }
   return key;
 }

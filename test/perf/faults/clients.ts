@@ -1,16 +1,34 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Client, credentials } from '@grpc/grpc-js';
-import { connect, type Contract, GatewayError, hash, type Proposal, StatusCode } from '@hyperledger/fabric-gateway';
+import { connect, type Gateway, GatewayError, hash, type Proposal, StatusCode } from '@hyperledger/fabric-gateway';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import type { NetworkConnections } from '#localnet/connections.ts';
 import { HOST } from '#localnet/ports.ts';
 import type { Draw } from './draw.ts';
 import { type Call, isQuery, now } from './recording.ts';
-import { CHAINCODE, CHANNEL, organizationOf, PEERS } from './topology.ts';
+import {
+  CHAINCODE,
+  CHANNEL,
+  COUCHDB_PEER,
+  organizationOf,
+  PEERS,
+  SPARSE_CHAINCODE,
+  SPARSE_CHANNEL,
+} from './topology.ts';
 
 export const CALLS_PER_SECOND = 2;
 export const FUNCTIONS = ['CreateAsset', 'TransferAsset', 'ReadAsset'];
+const PRODUCTION_FUNCTIONS = [
+  'CreateAsset',
+  'ReadAsset',
+  'PriceAsset',
+  'AgreeTerms',
+  'TransferAsset',
+  'ReadTerms',
+  'FindAssets',
+];
+const SPARSE_FUNCTION = 'RecordEvent';
 /** There are enough assets that consecutive transfers do not conflict. */
 const ASSETS = 60;
 const ORDINARY_ERROR_EVERY = 97;
@@ -26,6 +44,15 @@ export interface Behaviour {
   readonly keyOf?: 'Admin';
   /** The pause between endorsement and submission. */
   readonly pauseMs?: number;
+  /** The clients make no calls, as when a load balancer has drained their gateway. */
+  readonly isDrained?: boolean;
+  /** The clients call this function in place of each other function of the main chaincode. */
+  readonly function?: string;
+  readonly channel?: string;
+  readonly chaincode?: string;
+  readonly mspId?: string;
+  readonly transientField?: string;
+  readonly commitDeadlineMs?: number;
 }
 
 const within = (ms: number) => () => ({ deadline: Date.now() + ms });
@@ -47,8 +74,7 @@ export class Clients implements AsyncDisposable {
     this.#channels = new Map(PEERS.map((host) => [host, this.#dial(host)]));
   }
 
-  /** Creates the assets, and starts the load. */
-  async start(draw: Draw): Promise<void> {
+  async createAssets(): Promise<void> {
     for (let index = 0; index < ASSETS; index++) {
       void this.call(PEERS[index % PEERS.length] as string, 'CreateAsset', `asset${index}`, 'seed');
       await delay(100);
@@ -58,7 +84,13 @@ export class Clients implements AsyncDisposable {
     if (failed !== undefined) {
       throw new Error(`the network fails before any fault: ${JSON.stringify(failed)}`);
     }
-    void this.#load(draw);
+  }
+
+  startLoad(draw: Draw, isProduction: boolean): void {
+    if (isProduction) {
+      void this.#sparseLoad(draw.fork());
+    }
+    void this.#load(draw, isProduction ? PRODUCTION_FUNCTIONS : FUNCTIONS);
   }
 
   async stop(): Promise<void> {
@@ -84,13 +116,34 @@ export class Clients implements AsyncDisposable {
   }
 
   /** Never rejects. */
-  async call(usualGateway: string, name: string, key: string, tag: Call['tag'] = 'load'): Promise<void> {
+  async call(usualGateway: string, usualName: string, key: string, tag: Call['tag'] = 'load'): Promise<void> {
     const active = [...this.#behaviours].flatMap(([one, gateways]) => (gateways.includes(usualGateway) ? [one] : []));
     const behaviour = Object.assign({}, ...active) as Behaviour;
-    const { movedTo: gateway = usualGateway, endorsingOrganizations = [] } = behaviour;
-    const options = { arguments: [key, `owner${this.calls.length}`], endorsingOrganizations };
-    const proposal = this.#contract(gateway, behaviour).newProposal(name, options);
-    const call = { txId: proposal.getTransactionId(), gateway, function: name, tag, client: { proposed: now() } };
+    if (behaviour.isDrained === true) {
+      return;
+    }
+    const { movedTo: gateway = usualGateway, endorsingOrganizations = [], transientField = 'terms' } = behaviour;
+    const [channel, chaincode, name] =
+      usualName === SPARSE_FUNCTION
+        ? [SPARSE_CHANNEL, SPARSE_CHAINCODE, usualName]
+        : [behaviour.channel ?? CHANNEL, behaviour.chaincode ?? CHAINCODE, behaviour.function ?? usualName];
+    const proposal = this.#gateway(gateway, behaviour)
+      .getNetwork(channel)
+      .getContract(chaincode)
+      .newProposal(name, {
+        arguments: [key, `owner${this.calls.length}`],
+        endorsingOrganizations,
+        ...(name === 'AgreeTerms' && { transientData: { [transientField]: JSON.stringify({ key }) } }),
+      });
+    const call = {
+      txId: proposal.getTransactionId(),
+      gateway,
+      channel,
+      chaincode,
+      function: name,
+      tag,
+      client: { proposed: now() },
+    };
     this.calls.push(call);
     const pending = send(proposal, call, behaviour);
     this.#pending.add(pending);
@@ -98,40 +151,57 @@ export class Clients implements AsyncDisposable {
     this.#pending.delete(pending);
   }
 
-  async #load(draw: Draw): Promise<void> {
+  async #sparseLoad(draw: Draw): Promise<void> {
+    for (let count = 0; !this.#stopped.signal.aborted; count++) {
+      void this.call(PEERS[count % PEERS.length] as string, SPARSE_FUNCTION, `event${count}`);
+      await delay(draw.between(8000, 16_000), null, { ref: false });
+    }
+  }
+
+  async #load(draw: Draw, functions: readonly string[]): Promise<void> {
     for (let count = 1, transfers = 0; !this.#stopped.signal.aborted; count++) {
-      const [gateway, name] = [PEERS[count % PEERS.length] as string, FUNCTIONS[count % FUNCTIONS.length] as string];
+      const gateway = PEERS[count % PEERS.length] as string;
+      const name = functionAt(gateway, functions[count % functions.length] as string);
       if (this.rate > 0 && count % ORDINARY_ERROR_EVERY === 0) {
         void this.call(gateway, 'ReadAsset', `none${count}`, 'ordinary-error');
       } else if (this.rate > 0) {
         const asset = name === 'TransferAsset' ? transfers++ : count;
-        void this.call(gateway, name, name === 'CreateAsset' ? `item${count}` : `asset${asset % ASSETS}`);
+        void this.call(
+          gateway,
+          name,
+          name === 'TransferAsset' || isQuery(name) ? `asset${asset % ASSETS}` : `item${count}`,
+        );
       }
       await delay(draw.between(600, 1400) / (this.rate || CALLS_PER_SECOND));
     }
   }
 
-  #contract(
+  #gateway(
     host: string,
-    { leaksConnections = false, certificateOf = organizationOf(host), keyOf }: Behaviour,
-  ): Contract {
+    {
+      leaksConnections = false,
+      certificateOf = organizationOf(host),
+      keyOf,
+      mspId = `${organizationOf(host)}MSP`,
+      commitDeadlineMs = 30_000,
+    }: Behaviour,
+  ): Gateway {
     const signer = this.#connections.signer(this.#connections.organization(certificateOf), 'User1');
     const key = this.#connections.signer(this.#connections.organization(certificateOf), keyOf ?? 'User1');
     const client = leaksConnections ? this.#dial(host) : (this.#channels.get(host) as Client);
     if (leaksConnections) {
       this.#leaked.push(client);
     }
-    const gateway = connect({
+    return connect({
       client,
-      identity: { mspId: `${organizationOf(host)}MSP`, credentials: IdentityView.fromBytes(signer.identity).idBytes },
+      identity: { mspId, credentials: IdentityView.fromBytes(signer.identity).idBytes },
       signer: (message) => key.sign(message),
       hash: hash.none,
       evaluateOptions: within(5000),
       endorseOptions: within(15_000),
       submitOptions: within(5000),
-      commitStatusOptions: within(30_000),
+      commitStatusOptions: within(commitDeadlineMs),
     });
-    return gateway.getNetwork(CHANNEL).getContract(CHAINCODE);
   }
 
   #dial(host: string): Client {
@@ -145,6 +215,14 @@ export class Clients implements AsyncDisposable {
       'grpc.enable_http_proxy': 0,
     });
   }
+}
+
+/** Rich queries need CouchDB, and Org3 is not a member of the collection. */
+function functionAt(gateway: string, name: string): string {
+  if (name === 'FindAssets' && gateway !== COUCHDB_PEER) {
+    return 'TransferAsset';
+  }
+  return name.endsWith('Terms') && organizationOf(gateway) === 'Org3' ? 'CreateAsset' : name;
 }
 
 async function send(proposal: Proposal, { client, function: name }: Call, { pauseMs }: Behaviour): Promise<void> {

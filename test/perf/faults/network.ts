@@ -25,11 +25,24 @@ import { createPackage } from '#node/chaincode/packages/createPackage.ts';
 import { completeForGo } from '../../interop/goPeerConfig.ts';
 import type { GoTools } from '../../interop/goTools.ts';
 import { CouchDbServer } from '../../kit/couchdb/couchDbServer.ts';
+import { COUCHDB_ADMIN } from '../../kit/couchdb/testSettings.ts';
 import { temporaryFolder } from '../../kit/temporaryFolder.ts';
 import type { Defect } from './chaincode.ts';
 import { Link } from './link.ts';
 import { Processes } from './processes.ts';
-import { CHAINCODE, CHANNEL, layoutText, ORGANIZATIONS, serviceOf } from './topology.ts';
+import { useHostNames } from './production/hostNames.ts';
+import { Hosts, sharePriority } from './production/hosts.ts';
+import {
+  CHAINCODE,
+  CHANNEL,
+  type Consensus,
+  COUCHDB_HOST,
+  layoutText,
+  nodesOf,
+  ORGANIZATIONS,
+  productionLayoutText,
+  serviceOf,
+} from './topology.ts';
 
 const FTL_BIN = join(import.meta.dirname, '../../../bin/ftl.js');
 const TIMEOUT_MS = 120_000;
@@ -43,6 +56,8 @@ export interface NetworkOptions {
   /** The peers that reach the orderers through a proxy link, configured with `addressOverrides`. */
   readonly proxiedPeers: readonly string[];
   readonly couchDbPeer: string | null;
+  /** The consensus of the production network. Null for the small network on the loopback address. */
+  readonly production: Consensus | null;
 }
 
 /** A running network, with the means to disturb it. */
@@ -53,8 +68,13 @@ export class FaultNetwork {
   /** The links to the orderers, by peer. */
   readonly ordererLinks = new Map<string, Link>();
   readonly couchDbLink = new Link();
-  /** The chaincode packages, by organisation. */
+  /** Only the production network uses them. */
+  readonly hosts: Hosts;
+  /** The packages of the main chaincode, by organisation. */
   readonly packages = new Map<string, PackagedChaincode>();
+  /** By the name of the chaincode service. */
+  readonly packageIds = new Map<string, string>();
+  #couchDbAddress = '';
   readonly #defects = new Set<Defect>();
   readonly #nextPort: () => number;
 
@@ -63,16 +83,30 @@ export class FaultNetwork {
     this.context = context;
     this.processes = processes;
     this.#nextPort = nextPort;
+    const { folder, layout } = context;
+    const services = layout.chaincodes.flatMap(({ name }) => ORGANIZATIONS.map((one) => serviceOf(one, name)));
+    this.hosts = new Hosts(
+      folder,
+      nodesOf(layout).map(({ host }) => host),
+      [...services, COUCHDB_HOST],
+    );
   }
 
   /** Starts the network, which runs until the stack is disposed. */
   static async start(options: NetworkOptions, stack: AsyncDisposableStack): Promise<FaultNetwork> {
+    const { production } = options;
+    if (production !== null) {
+      await Hosts.createBridge();
+    }
     const couchDb = options.couchDbPeer === null ? null : stack.use(await CouchDbServer.start());
     const { path } = stack.use(temporaryFolder());
     const folder = new NetworkFolder(join(path, 'network'));
     const ports = await freePorts(MAX_PORTS);
     const nextPort = (): number => ports.pop() as number;
-    const layout = await createNetwork(folder.path, layoutText(nextPort));
+    const layout = await createNetwork(
+      folder.path,
+      production === null ? layoutText(nextPort) : productionLayoutText(production),
+    );
     const processes = stack.use(new Processes(path));
     const context: StartContext = {
       folder,
@@ -86,17 +120,22 @@ export class FaultNetwork {
     };
     const network = new FaultNetwork(options, context, processes, nextPort);
     stack.use(network.couchDbLink);
+    if (production !== null) {
+      stack.use(network.hosts);
+      useHostNames(context);
+    }
     for (const host of options.proxiedPeers) {
       await network.#overrideOrderers(host, stack.use(new Link()));
     }
     await network.#startNodes(couchDb);
-    await network.#deploy();
+    writeFileSync(network.#defectsFile, '[]');
+    await network.#deployAll();
     stack.use(setInterval(() => network.#askHealth(), HEALTH_CHECK_MS));
     return network;
   }
 
-  leader(): Promise<string> {
-    return this.#retry('the leader', () => consensusLeader(this.context.layout, CHANNEL));
+  leader(channel = CHANNEL): Promise<string> {
+    return this.#retry('the leader', () => consensusLeader(this.context.layout, channel));
   }
 
   /** The file that FTL would read. */
@@ -109,6 +148,92 @@ export class FaultNetwork {
     await action();
     this.#defects.delete(defect);
     replaceFile(this.#defectsFile, JSON.stringify([...this.#defects]));
+  }
+
+  /** Sends a request to CouchDB as its administrator. */
+  async askCouchDb(
+    method: string,
+    path: string,
+    body?: unknown,
+    user: { username: string; password: string } = COUCHDB_ADMIN,
+  ): Promise<unknown> {
+    const response = await fetch(`http://${this.#couchDbAddress}/${path}`, {
+      method,
+      headers: {
+        authorization: `Basic ${btoa(`${user.username}:${user.password}`)}`,
+        'content-type': 'application/json',
+      },
+      ...(body !== undefined && { body: JSON.stringify(body) }),
+    });
+    if (!response.ok) {
+      throw new Error(`CouchDB refuses ${method} ${path}: ${await response.text()}`);
+    }
+    return response.json();
+  }
+
+  /** Creates the index by which `FindAssets` sorts. */
+  async createIndex(): Promise<void> {
+    await this.askCouchDb('POST', `${CHANNEL}_${CHAINCODE}/_index`, {
+      index: { fields: ['owner'] },
+      ddoc: 'owner',
+      name: 'owner',
+    });
+  }
+
+  /** Installs a package for a chaincode service on the peers of an organisation. */
+  async install(
+    name: string,
+    label: string,
+    connection: { address: string },
+    connections = this.context.connections,
+  ): Promise<PackagedChaincode> {
+    const organization = connections.organization(name);
+    const bytes = await createPackage({ label, type: 'ccaas', connection: { ...connection, dial_timeout: '10s' } });
+    const packaged = { packageId: packageIdOf(label, bytes), bytes };
+    await Promise.all(organization.peers.map((one) => install(organization, one, packaged, connections)));
+    return packaged;
+  }
+
+  async approve(
+    name: string,
+    chaincode: ChaincodeLayout,
+    packageId: string,
+    connections = this.context.connections,
+  ): Promise<void> {
+    const organization = connections.organization(name);
+    const [peer, channel] = [organization.peers[0] as PeerLayout, chaincode.channels[0] as string];
+    const modules = {
+      signer: connections.signer(organization, 'Admin'),
+      orderer: connections.broadcaster,
+      commits: connections.watcher(organization, peer, channel),
+      endorsers: [connections.peer(organization, peer)],
+    };
+    await submit(
+      approveRequest(definitionRequest(channel, chaincode, []), packageId),
+      modules,
+      AbortSignal.timeout(TIMEOUT_MS),
+    );
+  }
+
+  /** Commits a definition, for which each organisation approves its own package. */
+  async define(chaincode: ChaincodeLayout, connections: NetworkConnections): Promise<void> {
+    await Promise.all(
+      ORGANIZATIONS.map((name) =>
+        this.approve(name, chaincode, this.packageIds.get(serviceOf(name, chaincode.name))!, connections),
+      ),
+    );
+    // This keeps the approvals, so the package that it is given does not matter.
+    await deployChaincode(chaincode, this.packages.get('Org1')!, connections, this.context.signal);
+  }
+
+  /** Lends connections that are closed afterwards, so that only the clients keep streams to the nodes. */
+  async administer<T>(action: (connections: NetworkConnections) => Promise<T>): Promise<T> {
+    const connections = new NetworkConnections(this.context, { connect });
+    try {
+      return await action(connections);
+    } finally {
+      await connections.close();
+    }
   }
 
   get #defectsFile(): string {
@@ -141,76 +266,72 @@ export class FaultNetwork {
     this.ordererLinks.set(host, link);
   }
 
-  async #startNodes(couchDb: CouchDbServer | null): Promise<void> {
-    const { go, couchDbPeer } = this.options;
-    const { folder, connections } = this.context;
-    const database = couchDb && {
+  async #couchDbSettings(couchDb: CouchDbServer): Promise<Record<string, string>> {
+    const port = Number(couchDb.address.split(':')[1]);
+    const isProduction = this.options.production !== null;
+    this.#couchDbAddress = couchDb.address;
+    sharePriority(couchDb.pid!);
+    return {
       ...couchDb.environment(null),
-      CORE_LEDGER_STATE_COUCHDBCONFIG_COUCHDBADDRESS: await this.couchDbLink.forward(
-        this.#nextPort(),
-        Number(couchDb.address.split(':')[1]),
-      ),
+      CORE_LEDGER_STATE_COUCHDBCONFIG_COUCHDBADDRESS: isProduction
+        ? `${COUCHDB_HOST}:${port}`
+        : await this.couchDbLink.forward(this.#nextPort(), port),
+      // The cache would hold the whole state, which it does not in production.
+      ...(isProduction && { CORE_LEDGER_STATE_COUCHDBCONFIG_CACHESIZE: '0' }),
     };
+  }
+
+  async #startNodes(couchDb: CouchDbServer | null): Promise<void> {
+    const { go, couchDbPeer, production } = this.options;
+    const { folder, layout, connections } = this.context;
+    const database = couchDb && (await this.#couchDbSettings(couchDb));
     const plans = nodePlans(this.context, new Map());
     for (const { process: own } of plans) {
-      const plan = go === null ? own : goProcess(own, go);
+      const local = go === null ? own : goProcess(own, go);
+      const plan = production === null ? local : await this.hosts.add(local);
       this.processes.add({ ...plan, environment: { ...plan.environment, ...(plan.name === couchDbPeer && database) } });
     }
     await this.processes.startAll();
     await Promise.all(plans.map(({ process, ready }) => this.#retry(process.name, ready)));
-    const genesis = readFileSync(folder.genesisBlock(CHANNEL));
-    await joinOrderers(CHANNEL, genesis, this.context);
-    await this.leader();
-    await Promise.all(
-      ORGANIZATIONS.map((name) => joinPeers(connections.organization(name), CHANNEL, genesis, connections)),
-    );
+    for (const { name: channel } of layout.channels) {
+      const genesis = readFileSync(folder.genesisBlock(channel));
+      await joinOrderers(channel, genesis, this.context);
+      await this.leader(channel);
+      await Promise.all(
+        ORGANIZATIONS.map((name) => joinPeers(connections.organization(name), channel, genesis, connections)),
+      );
+    }
   }
 
-  async #deploy(): Promise<void> {
-    const { folder, layout, signal } = this.context;
-    const chaincode = layout.chaincodes[0] as ChaincodeLayout;
-    // These connections are closed afterwards, so that only the clients have streams to the nodes.
-    const connections = new NetworkConnections({ folder, layout }, { connect });
-    await using stack = new AsyncDisposableStack();
-    stack.defer(() => connections.close());
-    writeFileSync(this.#defectsFile, '[]');
-    const approvals = ORGANIZATIONS.map(async (name) => {
-      const organization = connections.organization(name);
-      const peer = organization.peers[0] as PeerLayout;
-      const packaged = await this.#serveChaincode(name);
-      this.packages.set(name, packaged);
-      await Promise.all(organization.peers.map((one) => install(organization, one, packaged, connections)));
-      const modules = {
-        signer: connections.signer(organization, 'Admin'),
-        orderer: connections.broadcaster,
-        commits: connections.watcher(organization, peer, CHANNEL),
-        endorsers: [connections.peer(organization, peer)],
-      };
-      const request = approveRequest(definitionRequest(CHANNEL, chaincode, []), packaged.packageId);
-      await submit(request, modules, AbortSignal.timeout(TIMEOUT_MS));
-      return packaged;
+  #deployAll(): Promise<void> {
+    const { layout, signal } = this.context;
+    return this.administer(async (connections) => {
+      for (const chaincode of layout.chaincodes) {
+        await Promise.all(ORGANIZATIONS.map((name) => this.#serveChaincode(name, chaincode.name, connections)));
+        await this.define(chaincode, connections);
+      }
+      await awaitGateways(layout, connections, signal);
     });
-    // This keeps the approvals, so each organisation runs its own package.
-    await deployChaincode(chaincode, (await Promise.all(approvals))[0] as PackagedChaincode, connections, signal);
-    await awaitGateways(layout, connections, signal);
   }
 
-  async #serveChaincode(organization: string): Promise<PackagedChaincode> {
-    const port = this.#nextPort();
-    const [label, address] = [`${CHAINCODE}_1.0`, `${HOST}:${port}`];
-    const bytes = await createPackage({ label, type: 'ccaas', connection: { address, dial_timeout: '10s' } });
-    const packageId = packageIdOf(label, bytes);
+  async #serveChaincode(organization: string, chaincode: string, connections: NetworkConnections): Promise<void> {
+    const [name, port] = [serviceOf(organization, chaincode), this.#nextPort()];
+    const address = `${this.options.production === null ? HOST : name}:${port}`;
+    const packaged = await this.install(organization, `${chaincode}_1.0`, { address }, connections);
+    this.packageIds.set(name, packaged.packageId);
+    if (chaincode === CHAINCODE) {
+      this.packages.set(organization, packaged);
+    }
     this.processes.add({
-      ...this.context.folder.chaincode(organization),
+      ...this.context.folder.chaincode(name),
       kind: 'chaincode',
-      name: serviceOf(organization),
+      name,
       program: process.execPath,
-      args: [join(import.meta.dirname, 'chaincode.ts'), organization, address, packageId, this.#defectsFile],
-      environment: { CORE_CHAINCODE_LOGGING_LEVEL: 'warning' },
+      args: [join(import.meta.dirname, 'chaincode.ts'), organization, `${HOST}:${port}`, this.#defectsFile],
+      environment: { CORE_CHAINCODE_LOGGING_LEVEL: 'warning', CHAINCODE_ID: packaged.packageId },
       ports: [port],
     });
-    await this.processes.start(serviceOf(organization));
-    return { packageId, bytes };
+    await this.processes.start(name);
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Draw } from './draw.ts';
+import { PRODUCTION_SCENARIOS } from './production/scenarios.ts';
 import { CHAINCODE_FAULTS } from './scenarios/chaincodeFaults.ts';
 import { CHANGES } from './scenarios/changes.ts';
 import { CLIENT_FAULTS } from './scenarios/clientFaults.ts';
@@ -7,6 +8,7 @@ import { NETWORK_FAULTS } from './scenarios/networkFaults.ts';
 import { PROCESS_FAULTS } from './scenarios/processFaults.ts';
 import { RESOURCE_FAULTS } from './scenarios/resourceFaults.ts';
 import type { Scenario, Scenarios } from './scenarios/scenario.ts';
+import type { Consensus } from './topology.ts';
 
 const SCENARIOS: Scenarios = {
   ...CHAINCODE_FAULTS,
@@ -29,7 +31,7 @@ export interface Episode {
 }
 
 export function scenarioOf(kind: string): Scenario {
-  const scenario = SCENARIOS[kind];
+  const scenario = SCENARIOS[kind] ?? PRODUCTION_SCENARIOS[kind];
   if (scenario === undefined) {
     throw new Error(`unknown kind ${kind}. Use one of ${KINDS.join(', ')}`);
   }
@@ -50,6 +52,18 @@ export function planFaults(draw: Draw, kinds: readonly string[], count: number):
     }
   }
   return episodes;
+}
+
+export function productionKinds(consensus: Consensus): string[] {
+  return Object.keys(PRODUCTION_SCENARIOS).filter((kind) => scenarioOf(kind).consensus === consensus);
+}
+
+/** Plans one fault at a time, in the given order. */
+export function planInOrder(draw: Draw, kinds: readonly string[]): Episode[] {
+  return kinds.map((kind) => ({
+    parts: [{ kind, afterMs: 0, durationMs: draw.between(32_000, 42_000) }],
+    restMs: 25_000,
+  }));
 }
 
 export function planHealthy(draw: Draw, minutes: number): Episode[] {

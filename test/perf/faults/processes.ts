@@ -4,6 +4,7 @@ import { killProcess, logTail, runningProcess, signalProcess, startProcess, stop
 import { GRACE_MS } from '#localnet/startNodes.ts';
 import { waitUntil } from '#localnet/waitUntil.ts';
 import { OrphanGuard } from '../../kit/processes/orphanGuard.ts';
+import { sharePriority } from './production/hosts.ts';
 
 const READY_MS = 120_000;
 
@@ -22,12 +23,12 @@ export class Processes implements AsyncDisposable {
   }
 
   pid(name: string): Promise<number | null> {
-    return runningProcess(this.#plan(name).pid);
+    return runningProcess(this.plan(name).pid);
   }
 
   /** Starts the named processes that are not running, and waits until they listen. */
   async start(...names: readonly string[]): Promise<void> {
-    await Promise.all(names.map((name) => this.#start(this.#plan(name))));
+    await Promise.all(names.map((name) => this.#start(this.plan(name))));
   }
 
   startAll(): Promise<void> {
@@ -35,15 +36,15 @@ export class Processes implements AsyncDisposable {
   }
 
   async stop(name: string): Promise<void> {
-    await stopProcess(this.#plan(name).pid, GRACE_MS);
+    await stopProcess(this.plan(name).pid, GRACE_MS);
   }
 
   async kill(...names: readonly string[]): Promise<void> {
-    await Promise.all(names.map((name) => killProcess(this.#plan(name).pid)));
+    await Promise.all(names.map((name) => killProcess(this.plan(name).pid)));
   }
 
   async signal(name: string, signal: NodeJS.Signals): Promise<void> {
-    await signalProcess(this.#plan(name).pid, signal);
+    await signalProcess(this.plan(name).pid, signal);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -55,6 +56,7 @@ export class Processes implements AsyncDisposable {
       return;
     }
     const { pid, ended } = await startProcess(plan);
+    sharePriority(pid);
     const guard = new OrphanGuard(pid, this.#folder);
     void ended.then(() => guard.kill());
     // The last port is that of the operations service. On a port with TLS, the node would log a failed handshake.
@@ -67,7 +69,7 @@ export class Processes implements AsyncDisposable {
     });
   }
 
-  #plan(name: string): PlannedProcess {
+  plan(name: string): PlannedProcess {
     return this.#plans.get(name) as PlannedProcess;
   }
 }

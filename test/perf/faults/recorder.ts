@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { deliverBlocks } from '#fabric/client/deliverClient.ts';
 import type { PeerLayout } from '#localnet/layout.ts';
@@ -9,42 +10,58 @@ import { Clients } from './clients.ts';
 import { Draw } from './draw.ts';
 import { FaultNetwork } from './network.ts';
 import { type Episode, scenarioOf } from './plan.ts';
-import { durationOf, hasFailed, type Injection, type Notes, now } from './recording.ts';
-import { CHANNEL, ORDERERS, organizationOf, PEERS } from './topology.ts';
+import { durationOf, hasFailed, type Injection, METRICS_FILE, type Notes, now } from './recording.ts';
+import { Scraper } from './scraper.ts';
+import { type Consensus, COUCHDB_PEER, nodesOf, organizationOf, PEERS } from './topology.ts';
 
 /** Healthy load before the first episode. */
-const BASELINE_MS = 75_000;
-const MAX_REST_MS = 90_000;
+const BASELINE_MS = 90_000;
+const MAX_REST_MS = 110_000;
 const SLOW_CALL_MS = 4500;
 
 /** Runs the episodes on a new network. The folder is saved after each episode, so an interrupted run is still usable. */
-export async function record(folder: string, seed: number, episodes: readonly Episode[]): Promise<void> {
+export async function record(
+  folder: string,
+  seed: number,
+  episodes: readonly Episode[],
+  production: Consensus | null,
+): Promise<void> {
   const draw = new Draw(seed).fork();
   const [go = null] = await GoTools.all();
   const needsCouchDb = episodes.some(({ parts }) => parts.some(({ kind }) => scenarioOf(kind).program === 'couchdb'));
   const options = {
     go,
+    production,
     proxiedPeers: draw.shuffled(PEERS).slice(2),
     couchDbPeer: needsCouchDb ? draw.oneOf(PEERS) : null,
+    ...(production !== null && { proxiedPeers: [], couchDbPeer: COUCHDB_PEER }),
   };
   await using stack = new AsyncDisposableStack();
   const network = await FaultNetwork.start(options, stack);
   const clients = stack.use(new Clients(network.context.connections));
-  await clients.start(draw.fork());
-  const recorder = new Recorder(folder, seed, network, clients);
+  await clients.createAssets();
+  if (production !== null) {
+    await network.createIndex();
+  }
+  clients.startLoad(draw.fork(), production !== null);
+  using recorder = new Recorder(folder, seed, network, clients);
   await recorder.save();
   console.log(`${now()} the load runs: ${JSON.stringify(options)}`);
   await delay(BASELINE_MS);
   for (const { parts, restMs } of episodes) {
     await Promise.all(parts.map((part) => recorder.inject(part, draw.fork())));
-    await recorder.rest(restMs);
+    const isFinal = parts.some(({ kind }) => scenarioOf(kind).isFinal === true);
+    if (isFinal || (!(await recorder.rest(restMs)) && production !== null)) {
+      console.log(`${now()} the network does not recover, so the recording ends`);
+      break;
+    }
     await recorder.save();
   }
   await clients.stop();
   await recorder.save();
 }
 
-class Recorder {
+class Recorder implements Disposable {
   readonly #folder: string;
   readonly #seed: number;
   readonly #network: FaultNetwork;
@@ -52,15 +69,21 @@ class Recorder {
   readonly #loadFrom = now();
   readonly #injections: Injection[] = [];
   readonly #dropped: { readonly host: string; readonly start: number; readonly end: number }[] = [];
-  #lastBlock = 0;
+  readonly #lastBlocks = new Map<string, number>();
+  readonly #scraper: Scraper;
 
   constructor(folder: string, seed: number, network: FaultNetwork, clients: Clients) {
     this.#folder = folder;
     this.#seed = seed;
     this.#network = network;
     this.#clients = clients;
+    this.#scraper = new Scraper(network.context.layout);
     mkdirSync(join(folder, 'logs'), { recursive: true });
     mkdirSync(join(folder, 'blocks'));
+  }
+
+  [Symbol.dispose](): void {
+    this.#scraper[Symbol.dispose]();
   }
 
   async inject({ kind, afterMs, durationMs }: Episode['parts'][number], draw: Draw): Promise<void> {
@@ -71,43 +94,53 @@ class Recorder {
       steps.push({ at: now(), what });
       console.log(`${now()} ${kind}: ${what}`);
     };
-    const place = await scenarioOf(kind).run({
-      network: this.#network,
-      clients: this.#clients,
-      draw,
-      note,
-      hold: () => delay(Math.max(0, end - Date.now())),
-      async repeat(action) {
-        while (Date.now() < end) {
-          await action();
-        }
-      },
-      dropLog: (host, start, stop) => this.#dropped.push({ host, start, end: stop }),
-    });
-    note('undone');
+    const place = await scenarioOf(kind)
+      .run({
+        network: this.#network,
+        clients: this.#clients,
+        draw,
+        note,
+        durationMs,
+        hold: () => delay(Math.max(0, end - Date.now())),
+        async repeat(action) {
+          while (Date.now() < end) {
+            await action();
+          }
+        },
+        dropLog: (host, start, stop) => this.#dropped.push({ host, start, end: stop }),
+      })
+      .catch((error: unknown) => {
+        note(`the scenario failed: ${inspect(error)}`);
+        return { node: null };
+      });
+    note(scenarioOf(kind).isFinal === true ? 'the recording ends' : 'undone');
     this.#injections.push({ kind, ...place, from, to: now(), steps });
   }
 
-  /** Waits until the clients have been unharmed for this long. */
-  async rest(restMs: number): Promise<void> {
+  /** Waits until the clients have been unharmed for this long, and returns whether that happened. */
+  async rest(restMs: number): Promise<boolean> {
     const start = Date.now();
-    for (let end = start + restMs; Date.now() < Math.min(end, start + MAX_REST_MS); await delay(1000)) {
+    let end = start + restMs;
+    for (; Date.now() < Math.min(end, start + MAX_REST_MS); await delay(1000)) {
       // A node can die of a fault after it is undone. In production, a supervisor restarts it too.
-      await this.#network.processes.startAll();
+      await this.#network.processes.startAll().catch(console.log);
       const harmed = this.#clients.calls.findLast(
         (call) => call.tag === 'load' && (hasFailed(call) || durationOf(call) > SLOW_CALL_MS),
       );
       end = Math.max(end, Date.parse(harmed?.client.proposed ?? this.#loadFrom) + restMs);
     }
+    return Date.now() >= end;
   }
 
   async save(): Promise<void> {
-    await this.#saveBlocks();
+    const { layout } = this.#network.context;
+    await Promise.all(layout.channels.map(({ name }) => this.#saveBlocks(name).catch(console.log)));
+    writeFileSync(join(this.#folder, METRICS_FILE), gzipSync(this.#scraper.dump(), { level: 1 }));
     const notes: Notes = {
       seed: this.#seed,
       release: this.#network.options.go?.release ?? 'FTL',
       loadFrom: this.#loadFrom,
-      nodes: [...ORDERERS, ...PEERS].map((name) => ({
+      nodes: nodesOf(layout).map(({ host: name }) => ({
         name,
         mspId: `${organizationOf(name)}MSP`,
         log: this.#saveLog(name),
@@ -130,20 +163,20 @@ class Recorder {
     return name;
   }
 
-  async #saveBlocks(): Promise<void> {
+  async #saveBlocks(channelId: string): Promise<void> {
     const { connections } = this.#network.context;
     const organization = connections.organization('Org1');
     const blocks = deliverBlocks({
       service: 'peer',
       client: connections.peer(organization, organization.peers[0] as PeerLayout),
       signer: connections.signer(organization, 'Admin'),
-      channelId: CHANNEL,
-      from: this.#lastBlock,
+      channelId,
+      from: this.#lastBlocks.get(channelId) ?? 0,
       to: 'newest',
     });
     for await (const { number, bytes } of blocks) {
-      writeFileSync(join(this.#folder, 'blocks', `${CHANNEL}_${number}.block`), bytes);
-      this.#lastBlock = number;
+      writeFileSync(join(this.#folder, 'blocks', `${channelId}_${number}.block`), bytes);
+      this.#lastBlocks.set(channelId, number);
     }
   }
 }

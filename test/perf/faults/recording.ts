@@ -3,10 +3,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
+export const METRICS_FILE = 'metrics.om.gz';
+
 /** A client's record of one call. */
 export interface Call {
   readonly txId: string;
   readonly gateway: string;
+  readonly channel?: string;
+  readonly chaincode?: string;
   readonly function: string;
   /** Only `load` can be harmed. `burst` is itself a fault, and `ordinary-error` fails in a healthy network too. */
   readonly tag: 'seed' | 'load' | 'burst' | 'ordinary-error';
@@ -30,6 +34,10 @@ export interface Place {
   readonly key?: string;
   /** The MSP ID of the party at fault, if no node is at fault. */
   readonly party?: string;
+  /** The fault is confined to this channel. */
+  readonly channel?: string;
+  /** A regular expression for what a correct diagnosis names if no node is at fault. */
+  readonly subject?: string;
 }
 
 /** A fault that the recorder injected. */
@@ -59,6 +67,12 @@ export interface Fault extends Injection {
   readonly harm: boolean;
   /** A regular expression. An incident names the cause correctly if its title and cause match it. */
   readonly words: string | null;
+  /** A regular expression for a title, a line break and a cause. What matches it is false. */
+  readonly untrue?: string | undefined;
+  /** A regular expression for the clue that gives the fault away. */
+  readonly decisive?: string | undefined;
+  /** When the first harmed call began. Only recordings of a production network have this field. */
+  readonly firstHarm?: string | null;
   /** For each MSP ID, whether its clients were harmed. */
   readonly seenBy: Readonly<Record<string, boolean>>;
   /** The IDs of the harmed calls, by effect. The IDs under `no_trace` appear in no log and no block. */
@@ -68,7 +82,7 @@ export interface Fault extends Injection {
 /** `expected.json` */
 export interface Expected extends Pick<Notes, 'loadFrom' | 'nodes'> {
   readonly channel: string;
-  readonly healthyMedianMs: { readonly query: number; readonly submit: number };
+  readonly healthyMedianMs: Readonly<Record<string, number>>;
   /** IDs of harmed calls that no fault accounts for, as on a busy machine. */
   readonly harmedWithoutFault: readonly string[];
   readonly transactions: readonly (Call & { readonly state: string })[];
@@ -81,7 +95,7 @@ export const durationOf = ({ client }: Call): number => Date.parse(client.done ?
 export const hasFailed = ({ client: { saw } }: Call): boolean =>
   saw !== undefined && saw !== 'VALID' && saw !== 'QUERY_OK';
 
-export const isQuery = (name: string): boolean => name === 'ReadAsset' || name === 'ListAssets';
+export const isQuery = (name: string): boolean => /^(Read|List|Find)/.test(name);
 
 export const readJson = (folder: string, file: string): unknown => JSON.parse(readFileSync(join(folder, file), 'utf8'));
 

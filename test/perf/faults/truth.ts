@@ -34,11 +34,11 @@ export function attributeHarm({ calls, injections }: Pick<Notes, 'calls' | 'inje
   const faults = injections.filter(({ kind }) => scenarioOf(kind).words !== null);
   const load = calls.filter(({ tag }) => tag === 'load');
   const healthy = load.filter((call) => !hasFailed(call) && !faults.some(({ from, to }) => overlaps(call, from, to)));
-  const medianOf = (query: boolean): number =>
-    median(healthy.filter((call) => isQuery(call.function) === query).map(durationOf)) ?? NaN;
-  const healthyMedianMs = { query: medianOf(true), submit: medianOf(false) };
+  const healthyMedianMs = Object.fromEntries(
+    [...Map.groupBy(healthy, classOf)].map(([name, some]) => [name, median(some.map(durationOf)) ?? NaN]),
+  );
   const harmed = load.filter((call) => {
-    const usual = healthyMedianMs[isQuery(call.function) ? 'query' : 'submit'];
+    const usual = healthyMedianMs[classOf(call)] ?? NaN;
     return hasFailed(call) || durationOf(call) > Math.max(SLOW_FACTOR * usual, usual + SLOW_BY_MS);
   });
   const owners = new Map<Call, Injection>();
@@ -52,6 +52,11 @@ export function attributeHarm({ calls, injections }: Pick<Notes, 'calls' | 'inje
     }
   }
   return { healthyMedianMs, calls: Map.groupBy(harmed, (call) => owners.get(call) ?? null) };
+}
+
+/** Calls of one class take about the same time. */
+function classOf({ channel = CHANNEL, function: name }: Call): string {
+  return `${channel === CHANNEL ? '' : `${channel} `}${isQuery(name) ? 'query' : 'submit'}`;
 }
 
 /** A fault with its own client error ranks last, so it takes its calls from the fault that it overlaps. */
@@ -108,7 +113,7 @@ export function writeTruth(folder: string): void {
   };
   const harm = attributeHarm(notes);
   const faultOf = (injection: Injection): Fault => {
-    const { words, clientError } = scenarioOf(injection.kind);
+    const { words, untrue, decisive, consensus, clientError } = scenarioOf(injection.kind);
     const calls = harm.calls.get(injection) ?? [];
     const refused = notes.calls.filter(
       (call) => call.tag === 'burst' && hasFailed(call) && overlaps(call, injection.from, injection.to),
@@ -122,6 +127,11 @@ export function writeTruth(folder: string): void {
       quiet: words === null,
       harm: victims.size > 0,
       words: words?.source ?? null,
+      ...(consensus && {
+        untrue: untrue?.source,
+        decisive: decisive?.source,
+        firstHarm: calls[0]?.client.proposed ?? null,
+      }),
       seenBy: Object.fromEntries(ORGANIZATIONS.map((name) => [`${name}MSP`, victims.has(name)])),
       affected: Object.fromEntries([...Map.groupBy(calls, effectOf)].map(([effect, some]) => [effect, idsOf(some)])),
     };

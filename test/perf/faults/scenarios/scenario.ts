@@ -3,6 +3,7 @@ import type { Clients } from '../clients.ts';
 import type { Draw } from '../draw.ts';
 import type { FaultNetwork } from '../network.ts';
 import type { Place } from '../recording.ts';
+import type { Consensus } from '../topology.ts';
 
 export interface ScenarioContext {
   readonly network: FaultNetwork;
@@ -10,6 +11,7 @@ export interface ScenarioContext {
   readonly draw: Draw;
   /** Notes a step for the reader of the recording. */
   readonly note: (what: string) => void;
+  readonly durationMs: number;
   /** Waits until the drawn duration is over. */
   readonly hold: () => Promise<void>;
   /** Repeats an action until the drawn duration is over. */
@@ -25,6 +27,14 @@ export interface Scenario {
   readonly falseTitle?: RegExp;
   /** An incident names the cause correctly if its title and cause match this. Null for maintenance. */
   readonly words: RegExp | null;
+  /** Set for scenarios of the production network. */
+  readonly consensus?: Consensus;
+  /** Matches false statements in a title, a line break and a cause. */
+  readonly untrue?: RegExp;
+  /** Matches the clue that gives the fault away. */
+  readonly decisive?: RegExp;
+  /** The fault cannot be undone, so the recording ends with it. */
+  readonly isFinal?: boolean;
   /** The error that each harmed client sees. Only a fault with such an error may overlap another, because its calls are recognisable. */
   readonly clientError?: RegExp;
   /** Without this program on PATH, the scenario is not drawn. */

@@ -85,11 +85,13 @@ function arrivalTimes(records: readonly StoredRecord[]): (one: StoredRecord) => 
     .filter(({ record }) => record.ftl.point === 'gossip.commit')
     .toSorted((a, b) => timeOf(a) - timeOf(b));
   return (one) => {
-    const { point, block } = one.record.ftl;
+    const { point, block, channel } = one.record.ftl;
     if (POINTS[point].writtenBy !== 'block source') {
       return timeOf(one);
     }
-    const commit = commits.find(({ record }) => (record.ftl.block?.number ?? 0) >= (block?.number ?? 0));
+    const commit = commits.find(
+      ({ record }) => record.ftl.channel === channel && (record.ftl.block?.number ?? 0) >= (block?.number ?? 0),
+    );
     return commit === undefined ? Infinity : timeOf(commit);
   };
 }
@@ -131,6 +133,9 @@ function diagnosisOf(incident: Incident, txIds: readonly string[]): Diagnosis {
     parties: [...new Set(parties.filter((one) => one !== null))],
     title: english(incident.title),
     cause: english(incident.cause),
+    channel: incident.channel,
+    remedy: english(incident.remedy),
+    clues: (incident.clues ?? []).map(({ text }) => english(text)),
     txIds,
   };
 }

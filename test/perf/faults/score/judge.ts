@@ -22,6 +22,9 @@ export interface Diagnosis {
   readonly parties: readonly string[];
   readonly title: string;
   readonly cause: string;
+  readonly channel?: string | null;
+  readonly remedy?: string;
+  readonly clues?: readonly string[];
   readonly txIds: readonly string[];
 }
 
@@ -32,6 +35,8 @@ export interface FaultScore {
   /** Only the first diagnosis is judged for place and cause. */
   readonly diagnoses: readonly Diagnosis[];
   readonly isPlaced: boolean;
+  /** Whether the decisive evidence is among the first clues. Absent if the truth names no such evidence. */
+  readonly hasClue?: boolean;
   readonly cause: 'right' | 'suspected' | 'not named';
   readonly wrong: readonly Diagnosis[];
   /** When the first harmed call ended. */
@@ -46,11 +51,11 @@ export interface Score {
   readonly neutral: readonly Diagnosis[];
 }
 
-const nodesOf = ({ node }: Fault): readonly string[] => [node ?? []].flat();
+export const nodesOf = ({ node }: Fault): readonly string[] => [node ?? []].flat();
 const mspOf = (host: string): string => `${organizationOf(host)}MSP`;
 const partiesOf = (fault: Fault): string[] => (fault.party === undefined ? nodesOf(fault).map(mspOf) : [fault.party]);
 const textOf = ({ title, cause }: Diagnosis): string => `${title}. ${cause}`;
-const harmedBy = cached(({ affected }: Fault) => Object.values(affected).flat());
+export const harmedBy = cached(({ affected }: Fault) => Object.values(affected).flat());
 const shortIdsOf = cached((txIds: readonly string[]) => new Set(txIds.map(shortId)));
 
 /** Caches a result per object, because a replay compares each incident with each fault at each step. */
@@ -59,12 +64,22 @@ function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: 
   return (key) => known.get(key) ?? known.set(key, compute(key)).get(key)!;
 }
 
-function beginsIn(diagnosis: Diagnosis, from: string, to = from): boolean {
+export function beginsIn(diagnosis: Diagnosis, from: string, to = from): boolean {
   return diagnosis.from >= Date.parse(from) - TOLERANCE_MS && diagnosis.from <= Date.parse(to) + TOLERANCE_MS;
 }
 
-function countTied(diagnoses: readonly Diagnosis[], txIds: readonly string[]): number {
+export function countTied(diagnoses: readonly Diagnosis[], txIds: readonly string[]): number {
   return new Set(diagnoses.flatMap((one) => Array.from(shortIdsOf(one.txIds).intersection(shortIdsOf(txIds))))).size;
+}
+
+/** The main incident of a fault comes first. It lists most of the harmed transactions. */
+export function rankedBy(txIds: readonly string[], diagnoses: readonly Diagnosis[]): Diagnosis[] {
+  return diagnoses.toSorted(
+    (a, b) =>
+      countTied([b], txIds) - countTied([a], txIds) ||
+      Number(a.severity === 'warning') - Number(b.severity === 'warning') ||
+      a.from - b.from,
+  );
 }
 
 /** The truth of one recording, for one view. */
@@ -130,12 +145,7 @@ export class Judge {
     const traceable = harmed
       .map(({ txId }) => txId)
       .filter((txId) => fault.affected['no_trace']?.includes(txId) !== true);
-    const diagnoses = own.toSorted(
-      (a, b) =>
-        countTied([b], traceable) - countTied([a], traceable) ||
-        Number(a.severity === 'warning') - Number(b.severity === 'warning') ||
-        a.from - b.from,
-    );
+    const diagnoses = rankedBy(traceable, own);
     const [main] = diagnoses;
     const ends = harmed.map(({ client }) => client.done ?? client.proposed);
     return {

@@ -30,7 +30,7 @@ export interface Replayed {
 }
 
 export async function judgeReplay(
-  judge: Judge,
+  judge: Pick<Judge, 'score'>,
   steps: AsyncIterable<Step> | Iterable<Step>,
   imported: readonly Diagnosis[],
 ): Promise<Replayed> {

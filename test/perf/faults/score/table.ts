@@ -61,9 +61,43 @@ function column(results: readonly Result[]): Record<string, string | number> {
   };
 }
 
+function productionColumn(results: readonly Result[]): Record<string, string | number> {
+  const all = results.flatMap(({ faults }) => faults);
+  const harmful = all.filter(({ counts }) => counts);
+  const noticed = harmful.filter(({ diagnoses }) => diagnoses.length > 0);
+  const replays = results.flatMap(({ replayed }) => replayed ?? []);
+  const among = (some: readonly FaultScore[], test: (one: FaultScore) => boolean): string =>
+    share(some.filter(test).length, some.length);
+  const pages = (fault: FaultScore['fault'] | null): number =>
+    replays.flatMap((one) => one.notifications.get(fault) ?? []).length;
+  const paged = harmful.map(({ fault }) => pages(fault)).filter((count) => count > 0);
+  return {
+    noticed: share(noticed.length, harmful.length),
+    'right place': among(harmful, ({ isPlaced }) => isPlaced),
+    'decisive evidence among the first three clues': among(
+      harmful.filter(({ hasClue }) => hasClue !== undefined),
+      ({ hasClue }) => hasClue === true,
+    ),
+    'right cause, stated or as the first suspicion': among(harmful, ({ cause }) => cause !== 'not named'),
+    'faults with a false statement': among(all, ({ wrong }) => wrong.length > 0),
+    'incidents for one noticed fault': mean(noticed.map(({ diagnoses }) => diagnoses.length)),
+    'errors, warnings without a fault': bySeverity(results.flatMap(({ falseAlarms }) => falseAlarms)),
+    ...(replays.length > 0 && {
+      'replay: faults that paged': share(paged.length, harmful.length),
+      'replay: pages for one such fault': mean(paged),
+      'replay: pages without a fault': pages(null),
+      'replay: incidents with a false statement': replays.reduce((total, { wrong }) => total + wrong.size, 0),
+    }),
+  };
+}
+
+function mean(counts: readonly number[]): string {
+  return counts.length === 0 ? '–' : (counts.reduce((a, b) => a + b) / counts.length).toFixed(2);
+}
+
 /** Markdown, with one column for each view. */
-export function tableOf(byView: ReadonlyMap<string, readonly Result[]>): string {
-  const columns = [...byView.values()].map(column);
+export function tableOf(byView: ReadonlyMap<string, readonly Result[]>, isProduction: boolean): string {
+  const columns = [...byView.values()].map(isProduction ? productionColumn : column);
   const head = ['', ...byView.keys()];
   const rows = Object.keys(columns[0] ?? {}).map((name) => [name].concat(columns.map((one) => String(one[name]))));
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
