@@ -1,6 +1,7 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ApiError, changeJson, getJson, paths } from '../shared/api/client.ts';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
 import type { Account, OpenSession, Token } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 
 /** First element of the keys of all queries here. */
 const KEY = 'accounts';
@@ -8,27 +9,17 @@ const KEY = 'accounts';
 const AGAIN_MS = 30_000;
 
 export function useAccounts() {
-  return useQuery<{ readonly items: readonly Account[] }, ApiError>({
-    queryKey: [KEY, 'list'],
-    queryFn: ({ signal }) => getJson(paths.accounts(), signal),
-    refetchInterval: AGAIN_MS,
-  });
+  return useApi<{ readonly items: readonly Account[] }>([KEY, 'list'], paths.accounts, { refetchInterval: AGAIN_MS });
 }
 
 /** The user's tokens; for administrators, the tokens of all accounts. */
 export function useTokens() {
-  return useQuery<{ readonly items: readonly Token[] }, ApiError>({
-    queryKey: [KEY, 'tokens'],
-    queryFn: ({ signal }) => getJson(paths.tokens(), signal),
-    refetchInterval: AGAIN_MS,
-  });
+  return useApi<{ readonly items: readonly Token[] }>([KEY, 'tokens'], paths.tokens, { refetchInterval: AGAIN_MS });
 }
 
 /** The sessions of all users. Only administrators get them. */
 export function useSessions() {
-  return useQuery<{ readonly items: readonly OpenSession[] }, ApiError>({
-    queryKey: [KEY, 'sessions'],
-    queryFn: ({ signal }) => getJson(paths.sessions(), signal),
+  return useApi<{ readonly items: readonly OpenSession[] }>([KEY, 'sessions'], paths.sessions, {
     refetchInterval: AGAIN_MS,
   });
 }

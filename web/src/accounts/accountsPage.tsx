@@ -1,9 +1,9 @@
-import { Button, Skeleton } from 'antd';
+import { Button } from 'antd';
 import { useState } from 'react';
 import type { Account } from '../shared/api/types.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { ErrorNotice } from '../shared/parts/states.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
 import { AccountPage } from '../shared/session/accountPage.tsx';
 import { limitWords } from '../shared/session/limitWords.ts';
 import { sessionTexts } from '../shared/session/texts.ts';
@@ -30,11 +30,7 @@ function Accounts({ ownName }: { readonly ownName: string }) {
   const accounts = useAccounts();
   const [open, setOpen] = useState<{ readonly name: string | null } | null>(null);
   if (accounts.data === undefined) {
-    return accounts.isError ? (
-      <ErrorNotice error={accounts.error} onRetry={() => void accounts.refetch()} />
-    ) : (
-      <Skeleton active className="panel pad" />
-    );
+    return <PendingPage query={accounts} />;
   }
   const { items } = accounts.data;
   const administrators = items.filter(({ role, isDisabled }) => role === 'administrator' && !isDisabled);

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import type { Language } from '#trace/texts/text.ts';
 import { currentLanguage, LANGUAGES, TAGS } from '../shared/i18n/i18n.ts';
 import { runbookTitle } from '../shared/model/alertTitles.ts';
 import { Notice } from '../shared/parts/states.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { loadRunbook } from './model/runbookFiles.ts';
 import { type Block, type Inline, readRunbook } from './model/runbook.ts';
 import { alertsTexts } from './texts.ts';
@@ -23,9 +23,7 @@ export function RunbookPage() {
     queryFn: () => loadRunbook(name, language),
     staleTime: Infinity,
   });
-  useEffect(() => {
-    document.title = `FTL: ${name}`;
-  }, [name]);
+  usePageTitle(`FTL: ${name}`);
   if (runbook.isPending) {
     return <Skeleton active className="panel pad" paragraph={{ rows: 10 }} />;
   }

@@ -1,11 +1,11 @@
-import { Button, Input, Segmented, Select, Skeleton } from 'antd';
+import { Button, Input, Segmented, Select } from 'antd';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import type { RegisterKind, RegisterState } from '../shared/api/types.ts';
 import { withKind } from '../shared/model/kindParameter.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
-import { ErrorNotice } from '../shared/parts/states.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import './audit.css';
 import { AddForm } from './addForm.tsx';
@@ -45,11 +45,7 @@ const KINDS_TEXTS = {
 export function AuditPage() {
   const register = useRegister();
   if (register.data === undefined) {
-    return register.isError ? (
-      <ErrorNotice error={register.error} onRetry={() => void register.refetch()} />
-    ) : (
-      <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
-    );
+    return <PendingPage query={register} paragraph={{ rows: 8 }} />;
   }
   return (
     <>

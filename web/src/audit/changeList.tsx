@@ -1,7 +1,6 @@
-import { Skeleton } from 'antd';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { MoreRows, useShownRows } from './moreRows.tsx';
 import { useRegisterChanges } from './registerQueries.ts';
 import { auditTexts } from './texts.ts';
@@ -12,11 +11,7 @@ export function ChangeList() {
   const changes = useRegisterChanges();
   const { shown, isPart, showAll } = useShownRows(changes.data?.items ?? []);
   if (changes.data === undefined) {
-    return changes.isError ? (
-      <InlineError error={changes.error} onRetry={() => void changes.refetch()} />
-    ) : (
-      <Skeleton active className="pad" title={false} paragraph={{ rows: 3 }} />
-    );
+    return <PendingPart query={changes} className="pad" paragraph={{ rows: 3 }} />;
   }
   if (shown.length === 0) {
     return <p className="pad">{text('noneChanges')}</p>;

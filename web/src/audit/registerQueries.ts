@@ -1,25 +1,18 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ApiError, changeJson, getJson, paths } from '../shared/api/client.ts';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ApiError, changeJson, paths } from '../shared/api/client.ts';
 import { SELDOM } from '../shared/api/monitoring.ts';
 import type { RegisterChangeList, RegisterKind, RegisterState } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import type { NewItem } from './model/registerItem.ts';
 
 const KEY = 'register';
 
 export function useRegister() {
-  return useQuery<RegisterState, ApiError>({
-    queryKey: [KEY],
-    queryFn: ({ signal }) => getJson<RegisterState>(paths.register(), signal),
-    meta: SELDOM,
-  });
+  return useApi<RegisterState>([KEY], paths.register, { meta: SELDOM });
 }
 
 export function useRegisterChanges() {
-  return useQuery<RegisterChangeList, ApiError>({
-    queryKey: [KEY, 'changes'],
-    queryFn: ({ signal }) => getJson<RegisterChangeList>(paths.registerChanges(), signal),
-    meta: SELDOM,
-  });
+  return useApi<RegisterChangeList>([KEY, 'changes'], paths.registerChanges, { meta: SELDOM });
 }
 
 export type RegisterUpdate =

@@ -1,7 +1,6 @@
-import { Skeleton } from 'antd';
 import { Link, useLocation, useSearchParams } from 'react-router';
-import { ErrorNotice } from '../shared/parts/states.tsx';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
 import { AccountPage } from '../shared/session/accountPage.tsx';
 import './auditTrail.css';
 import { ChainStatus } from './chainStatus.tsx';
@@ -36,11 +35,7 @@ function Entries() {
   const before = /^\d{1,15}$/.exec(params.get('before') ?? '')?.[0];
   const trail = useTrail({ ...filter, ...(before !== undefined && { cursor: before }) });
   if (trail.data === undefined) {
-    return trail.isError ? (
-      <ErrorNotice error={trail.error} onRetry={() => void trail.refetch()} />
-    ) : (
-      <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
-    );
+    return <PendingPage query={trail} paragraph={{ rows: 8 }} />;
   }
   const { items, next } = trail.data;
   return (

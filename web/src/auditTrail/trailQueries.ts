@@ -1,13 +1,12 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { keepPreviousData } from '@tanstack/react-query';
+import { paths } from '../shared/api/client.ts';
 import type { AuditTrailCheck, AuditTrailPage, AuditTrailQuery } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 
 const AGAIN_MS = 30_000;
 
 export function useTrail(query: AuditTrailQuery) {
-  return useQuery<AuditTrailPage, ApiError>({
-    queryKey: ['auditTrail', query],
-    queryFn: ({ signal }) => getJson<AuditTrailPage>(paths.auditTrail(query), signal),
+  return useApi<AuditTrailPage>(['auditTrail', query], () => paths.auditTrail(query), {
     placeholderData: keepPreviousData,
     refetchInterval: AGAIN_MS,
   });
@@ -15,9 +14,5 @@ export function useTrail(query: AuditTrailQuery) {
 
 /** This query reads the whole trail, so it runs only once. */
 export function useTrailCheck() {
-  return useQuery<AuditTrailCheck, ApiError>({
-    queryKey: ['auditTrailCheck'],
-    queryFn: ({ signal }) => getJson<AuditTrailCheck>(paths.auditTrailCheck(), signal),
-    staleTime: Infinity,
-  });
+  return useApi<AuditTrailCheck>(['auditTrailCheck'], paths.auditTrailCheck, { staleTime: Infinity });
 }

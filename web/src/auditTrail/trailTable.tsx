@@ -1,6 +1,7 @@
 import type { AuditEntry } from '../shared/api/types.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { auditTrailTexts } from './texts.ts';
 
 const BAD: ReadonlySet<AuditEntry['action']> = new Set(['refused', 'sign_in_failed']);
@@ -10,15 +11,7 @@ export function TrailTable({ entries }: { readonly entries: readonly AuditEntry[
   const text = auditTrailTexts.useText();
   return (
     <table className="account-table">
-      <thead>
-        <tr>
-          <th scope="col">{text('time')}</th>
-          <th scope="col">{text('who')}</th>
-          <th scope="col">{text('action')}</th>
-          <th scope="col">{text('what')}</th>
-          <th scope="col">{text('client')}</th>
-        </tr>
-      </thead>
+      <TableHead columns={['time', 'who', 'action', 'what', 'client']} text={text} />
       <tbody>
         {entries.map((entry) => (
           <Row key={entry.seq} entry={entry} />

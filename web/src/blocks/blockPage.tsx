@@ -1,5 +1,4 @@
 import { Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import { blockPath, blocksPath } from '../shared/model/paths.ts';
@@ -7,6 +6,7 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { BftFacts } from './bftFacts.tsx';
 import { BlockHeader, BlockNavigation } from './blockHeader.tsx';
 import { useBlock, useBlockUpdates } from './blockQueries.ts';
@@ -25,9 +25,7 @@ export function BlockPage() {
   const text = blockTexts.useText();
   const { channel = '', number: asked = '' } = useParams();
   const number = /^\d{1,15}$/.test(asked) ? Number(asked) : null;
-  useEffect(() => {
-    document.title = text('title', { number: asked, channel });
-  }, [text, asked, channel]);
+  usePageTitle(text('title', { number: asked, channel }));
   if (number === null) {
     return (
       <Notice symbol="∅" title={text('noNumber', { text: userText(asked) })}>

@@ -2,6 +2,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { BlockDetails, BlockList, TraceList, TraceSummary } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { useTraceEvents } from '../shared/live/useTraceEvents.ts';
 
 /** Milliseconds between requests for a block that no record mentions yet, or that peers may still commit. */
@@ -9,9 +10,7 @@ const AWAIT_MS = 5000;
 const PAGE = 1000;
 
 export function useBlock(channel: string, number: number | null) {
-  return useQuery<BlockDetails, ApiError>({
-    queryKey: ['block', 'details', channel, number],
-    queryFn: ({ signal }) => getJson<BlockDetails>(paths.block(channel, number ?? 0), signal),
+  return useApi<BlockDetails>(['block', 'details', channel, number], () => paths.block(channel, number ?? 0), {
     enabled: number !== null,
     refetchInterval: ({ state: { data, error } }) =>
       error?.status === 404 || (data?.settlesAt ?? null) !== null ? AWAIT_MS : false,
@@ -22,11 +21,13 @@ export const BLOCKS_PER_PAGE = 50;
 
 /** @param before shows only blocks with lower numbers */
 export function useBlocks(channel: string, before: number | null) {
-  return useQuery<BlockList, ApiError>({
-    queryKey: ['blocks', channel, before],
-    queryFn: ({ signal }) => getJson<BlockList>(paths.blocks({ channel, before, limit: BLOCKS_PER_PAGE }), signal),
-    refetchInterval: ({ state: { data } }) => (data?.items.some((one) => one.settlesAt !== null) ? AWAIT_MS : false),
-  });
+  return useApi<BlockList>(
+    ['blocks', channel, before],
+    () => paths.blocks({ channel, before, limit: BLOCKS_PER_PAGE }),
+    {
+      refetchInterval: ({ state: { data } }) => (data?.items.some((one) => one.settlesAt !== null) ? AWAIT_MS : false),
+    },
+  );
 }
 
 /** Summaries of the block's transactions, with function and creator, which the block itself does not list. */

@@ -1,4 +1,3 @@
-import { Skeleton } from 'antd';
 import { useState } from 'react';
 import { Link, Navigate, useParams, useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
@@ -10,7 +9,7 @@ import { blockPath, blocksPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
-import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
+import { Notice, PendingPage } from '../shared/parts/states.tsx';
 import { BLOCKS_PER_PAGE, useBlocks } from './blockQueries.ts';
 import { GoToBlock } from './goToBlock.tsx';
 import { contradictionsOf } from './model/contradictions.ts';
@@ -26,11 +25,7 @@ import './blocks.css';
 export function AllBlocksPage() {
   const channels = useChannels();
   if (channels.data === undefined) {
-    return channels.isError ? (
-      <ErrorNotice error={channels.error} onRetry={() => void channels.refetch()} />
-    ) : (
-      <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
-    );
+    return <PendingPage query={channels} paragraph={{ rows: 8 }} />;
   }
   const [busiest] = channels.data.items
     .filter(({ channel }) => channel !== '')
@@ -61,11 +56,7 @@ export function BlocksPage() {
         <InlineError error={blocks.error} onRetry={() => void blocks.refetch()} />
       )}
       {blocks.data === undefined ? (
-        blocks.isError ? (
-          <ErrorNotice error={blocks.error} onRetry={() => void blocks.refetch()} />
-        ) : (
-          <Skeleton active className="panel pad" title={false} paragraph={{ rows: 12, width: '100%' }} />
-        )
+        <PendingPage query={blocks} title={false} paragraph={{ rows: 12, width: '100%' }} />
       ) : blocks.data.items.length === 0 ? (
         unread === null ? (
           <NoBlocks />

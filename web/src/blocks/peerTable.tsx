@@ -3,6 +3,7 @@ import type { BlockDetails } from '../shared/api/types.ts';
 import { displayNames } from '../shared/model/names.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { commitHashes, type Delivery, hasOneFirst, type PeerRow, peerRows } from './model/peerRows.ts';
 import { blockTexts } from './texts.ts';
 
@@ -43,16 +44,10 @@ export function PeerTable({ block }: { readonly block: BlockDetails }) {
       ) : (
         <div className="table-scroll">
           <table className="plain-table peers">
-            <thead>
-              <tr>
-                <th>{text('peer')}</th>
-                <th>{text('receivedFrom')}</th>
-                <th>{text('received')}</th>
-                <th>{text('committed')}</th>
-                <th>{text('afterFirst')}</th>
-                <th>{text('commitHash')}</th>
-              </tr>
-            </thead>
+            <TableHead
+              columns={['peer', 'receivedFrom', 'received', 'committed', 'afterFirst', 'commitHash']}
+              text={text}
+            />
             <tbody>
               {rows.map((row) => (
                 <tr key={row.peer} data-peer={row.peer}>

@@ -1,5 +1,5 @@
 import { Button, Skeleton } from 'antd';
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
 import { useLeaders } from '../shared/api/leaders.ts';
 import { useHealthNow, useNodes } from '../shared/api/monitoring.ts';
@@ -13,6 +13,7 @@ import { formatDateTime, isoOf } from '../shared/model/time.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, NothingYet, Notice, ParameterIssues } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { CallTable } from './callTable.tsx';
@@ -58,9 +59,7 @@ export function NetworkPage() {
   const range = readNetworkRange(params);
   const newest = useNewest(channel === null ? {} : { channel, strict: true });
   const now = useNow(5000);
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   const put = usePutAddress();
 
   if (newest.data === undefined) {

@@ -1,9 +1,9 @@
-import { Segmented, Skeleton } from 'antd';
+import { Segmented } from 'antd';
 import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { type RuleUpdate, useRuleChanges } from '../shared/api/ruleChanges.ts';
 import { formatDay, isoOf } from '../shared/model/time.ts';
-import { ErrorNotice } from '../shared/parts/states.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow } from '../shared/range/pageRange.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
@@ -48,11 +48,7 @@ export function ChangesPage() {
     ...(choice.own !== null && { to: isoOf(choice.own.to) }),
   });
   if (changes.data === undefined) {
-    return changes.error === null ? (
-      <Skeleton active className="panel pad" paragraph={{ rows: 6 }} />
-    ) : (
-      <ErrorNotice error={changes.error} onRetry={() => void changes.refetch()} />
-    );
+    return <PendingPage query={changes} paragraph={{ rows: 6 }} />;
   }
   const { items } = changes.data;
   const offered = FILTERS.filter((one) => matching(items, one).length > 0);

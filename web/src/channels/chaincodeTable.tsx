@@ -4,6 +4,7 @@ import { blockPath, searchPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { Policy } from './policy.tsx';
 import { channelTexts } from './texts.ts';
 
@@ -22,15 +23,7 @@ export function ChaincodeTable({ channel, chaincodes, members }: Props) {
   return (
     <div className="table-scroll">
       <table className="plain-table">
-        <thead>
-          <tr>
-            <th>{text('chaincode')}</th>
-            <th>{text('version')}</th>
-            <th>{text('sequence')}</th>
-            <th>{text('endorsementPolicy')}</th>
-            <th>{text('since')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['chaincode', 'version', 'sequence', 'endorsementPolicy', 'since']} text={text} />
         <tbody>
           {chaincodes.flatMap(({ name, definitions }) =>
             definitions.map(({ sequence, version, endorsementPolicy, block, at }, age) => (

@@ -1,12 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { paths } from '../shared/api/client.ts';
 import type { ChannelDetails } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 
 // The first part of a query key determines which live notices refetch the query (live/liveUpdates.tsx).
 
 export function useChannel(channel: string) {
-  return useQuery<ChannelDetails, ApiError>({
-    queryKey: ['channels', channel],
-    queryFn: ({ signal }) => getJson<ChannelDetails>(paths.channel(channel), signal),
-  });
+  return useApi<ChannelDetails>(['channels', channel], () => paths.channel(channel));
 }

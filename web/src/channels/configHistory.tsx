@@ -1,4 +1,3 @@
-import { Skeleton } from 'antd';
 import { Fragment } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { tracePath } from '../shared/api/client.ts';
@@ -10,7 +9,7 @@ import { commonName, displayNames, mspOf } from '../shared/model/names.ts';
 import { blockPath, channelPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { useLimits } from '../shared/session/useSession.ts';
 import { channelTexts } from './texts.ts';
 
@@ -24,11 +23,7 @@ export function ConfigHistory({ channel }: { readonly channel: string }) {
   const before = /^\d{1,15}$/.test(asked) ? Number(asked) : null;
   const updates = useConfigUpdates(channel, before);
   if (updates.data === undefined) {
-    return updates.isError ? (
-      <InlineError error={updates.error} onRetry={() => void updates.refetch()} />
-    ) : (
-      <Skeleton active className="pad" title={false} paragraph={{ rows: 3 }} />
-    );
+    return <PendingPart query={updates} className="pad" paragraph={{ rows: 3 }} />;
   }
   const { items, next } = updates.data;
   if (items.length === 0) {

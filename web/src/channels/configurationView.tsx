@@ -5,6 +5,7 @@ import { blockPath, organizationPath } from '../shared/model/paths.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { Policy } from './policy.tsx';
 import { channelTexts } from './texts.ts';
 
@@ -26,13 +27,7 @@ export function ConfigurationView({ configuration, channel }: Props) {
         <h2 id="h-organizations">{text('organizations')}</h2>
         <div className="table-scroll">
           <table className="plain-table">
-            <thead>
-              <tr>
-                <th>{text('organization')}</th>
-                <th>{text('anchorPeers')}</th>
-                <th>{text('endorsementPolicy')}</th>
-              </tr>
-            </thead>
+            <TableHead columns={['organization', 'anchorPeers', 'endorsementPolicy']} text={text} />
             <tbody>
               {members.map((one) => (
                 <tr key={one.msp}>

@@ -4,6 +4,7 @@ import { displayNames } from '../shared/model/names.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { channelTexts } from './texts.ts';
 
 type Peer = LedgerComparison['peers'][number];
@@ -19,14 +20,7 @@ export function LedgerTable({ ledgers }: { readonly ledgers: LedgerComparison })
   return (
     <div className="table-scroll">
       <table className="plain-table">
-        <thead>
-          <tr>
-            <th>{text('peer')}</th>
-            <th>{text('lastBlock')}</th>
-            <th>{text('progress')}</th>
-            <th>{text('ledger')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['peer', 'lastBlock', 'progress', 'ledger']} text={text} />
         <tbody>
           {peers.map((peer) => (
             <tr key={peer.id} data-peer={peer.id}>

@@ -1,7 +1,8 @@
-import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
+import { queryOptions, useQueries } from '@tanstack/react-query';
 import { Button, Input, Skeleton } from 'antd';
-import { type FormEvent, useEffect, useState } from 'react';
+import { type FormEvent, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { useApi } from '../shared/api/useApi.ts';
 import { modelTexts } from '../shared/model/texts.ts';
 import { unassignedUs } from '#trace/figures.ts';
 import { DAY_MS } from '../../../base/timeUnits.ts';
@@ -14,8 +15,9 @@ import { readPasted } from '../shared/model/pasted.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
 import { formatDateTime, formatDuration, isoOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { InlineError, PendingPart } from '../shared/parts/inlineError.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import {
   calledOf,
   differs,
@@ -49,9 +51,7 @@ export function ComparePage() {
   const text = compareTexts.useText();
   const [params, setParams] = useSearchParams();
   const refs = params.getAll('tx').slice(0, MAX_COMPARED);
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
+  usePageTitle(`FTL: ${text('title')}`);
   const answers = useQueries({
     queries: refs.map((ref) => {
       const { channel, txId } = splitRef(ref);
@@ -141,21 +141,18 @@ function AddForm({ onAdd }: { readonly onAdd: (ref: string) => void }) {
 function Similar({ to, onAdd }: { readonly to: Trace; readonly onAdd: (ref: string) => void }) {
   const text = compareTexts.useText();
   const { channel, chaincode, function: name } = to;
-  const found = useQuery<TraceList, ApiError>({
-    queryKey: ['similar', channel, chaincode, name],
-    queryFn: ({ signal }) =>
-      getJson<TraceList>(
-        paths.traces({
-          channel,
-          state: 'valid',
-          limit: 2,
-          chaincode: chaincode ?? '',
-          ...(name === null ? {} : { function: name }),
-        }),
-        signal,
-      ),
-    enabled: chaincode !== null && channel !== '',
-  });
+  const found = useApi<TraceList>(
+    ['similar', channel, chaincode, name],
+    () =>
+      paths.traces({
+        channel,
+        state: 'valid',
+        limit: 2,
+        chaincode: chaincode ?? '',
+        ...(name === null ? {} : { function: name }),
+      }),
+    { enabled: chaincode !== null && channel !== '' },
+  );
   const other = found.data?.items.find(({ txId }) => txId !== to.txId);
   const called = calledOf(to);
   return other === undefined || called === null ? null : (
@@ -278,21 +275,17 @@ function SpeedOf({ trace }: { readonly trace: Trace }) {
   const began = Date.parse(trace.startedAt ?? '');
   const called = calledOf(trace);
   const isKnown = Number.isFinite(began) && called !== null && trace.channel !== '';
-  const around = useQuery<Statistics, ApiError>({
-    queryKey: ['statistics', 'function', trace.channel, began],
-    queryFn: ({ signal }) =>
-      getJson<Statistics>(
-        paths.statistics({
-          channel: trace.channel,
-          from: isoOf(began - DAY_MS),
-          to: isoOf(began + DAY_MS),
-          by: ['function'],
-        }),
-        signal,
-      ),
-    enabled: isKnown,
-    staleTime: 60_000,
-  });
+  const around = useApi<Statistics>(
+    ['statistics', 'function', trace.channel, began],
+    () =>
+      paths.statistics({
+        channel: trace.channel,
+        from: isoOf(began - DAY_MS),
+        to: isoOf(began + DAY_MS),
+        by: ['function'],
+      }),
+    { enabled: isKnown, staleTime: 60_000 },
+  );
   if (!isKnown) {
     return null;
   }
@@ -300,11 +293,7 @@ function SpeedOf({ trace }: { readonly trace: Trace }) {
     return <p>{text('notTimed', { id: shortTxId(trace.txId) })}</p>;
   }
   if (around.data === undefined) {
-    return around.error === null ? (
-      <Skeleton active title={false} paragraph={{ rows: 1 }} />
-    ) : (
-      <InlineError error={around.error} onRetry={() => void around.refetch()} />
-    );
+    return <PendingPart query={around} paragraph={{ rows: 1 }} />;
   }
   const { count, slow, figures } = speedOf(trace, around.data.breakdown?.function ?? []);
   const values = { id: shortTxId(trace.txId), called: userText(called), count };

@@ -5,6 +5,7 @@ import { useSearchParams } from 'react-router';
 import { problemText } from '../../../trace/search/problems.ts';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { Differences, LatencyMap, TraceListQuery } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { apiQuery, parseQuery } from '../shared/model/parseQuery.ts';
@@ -53,11 +54,7 @@ export function LatencyPage() {
   });
   const { map, conditions } = loaded.data ?? {};
   const path = selection && conditions && paths.differences({ ...conditions, ...selectionQuery(selection) });
-  const found = useQuery<Differences, ApiError>({
-    queryKey: ['differences', path],
-    queryFn: ({ signal }) => getJson(path ?? '', signal),
-    enabled: typeof path === 'string',
-  });
+  const found = useApi<Differences>(['differences', path], () => path ?? '', { enabled: typeof path === 'string' });
   const select = (next: Selection | null) => put({ select: next && writeSelection(next) });
   const choice = (own: Selection, label: string) => (
     <Button

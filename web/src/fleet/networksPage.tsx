@@ -1,15 +1,15 @@
-import { useQuery } from '@tanstack/react-query';
-import { Skeleton } from 'antd';
 import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { paths } from '../shared/api/client.ts';
 import type { NetworkList } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { enterNetwork } from '../shared/fleet/networkAddress.ts';
 import { serverQueries } from '../shared/fleet/useNetworks.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
-import { ErrorNotice } from '../shared/parts/states.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { FindNetwork } from './findNetwork.tsx';
 import { readComparedRange } from './model/ranges.ts';
 import { toneOf, worstFirst } from './model/worstFirst.ts';
@@ -29,10 +29,10 @@ export function NetworksPage() {
   const [params] = useSearchParams();
   const range = readComparedRange(params);
   const now = useNow(5000);
-  const { data, error, refetch } = useQuery<NetworkList, ApiError>(
+  const { data, error, refetch } = useApi<NetworkList>(
+    ['networks', 'compared', range],
+    () => paths.networks(range),
     {
-      queryKey: ['networks', 'compared', range],
-      queryFn: ({ signal }) => getJson<NetworkList>(paths.networks(range), signal),
       refetchInterval: ({ state }) =>
         state.data?.items.some((one) => one.state === 'running' && one.figures === null) ? SOON_MS : EVERY_MS,
     },
@@ -45,15 +45,9 @@ export function NetworksPage() {
       enterNetwork(first.path, `/${window.location.search}`);
     }
   }, [isWall, first]);
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   if (data === undefined) {
-    return error === null ? (
-      <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
-    ) : (
-      <ErrorNotice error={error} onRetry={() => void refetch()} />
-    );
+    return <PendingPage query={{ error, refetch }} paragraph={{ rows: 8 }} />;
   }
   const { items } = data;
   const troubled = items.filter((one) => ['bad', 'warn'].includes(toneOf(one))).length;

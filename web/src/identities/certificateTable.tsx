@@ -10,6 +10,7 @@ import { organizationPath, identityPath, searchPath } from '../shared/model/path
 import { withToken } from '../shared/model/query.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { identitiesTexts } from './texts.ts';
 
 interface Props {
@@ -24,16 +25,7 @@ export function CertificateTable({ certificates, now }: Props) {
   const toggle = (key: string) => setOpen((before) => before.symmetricDifference(new Set([key])));
   return (
     <table className="certificates">
-      <thead>
-        <tr>
-          <th scope="col">{text('expires')}</th>
-          <th scope="col">{text('owner')}</th>
-          <th scope="col">{text('organization')}</th>
-          <th scope="col">{text('issuer')}</th>
-          <th scope="col">{text('key')}</th>
-          <th scope="col">{text('lastUsed')}</th>
-        </tr>
-      </thead>
+      <TableHead columns={['expires', 'owner', 'organization', 'issuer', 'key', 'lastUsed']} text={text} />
       <tbody>
         {certificates.map((certificate) => {
           const key = `${certificate.fingerprint} ${certificate.msp} ${certificate.use}`;

@@ -1,4 +1,4 @@
-import { Select, Segmented, Skeleton } from 'antd';
+import { Select, Segmented } from 'antd';
 import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
 import type { CertificateList } from '../shared/api/types.ts';
@@ -7,7 +7,7 @@ import { useCertificates } from '../shared/certificates/useCertificates.ts';
 import { withKind } from '../shared/model/kindParameter.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
-import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
+import { Notice, PendingPage } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { useLimits } from '../shared/session/useSession.ts';
@@ -33,11 +33,7 @@ export function CertificatesPage() {
   return (
     <div className="identities-page">
       {all.data === undefined ? (
-        all.isError ? (
-          <ErrorNotice error={all.error} onRetry={() => void all.refetch()} />
-        ) : (
-          <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
-        )
+        <PendingPage query={all} paragraph={{ rows: 8 }} />
       ) : (
         <>
           {all.isError && <InlineError error={all.error} onRetry={() => void all.refetch()} />}

@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { IncidentsOf } from '../shared/incidents/incidentsOf.tsx';
 import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
@@ -10,6 +9,7 @@ import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { certificatesPath, organizationPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { useNow } from '../shared/parts/useNow.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import './identities.css';
@@ -23,9 +23,7 @@ export function IdentityPage() {
   const identity = `${msp}/${name}`;
   const certificates = useCertificates({ identity }).data?.items ?? [];
   const shown = { actor: { identity }, period: readChoice(params) };
-  useEffect(() => {
-    document.title = `FTL: ${name}`;
-  }, [name]);
+  usePageTitle(`FTL: ${name}`);
   return (
     <div className="behaviour-page" key={identity}>
       <section className="panel pad page-head">

@@ -1,5 +1,5 @@
 import { Button, Segmented, Select, Skeleton } from 'antd';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link, useLocation, useNavigate, useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import { useInbox } from '../shared/api/inbox.ts';
@@ -16,6 +16,7 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
 import { useAnchor } from '../shared/parts/useAnchor.ts';
 import { useNow } from '../shared/parts/useNow.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { chosenWindow } from '../shared/range/pageRange.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
@@ -63,9 +64,7 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
   const { at, isLive, range, endedCount = 0 } = inbox ?? {};
   const figures = useRangeFindings((filter === 'findings' && range) || null).data;
   useAnchor();
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
+  usePageTitle(`FTL: ${text('title')}`);
   const errors = new Map(
     queries.flatMap(({ error }) => (error === null ? [] : [[error.problem.code, error] as const])),
   );

@@ -2,6 +2,7 @@ import type { Incident } from '../shared/api/types.ts';
 import { localSentence } from '../shared/incidents/localSentence.ts';
 import { displayNames } from '../shared/model/names.ts';
 import { formatDateTime } from '../shared/model/time.ts';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { incidentsTexts } from './texts.ts';
 
 type Evidence = Incident['evidence'];
@@ -21,13 +22,7 @@ export function EvidenceTable({ evidence }: { readonly evidence: Evidence }) {
   const names = displayNames(nodesOf(evidence));
   return (
     <table className="evidence-table">
-      <thead>
-        <tr>
-          <th scope="col">{text('time')}</th>
-          <th scope="col">{text('source')}</th>
-          <th scope="col">{text('observation')}</th>
-        </tr>
-      </thead>
+      <TableHead columns={['time', 'source', 'observation']} text={text} />
       <tbody>
         {evidence.map((line) => (
           <tr key={`${line.at} ${line.node} ${line.message} ${line.records[0]}`}>

@@ -1,5 +1,5 @@
 import { Skeleton } from 'antd';
-import { Fragment, useEffect } from 'react';
+import { Fragment } from 'react';
 import { Link } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
@@ -14,6 +14,7 @@ import { conflictsPath, incidentReportPath, searchPath } from '../shared/model/p
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { partsTexts } from '../shared/parts/texts.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { IncidentSilence } from '../shared/silences/silenceButton.tsx';
@@ -38,9 +39,7 @@ function IncidentView({ incident, openAt }: ShownIncident) {
   const text = incidentsTexts.useText();
   const { id, accusation, lanes, blockTimes, evidence, acknowledgement } = incident;
   const title = incidentText(incident, 'title');
-  useEffect(() => {
-    document.title = `FTL: ${title}`;
-  }, [title]);
+  usePageTitle(`FTL: ${title}`);
   const place = placeWords(incident);
   const subject = { type: 'incident', id } as const;
   return (

@@ -1,7 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
+import { paths, tracePath } from '../shared/api/client.ts';
 import type { TraceList } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { IncidentCost } from '../shared/incidents/incidentParts.tsx';
 import { effectsOf, formatLength, incidentText, millisOf, placeWords } from '../shared/incidents/incidentWords.ts';
@@ -11,6 +11,7 @@ import { incidentPath } from '../shared/model/paths.ts';
 import { formatDate, formatDateTime, formatExact, isoOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { ReportHead, ReportPart } from '../shared/report/reportHead.tsx';
 import { ReportLoading } from '../shared/report/reportLoading.tsx';
@@ -115,11 +116,9 @@ function Report({ incident, openAt }: ShownIncident) {
 
 function Affected({ id }: { readonly id: string }) {
   const text = incidentsTexts.useText();
-  const { data, error, refetch } = useQuery<TraceList, ApiError>({
-    queryKey: ['incidents', 'affected', id],
-    queryFn: ({ signal }) =>
-      getJson(paths.traces({ incident: id, sort: 'startedAt', order: 'asc', limit: LISTED, count: true }), signal),
-  });
+  const { data, error, refetch } = useApi<TraceList>(['incidents', 'affected', id], () =>
+    paths.traces({ incident: id, sort: 'startedAt', order: 'asc', limit: LISTED, count: true }),
+  );
   if (data === undefined) {
     return error === null ? <ReportLoading rows={4} /> : <InlineError error={error} onRetry={() => void refetch()} />;
   }
@@ -127,13 +126,7 @@ function Affected({ id }: { readonly id: string }) {
     <>
       {data.next !== null && <p>{text('firstOf', { shown: data.items.length, count: data.total?.count ?? 0 })}</p>}
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{text('time')}</th>
-            <th scope="col">{text('transaction')}</th>
-            <th scope="col">{text('outcome')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['time', 'transaction', 'outcome']} text={text} />
         <tbody>
           {data.items.map((trace) => (
             <tr key={`${trace.channel} ${trace.txId}`}>

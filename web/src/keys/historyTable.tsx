@@ -9,6 +9,7 @@ import { formatDateTime } from '../shared/model/time.ts';
 import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransaction.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { deedOf, type Entry, type Gap } from './model/history.ts';
 import { keyTexts } from './texts.ts';
@@ -30,15 +31,7 @@ export function HistoryTable({ history: { channel, items, gaps }, isPrinted = fa
   return (
     <div className="table-scroll">
       <table className={isPrinted ? 'key-history' : 'plain-table key-history'}>
-        <thead>
-          <tr>
-            {COLUMNS.map((column) => (
-              <th key={column} scope="col">
-                {text(column)}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={COLUMNS} text={text} />
         <tbody>
           {withGaps({ items, gaps }).map((row) =>
             'kind' in row ? (

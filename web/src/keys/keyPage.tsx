@@ -1,5 +1,4 @@
 import { Button, InputNumber, Segmented, Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { KeyName } from '../../../trace/keys/keyHistory.ts';
 import { keyLabel } from '../../../trace/keys/keyParts.ts';
@@ -9,6 +8,7 @@ import { channelPath, keyReportPath, keysPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { KeyText } from '../shared/parts/keyLink.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { HistoryTable } from './historyTable.tsx';
 import { KeyError } from './keyError.tsx';
@@ -30,9 +30,7 @@ export function KeyPage() {
   const listed = useKeyHistory(name, { block, only, limit: PAGE });
   // Load the versions separately, because the fields' values come from them, and failed attempts can fill a whole page.
   const versions = useKeyHistory(name, { block, only: 'versions', limit: PAGE });
-  useEffect(() => {
-    document.title = `FTL: ${keyLabel(name.key)}`;
-  }, [name.key]);
+  usePageTitle(`FTL: ${keyLabel(name.key)}`);
   if (versions.isError && versions.data === undefined) {
     return (
       <KeyError

@@ -1,5 +1,4 @@
 import { Button, Input, Select, Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { MAX_LISTED_VERSIONS } from '../../../trace/keys/keyHistory.ts';
 import { useChannels } from '../shared/api/channels.ts';
@@ -12,6 +11,8 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { keyTexts } from './texts.ts';
@@ -31,9 +32,7 @@ export function KeysPage() {
   const [channel, chaincode] = [params.get('channel') || undefined, params.get('namespace') || undefined];
   const keys = useKeys({ prefix, channel, chaincode }, PAGE);
   const channels = useChannels().data?.items.filter(({ height }) => height > 0) ?? [];
-  useEffect(() => {
-    document.title = text('listTitle');
-  }, [text]);
+  usePageTitle(text('listTitle'));
   return (
     <div className="keys-page">
       <section className="panel pad key-head">
@@ -108,15 +107,7 @@ function KeyTable({ keys }: { readonly keys: KeyList['items'] }) {
   return (
     <div className="table-scroll">
       <table className="plain-table key-list">
-        <thead>
-          <tr>
-            {(['key', 'chaincode', 'channel', 'versions', 'lastChange'] as const).map((column) => (
-              <th key={column} scope="col">
-                {text(column)}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={['key', 'chaincode', 'channel', 'versions', 'lastChange']} text={text} />
         <tbody>
           {keys.map(({ channel, namespace, collection, key, versions, lastBlock, lastAt }) => (
             <tr key={JSON.stringify([channel, namespace, collection, key])}>

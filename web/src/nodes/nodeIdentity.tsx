@@ -1,11 +1,10 @@
-import { Skeleton } from 'antd';
 import type { NetworkNode } from '../shared/api/types.ts';
 import { CertificateFacts } from '../shared/certificates/certificateFacts.tsx';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
 import { certificateTexts } from '../shared/certificates/texts.ts';
 import { useCertificates } from '../shared/certificates/useCertificates.ts';
 import { formatMinute } from '../shared/model/time.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { speedTexts } from './speedTexts.ts';
 
@@ -16,11 +15,7 @@ export function NodeCertificates({ id }: { readonly id: string }) {
   const certificates = useCertificates({ identity: id });
   const now = useNow(60_000);
   if (certificates.data === undefined) {
-    return certificates.isError ? (
-      <InlineError error={certificates.error} onRetry={() => void certificates.refetch()} />
-    ) : (
-      <Skeleton active title={false} paragraph={{ rows: 2 }} />
-    );
+    return <PendingPart query={certificates} paragraph={{ rows: 2 }} />;
   }
   if (certificates.data.items.length === 0) {
     return <p className="muted">{text('noCertificate')}</p>;

@@ -1,5 +1,4 @@
 import { Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { useLedgers } from '../shared/api/ledgers.ts';
 import { nodeIdOf } from '../shared/api/client.ts';
@@ -22,6 +21,7 @@ import { NodeEvents } from '../shared/parts/nodeEvents.tsx';
 import { Notice } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
 import { HealthTag } from './healthTag.tsx';
 import { LogSpecControl } from './logSpecControl.tsx';
@@ -39,9 +39,7 @@ import './nodes.css';
 export function NodePage() {
   const { msp = '-', name = '' } = useParams();
   const id = nodeIdOf(msp, name);
-  useEffect(() => {
-    document.title = `FTL: ${displayNames([id]).get(id) ?? id}`;
-  }, [id]);
+  usePageTitle(`FTL: ${displayNames([id]).get(id) ?? id}`);
   return <NodeView key={id} id={id} />;
 }
 

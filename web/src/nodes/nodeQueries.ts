@@ -2,6 +2,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { ApiError, changeJson, getJson, paths } from '../shared/api/client.ts';
 import { ONCE } from '../shared/api/monitoring.ts';
 import type { LogSpecChange, LogSpecState, NodeHealth, NodeMetrics, PeerSpeedList } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { metaOf } from '../shared/live/liveUpdates.tsx';
 import type { TimeWindow } from '../shared/model/range.ts';
 
@@ -25,31 +26,19 @@ export function useNodeHealth(id: string) {
  * @param makeWindow called for each request
  */
 export function useNodeMetrics(id: string, key: string, makeWindow: () => TimeWindow) {
-  return useQuery<NodeMetrics, ApiError>({
+  return useApi<NodeMetrics>(['metrics', id, key], () => paths.nodeMetrics(id, makeWindow()), {
     ...ONCE,
-    queryKey: ['metrics', id, key],
-    queryFn: ({ signal }) => getJson<NodeMetrics>(paths.nodeMetrics(id, makeWindow()), signal),
     meta: metaOf(makeWindow),
   });
 }
 
 /** How fast the peers endorse and commit. Medians of many blocks change slowly. */
 export function usePeerSpeeds() {
-  return useQuery<PeerSpeedList, ApiError>({
-    queryKey: ['peerSpeeds'],
-    queryFn: ({ signal }) => getJson<PeerSpeedList>(paths.peerSpeeds(), signal),
-    staleTime: 60_000,
-    refetchInterval: 60_000,
-  });
+  return useApi<PeerSpeedList>(['peerSpeeds'], paths.peerSpeeds, { staleTime: 60_000, refetchInterval: 60_000 });
 }
 
 export function useLogSpec(id: string, enabled: boolean) {
-  return useQuery<LogSpecState, ApiError>({
-    ...ONCE,
-    queryKey: ['logspec', id],
-    queryFn: ({ signal }) => getJson<LogSpecState>(paths.logSpec(id), signal),
-    enabled,
-  });
+  return useApi<LogSpecState>(['logspec', id], () => paths.logSpec(id), { ...ONCE, enabled });
 }
 
 /** Changes a node's log specification. Passing null ends the temporary specification. */

@@ -1,9 +1,9 @@
-import { Skeleton } from 'antd';
 import type { PeerSpeed } from '../shared/api/types.ts';
 import { displayNames } from '../shared/model/names.ts';
 import { formatDuration, formatMinute } from '../shared/model/time.ts';
-import { InlineError } from '../shared/parts/inlineError.tsx';
+import { PendingPart } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { usePeerSpeeds } from './nodeQueries.ts';
 import { speedTexts } from './speedTexts.ts';
 
@@ -12,11 +12,7 @@ export function SpeedTable({ id }: { readonly id: string }) {
   const text = speedTexts.useText();
   const speeds = usePeerSpeeds();
   if (speeds.data === undefined) {
-    return speeds.isError ? (
-      <InlineError error={speeds.error} onRetry={() => void speeds.refetch()} />
-    ) : (
-      <Skeleton active title={false} paragraph={{ rows: 4 }} />
-    );
+    return <PendingPart query={speeds} paragraph={{ rows: 4 }} />;
   }
   const { items, blocks, from } = speeds.data;
   const own = items.find(({ node }) => node === id);
@@ -32,13 +28,7 @@ export function SpeedTable({ id }: { readonly id: string }) {
     <>
       {own !== undefined && own.slow.length > 0 && <SlowWords speed={own} />}
       <table className="speeds">
-        <thead>
-          <tr>
-            <th scope="col">{text('peer')}</th>
-            <th scope="col">{text('endorse')}</th>
-            <th scope="col">{text('commit')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['peer', 'endorse', 'commit']} text={text} />
         <tbody>
           {items.map(({ node, endorse, commitDelay, slow }) => (
             <tr key={node} className={node === id ? 'own' : undefined} aria-current={node === id ? 'true' : undefined}>

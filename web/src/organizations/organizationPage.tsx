@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { searchOf } from '#trace/figures.ts';
 import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
@@ -14,6 +14,7 @@ import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { readChoice, searchWith } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import type { Organization } from './model/organizations.ts';
@@ -32,9 +33,7 @@ export function OrganizationPage() {
   const text = organizationsTexts.useText();
   const noneVisible = useNoneVisible();
   const { msp = '' } = useParams();
-  useEffect(() => {
-    document.title = `FTL: ${msp}`;
-  }, [msp]);
+  usePageTitle(`FTL: ${msp}`);
   return (
     <div className="organizations-page">
       <WithOrganizations>

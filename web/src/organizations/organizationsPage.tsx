@@ -4,6 +4,7 @@ import { certificatesPath, organizationPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import '../shared/parts/plainTable.css';
 import { Notice } from '../shared/parts/states.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import type { Organization } from './model/organizations.ts';
 import type { RangeChoice } from '../shared/range/pageRange.ts';
 import { readChoice, searchWith } from '../shared/range/rangeAddress.ts';
@@ -35,16 +36,10 @@ export function OrganizationsPage() {
               <section className="panel" aria-label={text('title')}>
                 <div className="table-scroll">
                   <table className="plain-table">
-                    <thead>
-                      <tr>
-                        <th scope="col">{text('organization')}</th>
-                        <th scope="col">{text('nodes')}</th>
-                        <th scope="col">{text('started')}</th>
-                        <th scope="col">{text('failed')}</th>
-                        <th scope="col">{text('endorsed')}</th>
-                        <th scope="col">{text('certificates')}</th>
-                      </tr>
-                    </thead>
+                    <TableHead
+                      columns={['organization', 'nodes', 'started', 'failed', 'endorsed', 'certificates']}
+                      text={text}
+                    />
                     <tbody>
                       {organizations.map((organization) => (
                         <Row key={organization.msp} organization={organization} period={period} />

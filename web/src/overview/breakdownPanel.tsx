@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { type CountName, figureOf, type Scope } from '#trace/figures.ts';
 import { Figure } from '../shared/parts/figure.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { searchTimes } from '../shared/range/rangeAddress.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
@@ -87,17 +88,7 @@ function GroupTable({ kind, groups, most, range }: GroupsProps) {
   const medians = groups.map(({ latency }) => latency.total);
   return (
     <table className="groups">
-      <thead>
-        <tr>
-          <th scope="col">{text(kind)}</th>
-          <th scope="col">{text('failed')}</th>
-          <th scope="col">{text('decided')}</th>
-          <th scope="col">{text('open')}</th>
-          <th scope="col">{text('queries')}</th>
-          <th scope="col">{text('median')}</th>
-          <th scope="col">{text('percentile')}</th>
-        </tr>
-      </thead>
+      <TableHead columns={[kind, 'failed', 'decided', 'open', 'queries', 'median', 'percentile']} text={text} />
       <tbody>
         {groupOrder(groups)
           .slice(0, most)
@@ -204,15 +195,7 @@ function NodeTable({ nodes }: NodesProps) {
   const [endorsed, committed] = [nodes.map(({ endorse }) => endorse), nodes.map(({ commit }) => commit)];
   return (
     <table className="groups">
-      <thead>
-        <tr>
-          <th scope="col">{text('node')}</th>
-          <th scope="col">{text('errors')}</th>
-          <th scope="col">{text('endorsed')}</th>
-          <th scope="col">{text('endorseMedian')}</th>
-          <th scope="col">{text('commitMedian')}</th>
-        </tr>
-      </thead>
+      <TableHead columns={['node', 'errors', 'endorsed', 'endorseMedian', 'commitMedian']} text={text} />
       <tbody>
         {nodes.map(({ node, endorse, commit }) => (
           <tr key={node}>

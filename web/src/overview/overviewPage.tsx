@@ -1,15 +1,15 @@
-import { useQuery } from '@tanstack/react-query';
 import { Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { paths } from '../shared/api/client.ts';
 import { useWatchedStatus } from '../shared/api/incidents.ts';
 import type { Status } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { IncidentList } from '../shared/incidents/incidentParts.tsx';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { incidentsPath } from '../shared/model/paths.ts';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { Figures } from './figures.tsx';
 import { overviewTexts } from './texts.ts';
@@ -24,9 +24,7 @@ export function OverviewPage() {
   const now = useNow(5000);
   const { status, isOutdated } = useWatchedStatus();
   const { data, error, dataUpdatedAt } = status;
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   if (error?.problem.code === 'network_not_found') {
     return <ErrorNotice error={error} onRetry={() => void status.refetch()} />;
   }
@@ -55,11 +53,7 @@ export function OverviewPage() {
 
 function DemonstrationNote() {
   const text = overviewTexts.useText();
-  const { data } = useQuery<{ readonly demonstration?: boolean }, ApiError>({
-    queryKey: ['version'],
-    queryFn: ({ signal }) => getJson(paths.version(), signal),
-    staleTime: Infinity,
-  });
+  const { data } = useApi<{ readonly demonstration?: boolean }>(['version'], paths.version, { staleTime: Infinity });
   return data?.demonstration === true ? <p className="range-note">{text('demonstration')}</p> : null;
 }
 

@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query';
 import { Button, Skeleton } from 'antd';
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import type { Direction } from '../../../trace/keys/provenance.ts';
 import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
@@ -10,6 +10,7 @@ import { shortTxId } from '../shared/model/names.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransaction.tsx';
 import { ErrorNotice } from '../shared/parts/states.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PALETTES, useDark } from '../shared/theme.ts';
 import { flowOptions } from './flowOptions.ts';
@@ -59,9 +60,7 @@ export function ProvenancePage() {
       ),
     [first, steps],
   );
-  useEffect(() => {
-    document.title = text('pageTitle', { id: shortTxId(txId) });
-  }, [text, txId]);
+  usePageTitle(text('pageTitle', { id: shortTxId(txId) }));
   const failure = failed && { error: failed.error as ApiError, onRetry: () => void failed.refetch() };
   if (first === undefined || flow === undefined) {
     return failure === undefined ? (

@@ -9,6 +9,7 @@ import { provenancePath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransaction.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import type { Flow, FlowNode, Link as KeyVersion } from './model/flow.ts';
 import { provenanceTexts } from './texts.ts';
 
@@ -58,15 +59,7 @@ export function StepTable({ flow, direction, onToggle }: Props) {
       <h2 className="panel-title">{text(direction)}</h2>
       <div className="table-scroll">
         <table className="plain-table provenance-steps">
-          <thead>
-            <tr>
-              {columns.map((column) => (
-                <th key={column} scope="col">
-                  {text(column)}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead columns={columns} text={text} />
           {steps.map((step) => {
             const { channel, transaction, links } = step;
             const notes = notesOf(step);

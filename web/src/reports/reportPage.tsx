@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { Button } from 'antd';
 import { createElement, type ReactNode, useEffect, useMemo } from 'react';
 import { Link, Navigate, useParams, useSearchParams } from 'react-router';
@@ -8,7 +7,8 @@ import { inIso, type Period } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import { REPORT_STYLE } from '#diagnosis/report/style.ts';
 import { fileNameOf } from '#diagnosis/report/wording.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { type ApiError, paths } from '../shared/api/client.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { useTimeZone } from '../shared/model/timeZone.ts';
@@ -70,10 +70,7 @@ function Report({ period }: { readonly period: Period }) {
   const selection = { ...inIso(period), ...(channel !== null && { channel }) };
   const about = { ...selection, ...(msp !== undefined && { organization: msp }) };
   const asked = { ...about, ...choicesIn(params), timeZone, language: currentLanguage() };
-  const report = useQuery<PeriodReport, ApiError>({
-    queryKey: ['report', asked],
-    queryFn: ({ signal }) => getJson(paths.report('', asked), signal),
-  });
+  const report = useApi<PeriodReport>(['report', asked], () => paths.report('', asked));
   if (report.data === undefined) {
     return <Pending query={report} />;
   }

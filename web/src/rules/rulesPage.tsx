@@ -1,9 +1,10 @@
-import { Button, Skeleton } from 'antd';
-import { useEffect, useState } from 'react';
+import { Button } from 'antd';
+import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useRules } from '../shared/api/rules.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
-import { ErrorNotice } from '../shared/parts/states.tsx';
+import { PendingPage } from '../shared/parts/states.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { type Draft, RuleForm } from './ruleForm.tsx';
 import { RulePanel } from './rulePanel.tsx';
@@ -18,15 +19,9 @@ export function RulesPage() {
   const list = useRules();
   const search = params.get('search');
   const [draft, setDraft] = useState<Draft | null>(search === null ? null : { search });
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   if (list.data === undefined) {
-    return list.isError ? (
-      <ErrorNotice error={list.error} onRetry={() => void list.refetch()} />
-    ) : (
-      <Skeleton active className="panel pad" paragraph={{ rows: 6 }} />
-    );
+    return <PendingPage query={list} paragraph={{ rows: 6 }} />;
   }
   const { items, decider } = list.data;
   const close = () => {

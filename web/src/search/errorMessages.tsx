@@ -1,7 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
+import { paths, tracePath } from '../shared/api/client.ts';
 import type { ErrorMessageList } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { formatDateTime } from '../shared/model/time.ts';
@@ -17,9 +17,7 @@ export function ErrorMessages({ text }: { readonly text: string }) {
   const { text: wanted = '', ...filters } = parseQuery(text).filter;
   const isAsked =
     wanted.length >= MIN_TEXT_LENGTH && wanted.length <= MAX_TEXT_LENGTH && Object.keys(filters).length === 0;
-  const { data } = useQuery<ErrorMessageList, ApiError>({
-    queryKey: ['errorMessages', wanted],
-    queryFn: ({ signal }) => getJson<ErrorMessageList>(paths.errorMessages(wanted), signal),
+  const { data } = useApi<ErrorMessageList>(['errorMessages', wanted], () => paths.errorMessages(wanted), {
     enabled: isAsked,
   });
   if (data === undefined || data.searched === 0) {

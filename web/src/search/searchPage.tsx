@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Button, Skeleton, Switch } from 'antd';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useNavigate, useSearchParams } from 'react-router';
 import { problemText } from '../../../trace/search/problems.ts';
 import { useChannels } from '../shared/api/channels.ts';
@@ -16,6 +16,7 @@ import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
 import { useOrganizations } from '../shared/parts/useOrganizations.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { Choices } from './choices.tsx';
 import { ErrorExplanation } from './explanation.tsx';
 import { fitForAddress } from './model/errorText.ts';
@@ -120,9 +121,7 @@ export function SearchPage() {
       setMissed(true);
     }
   });
-  useEffect(() => {
-    document.title = text === '' ? words('pageTitle') : `FTL: ${text}`;
-  }, [text, words]);
+  usePageTitle(text === '' ? words('pageTitle') : `FTL: ${text}`);
 
   const put = (changes: Readonly<Record<string, string | null>>, replace = false) => {
     // Read the parameters from the URL, not from the last render, because a recent change may not be rendered yet.

@@ -1,10 +1,11 @@
 import { Button } from 'antd';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { Session } from '../shared/api/types.ts';
 import { LanguageSwitch } from '../shared/frame/languageSwitch.tsx';
 import markUrl from '../shared/mark.svg';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { userText } from '../shared/model/userText.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { tellOtherTabs } from '../shared/session/otherTabs.ts';
 import { replaceSession } from '../shared/session/useSession.ts';
 import { pageAfterSignIn, signInAddress } from './model/pageAfterSignIn.ts';
@@ -26,9 +27,7 @@ export function SignInPage({ session: { signIn }, hasEnded }: Props) {
   const [code] = useState(() => FIRST_ACCOUNT.exec(window.location.hash)?.[1] ?? null);
   const { isFirstAccountMissing, methods } = signIn;
   const isFirst = isFirstAccountMissing && code !== null;
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   const others = methods.filter(({ path }) => path !== null);
   const hasPassword = methods.some(({ method }) => method === 'password');
   return (

@@ -1,7 +1,7 @@
-import { useEffect } from 'react';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { userText } from '../shared/model/userText.ts';
 import { Notice } from '../shared/parts/states.tsx';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { useSession } from '../shared/session/useSession.ts';
 import { signInTexts } from './texts.ts';
 
@@ -10,9 +10,7 @@ export function SignedInPage() {
   const text = signInTexts.useText();
   const { data } = useSession();
   const name = data?.name ?? null;
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   return (
     <Notice symbol="✓" title={name === null ? text('notNeeded') : text('signedInAs', { name: userText(name) })}>
       {/* A plain link instead of the router's, because the start page may be the comparison of all networks. */}

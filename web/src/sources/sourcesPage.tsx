@@ -1,15 +1,15 @@
-import { useQuery } from '@tanstack/react-query';
-import { Skeleton } from 'antd';
-import { useEffect } from 'react';
 import type { Coverage, NodeSources, SourceList } from '../../../server/sources/schemas.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { paths } from '../shared/api/client.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatWhen } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { ConnectCommands, ErrorNotice, Notice } from '../shared/parts/states.tsx';
+import { ConnectCommands, Notice, PendingPage } from '../shared/parts/states.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
+import { usePageTitle } from '../shared/parts/usePageTitle.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { sourcesTexts } from './texts.ts';
@@ -25,20 +25,10 @@ const REFETCH_MS = 5000;
 export function SourcesPage() {
   const text = sourcesTexts.useText();
   const now = useNow(60_000);
-  const { data, error, refetch } = useQuery<SourceList, ApiError>({
-    queryKey: ['sources'],
-    queryFn: ({ signal }) => getJson<SourceList>(paths.sources(), signal),
-    refetchInterval: REFETCH_MS,
-  });
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
+  const { data, error, refetch } = useApi<SourceList>(['sources'], paths.sources, { refetchInterval: REFETCH_MS });
+  usePageTitle(`FTL: ${text('title')}`);
   if (data === undefined) {
-    return error === null ? (
-      <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />
-    ) : (
-      <ErrorNotice error={error} onRetry={() => void refetch()} />
-    );
+    return <PendingPage query={{ error, refetch }} paragraph={{ rows: 8 }} />;
   }
   return (
     <div className="sources-page">
@@ -67,15 +57,7 @@ export function SourcesPage() {
         <section className="panel">
           <div className="table-scroll">
             <table className="plain-table" aria-label={text('title')}>
-              <thead>
-                <tr>
-                  {COLUMNS.map((column) => (
-                    <th key={column} scope="col">
-                      {text(column)}
-                    </th>
-                  ))}
-                </tr>
-              </thead>
+              <TableHead columns={COLUMNS} text={text} />
               <tbody>
                 {data.nodes.map((node) => (
                   <Row key={`${node.id} ${node.name}`} node={node} now={now} />

@@ -1,7 +1,8 @@
-import { type QueryFilters, queryOptions, useQueries, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type QueryFilters, queryOptions, useQueries, useQueryClient } from '@tanstack/react-query';
 import { useContext, useEffect, useEffectEvent } from 'react';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { NodeMetrics, RecordList, SpanList, Trace } from '../shared/api/types.ts';
+import { useApi } from '../shared/api/useApi.ts';
 import { liveStream } from '../shared/live/liveStream.ts';
 import { metaOf } from '../shared/live/liveUpdates.tsx';
 import { useTraceEvents } from '../shared/live/useTraceEvents.ts';
@@ -22,9 +23,7 @@ const MIN_PREFIX_LENGTH = 4;
 
 /** Refetched when the stream reports a change, and when its settling time is over. */
 export function useTrace(txId: string, channel: string | undefined, exact: boolean) {
-  return useQuery<Trace, ApiError>({
-    queryKey: ['trace', channel ?? null, txId, exact],
-    queryFn: ({ signal }) => getJson<Trace>(paths.trace(txId, channel, exact), signal),
+  return useApi<Trace>(['trace', channel ?? null, txId, exact], () => paths.trace(txId, channel, exact), {
     gcTime: KEPT_MS,
     refetchInterval: ({ state: { data } }) => {
       if (data === undefined || data.settlesAt === null) {
@@ -81,13 +80,11 @@ function useLateCauses(txId: string): void {
 /** Loads the records of a trace, from the file if the trace came from a file. */
 export function useRecords(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix'>, enabled: boolean) {
   const file = useContext(OpenedFile);
-  const stored = useQuery<RecordList, ApiError>({
-    queryKey: ['records', trace.channel, trace.txId],
-    queryFn: ({ signal }) =>
-      getJson<RecordList>(paths.records(trace.txId, trace.channel, trace.txIdPrefix === trace.txId), signal),
-    enabled: enabled && file === null,
-    gcTime: KEPT_MS,
-  });
+  const stored = useApi<RecordList>(
+    ['records', trace.channel, trace.txId],
+    () => paths.records(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
+    { enabled: enabled && file === null, gcTime: KEPT_MS },
+  );
   return file === null ? stored : { ...stored, ...IN_FILE, data: { items: [...(file.records ?? [])] } };
 }
 const IN_FILE = { status: 'success', isPending: false, isError: false, isSuccess: true, error: null } as const;
@@ -95,26 +92,26 @@ const IN_FILE = { status: 'success', isPending: false, isError: false, isSuccess
 /** Loads the applications' spans of the transaction, from the file if the trace came from a file. */
 export function useSpans(trace: Pick<Trace, 'channel' | 'txId' | 'txIdPrefix' | 'startedAt'>) {
   const file = useContext(OpenedFile);
-  const stored = useQuery<SpanList, ApiError>({
-    queryKey: ['spans', trace.channel, trace.txId],
-    queryFn: ({ signal }) =>
-      getJson<SpanList>(paths.spans(trace.txId, trace.channel, trace.txIdPrefix === trace.txId), signal),
-    enabled: file === null,
-    gcTime: KEPT_MS,
-    refetchInterval: () => Date.now() - Date.parse(trace.startedAt ?? '') < SPANS_ARRIVE_MS && SPANS_AGAIN_MS,
-  });
+  const stored = useApi<SpanList>(
+    ['spans', trace.channel, trace.txId],
+    () => paths.spans(trace.txId, trace.channel, trace.txIdPrefix === trace.txId),
+    {
+      enabled: file === null,
+      gcTime: KEPT_MS,
+      refetchInterval: () => Date.now() - Date.parse(trace.startedAt ?? '') < SPANS_ARRIVE_MS && SPANS_AGAIN_MS,
+    },
+  );
   return file === null ? stored : { data: file.spans ?? undefined, error: null };
 }
 
 /** Number of transactions in the block; undefined while unknown. */
 export function useBlockSize(channel: string, number: number | undefined): number | undefined {
   const linked = useContext(AreLinked);
-  const { data } = useQuery<{ txCount: number | null }, ApiError>({
-    queryKey: ['block', channel, number],
-    queryFn: ({ signal }) => getJson(paths.block(channel, number ?? 0), signal),
-    enabled: number !== undefined && linked,
-    staleTime: Infinity,
-  });
+  const { data } = useApi<{ txCount: number | null }>(
+    ['block', channel, number],
+    () => paths.block(channel, number ?? 0),
+    { enabled: number !== undefined && linked, staleTime: Infinity },
+  );
   return data?.txCount ?? undefined;
 }
 

@@ -11,6 +11,7 @@ import { codeLook, type Outcome } from '../shared/model/outcome.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { AreLinked, NodeLink } from '../shared/parts/nodeLink.tsx';
+import { TableHead } from '../shared/parts/tableHead.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
 import { namesOf } from './model/sentences.ts';
@@ -226,13 +227,7 @@ function ReadWriteSets({ trace }: { readonly trace: Trace }) {
         <section key={set.namespace}>
           <h3>{set.namespace}</h3>
           <table className="trace-table">
-            <thead>
-              <tr>
-                <th scope="col">{text('columnKey')}</th>
-                <th scope="col">{text('columnOperation')}</th>
-                <th scope="col">{text('columnVersion')}</th>
-              </tr>
-            </thead>
+            <TableHead columns={['columnKey', 'columnOperation', 'columnVersion']} text={text} />
             <tbody>
               {set.reads.map((read) => (
                 <tr key={`r ${read.key}`}>

@@ -1,8 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
 import { useSearchParams } from 'react-router';
-import { type ApiError, getJson, paths } from '../../shared/api/client.ts';
+import { paths } from '../../shared/api/client.ts';
 import { useStatus } from '../../shared/api/incidents.ts';
 import type { NetworkList } from '../../shared/api/types.ts';
+import { useApi } from '../../shared/api/useApi.ts';
 import { formatMinute, isoOf } from '../../shared/model/time.ts';
 import { timeZone } from '../../shared/model/timeZone.ts';
 import { networkAddress } from '../../shared/fleet/networkAddress.ts';
@@ -23,14 +23,10 @@ export function WallBar() {
   const { everyMs, oldMs } = readWallChoices(params);
   const now = useNow(1000);
   const lostSince = useWallScreen(now);
-  const { data: { items } = { items: [] } } = useQuery<NetworkList, ApiError>(
-    {
-      queryKey: ['networks', 'wall'],
-      queryFn: ({ signal }) => getJson<NetworkList>(paths.networks('15m'), signal),
-      staleTime: EVERY_MS,
-      refetchInterval: EVERY_MS,
-      refetchIntervalInBackground: true,
-    },
+  const { data: { items } = { items: [] } } = useApi<NetworkList>(
+    ['networks', 'wall'],
+    () => paths.networks('15m'),
+    { staleTime: EVERY_MS, refetchInterval: EVERY_MS, refetchIntervalInBackground: true },
     serverQueries,
   );
   const isPaused = useTurns(items, everyMs);

@@ -1,12 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from './client.ts';
+import { paths } from './client.ts';
 import type { FindingCatalogue } from './types.ts';
+import { useApi } from './useApi.ts';
 
 /** All findings that FTL knows, with their titles. */
 export function useFindingCatalogue() {
-  return useQuery<FindingCatalogue, ApiError>({
-    queryKey: ['findings'],
-    queryFn: ({ signal }) => getJson<FindingCatalogue>(paths.findings(), signal),
-    staleTime: Infinity,
-  });
+  return useApi<FindingCatalogue>(['findings'], paths.findings, { staleTime: Infinity });
 }

@@ -3,6 +3,7 @@ import { useNow } from '../parts/useNow.ts';
 import { type ApiError, getJson, paths } from './client.ts';
 import { ONCE } from './monitoring.ts';
 import type { Incident, IncidentList, IncidentListQuery, Status } from './types.ts';
+import { useApi } from './useApi.ts';
 
 // The live stream reports changes to all of these queries (live/liveUpdates.tsx).
 
@@ -34,18 +35,14 @@ export function useWatchedStatus() {
 }
 
 export function useIncidents(query: IncidentListQuery) {
-  return useQuery<IncidentList, ApiError>({
-    queryKey: ['incidents', 'list', query],
-    queryFn: ({ signal }) => getJson<IncidentList>(paths.incidents(query), signal),
+  return useApi<IncidentList>(['incidents', 'list', query], () => paths.incidents(query), {
     placeholderData: keepPreviousData,
     refetchInterval: ({ state: { data } }) => data?.isLive === true && data.items[0]?.to === null && WHILE_OPEN_MS,
   });
 }
 
 export function useIncident(id: string) {
-  return useQuery<Incident, ApiError>({
-    queryKey: ['incidents', 'one', id],
-    queryFn: ({ signal }) => getJson<Incident>(paths.incident(id), signal),
+  return useApi<Incident>(['incidents', 'one', id], () => paths.incident(id), {
     refetchInterval: ({ state: { data } }) => data?.to === null && WHILE_OPEN_MS,
   });
 }

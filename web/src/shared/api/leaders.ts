@@ -1,11 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from './client.ts';
+import { paths } from './client.ts';
 import type { LeaderList } from './types.ts';
+import { useApi } from './useApi.ts';
 
 /** All leadership terms, on all channels. */
 export function useLeaders() {
-  return useQuery<LeaderList, ApiError>({
-    queryKey: ['leaders'],
-    queryFn: ({ signal }) => getJson<LeaderList>(paths.leaders(), signal),
-  });
+  return useApi<LeaderList>(['leaders'], paths.leaders);
 }

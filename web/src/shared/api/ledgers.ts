@@ -1,11 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from './client.ts';
+import { paths } from './client.ts';
 import type { LedgerList } from './types.ts';
+import { useApi } from './useApi.ts';
 
 /** Whether the peers of each channel have the same ledger. */
 export function useLedgers() {
-  return useQuery<LedgerList, ApiError>({
-    queryKey: ['ledgers'],
-    queryFn: ({ signal }) => getJson<LedgerList>(paths.ledgers(), signal),
-  });
+  return useApi<LedgerList>(['ledgers'], paths.ledgers);
 }

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { type ApiError, getJson, paths } from './client.ts';
 import type { AlertList, MonitoringState, NodeHealth, NodeList } from './types.ts';
+import { useApi } from './useApi.ts';
 
 // All these queries are refetched when the live stream reports a change (live/liveUpdates.tsx).
 
@@ -12,10 +13,7 @@ export const ONCE = { retry: false, staleTime: 2000 } as const;
 export const SELDOM = { mayChange: (loadedAt: number) => Date.now() - loadedAt > 60_000 };
 
 export function useNodes() {
-  return useQuery<NodeList, ApiError>({
-    queryKey: ['nodes'],
-    queryFn: ({ signal }) => getJson<NodeList>(paths.nodes(), signal),
-  });
+  return useApi<NodeList>(['nodes'], paths.nodes);
 }
 
 const loadMonitoring = ({ signal }: { signal: AbortSignal }) => getJson<MonitoringState>(paths.monitoring(), signal);
@@ -59,9 +57,5 @@ export function useHealthNow(): ReadonlyMap<string, HealthNow> {
 
 /** @param node ID of the node to filter by; all alerts if omitted */
 export function useAlerts(node?: string) {
-  return useQuery<AlertList, ApiError>({
-    ...ONCE,
-    queryKey: ['alerts', node ?? null],
-    queryFn: ({ signal }) => getJson<AlertList>(paths.alerts(node), signal),
-  });
+  return useApi<AlertList>(['alerts', node ?? null], () => paths.alerts(node), { ...ONCE });
 }

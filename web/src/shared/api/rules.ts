@@ -1,7 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
 import type * as schemas from '../../../../server/rules/schemas.ts';
-import { type ApiError, changeJson, getJson, paths } from './client.ts';
+import { type ApiError, changeJson, paths } from './client.ts';
+import { useApi } from './useApi.ts';
 
 export type RuleList = z.infer<typeof schemas.RuleList>;
 export type ListedRule = RuleList['items'][number];
@@ -15,28 +16,16 @@ const AGAIN_MS = 15_000;
 const KEY = ['decisions', 'rules'];
 
 export function useRules(enabled = true) {
-  return useQuery<RuleList, ApiError>({
-    queryKey: KEY,
-    queryFn: ({ signal }) => getJson<RuleList>(paths.rules(), signal),
-    refetchInterval: AGAIN_MS,
-    enabled,
-  });
+  return useApi<RuleList>(KEY, paths.rules, { refetchInterval: AGAIN_MS, enabled });
 }
 
 /** The rules with only the findings of a period or a transaction. They do not change while they are read. */
 export function useRulesOfPeriod(query: z.infer<typeof schemas.RuleListQuery>) {
-  return useQuery<RuleList, ApiError>({
-    queryKey: [...KEY, query],
-    queryFn: ({ signal }) => getJson<RuleList>(paths.rules(query), signal),
-  });
+  return useApi<RuleList>([...KEY, query], () => paths.rules(query));
 }
 
 export function useRulePreview(query: RulePreviewQuery | null) {
-  return useQuery<RuleOutcome, ApiError>({
-    queryKey: ['rulePreview', query],
-    queryFn: ({ signal }) => getJson<RuleOutcome>(paths.rulePreview(query ?? {}), signal),
-    enabled: query !== null,
-  });
+  return useApi<RuleOutcome>(['rulePreview', query], () => paths.rulePreview(query ?? {}), { enabled: query !== null });
 }
 
 export const useAddRule = () => useChange<NewRule>(paths.rules());

@@ -1,10 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import type { z } from 'zod';
 import type {
   Activity as ActivitySchema,
   UnusualList as UnusualListSchema,
 } from '../../../../server/behaviour/schemas.ts';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { paths } from '../api/client.ts';
+import { useApi } from '../api/useApi.ts';
 import { isoOf } from '../model/time.ts';
 import { chosenWindow, type RangeChoice } from '../range/pageRange.ts';
 
@@ -28,18 +28,18 @@ function queryOf(actor: Actor, period: RangeChoice) {
 }
 
 export function useActivity(actor: Actor, period: RangeChoice) {
-  return useQuery<Activity, ApiError>({
-    queryKey: ['activity', actor, period],
-    queryFn: ({ signal }) => getJson<Activity>(paths.activity(queryOf(actor, period)), signal),
+  return useApi<Activity>(['activity', actor, period], () => paths.activity(queryOf(actor, period)), {
     refetchInterval: REFETCH_MS,
   });
 }
 
 export function useUnusual(actor: Actor, period: RangeChoice) {
-  return useQuery<UnusualList, ApiError>({
-    queryKey: ['unusual', actor, period],
-    queryFn: ({ signal }) => getJson<UnusualList>(paths.unusual({ ...queryOf(actor, period), limit: 1000 }), signal),
-    refetchInterval: ({ state }) =>
-      state.status === 'success' && state.data?.isComplete === false ? WHILE_READING_MS : REFETCH_MS,
-  });
+  return useApi<UnusualList>(
+    ['unusual', actor, period],
+    () => paths.unusual({ ...queryOf(actor, period), limit: 1000 }),
+    {
+      refetchInterval: ({ state }) =>
+        state.status === 'success' && state.data?.isComplete === false ? WHILE_READING_MS : REFETCH_MS,
+    },
+  );
 }

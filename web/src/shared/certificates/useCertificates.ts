@@ -1,6 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { paths } from '../api/client.ts';
 import type { CertificateList } from '../api/types.ts';
+import { useApi } from '../api/useApi.ts';
 
 interface Filter {
   readonly organization?: string;
@@ -12,9 +12,5 @@ interface Filter {
 
 /** Certificates in blocks, the first to expire first. */
 export function useCertificates(filter: Filter, enabled = true) {
-  return useQuery<CertificateList, ApiError>({
-    queryKey: ['certificates', filter],
-    queryFn: ({ signal }) => getJson<CertificateList>(paths.certificates(filter), signal),
-    enabled,
-  });
+  return useApi<CertificateList>(['certificates', filter], () => paths.certificates(filter), { enabled });
 }

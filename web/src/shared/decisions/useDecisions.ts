@@ -1,5 +1,5 @@
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type ApiError, changeJson, getJson, paths } from '../api/client.ts';
+import { keepPreviousData, useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ApiError, changeJson, paths } from '../api/client.ts';
 import type {
   Acknowledgement,
   AcknowledgementList,
@@ -9,6 +9,7 @@ import type {
   NewFollowUp,
   OpenFindingList,
 } from '../api/types.ts';
+import { useApi } from '../api/useApi.ts';
 import type { TimeWindow } from '../model/range.ts';
 
 /** The polling interval, because other users record decisions too. */
@@ -16,30 +17,24 @@ const AGAIN_MS = 30_000;
 
 /** @param txId also returns the acknowledged findings of this transaction */
 export function useAcknowledgements(txId?: string) {
-  return useQuery<AcknowledgementList, ApiError>({
-    queryKey: ['decisions', 'acknowledgements', txId ?? null],
-    queryFn: ({ signal }) => getJson<AcknowledgementList>(paths.acknowledgements(txId), signal),
-    refetchInterval: AGAIN_MS,
-  });
+  return useApi<AcknowledgementList>(
+    ['decisions', 'acknowledgements', txId ?? null],
+    () => paths.acknowledgements(txId),
+    { refetchInterval: AGAIN_MS },
+  );
 }
 
 export function useFollowUps() {
-  return useQuery<FollowUpList, ApiError>({
-    queryKey: ['decisions', 'followUps'],
-    queryFn: ({ signal }) => getJson<FollowUpList>(paths.followUps(), signal),
-    refetchInterval: AGAIN_MS,
-  });
+  return useApi<FollowUpList>(['decisions', 'followUps'], paths.followUps, { refetchInterval: AGAIN_MS });
 }
 
 /** Which findings of a time range nobody has acknowledged. */
 export function useOpenFindings(range: TimeWindow | null) {
-  return useQuery<OpenFindingList, ApiError>({
-    queryKey: ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null],
-    queryFn: ({ signal }) => getJson<OpenFindingList>(paths.openFindings(range!), signal),
-    enabled: range !== null,
-    placeholderData: keepPreviousData,
-    refetchInterval: AGAIN_MS,
-  });
+  return useApi<OpenFindingList>(
+    ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null],
+    () => paths.openFindings(range!),
+    { enabled: range !== null, placeholderData: keepPreviousData, refetchInterval: AGAIN_MS },
+  );
 }
 
 export function useAcknowledge() {

@@ -1,6 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths, tracePath } from '../api/client.ts';
+import { paths, tracePath } from '../api/client.ts';
 import type { NetworkSearch } from '../api/types.ts';
+import { useApi } from '../api/useApi.ts';
 import { withBasePath } from '../model/basePath.ts';
 import { shortTxId } from '../model/names.ts';
 import { organizationPath, searchPath } from '../model/paths.ts';
@@ -13,13 +13,10 @@ import { serverQueries, useNetworks } from './useNetworks.ts';
 
 /** Finds the networks that know a transaction, an organisation or an identity. */
 export function useNetworkSearch(text: string | null) {
-  return useQuery<NetworkSearch, ApiError>(
-    {
-      queryKey: ['networkSearch', text],
-      queryFn: ({ signal }) => getJson<NetworkSearch>(paths.networkSearch(text ?? ''), signal),
-      enabled: text !== null && text.length > 1,
-      staleTime: 10_000,
-    },
+  return useApi<NetworkSearch>(
+    ['networkSearch', text],
+    () => paths.networkSearch(text ?? ''),
+    { enabled: text !== null && text.length > 1, staleTime: 10_000 },
     serverQueries,
   );
 }

@@ -1,6 +1,7 @@
-import { QueryClient, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { QueryClient } from '@tanstack/react-query';
+import { paths } from '../api/client.ts';
 import type { ListedNetwork, NetworkList } from '../api/types.ts';
+import { useApi } from '../api/useApi.ts';
 import { networkAddress } from './networkAddress.ts';
 
 /** The cache for queries about the whole server. Each network has a separate cache for its own queries. */
@@ -12,13 +13,10 @@ const MINUTE = 60_000;
 
 /** All networks of the server, without figures. */
 export function useNetworks() {
-  return useQuery<NetworkList, ApiError>(
-    {
-      queryKey: ['networks'],
-      queryFn: ({ signal }) => getJson<NetworkList>(paths.networks(), signal),
-      staleTime: MINUTE,
-      refetchInterval: MINUTE,
-    },
+  return useApi<NetworkList>(
+    ['networks'],
+    paths.networks,
+    { staleTime: MINUTE, refetchInterval: MINUTE },
     serverQueries,
   );
 }

@@ -1,6 +1,7 @@
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { Link, useLocation } from 'react-router';
 import { useAnchor } from '../parts/useAnchor.ts';
+import { usePageTitle } from '../parts/usePageTitle.ts';
 import { PartialNote } from '../session/partialNote.tsx';
 import type { SubPage } from './sections.ts';
 import { frameTexts } from './texts.ts';
@@ -22,9 +23,7 @@ export function MergedPage({ name, parts, at = '', children }: Props) {
   const { search } = useLocation();
   const names = Object.keys(parts) as Name[];
   useAnchor(at);
-  useEffect(() => {
-    document.title = `FTL: ${text(name)}`;
-  }, [text, name]);
+  usePageTitle(`FTL: ${text(name)}`);
   return (
     <div className="merged-page">
       <div className="header-line">

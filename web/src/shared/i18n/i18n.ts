@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { nameOptions, type OptionNames, optionNames } from '#trace/texts/optionNames.ts';
 import type { Language } from '#trace/texts/text.ts';
+import { readStored, writeStored } from '../model/browserStorage.ts';
 
 export const LANGUAGES: Readonly<Record<Language, string>> = { en: 'English', zh: '中文' };
 
@@ -42,11 +43,7 @@ export function startLanguage(): void {
 
 /** Remembers the choice in this browser. */
 export function changeLanguage(language: Language): void {
-  try {
-    localStorage.setItem(STORED, language);
-  } catch {
-    // Without storage, the choice holds until the page is loaded again.
-  }
+  writeStored(STORED, language);
   show(language);
 }
 
@@ -57,15 +54,8 @@ function show(language: Language): void {
 
 /** The user's earlier choice, otherwise the first language of the browser that there is a translation for. */
 function chosenLanguage(): Language {
-  try {
-    const stored = localStorage.getItem(STORED);
-    if (isKnown(stored)) {
-      return stored;
-    }
-  } catch {
-    // Storage may be blocked.
-  }
-  return navigator.languages.map((tag) => tag.slice(0, 2).toLowerCase()).find(isKnown) ?? 'en';
+  const preferred = navigator.languages.map((tag) => tag.slice(0, 2).toLowerCase());
+  return [readStored(STORED), ...preferred].find(isKnown) ?? 'en';
 }
 
 function isKnown(language: string | null): language is Language {

@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { readMoment, timeZoneNamed } from '../../../../base/timeZone.ts';
+import { readStored, writeStored } from './browserStorage.ts';
 
 /** The URL parameter that names the time zone of the dates in the URL. */
 export const ZONE_PARAMETER = 'tz';
@@ -29,26 +30,12 @@ function watch(changed: () => void): () => void {
 
 /** Shows times in the zone of the address, otherwise in the user's earlier choice. Call it before the first render. */
 export function startTimeZone(search: string): void {
-  let stored: string | null = null;
-  try {
-    stored = localStorage.getItem(STORED);
-  } catch {
-    // Storage may be blocked.
-  }
-  showTimeZone(zoneInAddress(search) ?? timeZoneNamed(stored ?? '?'));
+  showTimeZone(zoneInAddress(search) ?? timeZoneNamed(readStored(STORED) ?? '?'));
 }
 
 /** @param name null for the browser's zone */
 export function changeTimeZone(name: string | null): void {
-  try {
-    if (name === null) {
-      localStorage.removeItem(STORED);
-    } else {
-      localStorage.setItem(STORED, name);
-    }
-  } catch {
-    // Without storage, the choice holds until the page is loaded again.
-  }
+  writeStored(STORED, name);
   showTimeZone(name);
 }
 

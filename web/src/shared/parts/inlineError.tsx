@@ -1,4 +1,4 @@
-import { Button } from 'antd';
+import { Button, Skeleton, type SkeletonProps } from 'antd';
 import type { ApiError } from '../api/client.ts';
 import { problemWords } from '../model/problemWords.ts';
 import { ErrorAlert } from './errorAlert.tsx';
@@ -31,5 +31,18 @@ export function InlineError({ error: { problem }, onRetry, rest }: Props) {
       {!told && detail && <span lang={detailLanguage}> {detail}</span>}
       {rest && <span className="muted"> {rest}</span>}
     </ErrorAlert>
+  );
+}
+
+export interface PendingProps extends SkeletonProps {
+  readonly query: { readonly error: ApiError | null; refetch(): unknown };
+}
+
+/** Replaces one part of a page while its query has no data. */
+export function PendingPart({ query, ...skeleton }: PendingProps) {
+  return query.error === null ? (
+    <Skeleton active title={false} {...skeleton} />
+  ) : (
+    <InlineError error={query.error} onRetry={() => void query.refetch()} />
   );
 }

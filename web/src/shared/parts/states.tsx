@@ -10,6 +10,7 @@ import { serverText } from '../model/serverText.ts';
 import { problemWords } from '../model/problemWords.ts';
 import { ChooseNetwork } from '../fleet/chooseNetwork.tsx';
 import { Elsewhere } from '../fleet/elsewhere.tsx';
+import type { PendingProps } from './inlineError.tsx';
 import { partsTexts } from './texts.ts';
 import { useNoneVisible } from './useNoneVisible.ts';
 
@@ -63,6 +64,15 @@ export function ErrorNotice({ error: { problem }, onRetry, children }: ErrorNoti
       </Button>
       {children}
     </Notice>
+  );
+}
+
+/** Replaces a page while its query has no data. */
+export function PendingPage({ query, ...skeleton }: PendingProps) {
+  return query.error === null ? (
+    <Skeleton active className="panel pad" {...skeleton} />
+  ) : (
+    <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />
   );
 }
 

@@ -1,9 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { Button } from 'antd';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
-import { type ApiError, getJson, paths } from '../api/client.ts';
+import { paths } from '../api/client.ts';
+import { useApi } from '../api/useApi.ts';
 import { formatExact, isoOf } from '../model/time.ts';
+import { usePageTitle } from '../parts/usePageTitle.ts';
 import { useLimits } from '../session/useSession.ts';
 import { useTypedName } from '../parts/useTypedName.ts';
 import { reportPartsTexts } from './texts.ts';
@@ -30,14 +31,8 @@ export function ReportHead({ title, fileName, back, backText, from, to, tools, c
   const text = reportPartsTexts.useText();
   const [now] = useState(Date.now);
   const limits = useLimits();
-  const version = useQuery<{ readonly version: string }, ApiError>({
-    queryKey: ['version'],
-    queryFn: ({ signal }) => getJson(paths.version(), signal),
-    staleTime: Infinity,
-  });
-  useEffect(() => {
-    document.title = fileName;
-  }, [fileName]);
+  const version = useApi<{ readonly version: string }>(['version'], paths.version, { staleTime: Infinity });
+  usePageTitle(fileName);
   const made = `${formatExact(isoOf(now)).slice(0, 19)} ${offsetsText(now, now)}`;
   return (
     <header>

@@ -1,7 +1,7 @@
-import { Skeleton } from 'antd';
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import type { Role, Session } from '../api/types.ts';
-import { ErrorNotice, Notice } from '../parts/states.tsx';
+import { Notice, PendingPage } from '../parts/states.tsx';
+import { usePageTitle } from '../parts/usePageTitle.ts';
 import { accountPageTexts } from './accountPageTexts.ts';
 import { AccountsNav } from './accountsNav.tsx';
 import { FIRST_ACCOUNT_COMMAND } from './openNotice.tsx';
@@ -24,15 +24,9 @@ interface Props {
 export function AccountPage({ title, isForAdministrators = false, children }: Props) {
   const text = accountPageTexts.useText();
   const session = useSession();
-  useEffect(() => {
-    document.title = `FTL: ${title}`;
-  }, [title]);
+  usePageTitle(`FTL: ${title}`);
   if (session.data === undefined) {
-    return session.isError ? (
-      <ErrorNotice error={session.error} onRetry={() => void session.refetch()} />
-    ) : (
-      <Skeleton active className="panel pad" />
-    );
+    return <PendingPage query={session} />;
   }
   const { name, role } = session.data;
   if (name === null || role === null) {

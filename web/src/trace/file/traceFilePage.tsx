@@ -1,12 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { Button, Skeleton } from 'antd';
-import { useEffect, useMemo, useRef } from 'react';
+import { useMemo, useRef } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { tracePath } from '../../shared/api/client.ts';
 import { traceFilePath } from '../../shared/model/paths.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { AreLinked } from '../../shared/parts/nodeLink.tsx';
 import { Notice } from '../../shared/parts/states.tsx';
+import { usePageTitle } from '../../shared/parts/usePageTitle.ts';
 import { pickFile, usePickedFile } from '../../shared/traceFile/pickedFile.ts';
 import { TraceFileDrop } from '../../shared/traceFile/traceFileDrop.tsx';
 import { useTrace } from '../traceQueries.ts';
@@ -27,9 +28,7 @@ export function TraceFilePage() {
     retry: false,
     staleTime: Infinity,
   });
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
+  usePageTitle(text('pageTitle'));
   const name = userText(picked?.file.name ?? '');
   return (
     <>

@@ -3,6 +3,7 @@ import type { Trace } from '../../shared/api/types.ts';
 import { formatDuration, formatExact } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { InlineError } from '../../shared/parts/inlineError.tsx';
+import { TableHead } from '../../shared/parts/tableHead.tsx';
 import { ReportPart } from '../../shared/report/reportHead.tsx';
 import { foldSpans } from '../spans/foldSpans.ts';
 import { spanTexts } from '../spans/texts.ts';
@@ -29,14 +30,7 @@ export function Applications({ trace }: { readonly trace: Trace }) {
         {nodes.length < data.items.length && text('some', { shown: nodes.length, count: data.items.length })}
       </p>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{text('began')}</th>
-            <th scope="col">{text('service')}</th>
-            <th scope="col">{text('operation')}</th>
-            <th scope="col">{text('took')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['began', 'service', 'operation', 'took']} text={text} />
         <tbody>
           {nodes.map(({ span }) => (
             <tr key={span.record}>

@@ -1,9 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useParams, useSearchParams } from 'react-router';
+import { useApi } from '../../shared/api/useApi.ts';
+import { TableHead } from '../../shared/parts/tableHead.tsx';
 import { RuleFindings } from '../findings.tsx';
 import { TraceIncidents } from '../traceIncidents.tsx';
-import { type ApiError, getJson, paths, tracePath } from '../../shared/api/client.ts';
+import { paths, tracePath } from '../../shared/api/client.ts';
 import { useNodes } from '../../shared/api/monitoring.ts';
 import type { BlockDetails, CertificateList, Trace } from '../../shared/api/types.ts';
 import { calledText, hiddenTexts, isHidden } from '../../shared/model/hidden.ts';
@@ -90,11 +91,11 @@ function Report({ trace }: { readonly trace: Trace }) {
 function Facts({ trace }: { readonly trace: Trace }) {
   const text = reportTexts.useText();
   const { block } = trace;
-  const details = useQuery<BlockDetails, ApiError>({
-    queryKey: ['block', trace.channel, block?.number],
-    queryFn: ({ signal }) => getJson(paths.block(trace.channel, block?.number ?? 0), signal),
-    enabled: block !== null,
-  });
+  const details = useApi<BlockDetails>(
+    ['block', trace.channel, block?.number],
+    () => paths.block(trace.channel, block?.number ?? 0),
+    { enabled: block !== null },
+  );
   const place = block?.index ?? null;
   const { chaincode } = trace;
   const facts: readonly (readonly [string, ReactNode])[] = [
@@ -160,13 +161,7 @@ function Steps({ trace }: { readonly trace: Trace }) {
     <ReportPart title={text('steps')}>
       {trace.edges.length > 0 && <ReportPicture trace={trace} />}
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{text('stepNumber')}</th>
-            <th scope="col">{text('time')}</th>
-            <th scope="col">{text('step')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['stepNumber', 'time', 'step']} text={text} />
         <tbody>
           {sentencesOf(trace).map(({ seq, text: sentence }) => {
             const edge = seq === null ? undefined : edges.get(seq);
@@ -193,14 +188,7 @@ function Commits({ trace }: { readonly trace: Trace }) {
   return (
     <ReportPart title={text('commits')}>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{text('peer')}</th>
-            <th scope="col">{text('time')}</th>
-            <th scope="col">{text('code')}</th>
-            <th scope="col">{text('commitHash')}</th>
-          </tr>
-        </thead>
+        <TableHead columns={['peer', 'time', 'code', 'commitHash']} text={text} />
         <tbody>
           {trace.commits.map(({ peer, at, code, commitHash }) => (
             <tr key={`${peer} ${at}`}>
@@ -232,10 +220,7 @@ function Commits({ trace }: { readonly trace: Trace }) {
 
 function Certificates({ trace }: { readonly trace: Trace }) {
   const text = reportTexts.useText();
-  const known = useQuery<CertificateList, ApiError>({
-    queryKey: ['certificates', 'report'],
-    queryFn: ({ signal }) => getJson(paths.certificates({}), signal),
-  });
+  const known = useApi<CertificateList>(['certificates', 'report'], () => paths.certificates({}));
   const certified = trace.participants.filter(({ fingerprint }) => fingerprint !== undefined);
   return (
     <ReportPart title={text('certificates')}>
@@ -243,15 +228,7 @@ function Certificates({ trace }: { readonly trace: Trace }) {
         <p>{text('noCertificates')}</p>
       ) : (
         <table>
-          <thead>
-            <tr>
-              <th scope="col">{text('identity')}</th>
-              <th scope="col">{text('subject')}</th>
-              <th scope="col">{text('serial')}</th>
-              <th scope="col">{text('valid')}</th>
-              <th scope="col">{text('fingerprint')}</th>
-            </tr>
-          </thead>
+          <TableHead columns={['identity', 'subject', 'serial', 'valid', 'fingerprint']} text={text} />
           <tbody>
             {certified.map(({ id, fingerprint }) => {
               const own = known.data?.items.find((one) => one.fingerprint === fingerprint);
