@@ -1,3 +1,4 @@
+import { getOrMake } from './getOrMake.ts';
 import { DAY_MS } from './timeUnits.ts';
 
 /** Local times of the zones in the IANA time zone database, with their 23-hour and 25-hour days. */
@@ -12,15 +13,10 @@ const QUARTER_MS = 15 * 60_000;
 const zones = new Map<string, Zone>();
 
 function zoneOf(name: string): Zone {
-  let zone = zones.get(name);
-  if (zone === undefined) {
-    zone = {
-      format: new Intl.DateTimeFormat('en', { timeZone: name, timeZoneName: 'longOffset' }),
-      offsets: new Map(),
-    };
-    zones.set(name, zone);
-  }
-  return zone;
+  return getOrMake(zones, name, () => ({
+    format: new Intl.DateTimeFormat('en', { timeZone: name, timeZoneName: 'longOffset' }),
+    offsets: new Map(),
+  }));
 }
 
 /** Returns the zone's canonical spelling in the time zone database, or null if there is no such zone. */
@@ -50,14 +46,11 @@ export function surprisingZone(name: string): string | null {
 export function offsetOf(zone: string, millis: number): number {
   const { format, offsets } = zoneOf(zone);
   const quarter = Math.floor(millis / QUARTER_MS);
-  let offset = offsets.get(quarter);
-  if (offset === undefined) {
+  return getOrMake(offsets, quarter, () => {
     const name = format.formatToParts(millis).find(({ type }) => type === 'timeZoneName')?.value ?? '';
     const [, sign, hours = 0, minutes = 0, seconds = 0] = /([+-])(\d+):(\d+)(?::(\d+))?/.exec(name) ?? [];
-    offset = (sign === '-' ? -1000 : 1000) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds));
-    offsets.set(quarter, offset);
-  }
-  return offset;
+    return (sign === '-' ? -1000 : 1000) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds));
+  });
 }
 
 const two = (part: number) => String(part).padStart(2, '0');

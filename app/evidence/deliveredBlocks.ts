@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { BlockConnection } from '#collector/deliver/blockConnection.ts';
 import { alternativesOf, type DeliverTarget } from '#collector/deliver/targets.ts';
 import type { BlockProvider, Header } from '#evidence/export/blockProvider.ts';
@@ -66,11 +67,6 @@ export class DeliveredBlocks implements BlockProvider, Disposable {
   }
 
   #connection(target: DeliverTarget): BlockConnection {
-    let connection = this.#connections.get(target);
-    if (connection === undefined) {
-      connection = new BlockConnection(target);
-      this.#connections.set(target, connection);
-    }
-    return connection;
+    return getOrMake(this.#connections, target, () => new BlockConnection(target));
   }
 }

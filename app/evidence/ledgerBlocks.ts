@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { type BlockProvider, headersOf } from '#evidence/export/blockProvider.ts';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
 import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
@@ -21,11 +22,7 @@ export class LedgerBlocks implements BlockProvider, AsyncDisposable {
     if (!this.#ledger.channels.includes(channel)) {
       return null;
     }
-    let opened = this.#readers.get(channel);
-    if (opened === undefined) {
-      opened = this.#ledger.open(channel);
-      this.#readers.set(channel, opened);
-    }
+    const opened = getOrMake(this.#readers, channel, () => this.#ledger.open(channel));
     const reader = await opened;
     try {
       return number < reader.firstBlock ? null : await reader.byNumber(number);

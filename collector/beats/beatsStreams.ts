@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { getOrMake } from '#base/getOrMake.ts';
 import { type NodeEntry, selfOf } from '../nodesFile.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import type { StreamIntake } from '../pipeline/streamIntake.ts';
@@ -217,10 +218,5 @@ export class BeatsStreams {
 
 /** Runs `start`, unless it is running for this key already. */
 function shared<T>(running: Map<string, Promise<T>>, key: string, start: () => Promise<T>): Promise<T> {
-  let promise = running.get(key);
-  if (promise === undefined) {
-    promise = start().finally(() => running.delete(key));
-    running.set(key, promise);
-  }
-  return promise;
+  return getOrMake(running, key, () => start().finally(() => running.delete(key)));
 }

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { isObject } from '#base/json.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { DeadLetter } from '../decoders/decoder.ts';
@@ -102,12 +103,7 @@ const MAX_FAMILIES = 4096;
 const families = new BoundedMap<string, Family>(MAX_FAMILIES);
 
 function familyOf(path: string): Family {
-  let family = families.get(path);
-  if (family === undefined) {
-    family = { path: streamPathOf(path), name: streamNameOf(path) };
-    families.set(path, family);
-  }
-  return family;
+  return getOrMake(families, path, () => ({ path: streamPathOf(path), name: streamNameOf(path) }));
 }
 
 interface Line {

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { type Dialect, pkiIdIn } from '#fabric/protos/blockDialect.ts';
 import type { CertificateView, IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { identityId, type ParticipantKind, type PartialIdentity } from '#trace/record/identity.ts';
@@ -13,11 +14,7 @@ const views = new WeakMap<PartialIdentity, IdentityView>();
  * that its pseudonym never counts as a client. The same view returns the same object.
  */
 export function identityOf(view: IdentityView, kind: ParticipantKind, dialect: Dialect = 'fabric'): PartialIdentity {
-  let byKind = known.get(view);
-  if (byKind === undefined) {
-    byKind = new Map();
-    known.set(view, byKind);
-  }
+  const byKind = getOrMake(known, view, () => new Map());
   const key = dialect === 'fabric' ? kind : `${kind} ${dialect}`;
   let identity = byKind.get(key);
   if (identity === undefined) {

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { hex } from '#base/bytes.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { type Dialect, headerHashIn, SM3_NOT_CHECKED } from '#fabric/protos/blockDialect.ts';
 import { bftProposer, type ViewMetadata } from '#fabric/protos/bftProposer.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -382,12 +383,9 @@ function listed({
 const identityIds = new WeakMap<PartialIdentity, string>();
 
 function identityRecordId(identity: PartialIdentity): string {
-  let id = identityIds.get(identity);
-  if (id === undefined) {
-    id = hash('sha256', `node.identity\0block\0${JSON.stringify(identity)}`, 'hex').slice(0, 16);
-    identityIds.set(identity, id);
-  }
-  return id;
+  return getOrMake(identityIds, identity, () =>
+    hash('sha256', `node.identity\0block\0${JSON.stringify(identity)}`, 'hex').slice(0, 16),
+  );
 }
 
 function recordOf(point: FtlFields['point'], fields: Partial<FtlFields>, time: string): StoredRecord['record'] {

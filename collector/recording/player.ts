@@ -1,5 +1,6 @@
 import { appendFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { appendTo } from '#base/getOrMake.ts';
 import { readRecording, type Recording, shiftLine } from './recording.ts';
 
 export interface PlayerOptions {
@@ -50,9 +51,7 @@ export function playRecording(options: PlayerOptions): Player {
       if (line === undefined || line.at > time) {
         break;
       }
-      const texts = pending.get(line.file) ?? [];
-      texts.push(shiftLine(line.text, shift));
-      pending.set(line.file, texts);
+      appendTo(pending, line.file, shiftLine(line.text, shift));
       writeBlockOf(line.text, recording, blocks, written);
     }
     for (const [file, texts] of pending) {

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { eventKey, NODE_EVENTS, type NodeEventKind, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { clockOf, spanOf } from './clock.ts';
@@ -26,10 +27,7 @@ export class EventFacts {
 
   add(node: string, kind: NodeEventKind, record: TraceRecord): void {
     const key = `${node}\0${kind}`;
-    let tellings = this.#tellings.get(key);
-    if (tellings === undefined) {
-      this.#tellings.set(key, (tellings = []));
-    }
+    const tellings = getOrMake(this.#tellings, key, () => []);
     const { channel, receiver, stage, error } = record.ftl;
     const subject = eventKey(kind, channel, receiver?.address ?? receiver?.name);
     const time = record['@timestamp'];

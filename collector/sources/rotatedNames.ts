@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { appendTo } from '#base/getOrMake.ts';
 import { FolderVersions } from './folderVersions.ts';
 import { streamPathOf } from './rotation.ts';
 
@@ -79,12 +80,7 @@ export class RotatedNames {
       if (streamPath === path) {
         continue;
       }
-      const family = rotated.get(streamPath);
-      if (family === undefined) {
-        rotated.set(streamPath, [path]);
-      } else {
-        family.push(path);
-      }
+      appendTo(rotated, streamPath, path);
     }
     for (const family of rotated.values()) {
       family.sort();

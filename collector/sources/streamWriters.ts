@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { LogFacts } from '../report/logFacts.ts';
 import { hashHead, readFileInfo } from './fileIdentity.ts';
@@ -110,9 +111,7 @@ function namesOf(streams: readonly Stream[], heads: readonly string[]): string[]
     const path = streamPathOf(resolve(first!.name));
     // Copies in other folders have the same content and belong to the same node.
     const content = `${streamNameOf(path)} ${heads[index]}`;
-    const original = pathOfContent.get(content) ?? path;
-    pathOfContent.set(content, original);
-    return original;
+    return getOrMake(pathOfContent, content, () => path);
   });
   const names = streamNames(paths);
   return paths.map((path) => names.get(path)!);

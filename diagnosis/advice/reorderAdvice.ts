@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import type { AdviceResult } from './advice.ts';
 import {
   blocksOf,
@@ -101,9 +102,7 @@ class BlockOrder {
 
   #add(keys: UsedKeys): void {
     for (const name of new Set(writtenBy(keys))) {
-      const known = this.#writers.get(name) ?? [];
-      known.push(keys);
-      this.#writers.set(name, known);
+      appendTo(this.#writers, name, keys);
     }
   }
 }

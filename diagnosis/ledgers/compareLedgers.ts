@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { blocksBehind } from '#trace/figures.ts';
 import { USUAL_COMMIT_TIME_US } from '#trace/commitTime.ts';
 import type { BlockSummary } from '#trace/block.ts';
@@ -231,11 +232,7 @@ class ChannelLedgers {
   }
 
   #block(number: number): Promise<BlockSummary | null> {
-    let block = this.#blocks.get(number);
-    if (block === undefined) {
-      this.#blocks.set(number, (block = this.#store.block(this.#channel, number)));
-    }
-    return block;
+    return getOrMake(this.#blocks, number, () => this.#store.block(this.#channel, number));
   }
 }
 

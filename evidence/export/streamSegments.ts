@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { chainStart, nextChain } from '#trace/record/recordChain.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
@@ -80,11 +81,7 @@ export class StreamSegments {
       return;
     }
     const key = `${chained.node}\0${chained.stream}`;
-    let stream = this.#streams.get(key);
-    if (stream === undefined) {
-      stream = new Stream(chained.node, chained.stream);
-      this.#streams.set(key, stream);
-    }
+    const stream = getOrMake(this.#streams, key, () => new Stream(chained.node, chained.stream));
     stream.needed.add(chained.seq);
   }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { ServerContext } from '../context.ts';
 import { basePathOf } from '../http/middleware/basePath.ts';
 import { sendRevalidated } from '../http/mount.ts';
@@ -54,8 +55,6 @@ export function contractOperations(operations: () => readonly Operation[]): read
 function cached<T>(make: (basePath: string) => T): (basePath: string) => T {
   const values = new Map<string, T>();
   return (basePath) => {
-    const value = values.get(basePath) ?? make(basePath);
-    values.set(basePath, value);
-    return value;
+    return getOrMake(values, basePath, () => make(basePath));
   };
 }

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Notice } from './eventNames.ts';
 import type { Changes } from '#trace/reader.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -42,9 +43,7 @@ export class BatchEvents {
   }
 
   #textOf(trace: TraceSummary): string {
-    const text = this.#texts.get(trace) ?? JSON.stringify(trace);
-    this.#texts.set(trace, text);
-    return text;
+    return getOrMake(this.#texts, trace, () => JSON.stringify(trace));
   }
 }
 

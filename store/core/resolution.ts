@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { isDated } from '#trace/record/shortenedId.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
@@ -148,26 +149,17 @@ export class Resolution {
   /** Returns the earliest first. */
   occurrences(shortened: TraceKey): readonly Occurrence[] {
     const { channel, txId } = shortened;
-    let ofChannel = this.#occurrences.get(channel);
-    if (ofChannel === undefined) {
-      this.#occurrences.set(channel, (ofChannel = new Map()));
-    }
-    let found = ofChannel.get(txId);
-    if (found === undefined) {
-      ofChannel.set(txId, (found = splitByTime(shortened, this.#times.timesOf('shortened', channel, txId))));
-    }
-    return found;
+    const ofChannel = getOrMake(this.#occurrences, channel, () => new Map());
+    return getOrMake(ofChannel, txId, () => splitByTime(shortened, this.#times.timesOf('shortened', channel, txId)));
   }
 
   /** The full IDs that an occurrence may stand for. */
   candidates(occurrence: Occurrence): readonly string[] {
-    let found = this.#candidates.get(occurrence);
-    if (found === undefined) {
+    return getOrMake(this.#candidates, occurrence, () => {
       const near = this.#alike(occurrence).filter((txId) => this.#isNear(occurrence, txId));
       const own = near.length > 1 ? near.filter((id) => this.#ids.channelsOf(id).includes(occurrence.channel)) : near;
-      this.#candidates.set(occurrence, (found = own.length > 0 ? own : near));
-    }
-    return found;
+      return own.length > 0 ? own : near;
+    });
   }
 
   /** Returns the full IDs that match a shortened ID, but are too far in time from one of its occurrences. */

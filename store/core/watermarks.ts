@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { StreamSeen } from '#trace/topology/summaries.ts';
@@ -50,10 +51,7 @@ export class BatchWatermarks<Channel> {
     if (name === undefined) {
       return;
     }
-    let nodes = this.#heights.get(channel);
-    if (nodes === undefined) {
-      this.#heights.set(channel, (nodes = new Map()));
-    }
+    const nodes = getOrMake(this.#heights, channel, () => new Map());
     if (block > (nodes.get(name) ?? -1)) {
       nodes.set(name, block);
     }

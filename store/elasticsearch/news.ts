@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import { changesSummaries } from '#trace/record/points.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
@@ -165,10 +166,6 @@ export class News {
   }
 
   #of(channel: string): NewBlocks {
-    let blocks = this.blocks.get(channel);
-    if (blocks === undefined) {
-      this.blocks.set(channel, (blocks = { numbers: new Map(), ranges: [] }));
-    }
-    return blocks;
+    return getOrMake(this.blocks, channel, () => ({ numbers: new Map(), ranges: [] }));
   }
 }

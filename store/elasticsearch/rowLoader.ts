@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { normalId } from '../core/normalId.ts';
@@ -190,12 +191,7 @@ class RowCollector implements LoadedRows, IdTimes {
       this.ids.addShortened(txId, channel);
     }
     const name = rowName(kind, channel, txId);
-    const list = this.records.get(name);
-    if (list === undefined) {
-      this.records.set(name, [stored]);
-    } else {
-      list.push(stored);
-    }
+    appendTo(this.records, name, stored);
   }
 
   /**

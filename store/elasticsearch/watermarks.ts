@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { normalId } from '../core/normalId.ts';
 import { LATEST_TIME } from '#base/timestamps.ts';
@@ -33,10 +34,7 @@ export class Watermarks {
       return;
     }
     const block = ftl.block.number;
-    let blocks = this.#blocks.get(channel);
-    if (blocks === undefined) {
-      this.#blocks.set(channel, (blocks = new Set()));
-    }
+    const blocks = getOrMake(this.#blocks, channel, () => new Set());
     blocks.add(block);
     if (ftl.point === 'gossip.commit') {
       this.#batch.commit(record, channel, block);

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { changesSummaries } from '#trace/record/points.ts';
 import type { Parts } from './parts.ts';
 import { type RowContext, timeOf } from './recordDecoder.ts';
@@ -71,27 +72,21 @@ export class BlockTimes {
   }
 
   #ownTime(key: number, number: number): number {
-    let time = this.#ofOwnRecords.get(key);
-    if (time === undefined) {
+    return getOrMake(this.#ofOwnRecords, key, () => {
       const { db, blocks } = this.#parts;
       const sql = 'SELECT data, base, key FROM block CROSS JOIN block_record ON block_record.block = key WHERE key = ?';
-      time = this.#earliest(db.all(sql, key) as unknown as Encoded[], number, Infinity, () => blocks.byKey(key));
-      this.#ofOwnRecords.set(key, time);
-    }
-    return time;
+      return this.#earliest(db.all(sql, key) as unknown as Encoded[], number, Infinity, () => blocks.byKey(key));
+    });
   }
 
   #time(key: number, number: number): number {
-    let time = this.#ofAllRecords.get(key);
-    if (time === undefined) {
+    return getOrMake(this.#ofAllRecords, key, () => {
       const { db, transactions } = this.#parts;
       const sql = `SELECT record.data, tx.base, tx.key FROM member CROSS JOIN tx ON tx.key = member.tx
         CROSS JOIN record ON record.tx = member.tx WHERE member.block = ?`;
       const records = db.all(sql, key) as unknown as Encoded[];
-      time = this.#earliest(records, number, this.#ownTime(key, number), (tx) => transactions.byKey(tx));
-      this.#ofAllRecords.set(key, time);
-    }
-    return time;
+      return this.#earliest(records, number, this.#ownTime(key, number), (tx) => transactions.byKey(tx));
+    });
   }
 
   /** The time of the earliest record that names the block, or `limit` if that is earlier. */

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { textOfError } from '#base/errorText.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { StoreError, type StoreErrorCode } from '../errors.ts';
 import { copyInto } from './temporaryCopy.ts';
@@ -101,12 +102,7 @@ export class Database {
     if (this.#closed) {
       throw new StoreError('closed', 'The store is closed.');
     }
-    let statement = this.#statements.get(sql);
-    if (statement === undefined) {
-      statement = this.#db.prepare(hideLimit(sql));
-      this.#statements.set(sql, statement);
-    }
-    return statement;
+    return getOrMake(this.#statements, sql, () => this.#db.prepare(hideLimit(sql)));
   }
 
   /** Adds a function to SQL. */

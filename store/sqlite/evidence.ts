@@ -113,14 +113,11 @@ export class EvidenceReader implements EvidenceRows, IdTimes {
   }
 
   heights(channel: string): ReadonlyMap<string, number> {
-    let heights = this.#heights.get(channel);
-    if (heights === undefined) {
+    return getOrMake(this.#heights, channel, () => {
       const { db, channels } = this.#parts;
       const rows = db.all('SELECT node, block FROM height WHERE channel = ? ORDER BY node', channels.keyOf(channel));
-      heights = new Map(rows as [string, number][]);
-      this.#heights.set(channel, heights);
-    }
-    return heights;
+      return new Map(rows as [string, number][]);
+    });
   }
 
   /** Loads the records and block numbers of these rows of `tx`, and returns the keys of their blocks. */

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { changesSummaries } from '#trace/record/points.ts';
 import type { Occurrence } from '../core/occurrences.ts';
 import type { Row } from '../core/resolution.ts';
@@ -108,15 +109,13 @@ export class Expiry {
   #activates(row: BlockRow): boolean {
     const { db, decoder } = this.#parts;
     const { key } = row;
-    let activates = this.#activating.get(key);
-    if (activates === undefined) {
+    return getOrMake(this.#activating, key, () => {
       const sql = 'SELECT 1 FROM range_record WHERE channel = ?1 AND first <= ?2 AND last >= ?2 AND time >= ?3';
-      activates =
+      return (
         this.#recentOfBlock(key).some((data) => changesSummaries(decoder.decode('', data, row).record.ftl.point)) ||
-        db.get(sql, row.channelKey, row.block, this.#before) !== undefined;
-      this.#activating.set(key, activates);
-    }
-    return activates;
+        db.get(sql, row.channelKey, row.block, this.#before) !== undefined
+      );
+    });
   }
 
   #recentOfBlock(key: number): Uint8Array[] {

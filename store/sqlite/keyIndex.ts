@@ -1,5 +1,6 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import { compareText } from '#base/compareText.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { sortInPlace } from '#base/sortInPlace.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { blockOpenedBy, scopeOf, unlistedUses } from '../core/keys/indexedUses.ts';
@@ -116,11 +117,7 @@ export class KeyIndex {
   }
 
   #scopeBits(scope: string): number {
-    let bits = this.#scopes.get(scope);
-    if (bits === undefined) {
-      this.#scopes.set(scope, (bits = scopeBits(scope)));
-    }
-    return bits;
+    return getOrMake(this.#scopes, scope, () => scopeBits(scope));
   }
 }
 

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { traceIdOf, type StoredRecord, type TraceRecord } from '#trace/record/record.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { ByteReader } from './bytes.ts';
@@ -96,20 +97,17 @@ export class RecordDecoder {
   }
 
   #template(key: number): Template {
-    let template = this.#templates.get(key);
-    if (template === undefined) {
+    return getOrMake(this.#templates, key, () => {
       const items = parseTemplate(this.#dictionary.textOf(key));
       const open = items.findIndex(({ kind }) => kind === '{');
       const close = items.findIndex(({ kind }) => kind === '}');
-      template = {
+      return {
         items,
         top: fieldsOf(items.toSpliced(open + 1, close - open)),
         ftl: fieldsOf(items.slice(open + 1, close)),
         variables: items.filter((item) => !isConstant(item)),
       };
-      this.#templates.set(key, template);
-    }
-    return template;
+    });
   }
 
   #value(item: TemplateItem, reader: ByteReader, row: RowContext, time: number): unknown {

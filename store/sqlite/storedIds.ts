@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { IdIndex, Row } from '../core/resolution.ts';
 import type { Parts } from './parts.ts';
@@ -187,10 +188,5 @@ function only<T>(list: readonly T[], matches: (one: T) => boolean): readonly T[]
 
 function addTo(groups: Map<string, string[]>, id: string, length: number): void {
   const prefix = id.slice(0, length);
-  const group = groups.get(prefix);
-  if (group === undefined) {
-    groups.set(prefix, [id]);
-  } else {
-    group.push(id);
-  }
+  appendTo(groups, prefix, id);
 }

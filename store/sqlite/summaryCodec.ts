@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { sortInPlace } from '#base/sortInPlace.ts';
 import type { EdgeOutcome } from '#trace/assemble/edgeOutcome.ts';
 import type { Outline } from '#trace/assemble/outline.ts';
@@ -142,12 +143,7 @@ export class SummaryCodec {
   }
 
   #encodeBlock(edges: readonly EdgeOutcome[]): EncodedEdges {
-    let encoded = this.#blocks.get(edges);
-    if (encoded === undefined) {
-      encoded = this.#encodeEdges(edges, null);
-      this.#blocks.set(edges, encoded);
-    }
-    return encoded;
+    return getOrMake(this.#blocks, edges, () => this.#encodeEdges(edges, null));
   }
 
   /** @param block key of the block's edges, if these are a trace's own */

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Network } from '../topology/network.ts';
 import { namedCaller } from './actors.ts';
 import type { Evidence } from './evidence.ts';
@@ -32,8 +33,7 @@ const CALLS = new WeakMap<Network, ReadonlyMap<string, readonly Call[]>>();
 
 /** Forwarded queries by gateway peer. */
 export function callsOf(network: Network): ReadonlyMap<string, readonly Call[]> {
-  let calls = CALLS.get(network);
-  if (calls === undefined) {
+  return getOrMake(CALLS, network, () => {
     const all = network.factsAt('gateway.forward').flatMap(({ record }) => {
       const { sender, duration_us: duration = 0 } = record.ftl;
       if (sender === undefined) {
@@ -42,8 +42,6 @@ export function callsOf(network: Network): ReadonlyMap<string, readonly Call[]> 
       const to = parseMicros(record['@timestamp']);
       return [{ peer: network.resolve({ kind: 'peer', ...sender }).id, from: to - duration, to }];
     });
-    calls = Map.groupBy(all, ({ peer }) => peer);
-    CALLS.set(network, calls);
-  }
-  return calls;
+    return Map.groupBy(all, ({ peer }) => peer);
+  });
 }

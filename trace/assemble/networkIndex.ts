@@ -1,6 +1,6 @@
 import { memoised } from '#base/memoised.ts';
 import { countUntil } from '#base/countUntil.ts';
-import { getOrMake } from '#base/getOrMake.ts';
+import { appendTo, getOrMake } from '#base/getOrMake.ts';
 import type { ChannelConfig } from '../record/recordedNetwork.ts';
 import type { MemberChange, Network, NetworkNode, Subscription } from '../topology/network.ts';
 import { parseMicros } from './time.ts';
@@ -188,9 +188,7 @@ function followPresences(changes: readonly MemberChange[], before?: Presences): 
     const from = parseMicros(at);
     const seen = latest.get(peer) ?? new Map<string, number>();
     latest.set(peer, seen.set(observer, from));
-    const own = byPeer.get(peer) ?? [];
-    own.push({ from, since: Math.min(...seen.values()) });
-    byPeer.set(peer, own);
+    appendTo(byPeer, peer, { from, since: Math.min(...seen.values()) });
   }
   return { byPeer: joinGroups(before?.byPeer, byPeer), latest };
 }

@@ -1,3 +1,4 @@
+import { appendTo, getOrMake } from '#base/getOrMake.ts';
 import type { FtlFields } from '../record/record.ts';
 import type { Item, ListedIds } from './evidence.ts';
 
@@ -57,16 +58,14 @@ export class TxLists implements ListedIds {
   }
 
   hasOther(prefix: string, txId: string): boolean {
-    let ids = this.#byPrefix.get(prefix.length);
-    if (ids === undefined) {
+    const ids = getOrMake(this.#byPrefix, prefix.length, () => {
       const all = this.#distinct.flatMap(({ positions }) => [...positions.keys()]);
-      ids = groupedBy(
+      return groupedBy(
         all,
         (id) => id.slice(0, prefix.length),
         (id) => id,
       );
-      this.#byPrefix.set(prefix.length, ids);
-    }
+    });
     return ids.get(prefix)?.some((id) => id !== txId) === true;
   }
 }
@@ -93,12 +92,7 @@ function groupedBy<T, V>(
   for (let index = 0; index < list.length; index++) {
     const one = list[index] as T;
     const key = keyOf(one);
-    const group = groups.get(key);
-    if (group === undefined) {
-      groups.set(key, [valueOf(one, index)]);
-    } else {
-      group.push(valueOf(one, index));
-    }
+    appendTo(groups, key, valueOf(one, index));
   }
   return groups;
 }

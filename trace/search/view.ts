@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { type Identity, identityId } from '../record/identity.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { Visibility } from '../visibility.ts';
@@ -62,11 +63,7 @@ const PREDICATES = new WeakMap<View, (trace: Seen) => boolean>();
 
 /** The transaction as the view shows it; null if it does not. */
 export function seenBy<T extends Seen>(view: View, trace: T): T | null {
-  let isShown = PREDICATES.get(view);
-  if (isShown === undefined) {
-    isShown = predicateOf(shownBy(view));
-    PREDICATES.set(view, isShown);
-  }
+  const isShown = getOrMake(PREDICATES, view, () => predicateOf(shownBy(view)));
   if (!isShown(trace)) {
     return null;
   }

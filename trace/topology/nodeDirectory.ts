@@ -1,4 +1,5 @@
 import { countUntil } from '#base/countUntil.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { sharedLength } from '#base/sharedLength.ts';
 import { compareText } from '#base/compareText.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
@@ -206,22 +207,17 @@ export class NodeDirectory {
   /** Resolves a shortened name, which may be all that is known of a stream. */
   #longerNamed(kind: ParticipantKind, name: string): readonly NetworkNode[] | undefined {
     const key = `${kind}/${name}`;
-    let found = this.#longer.get(key);
-    if (found === undefined) {
-      found = this.nodes.filter((node) => node.kind === kind && node.names.some((one) => isShortFor(name, one)));
-      this.#longer.set(key, found);
-    }
+    const found = getOrMake(this.#longer, key, () =>
+      this.nodes.filter((node) => node.kind === kind && node.names.some((one) => isShortFor(name, one))),
+    );
     return found.length === 1 ? found : undefined;
   }
 
   #at(address: string): NetworkNode | null {
-    let node = this.#addressCache.get(address);
-    if (node === undefined) {
+    return getOrMake(this.#addressCache, address, () => {
       const normal = normaliseAddress(address);
-      node = (normal === null ? undefined : this.#byAddress.get(normal)) ?? null;
-      this.#addressCache.set(address, node);
-    }
-    return node;
+      return (normal === null ? undefined : this.#byAddress.get(normal)) ?? null;
+    });
   }
 
   /** Resolves a node by its host name, which its TLS certificate must contain. */

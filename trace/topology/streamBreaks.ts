@@ -1,4 +1,5 @@
 import { compareText } from '#base/compareText.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Identity, PartialIdentity } from '../record/identity.ts';
 import type { StoredRecord, StreamCheck } from '../record/record.ts';
 
@@ -44,12 +45,10 @@ export function streamBreaksOf(
       continue;
     }
     const key = `${name}\0${check.stream}`;
-    let stream = streams.get(key);
-    if (stream === undefined) {
+    const stream = getOrMake(streams, key, () => {
       const kind = record['service.type'] === 'fabric-orderer' ? 'orderer' : 'peer';
-      stream = { node: resolve({ name, kind }).id, missing: [], altered: [], read: [] };
-      streams.set(key, stream);
-    }
+      return { node: resolve({ name, kind }).id, missing: [], altered: [], read: [] };
+    });
     const list = stage === 'missing' ? stream.missing : stage === 'altered' ? stream.altered : stream.read;
     list.push({ ...check, record: id });
   }

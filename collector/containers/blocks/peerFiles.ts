@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { type ContainerContext, LEDGER_KEY_PREFIX } from '../containerContext.ts';
 import { Failure } from '../failure.ts';
 import type { FollowedPeer } from '../followedContainer.ts';
@@ -114,8 +115,6 @@ export class PeerFiles {
   #channel(name: string): ChannelFiles {
     const { host, node } = this.#peer;
     const key = LEDGER_KEY_PREFIX + [this.#context.platform.name, host.container.workload, node.name, name].join(' ');
-    const files = this.#channels.get(name) ?? new ChannelFiles(name, key, this.#intake);
-    this.#channels.set(name, files);
-    return files;
+    return getOrMake(this.#channels, name, () => new ChannelFiles(name, key, this.#intake));
   }
 }

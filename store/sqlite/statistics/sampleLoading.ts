@@ -1,4 +1,5 @@
 import { countUntil } from '#base/countUntil.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Parts } from '../parts.ts';
@@ -82,13 +83,10 @@ export class SampleLoading {
   }
 
   #groupsOf(slice: Slice, calls: Calls): Int32Array {
-    let groups = slice.groups.get(calls);
-    if (groups === undefined) {
-      groups = new Int32Array(
-        calls.keys.map((key) => (key === null ? UNKNOWN_CALLER : slice.sample.calls.groupOf(key))),
-      );
-      slice.groups.set(calls, groups);
-    }
-    return groups;
+    return getOrMake(
+      slice.groups,
+      calls,
+      () => new Int32Array(calls.keys.map((key) => (key === null ? UNKNOWN_CALLER : slice.sample.calls.groupOf(key)))),
+    );
   }
 }

@@ -1,3 +1,4 @@
+import { appendTo } from '#base/getOrMake.ts';
 import { weightedMedian } from '#base/quantile.ts';
 import type { Identity, NetworkNode, Statistics } from '../../shared/api/types.ts';
 import { commonName, mspOf, organisation } from '../../shared/model/names.ts';
@@ -138,12 +139,7 @@ export function callsOf(edges: readonly CountedEdge[], participants: readonly Pa
       continue;
     }
     const key = callKey(kind, stands.get(edge.from) ?? edge.from, stands.get(edge.to) ?? edge.to);
-    const group = groups.get(key);
-    if (group === undefined) {
-      groups.set(key, [edge]);
-    } else {
-      group.push(edge);
-    }
+    appendTo(groups, key, edge);
   }
   return [...groups]
     .flatMap(([key, group]): Call[] => {
