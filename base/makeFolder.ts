@@ -1,5 +1,6 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { tryOr } from './tryOr.ts';
 
 /**
  * Creates a folder and its missing parents. Use it for configured paths, because `mkdir` with `recursive` never returns if the
@@ -29,9 +30,5 @@ export function makeFolder(path: string, mode = 0o777): void {
 }
 
 function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
+  return tryOr(() => statSync(path).isDirectory(), false);
 }

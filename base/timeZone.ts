@@ -1,5 +1,6 @@
 import { getOrMake } from './getOrMake.ts';
 import { DAY_MS } from './timeUnits.ts';
+import { tryOr } from './tryOr.ts';
 
 /** Local times of the zones in the IANA time zone database, with their 23-hour and 25-hour days. */
 
@@ -21,11 +22,7 @@ function zoneOf(name: string): Zone {
 
 /** Returns the zone's canonical spelling in the time zone database, or null if there is no such zone. */
 export function timeZoneNamed(name: string): string | null {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
-  } catch {
-    return null;
-  }
+  return tryOr(() => new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone, null);
 }
 
 /** Abbreviations that need no warning, because each means one zone and has the summer time that people expect. */

@@ -10,6 +10,7 @@ import {
 } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { tryOr } from '#base/tryOr.ts';
 import { HsmError } from '#fabric/hsm/hsmError.ts';
 import type { HsmKey, HsmKeyOptions } from '#fabric/hsm/hsmKey.ts';
 import { EvidenceError } from './evidenceError.ts';
@@ -102,20 +103,12 @@ export async function hsmExporter(token: Omit<HsmKeyOptions, 'publicKey'>, certi
 
 /** Whether a signature of `Exporter.sign` is valid. */
 export function signatureHolds(key: KeyObject, content: Uint8Array, signature: Uint8Array): boolean {
-  try {
-    return verify(digestOf(key), content, key, signature);
-  } catch {
-    return false;
-  }
+  return tryOr(() => verify(digestOf(key), content, key, signature), false);
 }
 
 /** Null if OpenSSL cannot decode the certificate's key, which it tries only when the key is used. */
 export function publicKeyOf(certificate: X509Certificate | undefined): KeyObject | null {
-  try {
-    return certificate?.publicKey ?? null;
-  } catch {
-    return null;
-  }
+  return tryOr(() => certificate?.publicKey ?? null, null);
 }
 
 function exporterOf(key: KeyObject, certificate: string | null): FileExporter {

@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import * as z from 'zod';
 import { textOfError } from '#base/errorText.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { NetworkError } from './networkError.ts';
 import { LOG_BYTES, ownLogVariable } from './logRotation.ts';
 import { processIdentity } from './processIdentity.ts';
@@ -123,11 +124,7 @@ export async function isOrphaned(pidFile: string): Promise<boolean> {
 }
 
 function keptIn(pidFile: string): z.output<typeof kept> | null {
-  try {
-    return kept.safeParse(JSON.parse(readFileSync(pidFile, 'utf8'))).data ?? null;
-  } catch {
-    return null;
-  }
+  return tryOr(() => kept.safeParse(JSON.parse(readFileSync(pidFile, 'utf8'))).data ?? null, null);
 }
 
 async function runs({ pid, identity }: z.output<typeof oneProcess>): Promise<boolean> {

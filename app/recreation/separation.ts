@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { tryParseJson } from '#base/json.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 
 /** A checkpoint that says when an earlier network was last moved out of the store, and the name of its file. */
@@ -8,11 +9,7 @@ const Separation = z.object({ at: z.number(), file: z.string() });
 export type Separation = z.infer<typeof Separation>;
 
 export function parseSeparation(text: string | undefined): Separation | null {
-  try {
-    return Separation.parse(JSON.parse(text ?? ''));
-  } catch {
-    return null;
-  }
+  return Separation.safeParse(tryParseJson(text ?? '')).data ?? null;
 }
 
 // These texts name no channel, because limited accounts read them too.

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import type { z } from 'zod';
+import { tryOr } from '#base/tryOr.ts';
 import type { Account } from '#server/access/accounts.ts';
 import { ruleQuery } from '#server/rules/ruleSearch.ts';
 import { ruleOfFile } from '#server/rules/savedRules.ts';
@@ -23,11 +24,7 @@ export type Networks = readonly { readonly name: string | null; readonly options
 
 /** Returns nothing for a pipe, which can be read only once, or an unreadable file, which the code that uses it reports. */
 function listIn<T>(value: string | readonly unknown[], read: () => readonly T[]): readonly T[] {
-  try {
-    return typeof value !== 'string' || statSync(value).isFile() ? read() : [];
-  } catch {
-    return [];
-  }
+  return tryOr(() => (typeof value !== 'string' || statSync(value).isFile() ? read() : []), []);
 }
 
 const entriesOf = <T extends z.ZodType>(options: Options, key: 'receivers' | 'openid' | 'certificateSignIn', type: T) =>

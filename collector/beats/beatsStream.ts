@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { tryParseJson } from '#base/json.ts';
 import type { StreamIntake } from '../pipeline/streamIntake.ts';
 import { type Arrival, LineOrder, type OrderOptions } from './lineOrder.ts';
 import { LONG_LINE_HEAD } from '../sources/lineSplitter.ts';
@@ -32,12 +33,7 @@ const MAX_HEADS = 16;
 
 /** Returns null for an invalid checkpoint. Repeated lines are then decoded again, which adds no records. */
 export function parseStreamCheckpoint(text: string): StreamCheckpoint | null {
-  try {
-    const parsed = StreamCheckpoint.safeParse(JSON.parse(text));
-    return parsed.success ? parsed.data : null;
-  } catch {
-    return null;
-  }
+  return StreamCheckpoint.safeParse(tryParseJson(text)).data ?? null;
 }
 
 export interface BeatsStreamOptions extends OrderOptions {

@@ -1,4 +1,5 @@
 import { textOfError } from '#base/errorText.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { dialectOf } from '#fabric/protos/blockDialect.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -121,11 +122,7 @@ export const holdsConfigurations = ({ envelopes }: BlockView): boolean =>
   envelopes.every((one) => isConfiguration(one) || typeNameOf(one) === 'ORDERER_TRANSACTION');
 
 function typeNameOf(of: Envelope): string | null {
-  try {
-    return of.channelHeader.typeName;
-  } catch {
-    return null;
-  }
+  return tryOr(() => of.channelHeader.typeName, null);
 }
 
 function listOf(value: unknown): readonly unknown[] {

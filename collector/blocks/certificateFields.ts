@@ -1,4 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
+import { tryOr } from '#base/tryOr.ts';
 import { certificateDetails } from '#fabric/protos/certificateDetails.ts';
 import type { CertificateView } from '#fabric/protos/serializedIdentity.ts';
 import { CERTIFICATE_ROLES, type CertificateRole, type SeenCertificate } from '#trace/record/recordedNetwork.ts';
@@ -50,9 +51,5 @@ export function distinguishedName(lines: string | undefined): string {
 }
 
 function rsaBits(x509: X509Certificate): number | null {
-  try {
-    return x509.publicKey.asymmetricKeyDetails?.modulusLength ?? null;
-  } catch {
-    return null;
-  }
+  return tryOr(() => x509.publicKey.asymmetricKeyDetails?.modulusLength ?? null, null);
 }

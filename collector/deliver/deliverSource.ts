@@ -5,6 +5,7 @@ import { hex } from '#base/bytes.ts';
 import { sleep } from '#base/clock.ts';
 import { textOfError } from '#base/errorText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
+import { tryParseJson } from '#base/json.ts';
 import { type BlockHeader, hasHeaderHash } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { FoundNode, Inventory } from '#trace/checkpoints/inventory.ts';
@@ -447,10 +448,5 @@ const timeOf = (block: BlockView): number =>
 
 /** Returns null for an invalid checkpoint. The channel is then read from the start, which adds no records. */
 export function parseCheckpoint(text: string | undefined): Checkpoint | null {
-  try {
-    const parsed = Checkpoint.safeParse(JSON.parse(text ?? ''));
-    return parsed.success ? parsed.data : null;
-  } catch {
-    return null;
-  }
+  return Checkpoint.safeParse(tryParseJson(text ?? '')).data ?? null;
 }

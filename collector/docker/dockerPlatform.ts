@@ -6,6 +6,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { extract } from 'tar-stream';
 import { textOfError } from '#base/errorText.ts';
+import { tryOr } from '#base/tryOr.ts';
 import type { Container, ContainerFile, LogLine, LogRequest, Platform, Usage } from '../containers/platform.ts';
 import { SourceProblem } from '../sourceProblem.ts';
 import { ContainerStates } from './containerStates.ts';
@@ -240,9 +241,5 @@ const readError = (path: string): Promise<string | null> =>
   );
 
 function tryRead(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'utf8');
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => readFileSync(path, 'utf8'), undefined);
 }

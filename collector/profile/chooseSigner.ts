@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { tryOr } from '#base/tryOr.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { Signer } from '#fabric/crypto/sign.ts';
 import { SourceProblem } from '../sourceProblem.ts';
@@ -82,10 +83,6 @@ const organizationOf = (name: string): string => /^O=(.*)$/m.exec(name)?.[1] ?? 
 
 function certificatesIn(pem: string | Uint8Array = ''): X509Certificate[] {
   return pemBlocks(Buffer.from(pem).toString()).flatMap((block) => {
-    try {
-      return [new X509Certificate(block)];
-    } catch {
-      return [];
-    }
+    return tryOr(() => [new X509Certificate(block)], []);
   });
 }

@@ -1,4 +1,5 @@
 import { readUpTo } from '#base/readUpTo.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { type DocumentLines, linesInDocument } from '../decoders/wrappers/documents.ts';
 import { chunksOf, openContent } from './contentReader.ts';
 import { textOf } from '#base/textEncoding.ts';
@@ -37,9 +38,5 @@ function mayBeDocument(head: string): boolean {
 }
 
 function isObject(line: string): boolean {
-  try {
-    return typeof JSON.parse(line) === 'object';
-  } catch {
-    return false;
-  }
+  return tryOr(() => typeof JSON.parse(line) === 'object', false);
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { tryParseJson } from '#base/json.ts';
 
 /** Number of completely read files to remember. */
 export const MAX_DONE = 64;
@@ -31,10 +32,5 @@ export type TailCheckpoint = z.infer<typeof TailCheckpoint>;
 
 /** Returns null for an invalid checkpoint. The stream is then read again from the start, which adds no records. */
 export function parseTailCheckpoint(text: string): TailCheckpoint | null {
-  try {
-    const parsed = TailCheckpoint.safeParse(JSON.parse(text));
-    return parsed.success ? parsed.data : null;
-  } catch {
-    return null;
-  }
+  return TailCheckpoint.safeParse(tryParseJson(text)).data ?? null;
 }

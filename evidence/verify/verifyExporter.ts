@@ -1,4 +1,5 @@
 import { createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { tryOr } from '#base/tryOr.ts';
 import type { ArchiveReader } from '../archive/archiveReader.ts';
 import { keyFingerprint, publicKeyOf, signatureHolds } from '../exporter.ts';
 import { LIMITS, type Manifest, PUBLIC_KEY, SIGNATURE } from '../format.ts';
@@ -69,17 +70,9 @@ export function reportExporterName(
 }
 
 function keyIn(pem: Buffer): KeyObject | null {
-  try {
-    return createPublicKey(pem);
-  } catch {
-    return null;
-  }
+  return tryOr(() => createPublicKey(pem), null);
 }
 
 function certificateIn(pem: string): X509Certificate | null {
-  try {
-    return new X509Certificate(pem);
-  } catch {
-    return null;
-  }
+  return tryOr(() => new X509Certificate(pem), null);
 }

@@ -1,4 +1,5 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { nextChain } from '#trace/record/recordChain.ts';
 import { sealedText } from '#trace/record/seal.ts';
 import { EvidenceError } from '../evidenceError.ts';
@@ -104,9 +105,5 @@ function hasSigned({ identity }: NodeCertificate, { node, stream }: ChainedRecor
 }
 
 function recordOf(line: string): ChainedRecord | null {
-  try {
-    return chainedFields(JSON.parse(line) as Parameters<typeof chainedFields>[0]);
-  } catch {
-    return null;
-  }
+  return tryOr(() => chainedFields(JSON.parse(line) as Parameters<typeof chainedFields>[0]), null);
 }

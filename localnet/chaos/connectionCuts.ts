@@ -1,6 +1,7 @@
 import { appendFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import * as z from 'zod';
+import { tryOr } from '#base/tryOr.ts';
 
 const VARIABLE = 'FTL_NETWORK_CUTS';
 const LOOK_MS = 200;
@@ -39,19 +40,11 @@ export function readCuts(file: string): ConnectionCuts {
 }
 
 function linesOf(file: string): readonly string[] {
-  try {
-    return readFileSync(file, 'utf8').split('\n').filter(Boolean);
-  } catch {
-    return [];
-  }
+  return tryOr(() => readFileSync(file, 'utf8').split('\n').filter(Boolean), []);
 }
 
 function changeIn(line: string): readonly CutChange[] {
-  try {
-    return [cutChange.parse(JSON.parse(line))];
-  } catch {
-    return [];
-  }
+  return tryOr(() => [cutChange.parse(JSON.parse(line))], []);
 }
 
 /**

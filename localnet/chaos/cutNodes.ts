@@ -1,5 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { tryOr } from '#base/tryOr.ts';
 import type { Layout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
 import type { NetworkFolder } from '../networkFolder.ts';
@@ -117,9 +118,5 @@ async function changeCuts(
 }
 
 function appliedRevision(file: string): number {
-  try {
-    return Number(readFileSync(appliedFile(file), 'utf8'));
-  } catch {
-    return 0;
-  }
+  return tryOr(() => Number(readFileSync(appliedFile(file), 'utf8')), 0);
 }

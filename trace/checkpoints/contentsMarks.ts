@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { tryParseJson } from '#base/json.ts';
 
 /** For each source of blocks, a checkpoint stores the settings with which contents are collected. It is empty while none are collected. */
 export const CONTENTS_MARK_PREFIX = 'contents:';
@@ -18,11 +19,7 @@ const ContentsMark = z.object({
 export type ContentsMark = z.infer<typeof ContentsMark>;
 
 export function parseContentsMark(text: string | undefined): ContentsMark | null {
-  try {
-    return ContentsMark.parse(JSON.parse(text ?? ''));
-  } catch {
-    return null;
-  }
+  return ContentsMark.safeParse(tryParseJson(text ?? '')).data ?? null;
 }
 
 /** How far earlier blocks have been read again for their contents, from 0 to 99. Null if none are left. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { tryOr } from '#base/tryOr.ts';
 
 /** A checkpoint that a running collector saves even while no records arrive. It distinguishes an idle network from a stopped collector. */
 const Heartbeat = z.object({
@@ -19,11 +20,7 @@ export const STOPPED_AFTER_MS = 30_000;
 /** The last heartbeat of each collector that has ever run. */
 export const readHeartbeats = (texts: Iterable<string>): Heartbeat[] =>
   [...texts].flatMap((text) => {
-    try {
-      return [Heartbeat.parse(JSON.parse(text))];
-    } catch {
-      return [];
-    }
+    return tryOr(() => [Heartbeat.parse(JSON.parse(text))], []);
   });
 
 /** The period that all running collectors have followed; null if none is running. */

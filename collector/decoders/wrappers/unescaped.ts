@@ -1,3 +1,5 @@
+import { tryOr } from '#base/tryOr.ts';
+
 const NAMED: Readonly<Record<string, string>> = {
   n: '\n',
   r: '\r',
@@ -10,11 +12,7 @@ const NAMED: Readonly<Record<string, string>> = {
 
 /** Decodes the content of a JSON string; undefined if it is invalid. */
 export function ofJson(text: string): string | undefined {
-  try {
-    return JSON.parse(`"${text}"`) as string;
-  } catch {
-    return undefined;
-  }
+  return tryOr(() => JSON.parse(`"${text}"`) as string, undefined);
 }
 
 /** Decodes the content of a string in JSON or another language. Ruby has `\e`, Python `\x1b`, C `\033`. */

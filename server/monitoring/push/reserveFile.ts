@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deflateSync, inflateSync } from 'node:zlib';
+import { tryOr } from '#base/tryOr.ts';
 
 const BYTES = 256 * 1024;
 
@@ -15,11 +16,7 @@ export interface Reserve {
 export function reserveFile(path: string): Reserve {
   return {
     read() {
-      try {
-        return inflateSync(readFileSync(path)).toString();
-      } catch {
-        return '';
-      }
+      return tryOr(() => inflateSync(readFileSync(path)).toString(), '');
     },
     write(text) {
       try {

@@ -1,3 +1,5 @@
+import { tryOr } from '#base/tryOr.ts';
+
 interface Foldable {
   readonly id: string;
   readonly isOpen: boolean;
@@ -25,9 +27,5 @@ export function writeOpen(groups: readonly Foldable[], id: string): string | nul
 }
 
 function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return tryOr(() => decodeURIComponent(text), text);
 }
