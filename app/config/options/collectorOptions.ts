@@ -3,7 +3,7 @@ import { DeliverTarget } from '#base/settings/deliverTarget.ts';
 import { splitWords } from '#base/settings/typedList.ts';
 import type { Source } from '#collector/source.ts';
 import { splitMasks, splitPaths } from './listSyntax.ts';
-import { Duration, option, type OptionSpec, Strings, type ValuesOf } from './optionSpec.ts';
+import { Duration, fileOption, option, type OptionSpec, Strings, type ValuesOf } from './optionSpec.ts';
 
 /** JSONPath's `$`, `*` and positions are refused, because such a mask would match nothing. */
 const MASK = /^((\*|[\w-]+):)?(?!\$\.|\s)[^.*[\]:]+(\.[^.*[\]:]+)*(?<!\s)$/;
@@ -146,24 +146,11 @@ export const COLLECTOR_OPTIONS = {
     meaning:
       'Address to accept logs from Filebeat and Logstash: `HOST:PORT` with TLS, such as `0.0.0.0:5044`, or `tcp://HOST:PORT` without.',
   }),
-  beatsCertificate: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Server certificate (PEM, with intermediates) for `beats`.',
-  }),
-  beatsKey: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Private key (PEM) for `beats`.',
-  }),
-  beatsClientCa: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'CA certificates (PEM) for client certificates of senders. Empty: no client certificate is required.',
-  }),
+  beatsCertificate: fileOption('Server certificate (PEM, with intermediates) for `beats`.'),
+  beatsKey: fileOption('Private key (PEM) for `beats`.'),
+  beatsClientCa: fileOption(
+    'CA certificates (PEM) for client certificates of senders. Empty: no client certificate is required.',
+  ),
   beatsVersions: option({
     type: z.array(z.coerce.string().pipe(z.enum(['1', '2']))).min(1),
     fallback: ['1', '2'] as ('1' | '2')[],
@@ -187,36 +174,18 @@ export const COLLECTOR_OPTIONS = {
     meaning:
       'Addresses that accept OpenTelemetry spans and logs, each over OTLP/HTTP and OTLP/gRPC: `HOST:PORT`, such as `127.0.0.1:4318`. With `otlpCertificate`, or with the prefix `https://`, the address uses TLS. Other machines can use an address without TLS only if it begins with `http://`.',
   }),
-  otlpCertificate: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Server certificate (PEM, with intermediates) for `otlp`.',
-  }),
-  otlpKey: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Private key (PEM) for `otlp`.',
-  }),
-  otlpClientCa: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'CA certificates (PEM) for client certificates of applications. Empty: no client certificate is required.',
-  }),
+  otlpCertificate: fileOption('Server certificate (PEM, with intermediates) for `otlp`.'),
+  otlpKey: fileOption('Private key (PEM) for `otlp`.'),
+  otlpClientCa: fileOption(
+    'CA certificates (PEM) for client certificates of applications. Empty: no client certificate is required.',
+  ),
   otlpToken: option({
     type: z.string(),
     fallback: '',
     secret: true,
     meaning: 'Token that applications send as `Authorization: Bearer TOKEN`. Empty: no token is required.',
   }),
-  otlpTokenFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with the token for `otlp`.',
-  }),
+  otlpTokenFile: fileOption('File with the token for `otlp`.'),
   otlpLogsToken: option({
     type: z.string(),
     fallback: '',
@@ -224,12 +193,7 @@ export const COLLECTOR_OPTIONS = {
     meaning:
       'Token for sending the logs of nodes to `otlp`. Empty: FTL reads logs only if it listens on loopback addresses and allows no origins.',
   }),
-  otlpLogsTokenFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with the token for sending the logs of nodes to `otlp`.',
-  }),
+  otlpLogsTokenFile: fileOption('File with the token for sending the logs of nodes to `otlp`.'),
   otlpAllowedOrigins: option({
     type: Strings,
     fallback: [] as string[],
@@ -267,12 +231,7 @@ export const COLLECTOR_OPTIONS = {
     meaning:
       'Attributes of received spans that are not stored, because they can contain secrets or personal data. `*` stands for any characters.',
   }),
-  nodes: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: '`nodes.yaml`: names, MSP IDs and addresses of nodes whose logs do not contain them.',
-  }),
+  nodes: fileOption('`nodes.yaml`: names, MSP IDs and addresses of nodes whose logs do not contain them.'),
   format: option({
     type: z.enum(['auto', 'ftl', 'fabric']),
     fallback: 'auto',
@@ -298,12 +257,9 @@ export const COLLECTOR_OPTIONS = {
     placeholder: '<when>',
     meaning: 'Skip ledger blocks from before this date (UTC), or older than this duration. Empty: read all blocks.',
   }),
-  deadLetters: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File for lines that cannot be decoded, with the reason. Empty: `dead-letters.ndjson` beside the store.',
-  }),
+  deadLetters: fileOption(
+    'File for lines that cannot be decoded, with the reason. Empty: `dead-letters.ndjson` beside the store.',
+  ),
   pollInterval: option({
     type: Duration,
     fallback: '250ms',

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { splitPaths, splitUrls } from './listSyntax.ts';
-import { HttpUrl, option, Strings } from './optionSpec.ts';
+import { fileOption, HttpUrl, option, Strings } from './optionSpec.ts';
 import { ReceiverEntry } from './receiverEntry.ts';
 
 /** The nodes' operations services, Prometheus, and alerts. */
@@ -13,25 +13,13 @@ export const MONITORING_OPTIONS = {
     meaning:
       "Operations services of the nodes: files (JSON or YAML) in Prometheus' `file_sd_configs` format with the labels `node`, `msp`, `kind` (`peer` or `orderer`) and, if needed, `__scheme__` and `__metrics_path__`.",
   }),
-  operationsCa: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning:
-      "CA certificates (PEM) of the operations services. Empty: the system's CAs. For Prometheus and Alertmanager, FTL trusts both.",
-  }),
-  operationsCertificate: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Client certificate (PEM) for operations services with TLS, which require one at /metrics and /logspec.',
-  }),
-  operationsKey: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Private key (PEM) of the client certificate.',
-  }),
+  operationsCa: fileOption(
+    "CA certificates (PEM) of the operations services. Empty: the system's CAs. For Prometheus and Alertmanager, FTL trusts both.",
+  ),
+  operationsCertificate: fileOption(
+    'Client certificate (PEM) for operations services with TLS, which require one at /metrics and /logspec.',
+  ),
+  operationsKey: fileOption('Private key (PEM) of the client certificate.'),
   prometheusUrl: option({
     type: z.union([z.literal(''), HttpUrl]),
     fallback: '',
@@ -50,12 +38,7 @@ export const MONITORING_OPTIONS = {
     secret: true,
     meaning: '`Authorization` header for Prometheus and Alertmanager, such as `Bearer …`.',
   }),
-  rules: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'YAML file with custom rules. A rule is a search whose matches become findings and alerts.',
-  }),
+  rules: fileOption('YAML file with custom rules. A rule is a search whose matches become findings and alerts.'),
   receivers: option({
     type: z.union([
       z.string().refine((path) => !/:\/\/|:\s|\{/.test(path), 'must be the path of a file'),
@@ -94,28 +77,8 @@ export const MONITORING_OPTIONS = {
     secret: true,
     meaning: '`Authorization` header for `alertPush`, such as `Bearer …`.',
   }),
-  alertPushAuthorizationFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with the `Authorization` header for `alertPush`.',
-  }),
-  alertPushCa: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: "CA certificates (PEM) of `alertPush`. Empty: the system's CAs.",
-  }),
-  alertPushCertificate: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Client certificate (PEM) for `alertPush`, if it requires one.',
-  }),
-  alertPushKey: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Private key (PEM) of the client certificate.',
-  }),
+  alertPushAuthorizationFile: fileOption('File with the `Authorization` header for `alertPush`.'),
+  alertPushCa: fileOption("CA certificates (PEM) of `alertPush`. Empty: the system's CAs."),
+  alertPushCertificate: fileOption('Client certificate (PEM) for `alertPush`, if it requires one.'),
+  alertPushKey: fileOption('Private key (PEM) of the client certificate.'),
 } as const;

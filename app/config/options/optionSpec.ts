@@ -22,6 +22,9 @@ export interface OptionSpec<T> {
 }
 
 export const option = <T>(spec: OptionSpec<T>): OptionSpec<T> => spec;
+/** An option that names one file, and is empty by default. */
+export const fileOption = (meaning: string) =>
+  option({ type: z.string(), fallback: '', placeholder: '<file>', meaning });
 export const Strings = z.array(z.string().min(1));
 const DURATIONS = 'must be a number with ms, s, min, h, d, w, mo (months) or y, such as 30d or 6mo';
 export const Duration = z.string(DURATIONS).regex(DURATION, DURATIONS);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HttpUrl, option } from './optionSpec.ts';
+import { fileOption, HttpUrl, option } from './optionSpec.ts';
 
 /** Where to send transactions as spans. */
 export const OTLP_EXPORT_OPTIONS = {
@@ -23,30 +23,10 @@ export const OTLP_EXPORT_OPTIONS = {
     meaning:
       'Headers for `otlpExport`, written as in `OTEL_EXPORTER_OTLP_HEADERS`: `Authorization=Bearer%20…,X-Scope-OrgID=fabric`.',
   }),
-  otlpExportHeadersFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with the headers for `otlpExport`, separated by commas or line breaks.',
-  }),
-  otlpExportCa: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: "CA certificates (PEM) of `otlpExport`. Empty: the system's CAs.",
-  }),
-  otlpExportCertificate: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Client certificate (PEM) for `otlpExport`, if it requires one.',
-  }),
-  otlpExportKey: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Private key (PEM) of the client certificate.',
-  }),
+  otlpExportHeadersFile: fileOption('File with the headers for `otlpExport`, separated by commas or line breaks.'),
+  otlpExportCa: fileOption("CA certificates (PEM) of `otlpExport`. Empty: the system's CAs."),
+  otlpExportCertificate: fileOption('Client certificate (PEM) for `otlpExport`, if it requires one.'),
+  otlpExportKey: fileOption('Private key (PEM) of the client certificate.'),
   otlpExportCompression: option({
     type: z.enum(['none', 'gzip']),
     fallback: 'none',

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { splitWords } from '#base/settings/typedList.ts';
-import { Duration, HttpUrl, option, OptionalDuration, Strings } from './optionSpec.ts';
+import { Duration, fileOption, HttpUrl, option, OptionalDuration, Strings } from './optionSpec.ts';
 import { CertificateEntry, OpenIdEntry } from './signInEntries.ts';
 
 const PORTS = 'a number from 0 to 65535';
@@ -33,19 +33,10 @@ export const SERVER_OPTIONS = {
     placeholder: '<number>',
     meaning: 'Port to listen on. 0 selects a free port.',
   }),
-  tlsCertificate: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning:
-      'Certificate of the page and the API (PEM, with intermediates), for HTTPS. Changed files are used without a restart.',
-  }),
-  tlsKey: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'Private key (PEM) of `tlsCertificate`.',
-  }),
+  tlsCertificate: fileOption(
+    'Certificate of the page and the API (PEM, with intermediates), for HTTPS. Changed files are used without a restart.',
+  ),
+  tlsKey: fileOption('Private key (PEM) of `tlsCertificate`.'),
   hsts: option({
     type: Duration,
     fallback: '365d',
@@ -116,18 +107,8 @@ export const SERVER_OPTIONS = {
     meaning:
       'Public URL of the page, such as `https://ftl.example.com` or `https://example.com/ftl`, used for OpenID redirects and links in exported spans. Empty: taken from the browser’s request. Needed only behind a proxy that changes the `Host` header or serves FTL under a path prefix.',
   }),
-  accounts: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with accounts, tokens and the audit trail. Empty: `accounts.db` beside the store.',
-  }),
-  metricsTokenFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with a token for /metrics, which Prometheus sends while sign-in is required.',
-  }),
+  accounts: fileOption('File with accounts, tokens and the audit trail. Empty: `accounts.db` beside the store.'),
+  metricsTokenFile: fileOption('File with a token for /metrics, which Prometheus sends while sign-in is required.'),
   auditTrailRetention: option({
     type: OptionalDuration,
     fallback: '',

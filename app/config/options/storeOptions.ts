@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Duration, option, OptionalDuration } from './optionSpec.ts';
+import { Duration, fileOption, option, OptionalDuration } from './optionSpec.ts';
 
 /** The store, and how long it keeps records. */
 export const STORE_OPTIONS = {
@@ -16,12 +16,7 @@ export const STORE_OPTIONS = {
     secret: true,
     meaning: 'Encoded API key for Elasticsearch.',
   }),
-  elasticsearchApiKeyFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with the API key.',
-  }),
+  elasticsearchApiKeyFile: fileOption('File with the API key.'),
   elasticsearchUser: option({
     type: z.string(),
     fallback: '',
@@ -29,18 +24,8 @@ export const STORE_OPTIONS = {
     meaning: 'User for Elasticsearch, instead of an API key.',
   }),
   elasticsearchPassword: option({ type: z.string(), fallback: '', secret: true, meaning: 'Password of the user.' }),
-  elasticsearchPasswordFile: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: 'File with the password.',
-  }),
-  elasticsearchCa: option({
-    type: z.string(),
-    fallback: '',
-    placeholder: '<file>',
-    meaning: "CA certificates (PEM) of Elasticsearch. Empty: the system's CAs.",
-  }),
+  elasticsearchPasswordFile: fileOption('File with the password.'),
+  elasticsearchCa: fileOption("CA certificates (PEM) of Elasticsearch. Empty: the system's CAs."),
   elasticsearchRolloverAge: option({
     type: Duration,
     fallback: '7d',
