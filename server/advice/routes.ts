@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { Advice, Unchecked } from '#diagnosis/advice/advice.ts';
 import { analyseConflicts, CONFLICT_CODES, ConflictAnalysis, MAX_GROUPS } from '#diagnosis/advice/conflicts.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NAME_NOTICES } from '../names/nameNotices.ts';
@@ -26,7 +25,6 @@ export const getConflicts = jsonOperation({
   tag: 'traces',
   summary: 'The keys and prefixes with the most read conflicts, and the functions that conflict',
   description: `Analyses the newest ${MAX_CONFLICTS} transactions with the code MVCC_READ_CONFLICT or PHANTOM_READ_CONFLICT. Each list has the ${MAX_GROUPS} entries with the most conflicts. A transaction that lost on several keys counts for each. ${OWN_ONLY}`,
-  params: NoInput,
   query: ScopeQuery,
   answer: { name: 'Conflicts', schema: Conflicts, description: 'The conflicts', example: CONFLICTS_EXAMPLE },
   problems: ['invalid_request'],
@@ -58,7 +56,6 @@ export const listAdvice = jsonOperation({
   tag: 'traces',
   summary: 'What to change in batch settings, chaincode and clients, with the expected effect',
   description: `Computed from the newest ${MAX_TRANSACTIONS} transactions, and for endorsers from the newest ${MAX_ENDORSED}. Durations in microseconds. A prediction assumes that clients send the same transactions at the same times, and that the nodes keep their speed. ${OWN_ONLY}`,
-  params: NoInput,
   query: ScopeQuery,
   answer: { name: 'AdviceList', schema: AdviceList, description: 'The advice', example: ADVICE_EXAMPLE },
   problems: ['invalid_request'],

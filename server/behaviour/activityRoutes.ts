@@ -4,7 +4,6 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import type { TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { asUtc, given } from '../http/given.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { counterpartsOf, MAX_FOLLOWED } from './counterparts.ts';
 import { ACTIVITY_EXAMPLE } from './examples.ts';
@@ -18,7 +17,6 @@ export const getActivity = jsonOperation({
   tag: 'traces',
   summary: 'What a client or an organisation did: transactions over time, functions, keys, counterparts and failures',
   description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote values that its newest ${MAX_FOLLOWED} valid transactions read, or that read values that these transactions wrote.`,
-  params: NoInput,
   query: ActivityQuery,
   answer: { name: 'Activity', schema: Activity, description: 'The activity', example: ACTIVITY_EXAMPLE },
   problems: ['invalid_request'],

@@ -3,7 +3,6 @@ import { restsOnUnread } from '#trace/behaviour/unreadBlocks.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { UNUSUAL_EXAMPLE } from './examples.ts';
 import { Profiles } from './profiles.ts';
@@ -22,7 +21,6 @@ export const listUnusual = jsonOperation({
   summary: 'Client behaviour that differs from the client’s own history',
   description:
     'Each observation includes the figures that it is based on. Unusual does not mean wrong. `from` and `to` select observations, and do not shorten the history that they are compared with. Observations of the kind `value` need the right to see contents. Repeat the request until `isComplete` is true.',
-  params: NoInput,
   query: UnusualQuery,
   answer: { name: 'UnusualList', schema: UnusualList, description: 'The observations', example: UNUSUAL_EXAMPLE },
   problems: ['invalid_request'],

@@ -4,7 +4,6 @@ import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
 import { LEDGER_STATES, PEER_LEDGERS, PROGRESS, UNKNOWN_REASONS } from '#diagnosis/ledgers/ledgerComparison.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 
 const LedgerConflict = z.object({
@@ -45,7 +44,6 @@ export const listLedgers = jsonOperation({
   description: `Compares the commit hashes that the peers recorded. A commit hash covers the validation codes and state changes of all blocks so far, so peers with the same commit hash had the same state. Later changes to a peer’s files are not detected.
 
 \`state\` is \`same\` only if the commit hashes of all the channel’s peers are known and equal up to block \`upTo\`. It is \`partly_known\` if the known hashes are equal, and \`unknown\` if fewer than two can be compared. \`different\` means that nodes recorded conflicting hashes or validation codes; \`conflict\` has the first such block, as in the findings \`block_hash_diverges\` and \`codes_diverge\`.`,
-  params: NoInput,
   query: LedgerListQuery,
   answer: {
     name: 'LedgerList',

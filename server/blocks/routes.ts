@@ -3,7 +3,6 @@ import { ApiProblem } from '../http/problems.ts';
 import { BLOCK_DETAILS_EXAMPLE, BLOCK_EXAMPLE } from './examples.ts';
 import { given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { BlockDetails, BlockList, BlockListQuery, BlockParams } from './schemas.ts';
 
@@ -14,7 +13,6 @@ export const listBlocks = jsonOperation({
   summary: 'Blocks, newest first',
   description:
     'To get the next page, pass `next` from the response as `cursor`. A page of large blocks may contain fewer blocks than `limit`.',
-  params: NoInput,
   query: BlockListQuery,
   answer: {
     name: 'BlockList',
@@ -43,7 +41,6 @@ export const getBlock = jsonOperation({
   summary: 'One block with its transactions, its delivery to the peers, and the time when each peer committed it',
   description: 'Durations in microseconds. A field is null if the collected records do not show it.',
   params: BlockParams,
-  query: NoInput,
   answer: { name: 'BlockDetails', schema: BlockDetails, description: 'The block', example: BLOCK_DETAILS_EXAMPLE },
   problems: ['invalid_request', 'block_not_found'],
   exampleParams: { channel: 'mychannel', number: '4' },

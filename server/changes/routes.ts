@@ -8,7 +8,6 @@ import { messageOf } from '#trace/texts/render.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { isRevokedBy, revocationsOf } from '#trace/topology/revocations.ts';
 import type { ChannelHistory, FromBlock } from '#trace/topology/summaries.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { updateOf } from '../topology/channelRoutes.ts';
@@ -35,7 +34,6 @@ export const listChanges = jsonOperation({
   summary: 'Changes to the rules, newest first, with who signed them',
   description:
     'Each item is a configuration block or a chaincode definition, with what it changed: policies, versions, members, consenters, revocations, collections and settings. Only collected blocks count.',
-  params: NoInput,
   query: ChangeQuery,
   answer: {
     name: 'ChangeList',

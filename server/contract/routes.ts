@@ -3,7 +3,6 @@ import { getOrMake } from '#base/getOrMake.ts';
 import type { ServerContext } from '../context.ts';
 import { basePathOf } from '../http/middleware/basePath.ts';
 import { sendRevalidated } from '../http/mount.ts';
-import { NoInput } from '../http/noInput.ts';
 import { buildOpenApi } from './openapi.ts';
 import { renderOpenApiPage } from './openapiPage.ts';
 import { jsonOperation, type Operation, rawOperation } from '../http/operation.ts';
@@ -20,8 +19,6 @@ export function contractOperations(operations: () => readonly Operation[]): read
       scope: 'server',
       isPublic: true,
       summary: 'This OpenAPI document',
-      params: NoInput,
-      query: NoInput,
       answer: {
         name: 'OpenApiDocument',
         schema: z.looseObject({ openapi: z.string() }),
@@ -40,8 +37,6 @@ export function contractOperations(operations: () => readonly Operation[]): read
       scope: 'server',
       isPublic: true,
       summary: 'This document as an HTML page',
-      params: NoInput,
-      query: NoInput,
       answer: { mediaType: 'text/html', description: 'The page' },
       problems: ['invalid_request'],
       async handle({ request }, { options }: ServerContext, response) {

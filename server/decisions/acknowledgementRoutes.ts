@@ -14,7 +14,6 @@ import { FindingSubject, textOfSubject } from '../journal/subjects.ts';
 import { requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { asUtc } from '../http/given.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('acknowledgements', {
@@ -73,7 +72,6 @@ export const listAcknowledgements = jsonOperation({
   tag: 'decisions',
   summary: 'Findings and incidents that people have acknowledged, the latest first',
   description: `At most ${MAX_ACKNOWLEDGEMENTS}. Acknowledging does not change the findings.`,
-  params: NoInput,
   query: z.strictObject({
     txId: z
       .string()
@@ -106,8 +104,6 @@ export const addAcknowledgement = jsonOperation({
   summary: 'Acknowledge a finding or an incident, or withdraw an acknowledgement',
   description:
     'Only operators may do so. The name and the time are kept with the note. An acknowledgement of a kind of finding covers the transactions that started until then. Findings of later transactions are unacknowledged.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'NewAcknowledgement',
     schema: NewAcknowledgement,

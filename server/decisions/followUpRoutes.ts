@@ -13,7 +13,6 @@ import {
 } from '../journal/followUps.ts';
 import { Subject, textOfSubject } from '../journal/subjects.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation, rawOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('followUps', {
@@ -59,7 +58,6 @@ export const listFollowUps = jsonOperation({
   path: '/api/v1/follow-ups',
   tag: 'decisions',
   summary: 'Transactions, identities, findings and incidents that people follow up, the latest change first',
-  params: NoInput,
   query: FollowUpQuery,
   answer: {
     name: 'FollowUpList',
@@ -81,8 +79,6 @@ export const addFollowUp = jsonOperation({
   tag: 'decisions',
   summary: 'Put a subject on the follow-up list, change its state, or add a note',
   description: 'Only operators may do so. The name and the time are kept with the note.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'NewFollowUp',
     schema: NewFollowUp,
@@ -150,7 +146,6 @@ export const exportFollowUps = rawOperation({
   summary: 'The follow-up list as a table, with one line per entry of the history',
   description:
     'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.',
-  params: NoInput,
   query: FollowUpQuery,
   answer: { mediaType: 'text/csv', description: 'The follow-up list', example: HEADING.trimStart() + linesOf(EXAMPLE) },
   problems: ['invalid_request'],

@@ -11,7 +11,6 @@ import { type FindingSubject, textOfSubject } from '../journal/subjects.ts';
 import { asUtc, given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NAME_NOTICES } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { StatisticsQuery } from '../statistics/schemas.ts';
 import { explainedCounter } from './explainedFindings.ts';
@@ -65,7 +64,6 @@ export const listOpenFindings = jsonOperation({
   tag: 'decisions',
   summary: 'Findings of a time range by code, with the number of unacknowledged findings',
   description: 'In the order of the catalogue, without codes that no transaction of the time range has.',
-  params: NoInput,
   query: StatisticsQuery.pick({ from: true, to: true, channel: true, strict: true }).extend({
     explain: z.enum(['true', 'false']).describe('Adds `explained`').optional(),
   }),

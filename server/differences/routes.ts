@@ -5,7 +5,6 @@ import { DIMENSIONS } from '#trace/differences/schemas.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { asUtc, given } from '../http/given.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { noticesOf } from '../names/nameNotices.ts';
@@ -41,7 +40,6 @@ export const getLatencyMap = jsonOperation({
   tag: 'traces',
   summary: 'A heat map of transactions by start and duration',
   description: `Takes the conditions of a search. Without \`state\`, it counts committed transactions, valid or invalid. Transactions without a known start or duration are left out. ${sampled(MAX_MAPPED)}`,
-  params: NoInput,
   query: LatencyMapQuery,
   answer: {
     name: 'LatencyMap',
@@ -78,7 +76,6 @@ export const getDifferences = jsonOperation({
   description: `Compares the matches of a search with the other transactions of its time range and channels. With \`slowest\` or \`area.…\`, it compares that part of the search's heat map with the rest of the map.
 
 A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} percentage points or more, and Fisher's exact test is significant at the ${FALSE_ALARM_RATE * 100} % level, corrected for multiple tests. The transactions of a block count as one observation. A difference is not necessarily a cause. ${sampled(MAX_COMPARED)}`,
-  params: NoInput,
   query: DifferencesQuery,
   answer: {
     name: 'Differences',

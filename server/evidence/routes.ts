@@ -12,7 +12,6 @@ import { asUtc } from '../http/given.ts';
 import { resolveKeyName } from '../keys/keyPages.ts';
 import { KeyQuery } from '../keys/schemas.ts';
 import { channelNotices } from '../names/knownNames.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { StatisticsQuery } from '../statistics/schemas.ts';
 import { resolveKey } from '../traces/traceKeys.ts';
@@ -89,7 +88,6 @@ export const exportEvidence = rawOperation({
   tag: 'traces',
   summary: 'Transactions with their proofs',
   description: `A signed ZIP file that \`ftl evidence verify\` checks offline, as \`ftl evidence export\` writes it. It covers a transaction, the transactions that an organisation started or endorsed, the history of a key, or a whole time range. At most ${MAX_TRANSACTIONS} transactions. The user must be signed in or an operator, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these organisations started. If the server cannot complete the file, it aborts the connection.`,
-  params: NoInput,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
   problems: PROBLEMS,
@@ -134,7 +132,6 @@ export const listMissingEvidence = jsonOperation({
   summary: 'Blocks that an evidence file would lack',
   description:
     'Takes the parameters of `/api/v1/evidence.zip`, and looks for the blocks without exporting anything. The store does not keep full blocks, so the server takes them from its options `blocks` and `deliver`, and from imported files.',
-  params: NoInput,
   query: EvidenceQuery,
   answer: {
     name: 'MissingEvidenceList',

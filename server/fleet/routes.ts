@@ -12,7 +12,6 @@ import { type NetworkFigures, RANGES, type RangeName } from './figures.ts';
 import { findInNetwork } from './findInNetwork.ts';
 import { addressOf, type FleetContext, type ServedNetwork, STARTING } from './servedNetworks.ts';
 import { checkHealth } from '../health/health.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('networks', {
@@ -98,7 +97,6 @@ export const listNetworks = jsonOperation({
   summary: 'The networks of this server, with figures to compare them',
   description:
     '`path` is the prefix of the network’s pages and of its API: `/networks/trade/api/v1/traces`. It is empty for the unnamed network. With `range`, `figures` has the number of transactions that started within the range, among other figures. It is null until the figures have been read. Figures can be a minute old; `at` says when they were read.',
-  params: NoInput,
   query: z.strictObject({ range: z.enum(Object.keys(RANGES) as [RangeName, ...RangeName[]]).optional() }),
   answer: {
     name: 'NetworkList',
@@ -174,7 +172,6 @@ export const searchNetworks = jsonOperation({
   summary: 'Networks that contain a transaction, an organisation or an identity',
   description:
     '`text` is the beginning of a transaction ID (6 or more characters), or a part of an MSP ID or of the name of a node or client. At most 5 matches of each kind. `unanswered` lists networks that could not be searched.',
-  params: NoInput,
   query: z.strictObject({ text: z.string().trim().min(2).max(249) }),
   answer: {
     name: 'NetworkSearch',

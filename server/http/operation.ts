@@ -1,6 +1,6 @@
 import type { Request, Response } from 'express';
 import type { Logger } from 'pino';
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Principal } from './principal.ts';
 import type { ProblemCode } from './problems.ts';
@@ -118,6 +118,12 @@ export function methodOf(operation: Operation): Method {
   return operation.kind === 'json' ? (operation.method ?? 'get') : 'get';
 }
 
+const NoInput = z.strictObject({});
+
+/** An operation that omits `params` or `query` accepts no such parameters. */
+type Declared<O extends { params: unknown; query: unknown }> = Omit<O, 'kind' | 'params' | 'query'> &
+  Partial<Pick<O, 'params' | 'query'>>;
+
 /** Checks the handler's types against the schemas, then erases them so that all operations fit in one list. */
 export function jsonOperation<
   P extends z.ZodType,
@@ -125,12 +131,12 @@ export function jsonOperation<
   R extends z.ZodType,
   B extends z.ZodType,
   C = RequestContext,
->(operation: Omit<JsonOperation<C, P, Q, R, B>, 'kind'>): JsonOperation<C> {
-  return { ...operation, kind: 'json' } as unknown as JsonOperation<C>;
+>(operation: Declared<JsonOperation<C, P, Q, R, B>>): JsonOperation<C> {
+  return { params: NoInput, query: NoInput, ...operation, kind: 'json' } as unknown as JsonOperation<C>;
 }
 
 export function rawOperation<P extends z.ZodType, Q extends z.ZodType, C = RequestContext>(
-  operation: Omit<RawOperation<C, P, Q>, 'kind'>,
+  operation: Declared<RawOperation<C, P, Q>>,
 ): RawOperation<C> {
-  return { ...operation, kind: 'raw' } as unknown as RawOperation<C>;
+  return { params: NoInput, query: NoInput, ...operation, kind: 'raw' } as unknown as RawOperation<C>;
 }

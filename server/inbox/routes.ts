@@ -1,4 +1,3 @@
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { STATUS_EXAMPLE } from '../incidents/examples.ts';
 import { unknownNamesOfFilter } from '../incidents/findIncidents.ts';
@@ -16,7 +15,6 @@ export const getInbox = jsonOperation({
   summary: 'What needs attention: incidents, alerts, findings and follow-ups, with one item for each fault',
   description:
     'An item has one of the fields `incident`, `alert`, `finding`, `kind` and `rule`, or only a `followUp`. `from` and `to` select ended incidents and the findings of transactions. `channel` and `node` filter only incidents. With either of them, the views `all` and `needed` leave out alerts and findings, and the other views list them unfiltered. An empty inbox does not prove that the network is in order: `/status` gives that verdict.',
-  params: NoInput,
   query: InboxQuery,
   answer: {
     name: 'Inbox',

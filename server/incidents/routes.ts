@@ -9,7 +9,6 @@ import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import { INCIDENT_EXAMPLE, STATUS_EXAMPLE } from './examples.ts';
 import { Incident, IncidentList, IncidentListQuery, Status } from './schemas.ts';
 import { noticesOf } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 
 export const getStatus = jsonOperation({
@@ -19,8 +18,6 @@ export const getStatus = jsonOperation({
   summary: 'Whether the network is in order',
   description:
     'The verdict that the overview and `ftl status` show. It describes the present if a collector is reading, and otherwise the end of the records. The HTTP status is 200 whatever the verdict. The live event `incidents` reports changes.',
-  params: NoInput,
-  query: NoInput,
   answer: { name: 'Status', schema: Status, description: 'The verdict', example: STATUS_EXAMPLE },
   problems: ['invalid_request'],
   async handle(_input, context: StatusSources) {
@@ -35,7 +32,6 @@ export const listIncidents = jsonOperation({
   summary: 'Open incidents by severity, then ended incidents from the latest',
   description:
     'An incident is one cause with its effects. Retention deletes it with its records. To get the next page, pass `next` from the response as `cursor` and keep the other parameters.',
-  params: NoInput,
   query: IncidentListQuery,
   answer: {
     name: 'IncidentList',
@@ -82,7 +78,6 @@ export const getIncident = jsonOperation({
   description:
     'For a merged incident, the answer is its successor, which has another `id`. `/traces?incident=ID` lists the affected transactions.',
   params: z.strictObject({ id: z.string().min(1).max(512) }),
-  query: NoInput,
   answer: { name: 'Incident', schema: Incident, description: 'The incident', example: INCIDENT_EXAMPLE },
   problems: ['invalid_request', 'incident_not_found'],
   exampleParams: { id: INCIDENT_EXAMPLE.id },

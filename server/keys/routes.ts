@@ -4,7 +4,6 @@ import { pipeline } from 'node:stream/promises';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { TraceParams } from '../traces/schemas.ts';
@@ -48,7 +47,6 @@ export const listKeys = jsonOperation({
   summary: 'Keys of the ledger',
   description:
     'The keys that collected transactions wrote, including deleted keys, sorted by key, channel and chaincode. `versions` is capped at 1,000.',
-  params: NoInput,
   query: KeyListQuery,
   answer: { name: 'KeyList', schema: KeyList, description: 'A page of keys', example: KEY_LIST_EXAMPLE },
   problems: ['invalid_request'],
@@ -64,7 +62,6 @@ export const getKeyHistory = jsonOperation({
   tag: 'traces',
   summary: 'The history of a key',
   description: `Versions and failed attempts, the latest first, and the key's state. \`gaps\` says where versions are or may be missing. ${VALUES}`,
-  params: NoInput,
   query: KeyHistoryQuery,
   answer: {
     name: 'KeyHistory',
@@ -85,7 +82,6 @@ export const getKeyValue = jsonOperation({
   tag: 'traces',
   summary: 'A key now, or after a block',
   description: `\`version\` is the last known write or deletion. It is the key's state only if \`isCertain\` is true. ${VALUES}`,
-  params: NoInput,
   query: KeyQuery,
   answer: { name: 'KeyValue', schema: KeyValue, description: 'The state of the key', example: KEY_VALUE_EXAMPLE },
   problems: PROBLEMS,
@@ -102,7 +98,6 @@ export const exportKeyHistory = rawOperation({
   tag: 'traces',
   summary: 'The history of a key as a table',
   description: `The whole history in the format of \`/traces.csv\`. Each gap is a row with the outcome \`gap\`. ${VALUES}`,
-  params: NoInput,
   query: KeyHistoryQuery.omit({ limit: true, cursor: true }),
   answer: {
     mediaType: 'text/csv',

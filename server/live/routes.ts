@@ -5,7 +5,6 @@ import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { unknownNames } from '../names/knownNames.ts';
 import { NOTICE_HEADER_DESCRIPTION, setNoticeHeader } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { rawOperation, type RequestContext } from '../http/operation.ts';
 import type { LiveFeed } from './liveFeed.ts';
 import { LiveQuery } from './schemas.ts';
@@ -46,7 +45,6 @@ log specifications, \`alerts\` for \`/alerts\`, \`metrics\` for the metrics of n
 Events can be repeated: use the latest. Comments keep the connection open.
 
 ${NOTICE_HEADER_DESCRIPTION} The stream sends matching transactions once the name is used.`,
-  params: NoInput,
   query: LiveQuery,
   headers: { 'Last-Event-ID': 'Last revision received' },
   answer: { mediaType: 'text/event-stream', description: 'The stream', example: EXAMPLE },

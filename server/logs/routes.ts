@@ -4,7 +4,6 @@ import { isLimited } from '#trace/reader.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { Access } from '../access/access.ts';
 import { recordContents } from '../access/recordContents.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { requireRawLogs } from '../http/principal.ts';
 import { scopeOf } from '../traces/routes.ts';
@@ -50,7 +49,6 @@ export const listLogLines = jsonOperation({
   summary: 'The raw log lines around a moment',
   description:
     'The lines of all nodes, merged by time, without known secrets. This needs the right to read raw logs, and is recorded in the audit trail.',
-  params: NoInput,
   query: LogQuery,
   exampleQuery: 'txId=be8ab01d&direction=later',
   answer: { name: 'LogPage', schema: LogPage, description: 'A page of lines', example: EXAMPLE },

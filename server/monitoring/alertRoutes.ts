@@ -14,7 +14,6 @@ import { ALERT_EXAMPLE } from './examples.ts';
 import type { MonitoringContext } from './monitoring.ts';
 import { AlertList, AlertQuery, AlertTest } from './schemas.ts';
 import { noticesOf } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import type { InputIssue } from '../http/parseInput.ts';
 import { absenceText } from '../http/unknownText.ts';
@@ -38,7 +37,6 @@ export const listAlerts = jsonOperation({
   summary: 'Active alerts, the most severe first',
   description:
     'One alert for each open incident and for each custom rule with new findings, and the alerts of rules: from Alertmanager, else from Prometheus, else from built-in rules (a node is unreachable, unhealthy, or behind in height). If a rule reports the same fault as an incident, its alert has the ID in `incident` and stands for both.',
-  params: NoInput,
   query: AlertQuery,
   answer: {
     name: 'AlertList',
@@ -74,8 +72,6 @@ export const sendTestAlert = jsonOperation({
   summary: 'Send a test alert to the destinations of `--receivers` and `--alert-push`',
   description:
     'Sends the alert `FtlTestAlert` once, without retries. `problem` of a destination says why it was not accepted. The alert names the receiver’s `channels` that no record contains. Requires the role `operator`, without limits on what the user sees.',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'AlertTest',
     schema: AlertTest,

@@ -19,7 +19,6 @@ import {
   NodeMetricsQuery,
   NodeParams,
 } from './schemas.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('monitoring', {
@@ -46,8 +45,6 @@ export const getMonitoring = jsonOperation({
   path: '/api/v1/monitoring',
   tag: 'monitoring',
   summary: 'Health, version and heights of every monitored node, and the sources of metrics and alerts',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'MonitoringState',
     schema: MonitoringState,
@@ -81,7 +78,6 @@ export const getNodeHealth = jsonOperation({
   tag: 'monitoring',
   summary: 'Health, version and heights of a node',
   params: NodeParams,
-  query: NoInput,
   answer: { name: 'NodeHealth', schema: NodeHealth, description: 'The current state', example: HEALTH_EXAMPLE },
   problems: ['invalid_request', 'node_not_monitored'],
   exampleParams: EXAMPLE_NODE,
@@ -150,7 +146,6 @@ export const getLogSpec = jsonOperation({
   tag: 'monitoring',
   summary: 'Log specification of a node',
   params: NodeParams,
-  query: NoInput,
   answer: { ...LOG_SPEC_ANSWER, description: 'The log specification' },
   problems: ['invalid_request', 'node_not_monitored', 'monitoring_unavailable'],
   exampleParams: EXAMPLE_NODE,
@@ -169,7 +164,6 @@ export const putLogSpec = jsonOperation({
 saved before the change, so it is also restored after a crash of the server. Requires the role \`operator\`. Debug logging is expensive: on a Go network, one
 logger at debug level cost 14 % to 20 % of the throughput.`,
   params: NodeParams,
-  query: NoInput,
   body: { name: 'LogSpecChange', schema: LogSpecChange, example: { spec: 'gossip=debug:info', minutes: 10 } },
   answer: { ...LOG_SPEC_ANSWER, description: 'The new log specification' },
   problems: [
@@ -198,7 +192,6 @@ export const deleteLogSpec = jsonOperation({
   tag: 'monitoring',
   summary: 'Restore the previous log specification of a node now',
   params: NodeParams,
-  query: NoInput,
   answer: { ...LOG_SPEC_ANSWER, description: 'The new log specification' },
   problems: ['invalid_request', 'forbidden', 'node_not_monitored', 'monitoring_unavailable'],
   exampleParams: EXAMPLE_NODE,

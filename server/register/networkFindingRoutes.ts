@@ -7,7 +7,6 @@ import { Text } from '#trace/texts/text.ts';
 import { SEVERITIES, Translations } from '#trace/trace.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import { networkFindings } from './networkFindings.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../http/operation.ts';
 
 export const NetworkFindingList = z.object({
@@ -62,8 +61,6 @@ export const listNetworkFindings = jsonOperation({
   summary: 'Findings about the network itself, such as changed certificates, most severe first',
   description:
     'These findings are not about one transaction. Certificates, configurations and approvals come from blocks, and addresses from the logs of the nodes. Activity of unregistered participants is also a finding (`/register`).',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'NetworkFindingList',
     schema: NetworkFindingList,

@@ -9,7 +9,6 @@ import { compareRegister, type RegisterComparison } from './compareRegister.ts';
 import { readActivity } from './readActivity.ts';
 import { REGISTER, type RegisterKind } from './register.ts';
 import { allSeen, type Seen } from './seen.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, rawOperation } from '../http/operation.ts';
 import {
   RegisterAddition,
@@ -60,8 +59,6 @@ export const getRegister = jsonOperation({
   description: `An unregistered item is a finding (\`/network-findings\`) if the register has at least one item of that kind. For an item that was expected until its removal, only later activity counts.
 
 An identity is matched by its MSP ID and the common name of its certificate. Names of nodes that logs shorten, such as \`peer0.org1\`, also match.`,
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'RegisterState',
     schema: RegisterState,
@@ -122,8 +119,6 @@ export const addRegisterItems = jsonOperation({
   summary: 'Register expected items',
   description:
     'Requires the role `operator`. An item that is already registered only gets the new note, if one is given.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'RegisterAddition',
     schema: RegisterAddition,
@@ -145,8 +140,6 @@ export const registerSeen = jsonOperation({
   tag: 'decisions',
   summary: 'Register everything that was seen until a time',
   description: 'Requires the role `operator`. Items that were removed from the register are not added again.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'SeenRegistration',
     schema: SeenRegistration,
@@ -172,8 +165,6 @@ export const removeRegisterItems = jsonOperation({
   tag: 'decisions',
   summary: 'Remove from the register',
   description: 'Requires the role `operator`. The reason and earlier changes stay in `/register/changes`.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'RegisterRemoval',
     schema: RegisterRemoval,
@@ -195,8 +186,6 @@ export const listRegisterChanges = jsonOperation({
   path: '/api/v1/register/changes',
   tag: 'decisions',
   summary: 'Who changed the register, when and why, the latest change first',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'RegisterChangeList',
     schema: RegisterChangeList,
@@ -218,8 +207,6 @@ export const exportRegister = rawOperation({
   summary: 'The register as a table, which the page can import',
   description:
     'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.',
-  params: NoInput,
-  query: NoInput,
   answer: {
     mediaType: 'text/csv',
     description: 'The register',

@@ -1,7 +1,6 @@
 import { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import { fileNameOf } from '#diagnosis/report/wording.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Input, jsonOperation, rawOperation } from '../http/operation.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
@@ -14,7 +13,6 @@ type Context = JournalContext & RulesContext & ContentsContext & { readonly opti
 
 const SHARED = {
   tag: 'incidents',
-  params: NoInput,
   query: ReportQuery,
   problems: ['invalid_request', 'channel_not_found'],
   exampleQuery: 'from=2026-01&to=2026-12&appendix=true',

@@ -8,7 +8,6 @@ import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem, invalidInput } from '../http/problems.ts';
@@ -82,7 +81,6 @@ export const listRules = jsonOperation({
   summary: 'Custom rules with their findings',
   description:
     'A user sees a rule only if they may see everything that its author could see, including contents if the rule searches them. `notices` say why a rule cannot match.',
-  params: NoInput,
   query: RuleListQuery,
   answer: {
     name: 'RuleList',
@@ -125,7 +123,6 @@ export const previewRule = jsonOperation({
   tag: 'decisions',
   summary: 'The findings that a rule would have raised',
   description: 'Searches all stored transactions that the user may see, and saves nothing.',
-  params: NoInput,
   query: PreviewQuery,
   answer: { name: 'RuleOutcome', schema: RuleOutcome, description: 'Matches and findings', example: OUTCOME },
   problems: ['invalid_request', 'forbidden'],
@@ -145,8 +142,6 @@ export const addRule = jsonOperation({
   tag: 'decisions',
   summary: 'Save a new or edited rule',
   description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule covers the data that its author may currently see. An edited rule keeps its ID, scope and acknowledgements if its search and threshold stay the same. Otherwise a new rule takes its place.`,
-  params: NoInput,
-  query: NoInput,
   body: { name: 'NewRule', schema: NewRule, example: { ...DEFINITION, by: 'Ann Meyer' } },
   answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
   problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
@@ -188,8 +183,6 @@ export const removeRule = jsonOperation({
   tag: 'decisions',
   summary: 'Remove a rule with its findings',
   description: 'Only operators may do so. The journal keeps the rule, and who removed it.',
-  params: NoInput,
-  query: NoInput,
   body: { name: 'RuleRemoval', schema: RuleRemoval, example: { id: RULE.id, by: 'Ann Meyer' } },
   answer: { name: 'Rule', schema: SavedRule, description: 'The removed rule', example: RULE },
   problems: [...CHANGE_PROBLEMS, 'rule_not_found'],

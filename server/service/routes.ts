@@ -10,7 +10,6 @@ import { ApiProblem } from '../http/problems.ts';
 import { shownNotices } from '../http/warnings.ts';
 import { checkHealth, type HealthContext } from '../health/health.ts';
 import { isReadable } from '../health/readiness.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation, type JsonOperation, rawOperation } from '../http/operation.ts';
 import type { ServerContext } from '../context.ts';
 import { Health } from '../health/schemas.ts';
@@ -35,8 +34,6 @@ export const healthz = jsonOperation({
   summary: 'Health of the server',
   description:
     'Healthy means that the store can be read, that the collector of the same process can write to it, that few summaries wait for an update, and that the audit trail can be written. A server with several networks is healthy as long as one network is healthy. `failed_checks` lists the unhealthy networks, and `/networks/{network}/healthz` gives the health of a single network. `failed_checks` of a healthy server also contains problems that do not stop it, such as a new TLS certificate that is invalid, or an OTLP export that fails. Operators without limits also get notices about settings, such as a name that matches nothing. Clients that have to sign in first get only the status.',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'Health',
     schema: Health,
@@ -98,8 +95,6 @@ export const readyz = jsonOperation({
   summary: 'Whether the server is ready for requests',
   description:
     'For readiness probes and load balancers. The server is ready unless reads fail in the stores of all its networks. A backlog, a slow store or failing writes leave it ready; `/healthz` reports them.',
-  params: NoInput,
-  query: NoInput,
   answer: { name: 'Readiness', schema: Readiness, description: 'The server is ready', example: { status: 'OK' } },
   otherStatuses: { 503: 'No store can be read' },
   problems: ['invalid_request'],
@@ -120,8 +115,6 @@ export const livez = jsonOperation({
   summary: 'Whether the process responds',
   description:
     'For liveness probes. A failed probe kills FTL, so the response does not depend on rate limits or the store.',
-  params: NoInput,
-  query: NoInput,
   answer: { name: 'Readiness', schema: Readiness, description: 'The process responds', example: { status: 'OK' } },
   problems: ['invalid_request'],
   handle: async () => ({ body: { status: 'OK' } as const }),
@@ -134,8 +127,6 @@ export const metrics = rawOperation({
   scope: 'server',
   coversEverything: true,
   summary: 'Metrics of the server, and of the collector if it runs in the same process',
-  params: NoInput,
-  query: NoInput,
   headers: {
     Accept:
       '`application/openmetrics-text` selects the OpenMetrics format, in which durations have trace IDs as exemplars',
@@ -161,8 +152,6 @@ export const version = jsonOperation({
   tag: 'service',
   scope: 'server',
   summary: 'Versions of FTL, its API and its record schema, and whether it shows the demonstration',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'Version',
     schema: Version,

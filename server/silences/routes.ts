@@ -3,7 +3,6 @@ import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { isBound } from '#trace/visibility.ts';
 import type { DecisionContext } from '../decisions/existingSubject.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { hasRole, type Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -43,8 +42,6 @@ export const listSilences = jsonOperation({
   tag: 'decisions',
   summary: 'Silences and maintenance windows',
   description: 'Users with limits on what they see get an empty list. Silences in Alertmanager are not included.',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'SilenceList',
     schema: SilenceList,
@@ -76,8 +73,6 @@ export const addSilence = jsonOperation({
   summary: 'Stop notifications for a time, from now or from a later start',
   description:
     'A silence applies to the notifications of `--receivers` and `--alert-push`. Incidents, alerts, metrics and the verdict stay as they are. Requires the role `operator`, without limits on what the user sees.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'NewSilence',
     schema: NewSilence,
@@ -99,8 +94,6 @@ export const endSilence = jsonOperation({
   tag: 'decisions',
   summary: 'End a silence now, or cancel a maintenance window',
   description: 'Requires the same rights as adding one. A silence that has ended stays as it is.',
-  params: NoInput,
-  query: NoInput,
   body: { name: 'SilenceEnd', schema: SilenceEnd, example: { id: EXAMPLE.id, by: DECISION.by } },
   answer: {
     name: 'Silence',

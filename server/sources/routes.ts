@@ -1,4 +1,3 @@
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import type { MonitoringContext } from '../monitoring/monitoring.ts';
 import { readSources } from './readSources.ts';
@@ -26,8 +25,6 @@ export const listSources = jsonOperation({
   path: '/api/v1/sources',
   tag: 'network',
   summary: 'The data that FTL reads from each node (log, blocks, metrics), and how to add missing data',
-  params: NoInput,
-  query: NoInput,
   answer: { name: 'SourceList', schema: SourceList, description: 'The sources and the nodes', example: EXAMPLE },
   problems: ['invalid_request'],
   async handle(_input, { store, monitoring }: MonitoringContext) {

@@ -4,7 +4,6 @@ import type { BlockDetails } from '#trace/block.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 
 /** Number of blocks that are compared, in all channels together. */
@@ -41,7 +40,6 @@ export const listPeerSpeeds = jsonOperation({
   tag: 'network',
   summary: 'How fast each peer endorses and commits, compared with the other peers',
   description: `Compares the last blocks of one day, at most ${MAX_BLOCKS}, and the endorsements since the first of them. \`slow\` lists the stages in which a peer takes at least twice as long as the others: \`endorse\` by 20 ms or more, \`commit\` by 100 ms or more. \`behind\` means that it was catching up for most of the blocks, including the last block. Endorsement also depends on the chaincode functions that are called on a peer.`,
-  params: NoInput,
   query: PeerSpeedQuery,
   answer: {
     name: 'PeerSpeedList',

@@ -2,7 +2,6 @@ import type { z } from 'zod';
 import { STATISTICS_EXAMPLE } from './examples.ts';
 import { asUtc, given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
-import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../http/operation.ts';
 import { latencyTable } from './latencyTable.ts';
 import { Statistics, StatisticsQuery } from './schemas.ts';
@@ -16,7 +15,6 @@ export const getStatistics = jsonOperation({
   summary: 'Throughput by outcome, latency of each stage, findings, and calls between nodes',
   description:
     'Durations in microseconds. `latency` covers committed transactions, valid or invalid. Only `endorse` also covers all other transactions except queries. `states` counts transactions by state, `outcomes` by validation code. `NONE` counts transactions without a code, such as queries. With `by`, `breakdown` has the figures of up to 200 functions, organisations or nodes. Counts are exact. Percentiles are exact for up to 20,000 transactions and estimated from a sample for more, with their error in `rankError`. `by=stage` gives the mean and the percentiles of each stage of the committed transactions, by function. It splits `commit` into `validation`, `readWriteCheck` and `ledger`, which only FTL’s own peers record.',
-  params: NoInput,
   query: StatisticsQuery,
   answer: { name: 'Statistics', schema: Statistics, description: 'The statistics', example: STATISTICS_EXAMPLE },
   problems: ['invalid_request'],

@@ -5,7 +5,6 @@ import type { UserStore } from '#store/traceStore.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { NAME_NOTICES, noticesOf, STRICT } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import type { InputIssue } from '../http/parseInput.ts';
 import { absenceText } from '../http/unknownText.ts';
@@ -95,7 +94,6 @@ export const listCertificates = jsonOperation({
   summary: 'Certificates of clients, nodes and CAs from blocks, earliest expiry first',
   description:
     'Creators and endorsers of transactions, signers of blocks, and the CAs, administrators and TLS certificates of the configuration. If a store lacks them, import its blocks again.',
-  params: NoInput,
   query: CertificateListQuery,
   answer: {
     name: 'CertificateList',

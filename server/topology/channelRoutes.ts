@@ -6,7 +6,6 @@ import { isRevokedBy, revocationsOf, revokedIn } from '#trace/topology/revocatio
 import type { UserStore } from '#store/traceStore.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { ChannelDetails, ChannelParams, ConfigUpdateList, ConfigUpdateQuery } from './channelSchemas.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 
 type Details = z.output<typeof ChannelDetails>;
@@ -22,7 +21,6 @@ export const getChannel = jsonOperation({
   description:
     'Configurations and definitions come from collected blocks. If the newest ones were not collected, the response is outdated: compare `configuration.block` with `height`.',
   params: ChannelParams,
-  query: NoInput,
   answer: {
     name: 'ChannelDetails',
     schema: ChannelDetails,

@@ -1,6 +1,5 @@
 import { LEADER_EXAMPLE, NODE_EXAMPLE } from './examples.ts';
 import { channelNotices } from '../names/knownNames.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { ChannelList, LeaderList, LeaderListQuery, NodeList } from './schemas.ts';
 
@@ -9,8 +8,6 @@ export const listNodes = jsonOperation({
   path: '/api/v1/nodes',
   tag: 'network',
   summary: 'Peers, orderers and clients that the records mention',
-  params: NoInput,
-  query: NoInput,
   answer: { name: 'NodeList', schema: NodeList, description: 'The nodes', example: { items: [NODE_EXAMPLE] } },
   problems: ['invalid_request'],
   async handle(_input, { store }) {
@@ -23,8 +20,6 @@ export const listChannels = jsonOperation({
   path: '/api/v1/channels',
   tag: 'network',
   summary: 'Channels with their block heights and peers',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'ChannelList',
     schema: ChannelList,
@@ -44,7 +39,6 @@ export const listLeaders = jsonOperation({
   path: '/api/v1/leaders',
   tag: 'network',
   summary: 'Leaders over time: gossip leaders of organisations, consensus leaders of the ordering service',
-  params: NoInput,
   query: LeaderListQuery,
   answer: { name: 'LeaderList', schema: LeaderList, description: 'The terms', example: { items: [LEADER_EXAMPLE] } },
   problems: ['invalid_request'],

@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { TraceExplainer } from '#diagnosis/traces/traceExplainer.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { SUMMARY_EXAMPLE } from './examples.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { TraceSummary } from './schemas.ts';
 
@@ -25,7 +24,6 @@ export const searchErrorMessages = jsonOperation({
   tag: 'traces',
   summary: 'Find transactions by an error message',
   description: `Searches the messages of findings, which include the responses of endorsers and orderers, for a text of ${MIN_TEXT_LENGTH} or more characters. Case and the kind of quotation marks do not matter. Only the newest ${MAX_SEARCHED} transactions with a problem are searched, and only for ${LONGEST_MS / 1000} seconds. Returns at most ${MAX_MATCHES}, the newest first.`,
-  params: NoInput,
   query: z.strictObject({ text: z.string().trim().min(MIN_TEXT_LENGTH).max(512) }),
   answer: {
     name: 'ErrorMessageList',

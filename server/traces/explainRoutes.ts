@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { ExplainedText, explainText, transactionIdsIn, transactionsOf } from '#diagnosis/causes/explanation.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { TraceSummary } from './schemas.ts';
 
@@ -19,7 +18,6 @@ export const explainError = jsonOperation({
   tag: 'traces',
   summary: 'Cause and remedy of an error message',
   description: `Takes an error as a client, an SDK, the \`peer\` command or a node prints it, of at most ${MAX_LENGTH} characters. It may have several lines, colours and JSON escapes.`,
-  params: NoInput,
   query: z.strictObject({ text: z.string().trim().min(1).max(MAX_LENGTH) }),
   answer: {
     name: 'Explanation',

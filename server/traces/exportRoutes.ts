@@ -12,7 +12,6 @@ import { issueMessage } from '../http/issueTexts.ts';
 import { SUMMARY_EXAMPLE } from './examples.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { NOTICE_HEADER_DESCRIPTION, setNoticeHeader } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { rawOperation, type RequestContext } from '../http/operation.ts';
 import { TraceListQuery } from './schemas.ts';
 import { readTraceQuery } from './traceConditions.ts';
@@ -80,7 +79,6 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
     tag: 'traces',
     summary,
     description,
-    params: NoInput,
     query: TraceListQuery.omit({ limit: true, cursor: true, count: true, partial: true }).extend({
       timeZone: TimeZone,
     }),

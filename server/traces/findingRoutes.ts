@@ -1,6 +1,5 @@
 import { FINDINGS } from '#trace/findings/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { FindingCatalogue } from './schemas.ts';
 
@@ -22,8 +21,6 @@ export const listFindings = jsonOperation({
   path: '/api/v1/findings',
   tag: 'traces',
   summary: 'All findings that a trace can have, with explanations',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'FindingCatalogue',
     schema: FindingCatalogue,

@@ -8,7 +8,6 @@ import { given } from '../http/given.ts';
 import { INCIDENT_OF_TRACE_EXAMPLE } from '../incidents/examples.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { noticesOf } from '../names/nameNotices.ts';
-import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import {
   RecordList,
@@ -39,7 +38,6 @@ All conditions must hold. If a condition has several values, any of them may mat
 A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.
 
 For a user with the right to see contents, the words of \`text\` are also searched in them. \`notices\` says if a condition on contents could not be tested.`,
-  params: NoInput,
   query: TraceListQuery,
   answer: {
     name: 'TraceList',

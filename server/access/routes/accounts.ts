@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { accountAnswer } from './answers.ts';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
 import { Account, AccountName, ContentsRight, Limits, Password, RawLogsRight, Role } from '../schemas.ts';
-import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation } from '../../http/operation.ts';
 
 const EXAMPLE: z.infer<typeof Account> = {
@@ -31,8 +30,6 @@ export const listAccounts = jsonOperation({
   scope: 'server',
   summary: 'All accounts',
   description: 'Only administrators can manage accounts.',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'AccountList',
     schema: AccountList,
@@ -54,8 +51,6 @@ export const addAccount = jsonOperation({
   scope: 'server',
   summary: 'Add an account',
   description: 'Names are case-insensitive. Administrators cannot be limited to organisations, channels or networks.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'NewAccount',
     schema: z.strictObject({
@@ -89,7 +84,6 @@ export const changeAccount = jsonOperation({
   description:
     'The body replaces all settings. If anything changes, the sessions of the account end. Tokens of a disabled account do not work.',
   params: ByName,
-  query: NoInput,
   exampleParams,
   body: {
     name: 'AccountSettings',
@@ -128,7 +122,6 @@ export const removeAccount = jsonOperation({
   summary: 'Remove an account with its sessions and tokens',
   description: 'Its entries in the audit trail and its decisions are kept. Returns the removed account.',
   params: ByName,
-  query: NoInput,
   exampleParams,
   answer,
   problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_not_found', 'last_administrator'],
@@ -150,7 +143,6 @@ export const setPassword = jsonOperation({
   summary: 'Set the password of an account',
   description: 'All its sessions end.',
   params: ByName,
-  query: NoInput,
   exampleParams,
   body: {
     name: 'NewPassword',

@@ -7,7 +7,6 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { type AuditEntry, type AuditQuery, entryOf, trailPages } from '../auditTrail.ts';
 import { issueMessage } from '../../http/issueTexts.ts';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
-import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation, rawOperation } from '../../http/operation.ts';
 
 const TEXTS = defineTexts('auditTrail', {
@@ -58,7 +57,6 @@ export const listAuditTrail = jsonOperation({
   scope: 'server',
   summary: 'The audit trail of sign-ins, refused requests, exports and changes',
   description: `Newest entry first. ${WHO} Nothing is recorded until an account exists.`,
-  params: NoInput,
   query: AuditTrailConditions.extend({
     limit: z.coerce.number().int().min(1).max(PAGE).default(100),
     cursor: z
@@ -135,7 +133,6 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
     scope: 'server',
     summary,
     description,
-    params: NoInput,
     query: AuditTrailConditions,
     answer: {
       mediaType,

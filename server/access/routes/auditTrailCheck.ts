@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
-import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation } from '../../http/operation.ts';
 
 export const AuditTrailCheck = z.object({
@@ -19,8 +18,6 @@ export const checkAuditTrail = jsonOperation({
   summary: 'Verify the audit trail by recomputing the hashes of all entries',
   description:
     'Anyone who can write to the accounts file can also replace the whole chain. Only a hash that is kept elsewhere proves that this did not happen. Only administrators can read it.',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'AuditTrailCheck',
     schema: AuditTrailCheck,

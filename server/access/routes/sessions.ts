@@ -3,7 +3,6 @@ import { OpenSession } from '../schemas.ts';
 import { hasRole } from '../../http/principal.ts';
 import { openSessionAnswer } from './answers.ts';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
-import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation } from '../../http/operation.ts';
 
 const OpenSessionList = z.object({ items: z.array(OpenSession) });
@@ -29,8 +28,6 @@ export const listSessions = jsonOperation({
   tag: 'access',
   scope: 'server',
   summary: 'Your open sessions; for administrators, all open sessions',
-  params: NoInput,
-  query: NoInput,
   answer,
   problems: ['invalid_request', 'unauthenticated', 'forbidden'],
   async handle({ principal: { name, role } }, context: AccessContext) {
@@ -48,7 +45,6 @@ export const endSessions = jsonOperation({
   summary: 'End all sessions of a person',
   description: 'Only administrators can do this. Returns the remaining sessions.',
   params: z.strictObject({ name: z.string().min(1).max(200) }),
-  query: NoInput,
   exampleParams: { name: 'ann.meyer' },
   answer: { ...answer, example: { items: [] } },
   problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_not_found'],

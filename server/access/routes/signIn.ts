@@ -6,7 +6,6 @@ import { mayReadRawLogs, type Principal, VISITOR } from '../../http/principal.ts
 import { isoTimeOrNull } from './answers.ts';
 import { type AccessContext, accessOf, ownAccount } from './context.ts';
 import { AccountName, Password, Session, SignedOut } from '../schemas.ts';
-import { NoInput } from '../../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../../http/operation.ts';
 
 const EXAMPLE: z.infer<typeof Session> = {
@@ -43,8 +42,6 @@ export const getSession = jsonOperation({
   scope: 'server',
   isPublic: true,
   summary: 'Who is signed in, what this client may do and see, and how to sign in',
-  params: NoInput,
-  query: NoInput,
   answer,
   problems: ['invalid_request'],
   async handle({ request, principal }, context: AccessContext) {
@@ -62,8 +59,6 @@ export const signIn = jsonOperation({
   summary: 'Sign in with name and password',
   description:
     'The response sets the session cookie. After several wrong passwords, further attempts have to wait, up to a minute (`Retry-After`). Programs use tokens instead.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'Credentials',
     schema: z.strictObject({ name: AccountName, password: Password }),
@@ -85,8 +80,6 @@ export const signOut = jsonOperation({
   scope: 'server',
   isPublic: true,
   summary: 'Sign out',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'SignedOut',
     schema: SignedOut,
@@ -112,8 +105,6 @@ export const changeOwnPassword = jsonOperation({
   summary: 'Change your own password',
   description:
     'All other sessions of the account end. A password has at least 12 characters and must not be easy to guess. Special characters are not required.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'PasswordChange',
     schema: z.strictObject({ current: Password, password: Password }),
@@ -147,8 +138,6 @@ export const createFirstAccount = jsonOperation({
   summary: 'Create the first account, an administrator, and sign it in',
   description:
     'If sign-in is required and there is no account, FTL prints a link at startup: `/sign-in#first-account=CODE`. The code is valid until there is an account, or until FTL stops.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'FirstAccount',
     schema: z.strictObject({ code: z.string().min(1).max(128), name: AccountName, password: Password }),

@@ -4,7 +4,6 @@ import { hasRole, requireContents, requireRawLogs } from '../../http/principal.t
 import { tokenAnswer } from './answers.ts';
 import { type AccessContext, accessOf, ownAccount, requireAdministrator } from './context.ts';
 import { AccountName, Token } from '../schemas.ts';
-import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation } from '../../http/operation.ts';
 
 const EXAMPLE: z.infer<typeof Token> = {
@@ -26,8 +25,6 @@ export const listTokens = jsonOperation({
   tag: 'access',
   scope: 'server',
   summary: 'Your API tokens; for administrators, the tokens of all accounts',
-  params: NoInput,
-  query: NoInput,
   answer: {
     name: 'TokenList',
     schema: TokenList,
@@ -51,8 +48,6 @@ export const addToken = jsonOperation({
   summary: 'Create a token for a program',
   description:
     'Programs send it in the header `Authorization: Bearer ftl_…`. Its scope is `metrics` (only `/metrics`; for operators and administrators without limits), `read` (what a reader may do), `operate` (what an operator may do) or `administer`. A token never has more rights than its account.',
-  params: NoInput,
-  query: NoInput,
   body: {
     name: 'NewToken',
     schema: z.strictObject({
@@ -102,7 +97,6 @@ export const revokeToken = jsonOperation({
   summary: 'Revoke a token',
   description: 'Administrators can revoke all tokens, other users only their own. Returns the remaining tokens.',
   params: z.strictObject({ id: z.coerce.number().int().min(1) }),
-  query: NoInput,
   exampleParams: { id: '3' },
   answer: { name: 'TokenList', schema: TokenList, description: 'The remaining tokens', example: { items: [] } },
   problems: ['invalid_request', 'unauthenticated', 'forbidden', 'token_not_found'],

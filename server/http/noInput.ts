@@ -1,4 +1,0 @@
-import { z } from 'zod';
-
-/** For operations without parameters. */
-export const NoInput = z.strictObject({});
