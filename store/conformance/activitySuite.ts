@@ -14,7 +14,7 @@ import {
   txIdOf,
   unloggedBlock,
 } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const endorsed = (ms: number, sender: PartialIdentity, node: string) =>
@@ -58,8 +58,7 @@ export function activitySuite(newStore: NewStore): void {
     });
 
     it('counts the transactions of each participant and function, with the first and last time', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         ...exampleRecords(),
         record({
           ms: 3000,
@@ -72,7 +71,6 @@ export function activitySuite(newStore: NewStore): void {
           receiver: peer(P1),
         }),
       ]);
-      await refreshAll(store);
       const { participants, functions } = await store.activity();
       const summaries = (await store.traces({ limit: 1000 })).items;
       const expected = (matches: (one: (typeof summaries)[number]) => boolean) => {

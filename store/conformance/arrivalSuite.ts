@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { at, blockRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -59,12 +59,10 @@ export function arrivalSuite(newStore: NewStore): void {
     });
 
     it('keeps the summary of a full ID that is also the shortened ID of a later transaction', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         ...blockRecords({ number: 1, txs: { abcd: 'VALID' } }),
         record({ channel: 'other', node: P2, point: 'chaincode.invoke', tx_id_prefix: 'abcd' }),
       ]);
-      await refreshAll(store);
       const before = await store.traces({ channel });
       await store.append([record({ channel: 'other', node: P2, point: 'tx.seen', tx_id: txIdOf('abcd') })]);
       await refreshAll(store);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SeenCertificate } from '#trace/record/recordedNetwork.ts';
 import { at, blockRecords, record, txIdOf } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const certificate = (fingerprint: string, more: Partial<SeenCertificate>): SeenCertificate => ({
@@ -81,9 +81,7 @@ export function certificateSuite(newStore: NewStore): void {
     });
 
     it('changes neither summaries nor nodes when a certificate is added', async () => {
-      const { store } = await newStore();
-      await store.append(blockRecords({ number: 1, txs: { [txIdOf('11')]: 'VALID' } }));
-      await refreshAll(store);
+      const store = await filledStore(newStore, blockRecords({ number: 1, txs: { [txIdOf('11')]: 'VALID' } }));
       const nodes = await store.nodes();
       await store.append([seen(0, certificate('c', { name: 'peer7.org1.example.com', role: 'peer' }))]);
       expect(await store.refresh()).toMatchObject({ refreshed: 0, remaining: 0 });

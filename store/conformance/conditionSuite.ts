@@ -10,7 +10,7 @@ import { predicateOf } from '#trace/search/predicate.ts';
 import { queryCondition, type TraceConditions } from '#trace/search/traceQuery.ts';
 import { seenBy, shownWhole, type View } from '#trace/search/view.ts';
 import { keyUsesOf } from '../core/keyUses.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const distinct = <T>(values: readonly T[]) => [...new Set(values)];
@@ -95,9 +95,7 @@ interface Options {
 /** Compares a store's results with the in-memory predicate, and a query within a view with the same query on the visible data. */
 export function conditionSuite(newStore: NewStore, { records, orderers, share }: Options): void {
   it('selects the same transactions as the predicate, for random conditions and views', async () => {
-    const { store } = await newStore();
-    await store.append(records);
-    await refreshAll(store);
+    const store = await filledStore(newStore, records);
     const traces: Searched[] = [];
     for (const trace of (await store.traces({ limit: 1000 })).items) {
       const uses = (await store.records(trace)).flatMap(({ record }) => keyUsesOf(record));

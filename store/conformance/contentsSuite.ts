@@ -8,7 +8,7 @@ import type { View } from '#trace/search/view.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { VisibleStore } from '../visible/visibleStore.ts';
 import { at, blockRecords, stored, txIdOf } from './exampleRecords.ts';
-import { readEverything, refreshAll } from './readEverything.ts';
+import { filledStore, readEverything } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -110,9 +110,7 @@ async function found(store: TraceStore, query: TraceConditions): Promise<string>
 
 export function contentsSuite(newStore: NewStore): void {
   const filled = async (contents: readonly Contents[] = CONTENTS) => {
-    const { store } = await newStore();
-    await store.append([...contents.map(storedContents), ...TRANSACTIONS]);
-    await refreshAll(store);
+    const store = await filledStore(newStore, [...contents.map(storedContents), ...TRANSACTIONS]);
     return store;
   };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NewJournalEntry } from '../journal.ts';
 import { exampleRecords } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const entry = (subject: string, more: Partial<NewJournalEntry> = {}): NewJournalEntry => ({
@@ -48,9 +48,7 @@ export function journalSuite(newStore: NewStore): void {
     });
 
     it('keeps journal entries through retention, and does not count them as records', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
-      await refreshAll(store);
+      const store = await filledStore(newStore, exampleRecords());
       const [{ records }, revision] = [await store.info(), await store.revision()];
       await store.addToJournal(entry('a', { at: '2001-01-01T00:00:00.000Z' }));
       expect([(await store.info()).records, await store.revision()]).toEqual([records, revision]);

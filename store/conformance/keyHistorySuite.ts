@@ -8,7 +8,7 @@ import { applyRetention } from '../applyRetention.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, P1, record } from './exampleRecords.ts';
 import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from './keyBlocks.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const K = { channel, namespace: 'basic', key: 'k' };
@@ -47,9 +47,7 @@ const gapsOf = async (store: TraceStore, view?: View) => (await store.keyHistory
 
 export function keyHistorySuite(newStore: NewStore): void {
   async function storeWith(...blocks: readonly StoredRecord[][]): Promise<TraceStore> {
-    const { store } = await newStore();
-    await store.append(blocks.flat());
-    await refreshAll(store);
+    const store = await filledStore(newStore, blocks.flat());
     return store;
   }
 

@@ -5,7 +5,7 @@ import type { NewStore } from './storeUnderTest.ts';
 import { cursorBelow } from '../core/pages.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 import { at, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, START, txIdOf } from './exampleRecords.ts';
-import { allPages, refreshAll } from './readEverything.ts';
+import { allPages, filledStore, refreshAll } from './readEverything.ts';
 
 const channel = 'mychannel';
 
@@ -64,9 +64,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('lists nodes, channels and leaders', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
-      await refreshAll(store);
+      const store = await filledStore(newStore, exampleRecords());
       const nodes = await store.nodes();
       expect(nodes.find(({ id }) => id === peer(P1).id)).toMatchObject({
         kind: 'peer',
@@ -285,9 +283,10 @@ export function listingSuite(newStore: NewStore): void {
       [4, { count: 4, p50: 2000, p95: 4000, p99: 4000 }],
       [100, { count: 100, p50: 50_000, p95: 95_000, p99: 99_000 }],
     ])('gives the percentiles of %i durations', async (count, percentiles) => {
-      const { store } = await newStore();
-      await store.append(Array.from({ length: count }, (_, before) => endorsedWithin(count - before)).flat());
-      await refreshAll(store);
+      const store = await filledStore(
+        newStore,
+        Array.from({ length: count }, (_, before) => endorsedWithin(count - before)).flat(),
+      );
       const { latency, edges } = await store.statistics({});
       expect(latency).toMatchObject({ endorse: percentiles, total: { count: 0 } });
       expect(edges).toMatchObject([{ count, medianUs: percentiles.p50 }]);
@@ -315,8 +314,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('corrects summaries when a fact about the network comes late', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         record({
           channel,
           node: P1,
@@ -326,7 +324,6 @@ export function listingSuite(newStore: NewStore): void {
           receiver: { kind: 'peer', address: 'somewhere:7051' },
         }),
       ]);
-      await refreshAll(store);
       expect((await store.traces({ participant: P2 })).items).toEqual([]);
       await store.append([
         record({ node: P2, ms: 5, point: 'node.identity', sender: { ...peer(P2), address: 'somewhere:7051' } }),

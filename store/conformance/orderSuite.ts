@@ -4,7 +4,7 @@ import { summarise } from '#trace/assemble/summarise.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { exampleRecords } from './exampleRecords.ts';
-import { allPages, readEverything, refreshAll } from './readEverything.ts';
+import { allPages, filledStore, readEverything, refreshAll } from './readEverything.ts';
 
 export function orderSuite(newStore: NewStore, share: number): void {
   describe('order', () => {
@@ -44,9 +44,7 @@ export function orderSuite(newStore: NewStore, share: number): void {
     });
 
     it('lists summaries that match the full traces', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
-      await refreshAll(store);
+      const store = await filledStore(newStore, exampleRecords());
       const items = await allPages((cursor) => store.traces({ limit: 5, ...(cursor !== undefined && { cursor }) }));
       expect(items.length).toBe(13);
       for (const item of items) {

@@ -1,10 +1,20 @@
+import type { StoredRecord } from '#trace/record/record.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { TRACE_SORTS, type Page, type TraceKey } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '../traceStore.ts';
+import type { NewStore } from './storeUnderTest.ts';
 
 /** Refreshes until nothing remains. */
 export async function refreshAll(store: TraceStore): Promise<void> {
   while ((await store.refresh()).remaining > 0) {}
+}
+
+/** A new store with these records and their summaries. */
+export async function filledStore(newStore: NewStore, records: readonly StoredRecord[]): Promise<TraceStore> {
+  const { store } = await newStore();
+  await store.append(records);
+  await refreshAll(store);
+  return store;
 }
 
 /** All pages of a list. */

@@ -3,7 +3,7 @@ import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { ALIKE, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore, refreshAll } from './readEverything.ts';
 
 const channel = 'mychannel';
 
@@ -166,9 +166,10 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('reports ambiguous_tx_id on both transactions that match a shortened ID', async () => {
-      const { store } = await newStore();
-      await store.append([shortened, ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } })]);
-      await refreshAll(store);
+      const store = await filledStore(newStore, [
+        shortened,
+        ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
+      ]);
       await store.append(blockRecords({ number: 2, txs: { [ALIKE[1]]: 'VALID' } }));
       await refreshAll(store);
       const { items } = await store.traces({ finding: 'ambiguous_tx_id' });

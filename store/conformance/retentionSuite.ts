@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
 import { ALIKE, at, blockRecords, exampleRecords, IDS, P2, peer, record, txIdOf } from './exampleRecords.ts';
-import { readEverything, refreshAll } from './readEverything.ts';
+import { filledStore, readEverything, refreshAll } from './readEverything.ts';
 
 const trouble = (ms: number) =>
   record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage: 'began', sender: peer(P2) });
@@ -82,8 +82,7 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('keeps both candidates of an ambiguous shortened ID until its record expires', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
         ...blockRecords({ number: 50, txs: { [ALIKE[1]]: 'VALID' } }),
         record({
@@ -95,7 +94,6 @@ export function retentionSuite(newStore: NewStore): void {
           duration_us: 5,
         }),
       ]);
-      await refreshAll(store);
       expect((await store.traces({ finding: 'ambiguous_tx_id' })).items).toHaveLength(2);
       await store.dropBefore(at(20_000));
       await refreshAll(store);
@@ -107,8 +105,7 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('deletes old seals and node events, and keeps the other network facts', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         record({ ms: 1, node: P2, point: 'node.start', sender: peer(P2) }),
         trouble(2),
         trouble(900_000),
@@ -116,7 +113,6 @@ export function retentionSuite(newStore: NewStore): void {
           record({ ms: minute * 60_000, node: P2, point: 'seal', stage: 'signed', sender: peer(P2) }),
         ),
       ]);
-      await refreshAll(store);
       const eventsOf = async () => (await store.nodes()).flatMap(({ events }) => events.map(({ from }) => from));
       expect(await eventsOf()).toEqual([at(2), at(900_000)]);
       expect(await store.dropBefore(at(600_000))).toEqual({ records: 11, traces: 0 });

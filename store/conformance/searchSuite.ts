@@ -4,11 +4,10 @@ import type { TraceSummary } from '#trace/trace.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { allPages, refreshAll } from './readEverything.ts';
+import { allPages, filledStore, refreshAll } from './readEverything.ts';
 
 async function filled(newStore: NewStore): Promise<TraceStore> {
-  const { store } = await newStore();
-  await store.append([
+  const store = await filledStore(newStore, [
     ...exampleRecords(),
     record({
       channel: 'mychannel',
@@ -21,7 +20,6 @@ async function filled(newStore: NewStore): Promise<TraceStore> {
       status: 200,
     }),
   ]);
-  await refreshAll(store);
   return store;
 }
 
@@ -219,12 +217,10 @@ export function searchSuite(newStore: NewStore): void {
     });
 
     it('finds transaction IDs that are not hashes', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         record({ channel: 'c', point: 'tx.seen', tx_id: 'block:7:0' }),
         record({ channel: 'c', point: 'tx.seen', tx_id: 'BLOCK_%_é\u{10ffff}x' }),
       ]);
-      await refreshAll(store);
       expect(await store.find('block:')).toEqual([{ channel: 'c', txId: 'block:7:0' }]);
       expect(await store.find('BLOCK_%_é\u{10ffff}')).toHaveLength(1);
       expect((await store.traces({ text: '%_' })).items).toHaveLength(1);

@@ -4,7 +4,7 @@ import { MAX_SPANS } from '#trace/spans/span.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, blockRecords, client, IDS, O1, orderer, P1, peer, record, txIdOf } from './exampleRecords.ts';
 import { exampleSpan, spanId, traceId } from './exampleSpans.ts';
-import { readEverything, refreshAll } from './readEverything.ts';
+import { filledStore, readEverything } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -135,14 +135,12 @@ export function spanSuite(newStore: NewStore): void {
     });
 
     it('deletes spans that are older than the retention cutoff', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         exampleSpan({ trace: traceId('a'), id: 1, ms: 1000, txId: IDS.plain }),
         exampleSpan({ trace: traceId('a'), id: 2, ms: 3000 }),
         record({ ms: 4000, channel, node: O1, point: 'broadcast.request', tx_id: IDS.plain, receiver: orderer }),
         withContext(traceId('a')),
       ]);
-      await refreshAll(store);
       expect(await store.dropBefore(at(2000))).toEqual({ records: 1, traces: 0 });
       expect(await names(store)).toEqual(['span 2']);
       expect((await store.info()).records).toBe(3);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { IDS, record } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore, refreshAll } from './readEverything.ts';
 
 const NODE = { 'service.node.name': 'peer0.org1', 'service.type': 'fabric-peer' } as const;
 const MINUTE = '2026-11-21T00:20';
@@ -28,12 +28,10 @@ const found = check('00000000000000b2', 'read', { from: 0, to: 9 });
 export function streamSuite(newStore: NewStore): void {
   describe('breaks in record streams', () => {
     it('shows a gap in the affected traces and at its node, until the records are found', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await filledStore(newStore, [
         request('00000000000000a1', IDS.plain, `${MINUTE}:15.000000Z`),
         request('00000000000000a2', 'long-before', '2026-11-20T00:00:00.000000Z'),
       ]);
-      await refreshAll(store);
       const touched = async () => (await store.traces({ finding: 'records_missing' })).items.map(({ txId }) => txId);
       expect(await touched()).toEqual([]);
       await store.append([missing]);

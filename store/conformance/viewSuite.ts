@@ -5,7 +5,7 @@ import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
 import { conditionSuite } from './conditionSuite.ts';
 import { blockRecords, exampleRecords, O1, orderer, P1, P2, peer, record, txIdOf } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -83,9 +83,7 @@ export function viewSuite(newStore: NewStore, share: number): void {
     conditionSuite(newStore, { records: [...RECORDS, ...oddNames], orderers, share });
 
     it('searches and counts only what the view shows', async () => {
-      const { store } = await newStore();
-      await store.append(RECORDS);
-      await refreshAll(store);
+      const store = await filledStore(newStore, RECORDS);
       const { items: stored } = await store.traces({ limit: 1000 });
       type Item = (typeof stored)[number];
       const has = (text: string) => (item: Item) =>
