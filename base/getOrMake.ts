@@ -5,7 +5,7 @@ interface MapLike<K, V> {
 }
 
 /** Returns the value of a key in a map. If there is none, creates and inserts it. */
-export function getOrMake<K, V>(map: MapLike<K, V>, key: K, make: () => V): V {
+export function getOrMake<K, V>(map: MapLike<K, V>, key: K, make: () => NoInfer<V>): V {
   let found = map.get(key);
   if (found === undefined) {
     found = make();

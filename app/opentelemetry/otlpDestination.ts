@@ -4,16 +4,7 @@ import type { ReadableSpan, SpanExporter } from '@opentelemetry/sdk-trace';
 import { CodedError } from '#base/codedError.ts';
 import { excerptOf } from '#base/excerpt.ts';
 import { withoutPasswordOf } from '#base/urlPassword.ts';
-
-export interface OtlpOptions {
-  /** For HTTP, it includes the path. */
-  readonly url: string;
-  readonly protocol: 'http/protobuf' | 'grpc';
-  readonly compression: 'none' | 'gzip';
-  readonly headers: Readonly<Record<string, string>>;
-  /** PEM texts. The defaults are the system's CAs and no client certificate. */
-  readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string };
-}
+import type { OtlpExport } from '../config/readOtlpExport.ts';
 
 /**
  * `rejected`: the destination does not accept these spans, and maybe no others either. `too_large`: it may accept them in smaller
@@ -36,7 +27,7 @@ export interface SpanDestination {
 const ignored = (): void => {};
 const bytesOf = (text: string | undefined) => (text === undefined ? null : Buffer.from(text));
 /** Statuses that may be caused by particular spans. For HTTP: Bad Request, Unprocessable Content, Internal Server Error. */
-const REJECTED: Readonly<Record<OtlpOptions['protocol'], ReadonlySet<unknown>>> = {
+const REJECTED: Readonly<Record<OtlpExport['protocol'], ReadonlySet<unknown>>> = {
   'http/protobuf': new Set([400, 422, 500]),
   grpc: new Set([status.INVALID_ARGUMENT, status.FAILED_PRECONDITION, status.INTERNAL]),
 };
@@ -93,7 +84,7 @@ const rejectedSpans = (warning: readonly unknown[]): number =>
  * @param onWarning called with warnings of the exporters, for example if the destination accepted only some of the spans
  */
 export async function openDestination(
-  options: OtlpOptions,
+  options: OtlpExport,
   onWarning: (message: string) => void,
 ): Promise<SpanDestination> {
   diag.setLogger(
@@ -140,7 +131,7 @@ export async function openDestination(
   };
 }
 
-function codeOf({ code, message }: ExporterError, protocol: OtlpOptions['protocol']): SpanExportError['code'] {
+function codeOf({ code, message }: ExporterError, protocol: OtlpExport['protocol']): SpanExportError['code'] {
   if (protocol === 'grpc' ? TOO_LARGE_GRPC.has(code) && TOO_LARGE_TEXT.test(message) : code === CONTENT_TOO_LARGE) {
     return 'too_large';
   }
@@ -169,14 +160,14 @@ function readableText(body: string): string {
 }
 
 /** Detects from an error that the destination uses the other protocol: HTTP/2 for the HTTP exporter, or HTTP/1.1 for the gRPC one. */
-function otherProtocol(message: string): OtlpOptions['protocol'] | null {
+function otherProtocol(message: string): OtlpExport['protocol'] | null {
   if (/Parse Error: Expected HTTP/.test(message)) {
     return 'grpc';
   }
   return /Protocol error/i.test(message) ? 'http/protobuf' : null;
 }
 
-async function httpExporter({ url, headers, compression, tls }: OtlpOptions): Promise<SpanExporter> {
+async function httpExporter({ url, headers, compression, tls }: OtlpExport): Promise<SpanExporter> {
   const { OTLPTraceExporter } = await import('@opentelemetry/exporter-trace-otlp-proto');
   return new OTLPTraceExporter({
     url,
@@ -186,7 +177,7 @@ async function httpExporter({ url, headers, compression, tls }: OtlpOptions): Pr
   });
 }
 
-async function grpcExporter({ url, headers, compression, tls }: OtlpOptions): Promise<SpanExporter> {
+async function grpcExporter({ url, headers, compression, tls }: OtlpExport): Promise<SpanExporter> {
   const { OTLPTraceExporter } = await import('@opentelemetry/exporter-trace-otlp-grpc');
   const metadata = new Metadata();
   for (const [name, value] of Object.entries(headers)) {

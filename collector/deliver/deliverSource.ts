@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { Logger } from 'pino';
 import { backoffDelay } from '#base/backoff.ts';
 import { hex } from '#base/bytes.ts';
 import { sleep } from '#base/clock.ts';
@@ -9,14 +8,11 @@ import { tryParseJson } from '#base/json.ts';
 import { type BlockHeader, hasHeaderHash } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { FoundNode, Inventory } from '#trace/checkpoints/inventory.ts';
-import type { BlockSource } from '../blocks/blockSource.ts';
 import { decodeTransaction } from '../blocks/transactionRecord.ts';
 import { codeOf } from '../errors.ts';
-import type { History, OpenedLedger } from '../history/history.ts';
-import type { CollectorMetrics } from '../metrics.ts';
-import type { DeadLetters } from '../pipeline/deadLetters.ts';
-import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
+import type { OpenedLedger } from '../history/history.ts';
 import type { Source } from '../source.ts';
+import type { BlockSourceModules } from '../sources/blockFiles.ts';
 import { BlockConnection } from './blockConnection.ts';
 import { ClientKeyPair } from './clientKeyPair.ts';
 import { deliveredLedger } from './deliveredLedger.ts';
@@ -50,16 +46,6 @@ const PASSING: ReadonlySet<string> = new Set(['unreachable', 'unavailable', 'no_
 const PATIENCE_MS = 10_000;
 
 export const DELIVER_DEFAULTS = { retryMs: 250, maxRetryMs: 15_000, channelsMs: 10_000 } as const;
-
-export interface DeliverSourceModules {
-  readonly pipeline: RecordPipeline;
-  readonly blocks: BlockSource;
-  readonly history: History;
-  readonly checkpoints: ReadonlyMap<string, string>;
-  readonly deadLetters: DeadLetters;
-  readonly metrics: CollectorMetrics;
-  readonly logger: Logger;
-}
 
 export interface DeliverStatus {
   readonly address: string;
@@ -96,14 +82,14 @@ interface Subscription {
 export class DeliverSource implements Source {
   readonly carries = 'blocks';
   readonly #options: DeliverSourceOptions;
-  readonly #modules: DeliverSourceModules;
+  readonly #modules: BlockSourceModules;
   readonly #subscriptions = new Map<string, Subscription>();
   #targets: readonly { readonly target: DeliverTarget; readonly watches: readonly NodeWatch[] }[] = [];
   /** By the fingerprint of their nodes. */
   #watches = new Map<string, NodeWatch>();
   #isRunning = false;
 
-  constructor(options: DeliverSourceOptions, modules: DeliverSourceModules) {
+  constructor(options: DeliverSourceOptions, modules: BlockSourceModules) {
     this.#options = options;
     this.#modules = modules;
     this.setTargets(options.targets);
@@ -230,7 +216,7 @@ class ChannelFollower {
   #failures = 0;
   readonly #channel: string;
   readonly #options: Pick<DeliverSourceOptions, 'retryMs' | 'maxRetryMs'>;
-  readonly #modules: DeliverSourceModules;
+  readonly #modules: BlockSourceModules;
   readonly #key: string;
   #keyPair: ClientKeyPair;
   #last: Checkpoint | null = null;
@@ -249,7 +235,7 @@ class ChannelFollower {
     target: DeliverTarget,
     channel: string,
     options: Pick<DeliverSourceOptions, 'retryMs' | 'maxRetryMs'>,
-    modules: DeliverSourceModules,
+    modules: BlockSourceModules,
   ) {
     this.#targets = alternativesOf(target);
     this.#target = this.#targets[0];

@@ -1,5 +1,6 @@
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
-import { DeliverSource, type DeliverSourceModules, type DeliverSourceOptions } from '../deliver/deliverSource.ts';
+import { DeliverSource, type DeliverSourceOptions } from '../deliver/deliverSource.ts';
+import type { BlockSourceModules } from '../sources/blockFiles.ts';
 import { type ProfileOptions, type ProfileReading, readProfile } from './readProfile.ts';
 
 /** While nothing fails, the files are read only once in this many intervals, because a large wallet takes long to read. */
@@ -13,7 +14,7 @@ export class ProfileSource extends DeliverSource {
   readonly #readings = new Map<string, ProfileReading>();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(options: Options, modules: DeliverSourceModules) {
+  constructor(options: Options, modules: BlockSourceModules) {
     super({ ...options, targets: [] }, modules);
     this.#options = options;
     this.#read();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { UnreadMarker } from '../pipeline/unreadMarker.ts';
-import { BlockFiles, type BlockFilesModules } from './blockFiles.ts';
+import { BlockFiles, type BlockSourceModules } from './blockFiles.ts';
 
 test('marks a lag when block files that arrive after the start take ten seconds to read, and clears it afterwards', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-block-files-'));
@@ -27,7 +27,7 @@ test('marks a lag when block files that arrive after the start take ten seconds 
   const saved: unknown[] = [];
   // A store that takes five seconds for each file, whatever it contains.
   const pipeline = { room: async () => pass(5000), addRecords: (records: unknown) => saved.push(records) };
-  const modules = { pipeline, checkpoints: new Map() } as unknown as BlockFilesModules;
+  const modules = { pipeline, checkpoints: new Map() } as unknown as BlockSourceModules;
   const files = new BlockFiles({ patterns: [folder], pollMs: 1 }, modules);
   onTestFinished(async () => {
     await files.stop();

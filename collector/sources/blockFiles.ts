@@ -30,7 +30,7 @@ export interface BlockFilesOptions {
   readonly pollMs: number;
 }
 
-export interface BlockFilesModules {
+export interface BlockSourceModules {
   readonly pipeline: RecordPipeline;
   readonly blocks: BlockSource;
   readonly history: History;
@@ -47,7 +47,7 @@ export interface BlockFilesModules {
 export class BlockFiles implements Source {
   readonly carries = 'blocks';
   readonly #options: BlockFilesOptions;
-  readonly #modules: BlockFilesModules;
+  readonly #modules: BlockSourceModules;
   readonly #read = new Map<string, Checkpoint>();
   readonly #dropped = new Set<string>();
   /** By folder. */
@@ -60,7 +60,7 @@ export class BlockFiles implements Source {
   /** When the current scan began to read files, by `performance.now`. */
   #readingSince: number | null = null;
 
-  constructor(options: BlockFilesOptions, modules: BlockFilesModules) {
+  constructor(options: BlockFilesOptions, modules: BlockSourceModules) {
     this.#options = options;
     this.#modules = modules;
     for (const [key, state] of modules.checkpoints) {

@@ -1,16 +1,9 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { UnpackingReader } from './contentReader.ts';
 import { type FileInfo, HEAD_BYTES, readHandleInfo, readHead, sameInode, statOf } from './fileIdentity.ts';
-import type { Compression } from './compression.ts';
 
-/** An open file of a stream. */
-export interface Segment {
-  readonly path: string;
-  readonly dev: string;
-  readonly ino: string;
-  /** Size when the file was opened. */
-  readonly size: number;
-  readonly compression: Compression | null;
+/** An open file of a stream. `size` is its size when it was opened. */
+export interface Segment extends FileInfo {
   /** Reader for a compressed file. */
   readonly packed: UnpackingReader | null;
   /** Handle of an uncompressed file. */

@@ -56,7 +56,7 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
   const batchTimeout = new orderer.BatchTimeout();
   batchTimeout.setTimeout(profile.batchTimeout ?? '2s');
   const restrictions = new orderer.ChannelRestrictions();
-  restrictions.setMaxCount(profile.maxChannels ?? 0);
+  restrictions.setMaxCount(0);
   const brokers = new orderer.KafkaBrokers();
   brokers.setBrokersList([...(profile.kafkaBrokers ?? [])]);
   const isKafka = brokers.getBrokersList().length > 0;

@@ -1,3 +1,5 @@
+import type { ChannelInput } from '../layoutSchema.ts';
+
 /**
  * Policies in the syntax of configuration files: `ANY Readers` for implicit meta policies, `OR('Org1MSP.admin')` for signature policies.
  */
@@ -56,8 +58,6 @@ export interface OrdererProfile {
   }>;
   /** A duration in Go's format; default `2s`. */
   readonly batchTimeout?: string;
-  /** Default 0 for no limit. */
-  readonly maxChannels?: number;
   /** The defaults are those of the channel and `BlockValidation: ANY Writers`. */
   readonly policies?: PolicyRules;
 }
@@ -72,37 +72,14 @@ export interface ConsenterProfile {
   readonly serverTlsCertificate: Uint8Array;
 }
 
-export interface RaftOptions {
-  /** A duration in Go's format. */
-  readonly tickInterval: string;
-  readonly electionTick: number;
-  readonly heartbeatTick: number;
-  readonly maxInflightBlocks: number;
-  readonly snapshotIntervalBytes: number;
-}
+type Complete<Given> = { readonly [K in keyof Given]-?: NonNullable<Given[K]> };
 
 /** Durations are in Go's format. */
-export interface BftOptions {
-  readonly requestBatchMaxInterval: string;
-  readonly requestForwardTimeout: string;
-  readonly requestComplainTimeout: string;
-  readonly requestAutoRemoveTimeout: string;
-  /** 0 for the maximum size of a batch. */
-  readonly requestMaxBytes: number;
-  readonly requestPoolSize: number;
-  readonly incomingMessageBufferSize: number;
-  readonly viewChangeResendInterval: string;
-  readonly viewChangeTimeout: string;
-  readonly leaderHeartbeatTimeout: string;
-  readonly leaderHeartbeatCount: number;
-  readonly collectTimeout: string;
-  readonly syncOnStart: boolean;
-  readonly speedUpViewChange: boolean;
-  readonly leaderRotation: boolean;
-  readonly decisionsPerLeader: number;
-}
+export type RaftOptions = Complete<NonNullable<ChannelInput['raft']>>;
 
-export type GivenBftOptions = { readonly [K in keyof BftOptions]?: BftOptions[K] | undefined };
+/** Durations are in Go's format. A `requestMaxBytes` of 0 means the maximum size of a batch. */
+export type BftOptions = Complete<GivenBftOptions>;
+export type GivenBftOptions = NonNullable<ChannelInput['bft']>;
 
 export interface ApplicationProfile {
   readonly organizations: readonly PeerOrganizationProfile[];

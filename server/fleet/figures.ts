@@ -1,9 +1,14 @@
+import { z } from 'zod';
+import { VERDICT_STATES } from '#diagnosis/verdict/verdict.ts';
 import { countOf } from '#trace/figures.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
-import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
+import { LEDGER_STATES, type LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
 import type { UserStore } from '#store/traceStore.ts';
+import { Completeness } from '#trace/history/completeness.ts';
+import { Translations } from '#trace/trace.ts';
 import type { ApiContext } from '../context.ts';
-import { readStatus, type StatusJson } from '../incidents/describeVerdict.ts';
+import type { Frozen } from '../http/operation.ts';
+import { readStatus } from '../incidents/describeVerdict.ts';
 import { activeAlerts } from '../monitoring/alerts/activeAlerts.ts';
 import { networkFindings } from '../register/networkFindings.ts';
 
@@ -19,37 +24,37 @@ export const RANGES = {
 export type RangeName = keyof typeof RANGES;
 
 /** The figures of one network in the comparison of networks. */
-export interface NetworkFigures {
+export const NetworkFigures = z.object({
   /** When they were read. */
-  readonly at: string;
+  at: z.string(),
   /** Start of the time range; null for everything that was collected. */
-  readonly from: string | null;
-  /** The verdict as in `/status`. It does not depend on the time range. */
-  readonly verdict: Pick<StatusJson, 'state' | 'headline'> & {
-    readonly translations: { readonly 'zh-CN': string };
-    readonly openIncidents: number;
-  };
-  /** As in `/status`. Present while part of the network's history is missing. */
-  readonly completeness?: NonNullable<StatusJson['completeness']>;
+  from: z.string().nullable(),
+  verdict: z
+    .object({ state: z.enum(VERDICT_STATES), headline: z.string(), translations: Translations, openIncidents: z.int() })
+    .describe('As in `/status`, whatever the time range'),
+  completeness: Completeness.extend({ message: z.string(), translations: Translations })
+    .optional()
+    .describe('As in `/status`'),
   /** The number of transactions that started in the time range. */
-  readonly transactions: number;
-  /** Valid or failed. */
-  readonly submitted: number;
+  transactions: z.int(),
+  submitted: z
+    .int()
+    .describe('Valid or failed, so without queries and unknown outcomes. The failure rate is relative to this number'),
   /** The number of submitted transactions that are invalid or were rejected. */
-  readonly failed: number;
-  /** The number of these transactions whose outcome is unknown. */
-  readonly unknown: number;
+  failed: z.int(),
+  unknown: z.int().describe('Transactions whose outcome is unknown'),
   /** The time of the newest record, regardless of the time range; null if there are no records. */
-  readonly newestAt: string | null;
+  newestAt: z.string().nullable(),
   /** The most severe state of the channels' ledgers, with the channels that have it; null if no blocks were collected. */
-  readonly ledgers: { readonly state: LedgerComparison['state']; readonly channels: readonly string[] } | null;
-  /** Peers that are known to lack blocks of any channel. */
-  readonly peersBehind: number;
-  /** Findings about the network itself that were seen in the time range, apart from those of severity `info`. */
-  readonly networkFindings: number;
+  ledgers: z.object({ state: z.enum(LEDGER_STATES), channels: z.array(z.string()) }).nullable(),
+  peersBehind: z.int().describe('Peers that are known to lack blocks of any channel'),
+  networkFindings: z
+    .int()
+    .describe('Findings about the network itself in the time range, without those of severity `info`'),
   /** Null if no alerts are known, because no nodes are monitored or the source of alerts fails. */
-  readonly alerts: { readonly critical: number; readonly warning: number; readonly info: number } | null;
-}
+  alerts: z.object({ critical: z.int(), warning: z.int(), info: z.int() }).nullable(),
+});
+export type NetworkFigures = Frozen<z.infer<typeof NetworkFigures>>;
 
 const GRAVEST_FIRST = ['different', 'unknown', 'partly_known', 'same'] as const;
 const MAX_CHANNELS = 10;

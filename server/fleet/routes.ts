@@ -1,14 +1,11 @@
 import type { Logger } from 'pino';
 import { z } from 'zod';
 import { orTimeout } from '#base/race.ts';
-import { Completeness } from '#trace/history/completeness.ts';
 import { Translations } from '#trace/trace.ts';
-import { LEDGER_STATES } from '#diagnosis/ledgers/ledgerComparison.ts';
-import { VERDICT_STATES } from '#diagnosis/verdict/verdict.ts';
 import { joined, SEMICOLON, verbatim } from '#trace/texts/phrases.ts';
 import { english, translationsOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import { type NetworkFigures, RANGES, type RangeName } from './figures.ts';
+import { NetworkFigures, RANGES, type RangeName } from './figures.ts';
 import { findInNetwork } from './findInNetwork.ts';
 import { addressOf, type FleetContext, type ServedNetwork, STARTING } from './servedNetworks.ts';
 import { checkHealth } from '../health/health.ts';
@@ -20,36 +17,13 @@ const TEXTS = defineTexts('networks', {
 
 const NetworkName = { name: z.string().nullable(), title: z.string().nullable(), path: z.string() };
 
-const Figures = z.object({
-  at: z.string(),
-  from: z.string().nullable(),
-  verdict: z
-    .object({ state: z.enum(VERDICT_STATES), headline: z.string(), translations: Translations, openIncidents: z.int() })
-    .describe('As in `/status`, whatever the time range'),
-  completeness: Completeness.extend({ message: z.string(), translations: Translations })
-    .optional()
-    .describe('As in `/status`'),
-  transactions: z.int(),
-  submitted: z
-    .int()
-    .describe('Valid or failed, so without queries and unknown outcomes. The failure rate is relative to this number'),
-  failed: z.int(),
-  unknown: z.int().describe('Transactions whose outcome is unknown'),
-  newestAt: z.string().nullable(),
-  ledgers: z.object({ state: z.enum(LEDGER_STATES), channels: z.array(z.string()) }).nullable(),
-  peersBehind: z.int().describe('Peers that are known to lack blocks of any channel'),
-  networkFindings: z
-    .int()
-    .describe('Findings about the network itself in the time range, without those of severity `info`'),
-  alerts: z.object({ critical: z.int(), warning: z.int(), info: z.int() }).nullable(),
-});
 const Network = z.object({
   ...NetworkName,
   state: z.enum(['running', 'unhealthy', 'starting', 'failed']),
   problem: z.string().nullable(),
   /** The problem in other languages, by language tag. */
   problemTranslations: Translations.optional(),
-  figures: Figures.nullable(),
+  figures: NetworkFigures.nullable(),
 });
 export const NetworkList = z.object({ items: z.array(Network) });
 const NetworkMatches = z.object({

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import { ConfigError } from '#app/config/loadOptions.ts';
+import type { TrailCheck } from '#server/access/auditTrail.ts';
 import { addOptions } from '../commandOptions.ts';
 
 export function auditTrailCommand(): Command {
@@ -61,12 +62,7 @@ verify the export later.`,
     });
 }
 
-interface Checked {
-  readonly entries: number;
-  readonly first: number | null;
-  readonly last: number | null;
-  readonly chain: string;
-  readonly brokenAt: number | null;
+interface Checked extends TrailCheck {
   readonly differsAt?: number | null;
 }
 

@@ -57,5 +57,5 @@ export function useHealthNow(): ReadonlyMap<string, HealthNow> {
 
 /** @param node ID of the node to filter by; all alerts if omitted */
 export function useAlerts(node?: string) {
-  return useApi<AlertList>(['alerts', node ?? null], () => paths.alerts(node), { ...ONCE });
+  return useApi<AlertList>(['alerts', node ?? null], () => paths.alerts(node), ONCE);
 }
