@@ -91,8 +91,8 @@ export function createContext(
   };
 }
 
-export function blockOptions({ blockChannel, contents }: CommonOptions): BlockOptions {
-  return { ...(blockChannel !== undefined && { channel: blockChannel }), ...(contents && { contents }) };
+export function blockOptions({ contents }: CommonOptions): BlockOptions {
+  return { ...(contents && { contents }) };
 }
 
 /** Excludes the collector's own files of dead letters and lines. */

@@ -41,8 +41,6 @@ export interface CommonOptions {
   readonly lines?: LinesOptions;
   /** Whether to verify the numbers, hashes and seals in FTL's records (default: true). */
   readonly checkRecords?: boolean;
-  /** Channel of blocks without a channel name. */
-  readonly blockChannel?: string;
   /** Which blocks of ledgers come first, and which are left out. */
   readonly history?: Partial<HistoryOptions>;
   /** Without it, the contents of transactions are not collected. */

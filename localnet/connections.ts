@@ -1,4 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
+import { tryOr } from '#base/tryOr.ts';
 import { Broadcaster } from '#fabric/client/broadcast.ts';
 import { CommitWatcher } from '#fabric/client/commitWatcher.ts';
 import type { ParticipationAddress } from '#fabric/client/participation.ts';
@@ -122,12 +123,8 @@ export class NetworkConnections {
   }
 
   #savedLayout(): Layout {
-    try {
-      return this.folder.read();
-    } catch {
-      // Keep the last known layout, because the user may be editing the file.
-      return this.layout;
-    }
+    // Keep the last known layout, because the user may be editing the file.
+    return tryOr(() => this.folder.read(), this.layout);
   }
 
   #client(

@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { NO_DEBUGGER_SIGNAL } from '#base/nodeFlags.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { FABCOIN_CHAINCODE } from '#localnet/fabcoin/files.ts';
 import { cacheVariables } from './buildCaches.ts';
 import { cutsVariable } from './chaos/connectionCuts.ts';
@@ -133,11 +134,7 @@ function nodeProcess(
 }
 
 function shimOf(code: string): string {
-  try {
-    return shimSeenFrom(join(code, 'package.json'));
-  } catch {
-    return shimSeenFrom(import.meta.url);
-  }
+  return tryOr(() => shimSeenFrom(join(code, 'package.json')), null) ?? shimSeenFrom(import.meta.url);
 }
 
 function shimSeenFrom(file: string): string {

@@ -154,15 +154,7 @@ function readConfigFile(sources: OptionSources): { file: Readonly<Record<string,
   if (path === null || path === '') {
     return { file: {}, path: null };
   }
-  let content: unknown;
-  try {
-    content = parseSettings(readText(path));
-  } catch (error) {
-    throw new ConfigError(`Cannot read the configuration file ${path}: ${(error as Error).message}`, {
-      cause: error,
-      file: path,
-    });
-  }
+  const content = readSettingsFile('configuration', path, parseSettings);
   if (content === null || content === undefined) {
     return { file: {}, path };
   }
@@ -177,4 +169,13 @@ function readConfigFile(sources: OptionSources): { file: Readonly<Record<string,
     }
   }
   return { file: content as Record<string, unknown>, path };
+}
+
+/** @throws ConfigError if the file cannot be read or parsed */
+export function readSettingsFile(kind: string, file: string, parse: (text: string) => unknown): unknown {
+  try {
+    return parse(readText(file));
+  } catch (cause) {
+    throw new ConfigError(`Cannot read the ${kind} file ${file}: ${(cause as Error).message}`, { cause, file });
+  }
 }

@@ -1,7 +1,6 @@
 import { dirname } from 'node:path';
 import { parse } from 'yaml';
-import { ConfigError } from './loadOptions.ts';
-import { readText } from '#base/readText.ts';
+import { ConfigError, readSettingsFile } from './loadOptions.ts';
 
 /** Nodes to pull blocks from. The collector validates the entries. */
 export interface DeliverList {
@@ -21,15 +20,7 @@ export function readDeliver(option: string | readonly unknown[]): DeliverList {
   if (option === '') {
     return { targets: [], folder: '.' };
   }
-  let content: unknown;
-  try {
-    content = parse(readText(option));
-  } catch (error) {
-    throw new ConfigError(`Cannot read the deliver file ${option}: ${(error as Error).message}`, {
-      cause: error,
-      file: option,
-    });
-  }
+  const content = readSettingsFile('deliver', option, parse);
   const targets = typeof content === 'object' && content !== null && 'deliver' in content ? content.deliver : content;
   if (!Array.isArray(targets)) {
     throw new ConfigError(`${option} must contain a list of nodes, each with address, mspId and msp.`, {

@@ -1,10 +1,9 @@
 import { statSync } from 'node:fs';
-import { createSecureContext } from 'node:tls';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { ConfigError } from './loadOptions.ts';
 import { flagName, type MonitoringSettings } from './options.ts';
-import { readPem } from './readPem.ts';
+import { type OutgoingTls, readOutgoingTls } from './readOutgoingTls.ts';
 import { readText } from '#base/readText.ts';
 
 /** The format of Prometheus' `file_sd_configs`. */
@@ -49,31 +48,10 @@ export function operationsTargets<T>(
  * Reads the CA certificates and the client certificate for operations services with TLS; null if none is configured.
  * @throws ConfigError
  */
-export function readOperationsTls(options: MonitoringSettings): { ca?: string; cert?: string; key?: string } | null {
-  const { operationsCa, operationsCertificate, operationsKey } = options;
-  if ((operationsCertificate === '') !== (operationsKey === '')) {
-    throw new ConfigError(
-      `--${flagName('operationsCertificate')} and --${flagName('operationsKey')} must be set together.`,
-    );
-  }
-  if (operationsCa === '' && operationsCertificate === '') {
-    return null;
-  }
-  const ca = operationsCa === '' ? {} : { ca: readPem('operationsCa', operationsCa) };
-  if (operationsCertificate === '') {
-    return ca;
-  }
-  const cert = readPem('operationsCertificate', operationsCertificate);
-  const key = readPem('operationsKey', operationsKey);
-  try {
-    createSecureContext({ cert, key });
-  } catch (error) {
-    throw new ConfigError(
-      `--${flagName('operationsCertificate')} ${operationsCertificate} and --${flagName('operationsKey')} ${operationsKey} do not form a valid key pair: ${(error as Error).message}`,
-      { cause: error },
-    );
-  }
-  return { ...ca, cert, key };
+export function readOperationsTls(options: MonitoringSettings): OutgoingTls | null {
+  const pair = `--${flagName('operationsCertificate')} ${options.operationsCertificate} and --${flagName('operationsKey')} ${options.operationsKey}`;
+  const tls = readOutgoingTls(options, 'operations', pair);
+  return tls.ca === undefined && tls.cert === undefined ? null : tls;
 }
 
 function targetsOf<T>(file: string, make: (groups: OperationsGroups) => readonly T[]): readonly T[] {

@@ -10,10 +10,15 @@ export interface OutgoingTls {
   readonly key?: string;
 }
 
-/** Reads the options `…Ca`, `…Certificate` and `…Key` of a destination. @throws ConfigError */
-export function readOutgoingTls<Name extends 'otlpExport' | 'alertPush'>(
+/**
+ * Reads the options `…Ca`, `…Certificate` and `…Key` of a destination.
+ * @param pair names the certificate and the key if they do not match. The default is their flags
+ * @throws ConfigError
+ */
+export function readOutgoingTls<Name extends 'otlpExport' | 'alertPush' | 'operations'>(
   options: Readonly<Record<`${NoInfer<Name>}${'Ca' | 'Certificate' | 'Key'}`, string>>,
   destination: Name,
+  pair?: string,
 ): OutgoingTls {
   const [caKey, certificateKey, keyKey] = [
     `${destination}Ca`,
@@ -33,7 +38,9 @@ export function readOutgoingTls<Name extends 'otlpExport' | 'alertPush'>(
   try {
     createSecureContext({ cert, key });
   } catch (error) {
-    throw new ConfigError(`${files} do not form a valid key pair: ${(error as Error).message}`, { cause: error });
+    throw new ConfigError(`${pair ?? files} do not form a valid key pair: ${(error as Error).message}`, {
+      cause: error,
+    });
   }
   return { ...ca, cert, key };
 }

@@ -9,7 +9,6 @@ import type { ConfigView } from '#fabric/protos/configView.ts';
 import { APPROVE_FUNCTION, definitionArguments } from '#fabric/protos/definitionArguments.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { definitionsOf, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
 import { type CertificateView, IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { CONTENTS_POINT, contentsRecord } from '#trace/contents/contentsRecord.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
@@ -28,14 +27,12 @@ import {
   configCertificates,
   consenterIdentities,
 } from './networkFacts.ts';
-import { printable } from './printable.ts';
-import { type DecodedTransaction, decodeTransaction } from './transactionRecord.ts';
+import { type DecodedTransaction, decodePart, decodeTransaction } from './transactionRecord.ts';
 
 /** Maximum number of remembered facts. Above it, they are written again, which is harmless because their record IDs are the same. */
 const MAX_REMEMBERED_FACTS = 10_000;
 /** Maximum number of remembered configurations. They are needed to resolve consenter IDs. */
 const MAX_CONFIGS = 64;
-const MAX_ERROR = 300;
 /** The timestamp that records get if their block has none. */
 const NO_TIME = '1970-01-01T00:00:00.000000Z';
 
@@ -358,15 +355,7 @@ class Writer {
   }
 
   #part<T>(read: () => T): T | null {
-    try {
-      return read();
-    } catch (error) {
-      if (!(error instanceof ProtoError)) {
-        throw error;
-      }
-      this.#errors.push(printable(error.message.slice(0, MAX_ERROR)));
-      return null;
-    }
+    return decodePart(read, this.#errors);
   }
 }
 

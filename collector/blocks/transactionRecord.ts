@@ -35,17 +35,7 @@ export function decodeTransaction(block: BlockView, index: number, dialect: Dial
   const envelope = block.envelopes[index] as EnvelopeView;
   const fields: Partial<FtlFields> & { tx_id: string } = { tx_id: `block:${block.number}:${index}`, tx_index: index };
   const errors: string[] = [];
-  const part = <T>(read: () => T): T | null => {
-    try {
-      return read();
-    } catch (error) {
-      if (!(error instanceof ProtoError)) {
-        throw error;
-      }
-      errors.push(printable(error.message.slice(0, MAX_ERROR)));
-      return null;
-    }
-  };
+  const part = <T>(read: () => T): T | null => decodePart(read, errors);
 
   const header = part(() => envelope.channelHeader);
   let time: string | null = null;
@@ -119,5 +109,18 @@ function describeAction(
   const sets = part(() => readWriteSummary(action.readWriteSet));
   if (sets !== null) {
     fields.rw_sets = sets;
+  }
+}
+
+/** Returns null if a part of a block is malformed, and adds the reason to `errors`. */
+export function decodePart<T>(read: () => T, errors: string[]): T | null {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof ProtoError)) {
+      throw error;
+    }
+    errors.push(printable(error.message.slice(0, MAX_ERROR)));
+    return null;
   }
 }

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises';
 import { extract } from 'tar-stream';
 import { textOfError } from '#base/errorText.ts';
 import { CollectorError, codeOf } from '../errors.ts';
-import { openContent } from './contentReader.ts';
+import { chunksOf, openContent } from './contentReader.ts';
 import { listFiles } from './listFiles.ts';
 import { zipEntries } from './zipFile.ts';
 
@@ -85,14 +85,9 @@ async function unpackZip(path: string, target: Target): Promise<void> {
 
 async function unpackTar(path: string, target: Target): Promise<void> {
   const reader = await openContent(path, READ_BYTES);
-  const content = async function* (): AsyncGenerator<Buffer, void> {
-    for (let chunk = await reader.read(); chunk !== null; chunk = await reader.read()) {
-      yield Buffer.from(chunk);
-    }
-  };
   const entries = extract();
   // tar-stream does not use Node's streams, so errors must be forwarded manually.
-  const source = Readable.from(content());
+  const source = Readable.from(chunksOf(reader));
   source.on('error', (error) => entries.destroy(error));
   source.pipe(entries);
   try {

@@ -1,5 +1,5 @@
+import { tryParseJson } from '#base/json.ts';
 import { readUpTo } from '#base/readUpTo.ts';
-import { tryOr } from '#base/tryOr.ts';
 import { type DocumentLines, linesInDocument } from '../decoders/wrappers/documents.ts';
 import { chunksOf, openContent } from './contentReader.ts';
 import { textOf } from '#base/textEncoding.ts';
@@ -38,5 +38,5 @@ function mayBeDocument(head: string): boolean {
 }
 
 function isObject(line: string): boolean {
-  return tryOr(() => typeof JSON.parse(line) === 'object', false);
+  return typeof tryParseJson(line) === 'object';
 }

@@ -78,12 +78,8 @@ export function followCuts(): void {
 }
 
 function sizeOf(file: string): number {
-  try {
-    return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
-  } catch {
-    // The node keeps running although its folder cannot be read.
-    return 0;
-  }
+  // The node keeps running although its folder cannot be read.
+  return tryOr(() => statSync(file, { throwIfNoEntry: false })?.size ?? 0, 0);
 }
 
 function confirm(file: string, revision: number): void {

@@ -5,7 +5,6 @@ import { type Subject, subjectOfText } from './subjects.ts';
 
 export const FOLLOW_UP = 'follow_up';
 export const FOLLOW_UP_STATES = ['open', 'in_progress', 'closed'] as const;
-export type FollowUpState = (typeof FOLLOW_UP_STATES)[number];
 
 const Content = z.object({ state: z.enum(FOLLOW_UP_STATES), note: z.string().optional() });
 export type FollowUpContent = z.infer<typeof Content>;

@@ -1,11 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { given } from '../http/given.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { sendExport } from '../http/sendExport.ts';
 import { TraceParams } from '../traces/schemas.ts';
 import { resolveKey } from '../traces/traceKeys.ts';
 import { KEY_HISTORY_EXAMPLE, KEY_LIST_EXAMPLE, KEY_VALUE_EXAMPLE, PROVENANCE_EXAMPLE } from './examples.ts';
@@ -106,16 +105,13 @@ export const exportKeyHistory = rawOperation({
   },
   problems: PROBLEMS,
   exampleQuery: EXAMPLE_QUERY,
-  async handle({ query, request }, context: KeyContext, response) {
+  async handle({ query }, context: KeyContext, response) {
     const name = await resolveKeyName(context.store, query);
     const pageAfter = (cursor?: string) =>
       keyEntries(context.store, readerOf(context), name, { ...query, limit: CSV_PAGE, cursor });
     // The first page is read before the headers are sent, so that its errors can still be reported as a problem document.
     const first = await pageAfter();
-    response
-      .status(200)
-      .attachment(`key-${name.key.replaceAll(String.raw`\u0000`, '_').replaceAll(/\W/g, '_').slice(0, 40)}.csv`)
-      .set({ 'Content-Type': 'text/csv; charset=utf-8', 'Cache-Control': 'no-store' });
+    const fileName = `key-${name.key.replaceAll(String.raw`\u0000`, '_').replaceAll(/\W/g, '_').slice(0, 40)}.csv`;
     async function* parts() {
       yield KEY_CSV_HEADING + keyCsvRows(name, first);
       for (let { next } = first; next !== null; ) {
@@ -125,14 +121,7 @@ export const exportKeyHistory = rawOperation({
         await setImmediate();
       }
     }
-    await pipeline(Readable.from(request.method === 'HEAD' ? [] : parts()), response).catch(
-      (error: NodeJS.ErrnoException) => {
-        // A premature close is not an error, because it only means that the client has cancelled the download.
-        if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
-          throw error;
-        }
-      },
-    );
+    await sendExport(response, fileName, 'text/csv', parts());
   },
 });
 

@@ -35,8 +35,6 @@ export interface MonitoringOptions {
   readonly targets?: () => readonly NodeTarget[];
   /** For operations services with TLS. The CAs also apply to Prometheus and Alertmanager; the client certificate does not. */
   readonly tls?: ClientTls;
-  /** Timeout for requests to nodes, in milliseconds. */
-  readonly nodeMs?: number;
   /** URL of a Prometheus that scrapes the nodes. Without it, FTL scrapes them. */
   readonly prometheus?: string;
   /** URL of an Alertmanager. */
@@ -56,6 +54,7 @@ export interface MonitoringOptions {
   readonly logSpecFolder?: string;
 }
 
+/** Timeout for requests to nodes. */
 const NODE_MS = 4000;
 const PROMETHEUS_MS = 10_000;
 
@@ -104,8 +103,8 @@ export class Monitoring {
     options: MonitoringOptions,
     { logger, registry, store, storeFailure, isRunning, ruleAlerts, silencer }: MonitoringModules,
   ) {
-    const { tls, nodeMs = NODE_MS, prometheus, alertmanager, authorization, logSpecFolder } = options;
-    const client = new NodeClient({ ...(tls === undefined ? {} : { tls }), timeoutMs: nodeMs });
+    const { tls, prometheus, alertmanager, authorization, logSpecFolder } = options;
+    const client = new NodeClient({ ...(tls === undefined ? {} : { tls }), timeoutMs: NODE_MS });
     this.#discovered = store === undefined ? null : new DiscoveredTargets({ store, client });
     // Several lists may contain the same node. An address that the user configured takes precedence over a discovered address.
     const targets = (): readonly NodeTarget[] =>

@@ -35,7 +35,8 @@ const CHANGED = {
   description: 'What changed',
   example: { changed: 1 },
 };
-const CHANGE_PROBLEMS = [
+/** The problems of a request that saves a decision in the journal. */
+export const CHANGE_PROBLEMS = [
   'invalid_request',
   'forbidden',
   'body_too_large',

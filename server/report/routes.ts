@@ -4,6 +4,7 @@ import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { type Input, jsonOperation, rawOperation } from '../http/operation.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
+import { shownRuleStates } from '../rules/routes.ts';
 import { REPORT_EXAMPLE } from './example.ts';
 import { readReport } from './readReport.ts';
 import { reportHtml } from './reportHtml.ts';
@@ -19,14 +20,8 @@ const SHARED = {
 } as const;
 
 function reportFor({ query, principal }: Input<unknown, ReportQuery>, context: Context): Promise<PeriodReport> {
-  const { store, journal, rules, contents, options } = context;
-  const ruleStates = async () => {
-    const states = await rules.states(principal);
-    if (states.some(({ rule }) => rule.usesContents)) {
-      contents.noteShown();
-    }
-    return states;
-  };
+  const { store, journal, options } = context;
+  const ruleStates = () => shownRuleStates(context, principal);
   return readReport({ store, journal, ruleStates, version: options.version }, query);
 }
 

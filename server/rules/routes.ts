@@ -14,6 +14,7 @@ import { ApiProblem, invalidInput } from '../http/problems.ts';
 import { omitFromTrail } from '../http/soughtContents.ts';
 import { deciderOf } from '../journal/decisionSchemas.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
+import { CHANGE_PROBLEMS } from '../register/routes.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
 import type { RulesContext } from './ownRules.ts';
 import { punctuationNotices } from './punctuationNotices.ts';
@@ -66,13 +67,6 @@ const RULE: z.infer<typeof SavedRule> = {
   saved: { at: '2026-11-21T08:12:05.310Z', by: 'Ann Meyer', verified: false },
 };
 const OUTCOME = { matches: 4, examinedFrom: null, unattributed: 0, total: 0, open: 0, findings: [] };
-const CHANGE_PROBLEMS = [
-  'invalid_request',
-  'forbidden',
-  'body_too_large',
-  'body_not_json',
-  'decision_not_saved',
-] as const;
 
 export const listRules = jsonOperation({
   id: 'listRules',

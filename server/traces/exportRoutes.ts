@@ -1,5 +1,3 @@
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { allTraces } from '#store/allTraces.ts';
 import { offsetOf, offsetText, timeZoneNamed } from '#base/timeZone.ts';
@@ -7,6 +5,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { CSV_HEADING, csvRow } from '#trace/traceCsv.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { type ExportFormat, sendExport } from '../http/sendExport.ts';
 import { contentsNotices } from './contentsNotices.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { SUMMARY_EXAMPLE } from './examples.ts';
@@ -22,16 +21,6 @@ const TEXTS = defineTexts('traceExport', {
     '必须是 IANA 时区数据库中的名称，例如 Asia/Shanghai',
   ],
 });
-
-interface Format {
-  readonly id: string;
-  readonly extension: 'csv' | 'ndjson';
-  readonly mediaType: string;
-  readonly summary: string;
-  readonly description: string;
-  readonly heading: string;
-  readonly line: (trace: TraceSummary) => string;
-}
 
 const ALL = `The parameters and the order are the same as for \`/traces\`, but the response contains all matching transactions. If the server cannot read them
 to the end, it aborts the connection, so an incomplete file is never mistaken for a complete one.\n\n${NOTICE_HEADER_DESCRIPTION}`;
@@ -72,7 +61,15 @@ function fileTime(millis: number, zone: string): string {
 
 export const [exportTracesAsCsv, exportTracesAsNdjson] = [exportOperation(CSV), exportOperation(NDJSON)];
 
-function exportOperation({ id, extension, mediaType, summary, description, heading, line }: Format) {
+function exportOperation({
+  id,
+  extension,
+  mediaType,
+  summary,
+  description,
+  heading,
+  line,
+}: ExportFormat<TraceSummary>) {
   return rawOperation({
     id,
     path: `/api/v1/traces.${extension}`,
@@ -89,7 +86,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
     },
     problems: ['invalid_request', 'forbidden', 'incident_not_found'],
     exampleQuery: 'hasProblem=true',
-    async handle({ query, request }, { store, contents }: RequestContext & ContentsContext, response) {
+    async handle({ query }, { store, contents }: RequestContext & ContentsContext, response) {
       const { timeZone = 'UTC', ...conditions } = query;
       const asked = await readTraceQuery(store, conditions, contents);
       const pages = allTraces(store, asked);
@@ -99,26 +96,13 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       const isEmpty = first.length === 0;
       setNoticeHeader(response, await contentsNotices(store, asked, { contents, isEmpty }), false);
       setNoticeHeader(response, await unknownNamesOfSearch(store, asked, isEmpty), query.strict);
-      response
-        .status(200)
-        .attachment(`transactions-${fileTime(Date.now(), timeZone)}.${extension}`)
-        .set({ 'Content-Type': `${mediaType}; charset=utf-8`, 'Cache-Control': 'no-store' });
-      if (request.method === 'HEAD') {
-        response.end();
-        return;
-      }
       async function* parts() {
         yield heading + first.map(line).join('');
         for await (const page of pages) {
           yield page.map(line).join('');
         }
       }
-      await pipeline(Readable.from(parts()), response).catch((error: NodeJS.ErrnoException) => {
-        // A premature close is not an error, because it only means that the client has cancelled the download.
-        if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
-          throw error;
-        }
-      });
+      await sendExport(response, `transactions-${fileTime(Date.now(), timeZone)}.${extension}`, mediaType, parts());
     },
   });
 }

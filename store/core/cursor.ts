@@ -1,3 +1,4 @@
+import { tryParseJson } from '#base/json.ts';
 import { StoreError } from '../errors.ts';
 
 /** An opaque cursor for a position in the store's order. Pages return it as `next`. */
@@ -7,13 +8,9 @@ export function writeCursor(place: readonly (string | number | null)[]): string 
 
 /** Decodes a cursor. @throws StoreError `invalid_query` if it is invalid */
 export function readCursor(cursor: string): readonly unknown[] {
-  try {
-    const place: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'));
-    if (Array.isArray(place)) {
-      return place;
-    }
-  } catch {
-    // The cursor is invalid, which the error below reports.
+  const place = tryParseJson(Buffer.from(cursor, 'base64url').toString('utf8'));
+  if (Array.isArray(place)) {
+    return place;
   }
   throw foreignCursor();
 }

@@ -1,4 +1,4 @@
-import { appendTo } from '#base/getOrMake.ts';
+import { appendTo, getOrMake } from '#base/getOrMake.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { normalId } from '../core/normalId.ts';
@@ -218,12 +218,7 @@ class RowCollector implements LoadedRows, IdTimes {
 
   #addBlock(channel: string, txId: string, number: number): void {
     const name = rowName('full', channel, txId);
-    const numbers = this.blocks.get(name);
-    if (numbers === undefined) {
-      this.blocks.set(name, new Set([number]));
-    } else {
-      numbers.add(number);
-    }
+    getOrMake(this.blocks, name, () => new Set()).add(number);
   }
 }
 

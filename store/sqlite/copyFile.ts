@@ -2,15 +2,13 @@ import { closeSync, existsSync, openSync, readSync, rmSync, writeSync } from 'no
 import { open, rename } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
-import { pathToFileURL } from 'node:url';
 import { makeFolder } from '#base/makeFolder.ts';
 import { StoreError } from '../errors.ts';
-import { asStoreError, needsImmutable } from './database.ts';
+import { asStoreError, BUSY_TIMEOUT_MS, readableLocation } from './database.ts';
 import { formatOfStore } from './openDatabase.ts';
 
 /** Pages per step (16 MB). Progress is reported after each step. */
 const PAGES = 4096;
-const BUSY_TIMEOUT_MS = 10_000;
 /** Suffixes of the files that SQLite keeps beside an open or crashed database. */
 export const BESIDE = ['-wal', '-shm', '-journal'] as const;
 
@@ -42,8 +40,7 @@ export async function copyStoreFile(
     makeFolder(dirname(target));
     // Rejects a file that is not a store or has a newer format. The copy of an older store keeps its format.
     formatOfStore(source);
-    const location = needsImmutable(source, BUSY_TIMEOUT_MS) ? `${pathToFileURL(source).href}?immutable=1` : source;
-    db = new DatabaseSync(location, { readOnly: true, timeout: BUSY_TIMEOUT_MS });
+    db = new DatabaseSync(readableLocation(source), { readOnly: true, timeout: BUSY_TIMEOUT_MS });
     // The transaction provides a snapshot. Without it, each write of another process would restart the copy.
     db.exec('BEGIN');
     db.prepare('SELECT count(*) FROM sqlite_schema').get();

@@ -14,7 +14,7 @@ export interface DatabaseOptions {
   readonly readOnly?: boolean;
   /** Works on a private copy of the file, which SQLite deletes when the connection is closed or the process is killed. */
   readonly asCopy?: boolean;
-  /** How long to wait for another process's write, in milliseconds (10,000). */
+  /** How long to wait for another process's write, in milliseconds (`BUSY_TIMEOUT_MS`). */
   readonly busyTimeoutMs?: number;
   /** Page cache in KiB (`CACHE_KIB`). */
   readonly cacheKiB?: number;
@@ -34,6 +34,7 @@ const POLL_MS = 3;
 const TURN_MS = 200;
 const GAP_MS = 5;
 const NEVER_SET = new Int32Array(new SharedArrayBuffer(4));
+export const BUSY_TIMEOUT_MS = 10_000;
 export const CACHE_KIB = 16_384;
 /** A write-ahead log is cut to this size when it restarts. */
 export const LOG_BYTES = 64 * 1024 * 1024;
@@ -63,7 +64,7 @@ export class Database {
     const { readOnly = false, asCopy = false, cacheKiB = CACHE_KIB } = options;
     this.isCopy = asCopy;
     this.#refusal = readOnly ? new StoreError('read_only', `${this.path} was opened read-only.`) : null;
-    this.#busyTimeoutMs = options.busyTimeoutMs ?? 10_000;
+    this.#busyTimeoutMs = options.busyTimeoutMs ?? BUSY_TIMEOUT_MS;
     const isFileWritten = !readOnly && !asCopy;
     if (path !== ':memory:' && isFileWritten) {
       makeFolderOf(this.path);
@@ -71,8 +72,8 @@ export class Database {
     const how = { readOnly, timeout: this.#busyTimeoutMs, returnArrays: true };
     const url = pathToFileURL(this.path).href;
     try {
-      this.immutable = !isFileWritten && needsImmutable(this.path, this.#busyTimeoutMs);
-      const file = this.immutable ? `${url}?immutable=1` : this.path;
+      const file = isFileWritten ? this.path : readableLocation(this.path, this.#busyTimeoutMs);
+      this.immutable = file !== this.path;
       // An empty name opens a temporary database.
       this.#db = new DatabaseSync(asCopy ? '' : file, how);
     } catch (error) {
@@ -309,15 +310,15 @@ const logBytesOf = (path: string): number => statSync(`${path}-wal`, { throwIfNo
 const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?');
 
 /**
- * Whether a store can be read only as an immutable file. SQLite needs to create the index of its write-ahead log beside the file, which a
- * read-only medium does not allow.
+ * Returns the path, or the URL of an immutable file if the store can be read only as such. SQLite needs to create the index of its
+ * write-ahead log beside the file, which a read-only medium does not allow.
  * @throws StoreError `cannot_open` if the log is not empty, because its contents could not be read
  */
-export function needsImmutable(path: string, timeout: number): boolean {
+export function readableLocation(path: string, timeout = BUSY_TIMEOUT_MS): string {
   const db = new DatabaseSync(path, { readOnly: true, timeout });
   try {
     db.prepare('PRAGMA schema_version').get();
-    return false;
+    return path;
   } catch (error) {
     const { errcode } = error as { errcode?: unknown };
     if (typeof errcode !== 'number' || !CANNOT_MAKE_FILES.has(errcode & 0xff)) {
@@ -327,7 +328,7 @@ export function needsImmutable(path: string, timeout: number): boolean {
     db.close();
   }
   if (logBytesOf(path) === 0) {
-    return true;
+    return `${pathToFileURL(path).href}?immutable=1`;
   }
   throw new StoreError(
     'cannot_open',

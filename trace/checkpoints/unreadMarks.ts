@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { tryParseJson } from '#base/json.ts';
 import { HEARTBEAT_PREFIX, STOPPED_AFTER_MS } from './heartbeats.ts';
 
 /** A collector saves this checkpoint while it cannot keep up with its sources, or is still reading their backlog after its start. */
@@ -20,10 +21,6 @@ export const unreadMarkKey = (collector: string): string => HEARTBEAT_PREFIX + c
 /** The marks of the collectors that are running and behind. */
 export const readUnreadMarks = (heartbeats: ReadonlyMap<string, string>, now: number): UnreadMark[] =>
   [...heartbeats].flatMap(([key, text]) => {
-    try {
-      const mark = key.endsWith(SUFFIX) && text !== '' ? UnreadMark.parse(JSON.parse(text)) : null;
-      return mark !== null && now - mark.at < STOPPED_AFTER_MS ? [mark] : [];
-    } catch {
-      return [];
-    }
+    const mark = key.endsWith(SUFFIX) && text !== '' ? UnreadMark.safeParse(tryParseJson(text)).data : undefined;
+    return mark !== undefined && now - mark.at < STOPPED_AFTER_MS ? [mark] : [];
   });

@@ -1,4 +1,4 @@
-import { isObject } from '#base/json.ts';
+import { isObject, tryParseJson } from '#base/json.ts';
 
 const MAX_DEPTH = 16;
 const MAX_LENGTH = 2000;
@@ -41,12 +41,8 @@ export function indexFile(fields: readonly string[], collection?: string): { pat
 }
 
 function read(json: string): { selector: Record<string, unknown> | null; sort: string[] } {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(json);
-  } catch {
-    // Invalid JSON is expected, because long log messages are cut and chaincode may send anything.
-  }
+  // Invalid JSON is expected, because long log messages are cut and chaincode may send anything.
+  const parsed = tryParseJson(json);
   if (!isObject(parsed) || !isObject(parsed['selector'])) {
     return { selector: null, sort: [] };
   }

@@ -30,4 +30,3 @@ export type ComplaintReason = (typeof COMPLAINT_REASONS)[number];
 
 /** The steps of a BFT orderer from a proposal to the block in its ledger: the keys of `durations_us` in its `order.block`. */
 export const BFT_PHASES = ['prepare', 'commit', 'write'] as const;
-export type BftPhase = (typeof BFT_PHASES)[number];

@@ -2,6 +2,7 @@ import { userInfo } from 'node:os';
 import type { Command } from 'commander';
 import { ConfigError, type LoadedOptions } from '#app/config/loadOptions.ts';
 import { isStoreUrl } from '#app/config/storeUrl.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { Accounts } from '#server/access/accounts.ts';
 import { AccountsFile } from '#server/access/accountsFile.ts';
 import { type Actor, AuditTrail } from '#server/access/auditTrail.ts';
@@ -48,9 +49,5 @@ export async function withAccounts(command: Command, run: (open: OpenAccounts) =
 
 /** In containers, the user may have no name. */
 function systemUser(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    return `user ${process.getuid?.()}`;
-  }
+  return tryOr(() => userInfo().username, `user ${process.getuid?.()}`);
 }

@@ -22,7 +22,6 @@ import { textTable } from '../textTable.ts';
 const NO_MONITORING = { alerts: { kind: 'own', active: async () => [] }, targets: () => [] } as const;
 /** The command gets no right to see contents, because the audit trail does not record its use. */
 const COMMAND_LINE = { name: 'command line', contents: false };
-const MAX_ENDED = 50;
 
 export function inboxCommand(): Command {
   const command: Command = new Command('inbox')
@@ -51,7 +50,7 @@ Exit status: 0, even if something needs attention (see ftl status).`,
     )
     .action(async () => {
       const { json, view, from, to } = command.opts<Record<string, unknown>>();
-      const query = parseInput(InboxQuery, { view, from, to, limit: String(MAX_ENDED) });
+      const query = parseInput(InboxQuery, { view, from, to });
       if ('issues' in query) {
         command.error(issueText(query.issues));
       }
@@ -70,9 +69,10 @@ Exit status: 0, even if something needs attention (see ftl status).`,
       if (inbox.problem !== null || inbox.lag !== undefined) {
         process.stderr.write(`Note: The list may be incomplete. ${inbox.problem ?? 'FTL is behind'}.\n`);
       }
-      if (inbox.endedCount > MAX_ENDED) {
+      const listed = inbox.incidents.filter((incident) => incident.to !== null).length;
+      if (inbox.endedCount > listed) {
         process.stderr.write(
-          `Note: Only the latest ${MAX_ENDED} of ${inbox.endedCount} ended incidents are listed. \`ftl incidents\` lists more.\n`,
+          `Note: Only the latest ${listed} of ${inbox.endedCount} ended incidents are listed. \`ftl incidents\` lists more.\n`,
         );
       }
       if (json === true) {

@@ -1,4 +1,5 @@
 import { hex } from '#base/bytes.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { type Dialect, dialectOf, headerHashIn } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -99,11 +100,7 @@ const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Returns UTF-8 text as a string and other bytes as `{base64}`. */
 export function textOrBase64(bytes: Uint8Array): string | { readonly base64: string } {
-  try {
-    return strict.decode(bytes);
-  } catch {
-    return { base64: Buffer.from(bytes).toString('base64') };
-  }
+  return tryOr(() => strict.decode(bytes), null) ?? { base64: Buffer.from(bytes).toString('base64') };
 }
 
 function attempt<T>(read: () => T): T | { readonly unreadable: string } {

@@ -1,6 +1,7 @@
 import { hash, randomUUID } from 'node:crypto';
 import { CodedError } from '#base/codedError.ts';
 import { positionsForCopy } from '#app/opentelemetry/positionsForCopy.ts';
+import { tryParseJson } from '#base/json.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { StoreError } from '#store/errors.ts';
 import type { ExportPage, TraceStore } from '#store/traceStore.ts';
@@ -253,10 +254,6 @@ function readNote(text: string | undefined): Note {
   if (text === undefined || text === '') {
     return none;
   }
-  try {
-    const { after, copied } = JSON.parse(text) as Partial<Note>;
-    return typeof after === 'string' && typeof copied === 'number' ? { after, copied } : none;
-  } catch {
-    return none;
-  }
+  const { after, copied } = (tryParseJson(text) ?? {}) as Partial<Note>;
+  return typeof after === 'string' && typeof copied === 'number' ? { after, copied } : none;
 }

@@ -1,4 +1,4 @@
-import { isObject } from '#base/json.ts';
+import { isObject, tryParseJson } from '#base/json.ts';
 import { DELIMITERS, type StrictRow, strictRows } from '#base/readCsv.ts';
 import { CustomFormat } from '../fabricLog/customFormat.ts';
 import { chooseDecoder, isKnownLine } from '../registry.ts';
@@ -64,10 +64,8 @@ interface Rows {
 }
 
 function jsonRows(text: string): Rows | undefined {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
+  const value = tryParseJson(text);
+  if (value === undefined) {
     // Several objects in a row are not a document. The stream decoder reads them.
     return undefined;
   }

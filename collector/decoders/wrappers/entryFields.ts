@@ -1,4 +1,5 @@
 import { isObject } from '#base/json.ts';
+import { tryOr } from '#base/tryOr.ts';
 
 /**
  * Detects JSON entries by their members in any order, because jq, log shippers and log services change the spaces and the order, and add
@@ -81,12 +82,8 @@ export function entryLine(value: Json): string | undefined {
 
 /** Parses a JSON object and preserves the digits of numbers; undefined for other text. */
 export function parseObject(text: string): Json | undefined {
-  try {
-    const value: unknown = JSON.parse(text, withDigits);
-    return isObject(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value: unknown = tryOr(() => JSON.parse(text, withDigits), undefined);
+  return isObject(value) ? value : undefined;
 }
 
 const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown };

@@ -1,3 +1,4 @@
+import { tryParseJson } from '#base/json.ts';
 import type { Wrapper } from './wrapper.ts';
 
 /**
@@ -32,10 +33,8 @@ export const dockerFile: Wrapper = {
     if (!line.startsWith('{"log":"')) {
       return undefined;
     }
-    let value: unknown;
-    try {
-      value = JSON.parse(line);
-    } catch {
+    const value = tryParseJson(line);
+    if (value === undefined) {
       return { text: line, dead: { code: 'bad_json', reason: "invalid line of Docker's json-file driver" } };
     }
     return inDockerFile(value as Record<string, unknown>);

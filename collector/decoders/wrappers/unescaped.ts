@@ -1,4 +1,4 @@
-import { tryOr } from '#base/tryOr.ts';
+import { tryParseJson } from '#base/json.ts';
 
 const NAMED: Readonly<Record<string, string>> = {
   n: '\n',
@@ -12,7 +12,7 @@ const NAMED: Readonly<Record<string, string>> = {
 
 /** Decodes the content of a JSON string; undefined if it is invalid. */
 export function ofJson(text: string): string | undefined {
-  return tryOr(() => JSON.parse(`"${text}"`) as string, undefined);
+  return tryParseJson(`"${text}"`) as string | undefined;
 }
 
 /** Decodes the content of a string in JSON or another language. Ruby has `\e`, Python `\x1b`, C `\033`. */

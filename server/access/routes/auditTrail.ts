@@ -1,9 +1,8 @@
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { AUDIT_ACTIONS } from '#base/auditActions.ts';
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { type ExportFormat, sendExport } from '../../http/sendExport.ts';
 import { type AuditEntry, type AuditQuery, entryOf, trailPages } from '../auditTrail.ts';
 import { issueMessage } from '../../http/issueTexts.ts';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
@@ -115,17 +114,7 @@ export const [exportAuditTrailAsCsv, exportAuditTrailAsNdjson] = [
   }),
 ];
 
-interface Format {
-  readonly id: string;
-  readonly extension: string;
-  readonly mediaType: string;
-  readonly summary: string;
-  readonly description: string;
-  readonly heading: string;
-  readonly line: (text: string) => string;
-}
-
-function exportOperation({ id, extension, mediaType, summary, description, heading, line }: Format) {
+function exportOperation({ id, extension, mediaType, summary, description, heading, line }: ExportFormat<string>) {
   return rawOperation({
     id,
     path: `/api/v1/audit-trail.${extension}`,
@@ -140,30 +129,17 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       example: heading.trimStart() + line(JSON.stringify(EXAMPLE)),
     },
     problems: ['invalid_request', 'unauthenticated', 'forbidden'],
-    async handle({ principal, query, request }, context: AccessContext, response) {
+    async handle({ principal, query }, context: AccessContext, response) {
       requireAdministrator(principal);
       const { trail } = accessOf(context);
       const time = new Date().toISOString().replaceAll(/\.\d+|[-:]/g, '');
-      response
-        .status(200)
-        .attachment(`audit-trail-${time}.${extension}`)
-        .set({ 'Content-Type': `${mediaType}; charset=utf-8`, 'Cache-Control': 'no-store' });
-      if (request.method === 'HEAD') {
-        response.end();
-        return;
-      }
       function* parts() {
         yield heading;
         for (const page of trailPages(trail, queryOf(query))) {
           yield page.map(line).join('');
         }
       }
-      await pipeline(Readable.from(parts()), response).catch((error: NodeJS.ErrnoException) => {
-        // A premature close is not an error, because it only means that the client has cancelled the download.
-        if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
-          throw error;
-        }
-      });
+      await sendExport(response, `audit-trail-${time}.${extension}`, mediaType, parts());
     },
   });
 }

@@ -94,7 +94,6 @@ export const channelTexts = definePageTexts('channels', {
   block: ['Block {number}', '区块 {number}'],
   earlier: ['earlier definition', '较早的定义'],
   noChaincodes: ['No collected block contains a chaincode definition.', '收集到的区块中没有链码定义。'],
-  definitionsGap: ['sequence {sequence} was not collected', '未收集序号 {sequence}'],
   // History
   history: ['Configuration history', '配置历史'],
   firstConfig: ['The channel was created.', '通道已创建。'],

@@ -13,7 +13,6 @@ export const searchTexts = definePageTexts('search', {
   filters: ['or type {keys} AND OR NOT', '或输入 {keys} AND OR NOT'],
   saved: ['Saved:', '已保存：'],
   save: ['Save search', '保存搜索'],
-  unsave: ['Remove from saved searches', '从已保存的搜索中移除'],
   removeSaved: ['Remove {search}', '移除 {search}'],
 
   organization: ['Organisation that started it', '发起组织'],

@@ -13,7 +13,6 @@ export const decisionTexts = definePageTexts('decisions', {
   acknowledge: ['Acknowledge', '确认'],
   acknowledgeHint: ['Record that somebody has looked at it', '记录已有人查看'],
   acknowledged: ['Acknowledged', '已确认'],
-  acknowledgedBy: ['Acknowledged by {name}, {time}', '{name} 于 {time} 确认'],
   takeBack: ['Withdraw', '撤回'],
   takenBack: ['Withdrawn', '已撤回'],
   coversOne: ['This covers the finding of this transaction only.', '仅适用于这笔交易的这一问题。'],

@@ -1,0 +1,31 @@
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import type { Response } from 'express';
+
+/** A format in which a list can be downloaded, with one line for each item. */
+export interface ExportFormat<Item> {
+  readonly id: string;
+  readonly extension: 'csv' | 'ndjson';
+  readonly mediaType: string;
+  readonly summary: string;
+  readonly description: string;
+  readonly heading: string;
+  readonly line: (item: Item) => string;
+}
+
+type Parts = Iterable<string> | AsyncIterable<string>;
+
+/** Streams a text file as a download. The parts are not read for a HEAD request. */
+export async function sendExport(response: Response, fileName: string, mediaType: string, parts: Parts): Promise<void> {
+  response
+    .status(200)
+    .attachment(fileName)
+    .set({ 'Content-Type': `${mediaType}; charset=utf-8`, 'Cache-Control': 'no-store' });
+  const content = Readable.from(response.req.method === 'HEAD' ? [] : parts);
+  await pipeline(content, response).catch((error: NodeJS.ErrnoException) => {
+    // A premature close is not an error, because it only means that the client has cancelled the download.
+    if (error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
+      throw error;
+    }
+  });
+}
