@@ -197,11 +197,7 @@ export class BeatsSource implements Source {
   }
 
   #waiting(): number {
-    let events = 0;
-    for (const connection of this.#connections) {
-      events += connection.waiting;
-    }
-    return events;
+    return this.#connections.values().reduce((sum, { waiting }) => sum + waiting, 0);
   }
 }
 

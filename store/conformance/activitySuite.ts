@@ -14,7 +14,7 @@ import {
   txIdOf,
   unloggedBlock,
 } from './exampleRecords.ts';
-import { filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const endorsed = (ms: number, sender: PartialIdentity, node: string) =>
@@ -42,8 +42,11 @@ export function activitySuite(newStore: NewStore): void {
         unloggedBlock({ number: n, ms: n * 60_000, txs: { [txIdOf(`${n}`)]: 'VALID' } }),
       );
       // Blocks 719 and 721 lie on either side of midnight.
-      await store.append([...[1, 6, 12, 719, 721].flatMap((n) => block(n)), ...unlogged, ...block(14, 'other')]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [
+        ...[1, 6, 12, 719, 721].flatMap((n) => block(n)),
+        ...unlogged,
+        ...block(14, 'other'),
+      ]);
       const minutes = async (selection: Pick<LoggedQuery, 'channel' | 'from'>) =>
         (await store.loggedPeriods({ ...selection, maxPauseUs: 330e6 })).map(({ first, last }) =>
           [first, last].map((us) => Math.round((us / 1000 - START) / 60_000)).join('-'),
@@ -102,8 +105,7 @@ export function activitySuite(newStore: NewStore): void {
         ...endorsed(1001, client, P1),
       ]);
       // Later transactions widen the buckets, so that one bucket has both transactions.
-      await store.append(endorsed(900_000, client, P2));
-      await refreshAll(store);
+      await appendAndRefresh(store, endorsed(900_000, client, P2));
       const { participants } = await store.activity({ organizations: ['Org2MSP'], channels: null, orderers: [] });
       expect(participants).toEqual([
         { id: 'Org1MSP/client', count: 3, firstAt: at(1000), lastAt: at(900_000) },

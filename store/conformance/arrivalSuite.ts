@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { at, blockRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -18,22 +18,20 @@ export function arrivalSuite(newStore: NewStore): void {
           record({ channel, node, ms: number * 1000 + delay, point: 'gossip.commit', block: { number } }),
         );
       await store.append(commits(P3, 3_600_000));
-      await store.append(commits(P1, 0));
-      await refreshAll(store);
+      await appendAndRefresh(store, commits(P1, 0));
       expect([await store.blockSince(channel, at(1500)), await store.blockSince(channel, at(3500))]).toEqual([2, null]);
     });
 
     it('dates a block by the earliest record that names it, including those of its transactions', async () => {
       const { store } = await newStore();
       const about = { channel, node: P1 };
-      await store.append([
+      await appendAndRefresh(store, [
         record({ ...about, ms: 500, point: 'tx.seen', tx_id: IDS.plain }),
         record({ ...about, ms: 1000, point: 'validate.tx', tx_id: IDS.plain, block: { number: 1 }, code: 'VALID' }),
         record({ ...about, ms: 1500, point: 'gossip.commit', block: { number: 1 } }),
         record({ ...about, ms: 9000, point: 'gossip.duplicates', block: { number: 2 }, duplicates: 1 }),
         record({ ...about, ms: 3000, point: 'gossip.commit', block: { number: 3 } }),
       ]);
-      await refreshAll(store);
       const found = await Promise.all([1000, 1001, 3001].map(async (ms) => store.blockSince(channel, at(ms))));
       expect(found).toEqual([1, 3, null]);
     });
@@ -42,8 +40,7 @@ export function arrivalSuite(newStore: NewStore): void {
       const { store } = await newStore();
       const refused = { channel, node: P1, tx_id: IDS.plain, receiver: peer(P1), status: 500 };
       const stateAfter = async (records: readonly StoredRecord[]) => {
-        await store.append(records);
-        await refreshAll(store);
+        await appendAndRefresh(store, records);
         return (await store.traces({ txId: IDS.plain })).items[0]?.state;
       };
       expect(await stateAfter([...block(1), record({ ...refused, ms: 45_000, point: 'endorse.response' })])).toBe(
@@ -64,8 +61,7 @@ export function arrivalSuite(newStore: NewStore): void {
         record({ channel: 'other', node: P2, point: 'chaincode.invoke', tx_id_prefix: 'abcd' }),
       ]);
       const before = await store.traces({ channel });
-      await store.append([record({ channel: 'other', node: P2, point: 'tx.seen', tx_id: txIdOf('abcd') })]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [record({ channel: 'other', node: P2, point: 'tx.seen', tx_id: txIdOf('abcd') })]);
       expect(await store.traces({ channel })).toEqual(before);
     });
 

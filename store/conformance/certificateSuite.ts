@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SeenCertificate } from '#trace/record/recordedNetwork.ts';
 import { at, blockRecords, record, txIdOf } from './exampleRecords.ts';
-import { filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const certificate = (fingerprint: string, more: Partial<SeenCertificate>): SeenCertificate => ({
@@ -23,7 +23,7 @@ export function certificateSuite(newStore: NewStore): void {
   describe('certificates', () => {
     it("lists certificates by expiry, with their holder's last transaction", async () => {
       const { store, again } = await newStore();
-      await store.append([
+      await appendAndRefresh(store, [
         ...blockRecords({ number: 1, txs: { [txIdOf('11')]: 'VALID' } }),
         ...blockRecords({ number: 2, txs: { [txIdOf('22')]: 'VALID' } }),
         seen(1000, certificate('b', { name: 'User1@org1.example.com' })),
@@ -32,7 +32,6 @@ export function certificateSuite(newStore: NewStore): void {
           certificate('a', { role: 'ca', subject: 'CN=ca.org1.example.com', not_after: '2036-01-01T00:00:00.000Z' }),
         ),
       ]);
-      await refreshAll(store);
       const certificates = await store.certificates();
       expect(certificates).toMatchObject([
         {

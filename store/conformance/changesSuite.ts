@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
 import { blockRecords, exampleRecords, IDS, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { appendAndRefresh, refreshAll } from './readEverything.ts';
 
 export function changesSuite(newStore: NewStore): void {
   describe('changes', () => {
     it('reports no changes after the highest requested revision', async () => {
       const { store } = await newStore();
       const add = async (number: number) => {
-        await store.append(blockRecords({ number, txs: { [txIdOf(`${number}a`)]: 'VALID' } }));
-        await refreshAll(store);
+        await appendAndRefresh(store, blockRecords({ number, txs: { [txIdOf(`${number}a`)]: 'VALID' } }));
       };
       await add(1);
       const before = await store.changes(0);
@@ -23,8 +22,7 @@ export function changesSuite(newStore: NewStore): void {
       const reader = await again();
       expect(await reader.revision()).toBe(0);
       expect(await reader.changes(0)).toEqual({ revision: 0, traces: [], blocks: [] });
-      await store.append(exampleRecords());
-      await refreshAll(store);
+      await appendAndRefresh(store, exampleRecords());
       const seen: string[] = [];
       const blocks: string[] = [];
       let revision = 0;
@@ -55,8 +53,7 @@ export function changesSuite(newStore: NewStore): void {
     it('leaves the backfilled transactions of a channel out of the changes, but keeps their blocks', async () => {
       const { store, again } = await newStore();
       const reader = await again();
-      await store.append(exampleRecords());
-      await refreshAll(store);
+      await appendAndRefresh(store, exampleRecords());
       const all = await reader.changes(0);
       const past = { channel: 'mychannel', lastBlock: 1, beforeUs: Number.MAX_SAFE_INTEGER };
       const traces = all.traces.filter(
@@ -78,10 +75,9 @@ export function changesSuite(newStore: NewStore): void {
       const { store, again } = await newStore();
       const reader = await again();
       await store.append(blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } }));
-      await store.append(blockRecords({ number: 2, txs: { [IDS.invalid]: 'VALID' } }));
-      await refreshAll(store);
+      await appendAndRefresh(store, blockRecords({ number: 2, txs: { [IDS.invalid]: 'VALID' } }));
       const revision = await reader.revision();
-      await store.append([
+      await appendAndRefresh(store, [
         record({
           channel: 'mychannel',
           node: 'peer0.org1.example.com',
@@ -92,7 +88,6 @@ export function changesSuite(newStore: NewStore): void {
           block: { number: 1 },
         }),
       ]);
-      await refreshAll(store);
       const changes = await reader.changes(revision);
       expect(changes.traces.map(({ txId }) => txId)).toEqual([IDS.plain]);
       expect(changes.blocks).toEqual([{ channel: 'mychannel', number: 1 }]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { at as timeAt, blockRecords, IDS, P1, P2, peer, record } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { appendAndRefresh, refreshAll } from './readEverything.ts';
 
 const AT = '2026-11-21T00:20';
 
@@ -25,17 +25,15 @@ export function eventSuite(newStore: NewStore): void {
     it('lists a panic under its node, and then counts the block as missing on that peer', async () => {
       const { store } = await newStore();
       const placed = { point: 'block.tx', channel: 'c1', tx_id: IDS.plain, block: { number: 2 }, tx_index: 0 } as const;
-      await store.append([
+      await appendAndRefresh(store, [
         committed('peer0', '00000000000000a1', '01.000000', 1),
         committed('peer1', '00000000000000a2', '01.000000', 1),
         committed('peer0', '00000000000000a3', '02.000000', 2),
         byPeer('peer0', '00000000000000a4', '02.000000', { ...placed, code: 'VALID' }),
       ]);
-      await refreshAll(store);
       const missing = async () => (await store.traces({})).items.map(({ missing: count }) => count);
       expect(await missing()).toEqual([0]);
-      await store.append([panic('00000000000000b1', '03.000000')]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [panic('00000000000000b1', '03.000000')]);
       expect(await missing()).toEqual([1]);
       const events = (await store.nodes()).map(({ id, events: told }) => [id, told.map(({ kind }) => kind)]);
       expect(events).toEqual([

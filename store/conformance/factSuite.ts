@@ -6,7 +6,7 @@ import { kindOf } from '../core/recordKind.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { arbitraryYears, ledgerBlock, QUARTER_MS } from './arbitraryYears.ts';
 import { blockRecords, type Given, orderer, P1, P2, P3, peer, record, START, txIdOf } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { appendAndRefresh, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -112,8 +112,7 @@ export function factSuite(newStore: NewStore, share: number): void {
         const txs = Array.from({ length: 100 }, (__, index) => ({ id: txIdOf(`${n}a${index}e`), code: 'VALID' }));
         return record({ channel, node: P2, ms: timeOf(1) + n, point: 'gossip.commit', block: { number: n }, txs });
       });
-      await store.append([...old, ...ledgerBlock(50, timeOf(8)).map(record)]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [...old, ...ledgerBlock(50, timeOf(8)).map(record)]);
       await store.append([certified(P2, 9), ...ledgerBlock(51, timeOf(9)).map(record)]);
       await store.refresh({ limit: 500 });
       expect(await store.countTraces({ block: 51 }, 9)).toBe(1);

@@ -8,7 +8,7 @@ import { applyRetention } from '../applyRetention.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, P1, record } from './exampleRecords.ts';
 import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from './keyBlocks.ts';
-import { filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const K = { channel, namespace: 'basic', key: 'k' };
@@ -187,13 +187,13 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect(await readers('second')).toEqual([true, 'below', 'unlisted_reads']);
       expect([await readers('third'), await gapsOf(store)]).toEqual([[false, undefined], []]);
 
-      await store.append(
+      await appendAndRefresh(
+        store,
         block(3, [
           { ...many('writer', 'a'), code: MVCC },
           { ...readsMany('loser', 'a', MVCC), msp: 'Org2MSP' },
         ]),
       );
-      await refreshAll(store);
       expect(await readers('third')).toEqual([true, 'loser', 'unlisted_reads']);
       expect(await gapsOf(store)).toEqual([{ kind: 'attempts', count: 2, txId: 'loser', after: null, before: null }]);
       expect(await store.keyState(K)).toMatchObject({ version: { txId: 'third' }, gaps: [] });
@@ -209,19 +209,17 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect(await store.keyState(K)).toMatchObject({ version: null, gaps: [{ kind: 'unvalidated', count: 2 }] });
       expect((await store.keys({})).items).toEqual([{ ...K, versions: 0, lastBlock: null, lastAt: null }]);
       const validation = { channel, node: P1, point: 'validate.tx', block: { number: 1 } } as const;
-      await store.append([
+      await appendAndRefresh(store, [
         record({ ...validation, tx_id: 'open', tx_index: 0, code: 'VALID' }),
         record({ ...validation, tx_id: 'bad', tx_index: 1, code: MVCC }),
       ]);
-      await refreshAll(store);
       expect(await told(store)).toEqual(['bad failed write open', 'open applied write']);
       expect(await gapsOf(store)).toEqual([]);
       // Only a peer's log mentions this block.
       const conflict = { namespace: 'basic', key: 'k', read: '0:1' };
-      await store.append([
+      await appendAndRefresh(store, [
         record({ ...validation, block: { number: 2 }, tx_id: 'logged', tx_index: 0, code: MVCC, conflict }),
       ]);
-      await refreshAll(store);
       expect(await told(store, { limit: 1 })).toEqual(['logged failed read open']);
     });
 

@@ -2,13 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { blockRecords, CHANNEL, networkFacts, P01, P02, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
-import { refreshAll } from './readEverything.ts';
+import { appendAndRefresh } from './readEverything.ts';
 import { accepted, committed, endorsed, listed, mark, SECOND } from './undecidedRecords.ts';
 
 async function findingsOf(newStore: NewStore, records: readonly StoredRecord[], marks?: ReadonlyMap<string, string>) {
   const { store } = await newStore();
-  await store.append([...networkFacts(), endorsed, ...records], marks);
-  await refreshAll(store);
+  await appendAndRefresh(store, [...networkFacts(), endorsed, ...records], marks);
   const trace = await store.trace({ channel: CHANNEL, txId: TX_ID });
   const [summary] = (await store.traces({ txId: TX_ID })).items;
   expect(summary?.findings.map(({ code }) => code)).toEqual(trace?.findings.map(({ code }) => code));
@@ -44,8 +43,7 @@ export function laterBlocksSuite(newStore: NewStore): void {
       const { store } = await newStore();
       const seconds = [-5, 1, 3600, 3603];
       const stateAfter = async (records: readonly StoredRecord[]) => {
-        await store.append(records);
-        await refreshAll(store);
+        await appendAndRefresh(store, records);
         const [summary] = (await store.traces({ txId: TX_ID })).items;
         expect((await store.trace({ channel: CHANNEL, txId: TX_ID }))?.state).toBe(summary?.state);
         return summary?.state;

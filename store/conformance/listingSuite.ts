@@ -5,7 +5,7 @@ import type { NewStore } from './storeUnderTest.ts';
 import { cursorBelow } from '../core/pages.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 import { at, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, START, txIdOf } from './exampleRecords.ts';
-import { allPages, filledStore, refreshAll } from './readEverything.ts';
+import { allPages, appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 
 const channel = 'mychannel';
 
@@ -155,7 +155,7 @@ export function listingSuite(newStore: NewStore): void {
           receiver: peer(P1),
           ...(status !== undefined && { status }),
         });
-      await store.append([
+      await appendAndRefresh(store, [
         ...blockRecords({ number: 1, txs: { [txIdOf('committed')]: 'VALID' } }),
         call(5000, 'gateway.evaluate', 'query'),
         call(5001, 'endorse.request', 'query'),
@@ -163,7 +163,6 @@ export function listingSuite(newStore: NewStore): void {
         call(6000, 'endorse.request', 'refused'),
         call(6001, 'endorse.response', 'refused', 500),
       ]);
-      await refreshAll(store);
       const { durationUs } = (await store.trace({ channel, txId: txIdOf('committed') }))!;
       const latency = { endorse: { count: 2 }, total: { count: 1, p50: durationUs } };
       const statistics = await store.statistics({ by: ['function'] });
@@ -181,8 +180,9 @@ export function listingSuite(newStore: NewStore): void {
         await store.append(blockRecords({ number, txs: { [txIdOf(`${number}-`)]: code } }));
       }
       // No block, chaincode or organisation.
-      await store.append([record({ channel, node: P1, ms: 99_000, point: 'tx.seen', tx_id: txIdOf('seen') })]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [
+        record({ channel, node: P1, ms: 99_000, point: 'tx.seen', tx_id: txIdOf('seen') }),
+      ]);
       const all = await store.statistics({ by: BREAKDOWNS });
       const { breakdown, ...others } = all;
       expect(others).toEqual(await store.statistics({}));
@@ -227,14 +227,13 @@ export function listingSuite(newStore: NewStore): void {
           sender: { kind: 'client', ...(msp !== undefined && { msp }) },
           status: 500,
         });
-      await store.append([
+      await appendAndRefresh(store, [
         ...blockRecords({ number: 1, txs: { [txIdOf('named')]: 'VALID' } }),
         endorsed(5000, 'Org1MSP'),
         endorsed(6000, 'Org2MSP'),
         endorsed(7000, 'Org2MSP'),
         record({ channel, node: P1, ms: 8000, point: 'tx.seen', tx_id: txIdOf('seen') }),
       ]);
-      await refreshAll(store);
       const { breakdown } = await store.statistics({ by: ['organization', 'finding'] });
       expect(breakdown?.organization).toMatchObject([
         { msp: 'Org1MSP', count: 2, latency: { endorse: { count: 2 } } },
@@ -258,10 +257,9 @@ export function listingSuite(newStore: NewStore): void {
         await store.append(blockRecords({ number, txs: { [txIdOf(`${number}-`)]: code } }));
       }
       // A peer that commits a block late.
-      await store.append([
+      await appendAndRefresh(store, [
         record({ channel, node: P3, ms: 20_000, point: 'gossip.commit', receiver: peer(P3), block: { number: 5 } }),
       ]);
-      await refreshAll(store);
       const { breakdown, findings, throughput } = await store.statistics({ by: ['finding'], bucketUs: 1_000_000 });
       expect(breakdown?.finding?.map(({ code, severity, count }) => ({ code, severity, count }))).toEqual(findings);
       const conflicts = breakdown?.finding?.find(({ code }) => code === 'mvcc_conflict');
@@ -325,10 +323,9 @@ export function listingSuite(newStore: NewStore): void {
         }),
       ]);
       expect((await store.traces({ participant: P2 })).items).toEqual([]);
-      await store.append([
+      await appendAndRefresh(store, [
         record({ node: P2, ms: 5, point: 'node.identity', sender: { ...peer(P2), address: 'somewhere:7051' } }),
       ]);
-      await refreshAll(store);
       expect((await store.traces({ participant: P2 })).items).toHaveLength(1);
     });
   });

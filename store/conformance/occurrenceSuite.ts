@@ -3,7 +3,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { SHORTENED_ID_WINDOW_MS } from '#trace/record/shortenedId.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { ALIKE, at, blockRecords, P1, P2, P3, peer, record, START } from './exampleRecords.ts';
-import { refreshAll } from './readEverything.ts';
+import { appendAndRefresh } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -21,8 +21,7 @@ const commit = (node: string, ms: number) =>
 /** For each listed trace, returns the times of its shortened-ID records. Checks that it opens as listed and is not ambiguous. */
 async function linesAfter(store: TraceStore, ...batches: StoredRecord[][]): Promise<Record<string, number[]>> {
   for (const batch of batches) {
-    await store.append(batch);
-    await refreshAll(store);
+    await appendAndRefresh(store, batch);
   }
   const lines: Record<string, number[]> = {};
   for (const summary of (await store.traces({})).items) {

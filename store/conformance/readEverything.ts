@@ -9,11 +9,15 @@ export async function refreshAll(store: TraceStore): Promise<void> {
   while ((await store.refresh()).remaining > 0) {}
 }
 
+export async function appendAndRefresh(store: TraceStore, ...batch: Parameters<TraceStore['append']>): Promise<void> {
+  await store.append(...batch);
+  await refreshAll(store);
+}
+
 /** A new store with these records and their summaries. */
 export async function filledStore(newStore: NewStore, records: readonly StoredRecord[]): Promise<TraceStore> {
   const { store } = await newStore();
-  await store.append(records);
-  await refreshAll(store);
+  await appendAndRefresh(store, records);
   return store;
 }
 

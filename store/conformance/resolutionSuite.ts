@@ -3,7 +3,7 @@ import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { ALIKE, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record } from './exampleRecords.ts';
-import { filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 
 const channel = 'mychannel';
 
@@ -170,8 +170,7 @@ export function resolutionSuite(newStore: NewStore): void {
         shortened,
         ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
       ]);
-      await store.append(blockRecords({ number: 2, txs: { [ALIKE[1]]: 'VALID' } }));
-      await refreshAll(store);
+      await appendAndRefresh(store, blockRecords({ number: 2, txs: { [ALIKE[1]]: 'VALID' } }));
       const { items } = await store.traces({ finding: 'ambiguous_tx_id' });
       expect(items.map(({ txId }) => txId).toSorted()).toEqual([...ALIKE]);
       for (const txId of ALIKE) {
@@ -202,8 +201,7 @@ export function resolutionSuite(newStore: NewStore): void {
       const [placed, other] = ['abcd1111'.padEnd(64, '0'), 'abcd2222'.padEnd(64, '0')];
       const invoked = (prefix: string) =>
         record({ channel, node: P2, point: 'chaincode.invoke', tx_id_prefix: prefix });
-      await store.append([seen(placed), seen(other), invoked('abcd1111')]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [seen(placed), seen(other), invoked('abcd1111')]);
       await store.append([invoked('abcd')]);
       expect(await listed(store)).toEqual([` ${other}`, `${channel} ${placed}`]);
       expect(await pointsOf(store, { channel, txId: placed })).toEqual([

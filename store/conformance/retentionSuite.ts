@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
 import { ALIKE, at, blockRecords, exampleRecords, IDS, P2, peer, record, txIdOf } from './exampleRecords.ts';
-import { filledStore, readEverything, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore, readEverything, refreshAll } from './readEverything.ts';
 
 const trouble = (ms: number) =>
   record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage: 'began', sender: peer(P2) });
@@ -50,11 +50,10 @@ export function retentionSuite(newStore: NewStore): void {
     it('keeps the old block of a trace that has a recent record with a shortened ID', async () => {
       const { store } = await newStore();
       const about = { channel: 'mychannel', node: P2, point: 'chaincode.invoke', duration_us: 5 } as const;
-      await store.append([
+      await appendAndRefresh(store, [
         ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
         record({ ...about, ms: 50_000, tx_id_prefix: ALIKE[0].slice(0, 8) }),
       ]);
-      await refreshAll(store);
       await store.dropBefore(at(20_000));
       await refreshAll(store);
       expect(await store.block('mychannel', 1)).toMatchObject({ txCount: 1 });
@@ -67,12 +66,11 @@ export function retentionSuite(newStore: NewStore): void {
     it("keeps a recent trace's old records that have a shortened ID or no channel", async () => {
       const { store } = await newStore();
       const about = { node: P2, ms: 1000, sender: peer(P2), duration_us: 5 } as const;
-      await store.append([
+      await appendAndRefresh(store, [
         record({ ...about, channel: 'mychannel', point: 'chaincode.invoke', tx_id_prefix: ALIKE[0].slice(0, 8) }),
         record({ ...about, point: 'gateway.submit', tx_id: ALIKE[0], receiver: { kind: 'orderer' } }),
         ...blockRecords({ number: 50, txs: { [ALIKE[0]]: 'VALID' } }),
       ]);
-      await refreshAll(store);
       const key = { channel: 'mychannel', txId: ALIKE[0] };
       const before = await store.records(key);
       expect(await store.dropBefore(at(20_000))).toEqual({ records: 0, traces: 0 });

@@ -4,7 +4,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { allPages, filledStore, refreshAll } from './readEverything.ts';
+import { allPages, appendAndRefresh, filledStore } from './readEverything.ts';
 
 async function filled(newStore: NewStore): Promise<TraceStore> {
   const store = await filledStore(newStore, [
@@ -169,8 +169,7 @@ export function searchSuite(newStore: NewStore): void {
       let added = 0;
       const paged = await allPages(async (cursor) => {
         // These transactions are the newest, so they belong to pages that were already read.
-        await store.append(blockRecords({ number: 100 + added, txs: { [txIdOf(`e${added++}`)]: 'VALID' } }));
-        await refreshAll(store);
+        await appendAndRefresh(store, blockRecords({ number: 100 + added, txs: { [txIdOf(`e${added++}`)]: 'VALID' } }));
         return store.traces({ limit: 3, ...(cursor === undefined ? { to: at(60_000) } : { cursor, to: at(60_000) }) });
       });
       const started = all.filter(({ startedAt }) => startedAt !== null);

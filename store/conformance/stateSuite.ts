@@ -18,7 +18,7 @@ import {
   START,
   txIdOf,
 } from './exampleRecords.ts';
-import { allPages, refreshAll } from './readEverything.ts';
+import { allPages, appendAndRefresh, refreshAll } from './readEverything.ts';
 
 const channel = 'mychannel';
 const SECOND = 1000;
@@ -53,8 +53,7 @@ export function stateSuite(newStore: NewStore): void {
     it('gives the same state counts as the statistics, before and after transactions settle', async () => {
       const { set, clock } = stoppedClock(1 * SECOND);
       const { store } = await newStore({ clock });
-      await store.append([...exampleRecords(), ...sent(IN_NO_BLOCK, 500)]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [...exampleRecords(), ...sent(IN_NO_BLOCK, 500)]);
       for (const ms of [1 * SECOND, 3600 * SECOND]) {
         set(ms);
         for (const query of [{}, { from: at(400) }, { from: at(400), to: at(600) }, { to: at(-1) }]) {
@@ -68,11 +67,10 @@ export function stateSuite(newStore: NewStore): void {
       const { set, clock } = stoppedClock(1 * SECOND);
       const { store, again } = await newStore({ clock });
       const reader = await again();
-      await store.append([
+      await appendAndRefresh(store, [
         ...sent(IDS.plain, 500),
         ...blockRecords({ number: 1, ms: 600, txs: { [IDS.twice]: 'VALID' } }),
       ]);
-      await refreshAll(store);
       for (const handle of [store, reader]) {
         expect(await statesOf(handle)).toEqual(['44 valid', '11 in_progress']);
         expect((await handle.statistics({})).states).toEqual({ in_progress: 1, valid: 1 });
@@ -108,8 +106,7 @@ export function stateSuite(newStore: NewStore): void {
         [60_000, []],
       ] as const) {
         set(ms);
-        await store.append(records);
-        await refreshAll(store);
+        await appendAndRefresh(store, records);
         const items = await allPages((cursor) => store.traces({ limit: 3, ...(cursor !== undefined && { cursor }) }));
         for (const item of items) {
           const trace = await store.trace({ channel: item.channel, txId: item.txId });
@@ -153,18 +150,18 @@ export function stateSuite(newStore: NewStore): void {
     it('updates the state when a block arrives, before or after the timeout', async () => {
       const { set, clock } = stoppedClock(1 * SECOND);
       const { store } = await newStore({ clock });
-      await store.append([...sent(IDS.plain, 500), ...sent(IDS.invalid, 510)]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [...sent(IDS.plain, 500), ...sent(IDS.invalid, 510)]);
       expect(await statesOf(store)).toEqual(['22 in_progress', '11 in_progress']);
       set(2 * SECOND);
-      await store.append(blockRecords({ number: 1, ms: 1500, txs: { [IDS.plain]: 'VALID' } }));
-      await refreshAll(store);
+      await appendAndRefresh(store, blockRecords({ number: 1, ms: 1500, txs: { [IDS.plain]: 'VALID' } }));
       expect((await statesOf(store)).toSorted()).toEqual(['11 valid', '22 in_progress']);
       set(60 * SECOND);
       await refreshAll(store);
       expect((await statesOf(store)).toSorted()).toEqual(['11 valid', '22 unknown']);
-      await store.append(blockRecords({ number: 2, ms: 1900, txs: { [IDS.invalid]: 'MVCC_READ_CONFLICT' } }));
-      await refreshAll(store);
+      await appendAndRefresh(
+        store,
+        blockRecords({ number: 2, ms: 1900, txs: { [IDS.invalid]: 'MVCC_READ_CONFLICT' } }),
+      );
       expect((await statesOf(store)).toSorted()).toEqual(['11 valid', '22 invalid']);
       expect(await statesOf(store, { state: 'in_progress' })).toEqual([]);
     });
@@ -172,8 +169,7 @@ export function stateSuite(newStore: NewStore): void {
     it('filters by state and by minimum severity', async () => {
       const { set, clock } = stoppedClock(10 * SECOND);
       const { store } = await newStore({ clock });
-      await store.append([...exampleRecords(), ...sent(IDS.onlyInList, 9500)]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [...exampleRecords(), ...sent(IDS.onlyInList, 9500)]);
       for (const ms of [10 * SECOND, 600 * SECOND]) {
         set(ms);
         const { items: all } = await store.traces({ limit: 1000 });
@@ -225,8 +221,7 @@ export function stateSuite(newStore: NewStore): void {
     it('deletes an in-progress transaction at retention, and leaves nothing to refresh', async () => {
       const { clock } = stoppedClock(1 * SECOND);
       const { store } = await newStore({ clock });
-      await store.append(sent(IDS.plain, 500));
-      await refreshAll(store);
+      await appendAndRefresh(store, sent(IDS.plain, 500));
       expect(await store.dropBefore(at(60 * SECOND))).toMatchObject({ traces: 1 });
       expect((await store.traces({})).items).toEqual([]);
       expect(await store.refresh()).toEqual({ refreshed: 0, remaining: 0 });

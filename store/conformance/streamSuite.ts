@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { IDS, record } from './exampleRecords.ts';
-import { filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore } from './readEverything.ts';
 
 const NODE = { 'service.node.name': 'peer0.org1', 'service.type': 'fabric-peer' } as const;
 const MINUTE = '2026-11-21T00:20';
@@ -34,8 +34,7 @@ export function streamSuite(newStore: NewStore): void {
       ]);
       const touched = async () => (await store.traces({ finding: 'records_missing' })).items.map(({ txId }) => txId);
       expect(await touched()).toEqual([]);
-      await store.append([missing]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [missing]);
       expect(await touched()).toEqual([IDS.plain]);
       expect((await store.statistics({})).findings).toContainEqual({
         code: 'records_missing',
@@ -46,8 +45,7 @@ export function streamSuite(newStore: NewStore): void {
       expect(node?.streamBreaks).toEqual([
         expect.objectContaining({ kind: 'missing', from: 3, to: 4, told: false, record: missing.id }),
       ]);
-      await store.append([found]);
-      await refreshAll(store);
+      await appendAndRefresh(store, [found]);
       expect(await touched()).toEqual([]);
       expect((await store.nodes())[0]?.streamBreaks).toEqual([]);
     });

@@ -4,7 +4,7 @@ import { traceIdOf, type StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { blockRecord, transactionRecord } from './arbitraryRecords.ts';
 import { blockRecords, exampleRecords, IDS, record, stored, txIdOf } from './exampleRecords.ts';
-import { readEverything, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, readEverything } from './readEverything.ts';
 
 const byId = (records: readonly StoredRecord[]) => Object.fromEntries(records.map((one) => [one.id, one.record]));
 
@@ -121,8 +121,7 @@ export function writingSuite(newStore: NewStore, share: number): void {
 
     it('shows everything to a handle opened later', async () => {
       const { store, again } = await newStore();
-      await store.append(exampleRecords());
-      await refreshAll(store);
+      await appendAndRefresh(store, exampleRecords());
       expect(await readEverything(await again())).toEqual(await readEverything(store));
     });
 

@@ -176,10 +176,7 @@ function endorsed({ response }: Endorsement): boolean {
 
 /** Edges to all endorsers, and to gateway peers that only forward the proposal. */
 export function endorseEdges(evidence: Evidence, endorsements: readonly Endorsement[], actors: Actors): EdgeDraft[] {
-  const drafts: EdgeDraft[] = [];
-  for (const one of endorsements) {
-    drafts.push(endorseEdge(one, callerOf(evidence, one, actors)));
-  }
+  const drafts = endorsements.map((one) => endorseEdge(one, callerOf(evidence, one, actors)));
   for (const gateway of actors.gateways) {
     const own = drafts.find(({ to }) => to.id === gateway.id);
     if (own && own.from?.id !== actors.client.id) {

@@ -27,12 +27,7 @@ interface Judged {
 
 /** `Org1MSP`, `Org1MSP and Org2MSP`, `Org1MSP, Org2MSP and Org3MSP`. */
 function organisationsOf(endorsers: readonly Identity[]): TextValue {
-  const names: string[] = [];
-  for (const { msp, id } of endorsers) {
-    if (!names.includes(msp ?? id)) {
-      names.push(msp ?? id);
-    }
-  }
+  const names = [...new Set(endorsers.map(({ msp, id }) => msp ?? id))];
   if (names.length === 0) {
     return TEXTS.nobody();
   }

@@ -27,13 +27,7 @@ export const writeReadMark = (mark: ReadMark): string => JSON.stringify(mark);
 
 /** The position that all running collectors have reached; null if there are none. */
 export function joinReadMarks(texts: Iterable<string>): ReadMark | null {
-  const marks: ReadMark[] = [];
-  for (const text of texts) {
-    const parsed = ReadMark.safeParse(tryParseJson(text));
-    if (parsed.success) {
-      marks.push(parsed.data);
-    }
-  }
+  const marks = [...texts].flatMap((text) => ReadMark.safeParse(tryParseJson(text)).data ?? []);
   const newest = Math.max(...marks.map(({ until }) => until));
   const present = marks.filter(({ until }) => until > newest - GONE_US);
   if (present.length === 0) {

@@ -150,10 +150,7 @@ function nextBlock(changes: readonly PolicyChange[], at: number): number | null 
 }
 
 function sortDistinct(records: readonly StoredRecord[]): StoredRecord[] {
-  const byId = new Map<string, StoredRecord>();
-  for (const record of records) {
-    byId.set(record.id, record);
-  }
+  const byId = new Map(Array.from(records, (record) => [record.id, record]));
   return [...byId.values()].toSorted(
     (a, b) => compareText(a.record['@timestamp'], b.record['@timestamp']) || compareText(a.id, b.id),
   );

@@ -6,10 +6,7 @@ import type { TraceStore } from '#store/traceStore.ts';
  * @returns how many were added
  */
 export async function copyJournal(source: TraceStore, target: TraceStore): Promise<number> {
-  const known = new Set<string>();
-  for await (const entry of allEntries(target)) {
-    known.add(contentOf(entry));
-  }
+  const known = new Set(await Array.fromAsync(allEntries(target), contentOf));
   let added = 0;
   for await (const entry of allEntries(source)) {
     if (!known.has(contentOf(entry))) {

@@ -53,13 +53,7 @@ export function nodeTargets(groups: readonly TargetGroup[]): NodeTarget[] {
 
 /** Keeps the first target of each node ID. */
 export function uniqueTargets(targets: readonly NodeTarget[]): NodeTarget[] {
-  const found = new Map<string, NodeTarget>();
-  for (const target of targets) {
-    if (!found.has(target.id)) {
-      found.set(target.id, target);
-    }
-  }
-  return [...found.values()];
+  return Array.from(Map.groupBy(targets, ({ id }) => id).values(), (same) => same[0]!);
 }
 
 function nodeTarget(address: string, labels: Readonly<Record<string, string>>): NodeTarget {

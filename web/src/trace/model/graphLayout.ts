@@ -56,11 +56,7 @@ export function layoutNodes(trace: Trace): GraphNode[] {
   );
 
   // Each cell contains the participants of one band and column, gateways first. A long column wraps into several.
-  const cells = new Map<string, typeof placed>();
-  for (const one of placed.toSorted(byRank)) {
-    const key = `${bandOf(one.identity)}|${one.column}`;
-    cells.set(key, [...(cells.get(key) ?? []), one]);
-  }
+  const cells = Map.groupBy(placed.toSorted(byRank), (one) => `${bandOf(one.identity)}|${one.column}`);
   const cell = (band: string, column: Column) => cells.get(`${band}|${column}`) ?? [];
   const idle = (one: { identity: Identity }) =>
     trace.missing.includes(one.identity.id) || trace.unobserved.includes(one.identity.id);
