@@ -1,4 +1,5 @@
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Gauge, Histogram, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 
 /** The lag of a followed file. */
 export interface FileLag {
@@ -17,32 +18,13 @@ export interface CollectorGauges {
 
 const WRITE_BUCKETS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
-/** Registers metrics under names that `removeCollectorMetrics` finds. A gauge's `value` is called at each scrape. */
-export function metricFactory(registry: Registry, prefix = '') {
-  const named = (name: string, help: string) => ({
-    name: `ftl_collector_${prefix}${name}`,
-    help,
-    registers: [registry],
-  });
-  return {
-    counter: <L extends string = string>(name: string, help: string, labelNames: readonly L[] = []) =>
-      new Counter<L>({ ...named(name, help), labelNames }),
-    gauge: (name: string, help: string, value?: () => number) =>
-      new Gauge({
-        ...named(name, help),
-        collect() {
-          if (value !== undefined) {
-            this.set(value());
-          }
-        },
-      }),
-  };
-}
+/** `removeCollectorMetrics` finds the metrics by this prefix. */
+export const COLLECTOR_PREFIX = 'ftl_collector_';
 
 /** Registers the collector's metrics. `removeCollectorMetrics` removes them. */
 export function createCollectorMetrics(registry: Registry, gauges: CollectorGauges) {
   const registers = [registry];
-  const { counter, gauge } = metricFactory(registry);
+  const { counter, gauge } = metricFactory(registry, COLLECTOR_PREFIX);
   const lagGauge = (unit: 'bytes' | 'seconds', help: string) =>
     new Gauge({
       name: `ftl_collector_lag_${unit}`,
@@ -89,7 +71,7 @@ export function createCollectorMetrics(registry: Registry, gauges: CollectorGaug
 /** Removes the collector's metrics, so that the process can start another collector. */
 export function removeCollectorMetrics(registry: Registry): void {
   for (const { name } of registry.getMetricsAsArray()) {
-    if (name.startsWith('ftl_collector_')) {
+    if (name.startsWith(COLLECTOR_PREFIX)) {
       registry.removeSingleMetric(name);
     }
   }

@@ -1,4 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
+import { getOrMake } from '#base/getOrMake.ts';
 import { tryOr } from '#base/tryOr.ts';
 import { Broadcaster } from '#fabric/client/broadcast.ts';
 import { CommitWatcher } from '#fabric/client/commitWatcher.ts';
@@ -59,19 +60,19 @@ export class NetworkConnections {
 
   /** @param user such as `Admin` or `User1` @throws MspError */
   signer(organization: OrganizationLayout, user: string): Signer {
-    return getOrCreate(this.#signers, `${user}@${organization.domain}`, () =>
+    return getOrMake(this.#signers, `${user}@${organization.domain}`, () =>
       readSigner(this.folder.organization(organization).user(user).msp, organization.mspId),
     );
   }
 
   /** The broadcast stream to one orderer. */
   broadcasterOf(organization: OrganizationLayout, orderer: OrdererLayout): Broadcaster {
-    return getOrCreate(this.#broadcasters, orderer.host, () => new Broadcaster(this.orderer(organization, orderer)));
+    return getOrMake(this.#broadcasters, orderer.host, () => new Broadcaster(this.orderer(organization, orderer)));
   }
 
   /** Receives the blocks of a channel from a peer. */
   watcher(organization: OrganizationLayout, peer: PeerLayout, channelId: string): CommitWatcher {
-    return getOrCreate(
+    return getOrMake(
       this.#watchers,
       `${channelId}/${peer.host}`,
       () =>
@@ -131,7 +132,7 @@ export class NetworkConnections {
     organization: OrganizationLayout,
     { host, port }: { readonly host: string; readonly port: number },
   ): GrpcClient {
-    return getOrCreate(this.#clients, host, () =>
+    return getOrMake(this.#clients, host, () =>
       this.#connect({
         address: `${HOST}:${port}`,
         serverName: host,
@@ -139,14 +140,4 @@ export class NetworkConnections {
       }),
     );
   }
-}
-
-function getOrCreate<V>(map: Map<string, V>, key: string, make: () => V): V {
-  const there = map.get(key);
-  if (there !== undefined) {
-    return there;
-  }
-  const made = make();
-  map.set(key, made);
-  return made;
 }

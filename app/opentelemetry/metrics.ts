@@ -1,4 +1,5 @@
-import { Counter, Gauge, type Registry } from 'prom-client';
+import { Counter, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 import type { ExportFigures } from './exportFigures.ts';
 
 /** Registers the metrics of `otlpExport`. */
@@ -23,24 +24,15 @@ export function createExportMetrics(registry: Registry, figures: () => ExportFig
     'Transactions that the destination kept rejecting while it accepted others. They are not sent again.',
     'rejected',
   );
-  registry.registerMetric(
-    new Gauge({
-      name: 'ftl_otlp_export_failing',
-      help: '1 while nothing can be sent, for example because the destination does not respond or rejects everything; otherwise 0.',
-      registers: [],
-      collect() {
-        this.set(figures().failure === null ? 0 : 1);
-      },
-    }),
+  const { gauge } = metricFactory(registry);
+  gauge(
+    'ftl_otlp_export_failing',
+    '1 while nothing can be sent, for example because the destination does not respond or rejects everything; otherwise 0.',
+    () => (figures().failure === null ? 0 : 1),
   );
-  registry.registerMetric(
-    new Gauge({
-      name: 'ftl_otlp_export_lag_seconds',
-      help: 'Age of the oldest change that has not been sent. A few seconds are normal, because a transaction is sent once it has settled.',
-      registers: [],
-      collect() {
-        this.set(figures().lagSeconds);
-      },
-    }),
+  gauge(
+    'ftl_otlp_export_lag_seconds',
+    'Age of the oldest change that has not been sent. A few seconds are normal, because a transaction is sent once it has settled.',
+    () => figures().lagSeconds,
   );
 }

@@ -7,7 +7,8 @@ import { afterAll, afterEach, expect, test } from 'vitest';
 import { encodeResponse } from '#collector/otlp/encoding.ts';
 import { recordSpans } from '#test/kit/collector/otlpRig.ts';
 import { grpcReceiver } from '#test/kit/opentelemetry/otlpReceiver.ts';
-import { openDestination, type OtlpOptions, type SpanDestination } from './otlpDestination.ts';
+import type { OtlpExport } from '../config/readOtlpExport.ts';
+import { openDestination, type SpanDestination } from './otlpDestination.ts';
 
 let response: string | Buffer = '';
 let httpStatus = 200;
@@ -28,7 +29,7 @@ afterAll(() => {
   http2.close();
 });
 
-async function openDestinationOn(listening: Server, protocol: OtlpOptions['protocol']): Promise<string> {
+async function openDestinationOn(listening: Server, protocol: OtlpExport['protocol']): Promise<string> {
   if (!listening.listening) {
     await once(listening.listen(0, '127.0.0.1'), 'listening');
   }
@@ -37,7 +38,7 @@ async function openDestinationOn(listening: Server, protocol: OtlpOptions['proto
   return url;
 }
 
-async function open(url: string, protocol: OtlpOptions['protocol']): Promise<void> {
+async function open(url: string, protocol: OtlpExport['protocol']): Promise<void> {
   warnings.length = 0;
   destination = await openDestination({ url, protocol, compression: 'none', headers: {}, tls: {} }, (message) =>
     warnings.push(message),

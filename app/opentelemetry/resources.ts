@@ -4,6 +4,7 @@ import {
   ATTR_SERVICE_NAME,
   ATTR_SERVICE_NAMESPACE,
 } from '@opentelemetry/semantic-conventions';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Identity } from '#trace/record/identity.ts';
 
 /** The service of transactions that name no channel. */
@@ -36,15 +37,11 @@ export class Resources {
   }
 
   #resource(key: string, attributes: Record<string, string>): Resource {
-    const known = this.#known.get(key);
-    if (known !== undefined) {
-      return known;
-    }
-    const resource = resourceFromAttributes({
-      ...attributes,
-      ...(this.#network === null ? {} : { 'fabric.network.name': this.#network }),
-    });
-    this.#known.set(key, resource);
-    return resource;
+    return getOrMake(this.#known, key, () =>
+      resourceFromAttributes({
+        ...attributes,
+        ...(this.#network === null ? {} : { 'fabric.network.name': this.#network }),
+      }),
+    );
   }
 }

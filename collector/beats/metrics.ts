@@ -1,5 +1,6 @@
 import type { Registry } from 'prom-client';
-import { metricFactory } from '../metrics.ts';
+import { metricFactory } from '#base/metricFactory.ts';
+import { COLLECTOR_PREFIX } from '../metrics.ts';
 
 export type BeatsMetrics = Readonly<ReturnType<typeof createBeatsMetrics>>;
 
@@ -8,7 +9,7 @@ export function createBeatsMetrics(
   registry: Registry,
   gauges: { readonly connections: () => number; readonly waiting: () => number },
 ) {
-  const { counter, gauge } = metricFactory(registry, 'beats_');
+  const { counter, gauge } = metricFactory(registry, `${COLLECTOR_PREFIX}beats_`);
   return {
     connections: gauge('open_connections', 'Open connections from senders.', gauges.connections),
     accepted: counter('connections_total', 'Accepted connections from senders.'),

@@ -1,5 +1,6 @@
 import type { Registry } from 'prom-client';
-import { metricFactory } from '../metrics.ts';
+import { metricFactory } from '#base/metricFactory.ts';
+import { COLLECTOR_PREFIX } from '../metrics.ts';
 
 export type OtlpMetrics = Readonly<ReturnType<typeof createOtlpMetrics>>;
 
@@ -8,7 +9,7 @@ export function createOtlpMetrics(
   registry: Registry,
   gauges: { readonly connections: () => number; readonly waiting: () => number },
 ) {
-  const { counter, gauge } = metricFactory(registry, 'otlp_');
+  const { counter, gauge } = metricFactory(registry, `${COLLECTOR_PREFIX}otlp_`);
   return {
     connections: gauge('open_connections', 'Open connections from senders.', gauges.connections),
     requests: counter('requests_total', 'Requests with spans or logs, by protocol (`grpc` or `http`).', ['protocol']),

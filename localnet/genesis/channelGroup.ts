@@ -55,8 +55,6 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
   batchSize.setPreferredMaxBytes(size.preferredMaxBytes);
   const batchTimeout = new orderer.BatchTimeout();
   batchTimeout.setTimeout(profile.batchTimeout ?? '2s');
-  const restrictions = new orderer.ChannelRestrictions();
-  restrictions.setMaxCount(0);
   const brokers = new orderer.KafkaBrokers();
   brokers.setBrokersList([...(profile.kafkaBrokers ?? [])]);
   const isKafka = brokers.getBrokersList().length > 0;
@@ -75,7 +73,7 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
     values: new Map([
       ['BatchSize', value(batchSize)],
       ['BatchTimeout', value(batchTimeout)],
-      ['ChannelRestrictions', value(restrictions)],
+      ['ChannelRestrictions', value(new orderer.ChannelRestrictions())],
       ['Capabilities', capabilities(capability, ...(profile.orderById === true ? [ORDER_BY_ID] : []))],
       ['ConsensusType', value(consensus)],
       ...(isKafka ? ([['KafkaBrokers', value(brokers)]] as const) : []),

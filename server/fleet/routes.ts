@@ -84,7 +84,7 @@ export const listNetworks = jsonOperation({
           path: '/networks/trade',
           state: 'running' as const,
           problem: null,
-          figures: FIGURES_EXAMPLE as z.output<typeof Figures>,
+          figures: FIGURES_EXAMPLE as z.output<typeof NetworkFigures>,
         },
       ],
     },

@@ -1,4 +1,5 @@
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { type Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 import { declareLostLogLines } from '#fabric/operations/lostLogLines.ts';
 import { OPENMETRICS_TYPE, openMetrics, prefersOpenMetrics } from './openMetrics.ts';
 
@@ -24,7 +25,7 @@ export interface LiveMetrics {
  */
 export function createMetrics(beside?: Registry, lostLogLines: () => number = () => 0): ServerMetrics {
   const registry = new Registry();
-  const registers = [registry];
+  const { counter, gauge } = metricFactory(registry);
   if (beside?.getSingleMetric('process_cpu_user_seconds_total') === undefined) {
     collectDefaultMetrics({ register: registry });
   }
@@ -36,45 +37,26 @@ export function createMetrics(beside?: Registry, lostLogLines: () => number = ()
       help: 'Duration of HTTP requests until the last byte of the response, by route.',
       labelNames: ['method', 'route', 'status'],
       buckets: [0.001, 0.0025, 0.005, 0.01, 0.015, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10],
-      registers,
+      registers: [registry],
     }),
-    inFlight: new Gauge({
-      name: 'ftl_server_http_requests_in_flight',
-      help: 'API requests in progress, without live streams.',
-      registers,
-    }),
-    refused: new Counter({
-      name: 'ftl_server_http_requests_refused_total',
-      help: 'Refused requests, by problem code.',
-      labelNames: ['reason'],
-      registers,
-    }),
+    inFlight: gauge('ftl_server_http_requests_in_flight', 'API requests in progress, without live streams.'),
+    refused: counter('ftl_server_http_requests_refused_total', 'Refused requests, by problem code.', ['reason']),
   };
 }
 
 /** @param registry has the network's name as a default label, unless the network is unnamed */
 export function createLiveMetrics(registry: Registry): LiveMetrics {
-  const registers = [registry];
+  const { counter, gauge } = metricFactory(registry);
   return {
     registry,
-    liveListeners: new Gauge({ name: 'ftl_server_live_listeners', help: 'Open live streams.', registers }),
-    liveEvents: new Counter({
-      name: 'ftl_server_live_events_total',
-      help: 'Events for live streams, by kind. Each is sent to every listener.',
-      labelNames: ['event'],
-      registers,
-    }),
-    liveGaps: new Counter({
-      name: 'ftl_server_live_gaps_total',
-      help: 'Gaps in live streams, by reason.',
-      labelNames: ['reason'],
-      registers,
-    }),
-    livePollErrors: new Counter({
-      name: 'ftl_server_live_poll_errors_total',
-      help: 'Failed reads of the store for live streams.',
-      registers,
-    }),
+    liveListeners: gauge('ftl_server_live_listeners', 'Open live streams.'),
+    liveEvents: counter(
+      'ftl_server_live_events_total',
+      'Events for live streams, by kind. Each is sent to every listener.',
+      ['event'],
+    ),
+    liveGaps: counter('ftl_server_live_gaps_total', 'Gaps in live streams, by reason.', ['reason']),
+    livePollErrors: counter('ftl_server_live_poll_errors_total', 'Failed reads of the store for live streams.'),
   };
 }
 

@@ -22,7 +22,7 @@ import { outcomeOf } from '../rules/schemas.ts';
 import { listedSilences } from '../silences/routes.ts';
 import { type Figures, findingKinds } from './findingKinds.ts';
 import { allReports, isExplained, oneForEachFault } from './inboxItems.ts';
-import type { FindingKind, Inbox, InboxQuery, Report } from './schemas.ts';
+import { DEFAULT_ENDED, type FindingKind, type Inbox, type InboxQuery, type Report } from './schemas.ts';
 
 const TEXTS = defineTexts('readInbox', {
   storeUnreadable: ['The store cannot be read, so items may be missing', '无法读取存储，因此可能缺少部分事项'],
@@ -37,7 +37,7 @@ export type InboxContext = JournalContext & AlertsContext & RuleListContext;
  */
 export async function readInbox(context: InboxContext, principal: Principal, query: InboxQuery): Promise<Inbox> {
   const { store, journal } = context;
-  const { view = 'all', limit = 50, from, to, channel, node } = query;
+  const { view = 'all', limit = DEFAULT_ENDED, from, to, channel, node } = query;
   const failures: (StoreError | MonitoringError)[] = [];
   const orNull = <T>(source: Promise<T>) =>
     source.catch((error: unknown) => {

@@ -14,6 +14,8 @@ import { FindingFigures } from '../statistics/schemas.ts';
 
 export const GROUPS = ['needed', 'handled', 'review', 'over'] as const;
 export const VIEWS = ['all', 'needed', 'alerts', 'findings', 'checks', 'follow-up'] as const;
+/** How many ended incidents are listed without `limit`. */
+export const DEFAULT_ENDED = 50;
 
 export const InboxQuery = IncidentListQuery.pick({
   from: true,
@@ -31,7 +33,7 @@ export const InboxQuery = IncidentListQuery.pick({
   state: FollowUpQuery.shape.state.describe('The states that the view `follow-up` shows'),
   findingsFrom: Iso.describe('Replaces `from` for the findings of transactions').optional(),
   findingsTo: Iso.describe('Replaces `to` for the findings of transactions').optional(),
-  limit: IncidentListQuery.shape.limit.describe('The maximum number of ended incidents. Default: 50'),
+  limit: IncidentListQuery.shape.limit.describe(`The maximum number of ended incidents. Default: ${DEFAULT_ENDED}`),
 });
 export type InboxQuery = z.output<typeof InboxQuery>;
 

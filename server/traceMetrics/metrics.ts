@@ -1,25 +1,15 @@
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Gauge, Histogram, type Registry } from 'prom-client';
+import { metricFactory } from '#base/metricFactory.ts';
 
 /** Prometheus metrics about traces. */
-export interface TraceGauges {
-  /** `trace_id` and `tx_id` are labels of its exemplars. */
-  readonly stageDuration: Histogram<'channel' | 'stage' | 'msp' | 'node' | 'trace_id' | 'tx_id'>;
-  readonly transactions: Counter<'channel' | 'code'>;
-  readonly states: Counter<'channel' | 'state'>;
-  readonly findings: Counter<'channel' | 'code' | 'severity'>;
-  readonly behindBlocks: Gauge<'channel' | 'peer' | 'msp'>;
-  readonly behindSeconds: Gauge<'channel' | 'peer' | 'msp'>;
-  readonly neverOrdered: Gauge<'channel'>;
-  readonly sentNeverOrdered: Gauge<'channel'>;
-  readonly partiallyCommitted: Gauge<'channel'>;
-  readonly uncounted: Counter<'reason'>;
-  readonly pollErrors: Counter;
-}
+export type TraceGauges = Readonly<ReturnType<typeof createTraceGauges>>;
 
 /** @param collect updates the gauges before each scrape */
-export function createTraceGauges(registry: Registry, collect: () => void): TraceGauges {
+export function createTraceGauges(registry: Registry, collect: () => void) {
   const registers = [registry];
-  const stageDuration: TraceGauges['stageDuration'] = new Histogram({
+  const { counter } = metricFactory(registry);
+  // `trace_id` and `tx_id` are labels of the exemplars.
+  const stageDuration = new Histogram<'channel' | 'stage' | 'msp' | 'node' | 'trace_id' | 'tx_id'>({
     name: 'ftl_stage_duration_seconds',
     help: 'Duration of each stage of committed transactions, by node. Exemplars contain the trace and transaction IDs. Under high load, only a sample is measured.',
     labelNames: ['channel', 'stage', 'msp', 'node'],
@@ -31,24 +21,17 @@ export function createTraceGauges(registry: Registry, collect: () => void): Trac
   registry.registerMetric(stageDuration);
   return {
     stageDuration,
-    transactions: new Counter({
-      name: 'ftl_transactions_total',
-      help: 'Transactions in blocks, by validation code.',
-      labelNames: ['channel', 'code'],
-      registers,
-    }),
-    states: new Counter({
-      name: 'ftl_transaction_states_total',
-      help: 'Transactions by final state: valid, invalid, rejected, lost, query or unknown. A transaction counts again if its outcome becomes known later.',
-      labelNames: ['channel', 'state'],
-      registers,
-    }),
-    findings: new Counter({
-      name: 'ftl_findings_total',
-      help: 'Findings, by code. Each code counts once per trace.',
-      labelNames: ['channel', 'code', 'severity'],
-      registers,
-    }),
+    transactions: counter('ftl_transactions_total', 'Transactions in blocks, by validation code.', ['channel', 'code']),
+    states: counter(
+      'ftl_transaction_states_total',
+      'Transactions by final state: valid, invalid, rejected, lost, query or unknown. A transaction counts again if its outcome becomes known later.',
+      ['channel', 'state'],
+    ),
+    findings: counter('ftl_findings_total', 'Findings, by code. Each code counts once per trace.', [
+      'channel',
+      'code',
+      'severity',
+    ]),
     behindBlocks: new Gauge({
       name: 'ftl_peer_behind_blocks',
       help: 'Blocks of the channel that the peer has not committed, according to its logs.',
@@ -80,16 +63,11 @@ export function createTraceGauges(registry: Registry, collect: () => void): Trac
       labelNames: ['channel'],
       registers,
     }),
-    uncounted: new Counter({
-      name: 'ftl_server_uncounted_traces_total',
-      help: 'Traces that were not counted, by reason. `late`: may have been counted before. `sampled`: not in ftl_stage_duration_seconds.',
-      labelNames: ['reason'],
-      registers,
-    }),
-    pollErrors: new Counter({
-      name: 'ftl_server_trace_metrics_errors_total',
-      help: 'Failed reads of the store for these metrics.',
-      registers,
-    }),
+    uncounted: counter(
+      'ftl_server_uncounted_traces_total',
+      'Traces that were not counted, by reason. `late`: may have been counted before. `sampled`: not in ftl_stage_duration_seconds.',
+      ['reason'],
+    ),
+    pollErrors: counter('ftl_server_trace_metrics_errors_total', 'Failed reads of the store for these metrics.'),
   };
 }

@@ -25,7 +25,7 @@ const TEXTS = defineTexts('traceExport', {
 const ALL = `The parameters and the order are the same as for \`/traces\`, but the response contains all matching transactions. If the server cannot read them
 to the end, it aborts the connection, so an incomplete file is never mistaken for a complete one.\n\n${NOTICE_HEADER_DESCRIPTION}`;
 
-const CSV: Format = {
+const CSV: ExportFormat<TraceSummary> = {
   id: 'exportTracesAsCsv',
   extension: 'csv',
   mediaType: 'text/csv',
@@ -35,7 +35,7 @@ const CSV: Format = {
   line: csvRow,
 };
 
-const NDJSON: Format = {
+const NDJSON: ExportFormat<TraceSummary> = {
   id: 'exportTracesAsNdjson',
   extension: 'ndjson',
   mediaType: 'application/x-ndjson',

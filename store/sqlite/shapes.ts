@@ -1,4 +1,5 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Channels } from './channels.ts';
 import type { Database } from './database.ts';
 import { textHash } from './dictionary.ts';
@@ -119,19 +120,16 @@ export class Shapes {
   }
 
   #internEdges(json: string): number {
-    const known = this.#edgeKeys.get(json);
-    if (known !== undefined) {
-      return known;
-    }
-    const hash = textHash(json);
-    const stored = this.#db.get('SELECT key FROM edges WHERE hash = ? AND json = ?', hash, json)?.[0];
-    const key =
-      typeof stored === 'number'
-        ? stored
-        : Number(this.#db.prepare('INSERT INTO edges (hash, json) VALUES (?, ?)').run(hash, json).lastInsertRowid);
-    this.#db.run('DELETE FROM unseen_edges WHERE key = ?', key);
-    this.#edgeKeys.set(json, key);
-    return key;
+    return getOrMake(this.#edgeKeys, json, () => {
+      const hash = textHash(json);
+      const stored = this.#db.get('SELECT key FROM edges WHERE hash = ? AND json = ?', hash, json)?.[0];
+      const key =
+        typeof stored === 'number'
+          ? stored
+          : Number(this.#db.prepare('INSERT INTO edges (hash, json) VALUES (?, ?)').run(hash, json).lastInsertRowid);
+      this.#db.run('DELETE FROM unseen_edges WHERE key = ?', key);
+      return key;
+    });
   }
 
   #json(table: 'shape' | 'edges', key: number, json = 'json'): string {

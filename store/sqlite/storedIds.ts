@@ -103,7 +103,7 @@ export class StoredIds implements IdIndex {
     }
     if (rows.length === 0) {
       for (const [length, groups] of this.#byPrefix) {
-        addTo(groups, txId, length);
+        appendTo(groups, txId.slice(0, length), txId);
       }
     }
     if (kind === SHORTENED && !this.lengths.includes(txId.length)) {
@@ -165,7 +165,7 @@ export class StoredIds implements IdIndex {
       this.#byPrefix.set(prefix.length, (groups = new Map()));
       for (const [id, rows] of this.#rows) {
         if (rows.length > 0) {
-          addTo(groups, id, prefix.length);
+          appendTo(groups, id.slice(0, prefix.length), id);
         }
       }
     }
@@ -184,9 +184,4 @@ function isShortened(row: Transaction): boolean {
 /** Like `filter`, without a copy if all match. */
 function only<T>(list: readonly T[], matches: (one: T) => boolean): readonly T[] {
   return list.every(matches) ? list : list.filter(matches);
-}
-
-function addTo(groups: Map<string, string[]>, id: string, length: number): void {
-  const prefix = id.slice(0, length);
-  appendTo(groups, prefix, id);
 }

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { TxRef } from '#trace/record/record.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { BlockRow } from './blocks.ts';
@@ -90,31 +91,28 @@ export class TxLists implements TxListStore {
   }
 
   list(key: number, { knownRows }: Pick<RowContext, 'knownRows'> = {}): readonly TxRef[] {
-    const known = this.#lists.get(key);
-    if (known !== undefined) {
-      return known;
-    }
-    const row = this.#db.get('SELECT block, data FROM tx_list WHERE key = ?', key);
-    if (row === undefined) {
-      throw new RangeError(`no list of transactions ${key}`);
-    }
-    const [block, data] = row as [number, Uint8Array];
-    let ids: ReadonlyMap<number, string> | undefined;
-    const reader = new ByteReader(data);
-    let previous = 0;
-    const list: TxRef[] = [];
-    for (let left = reader.uint(); left > 0; left--) {
-      const rest = reader.uint();
-      if (rest === 0) {
-        list.push(JSON.parse(reader.text()) as TxRef);
-        continue;
+    return getOrMake(this.#lists, key, () => {
+      const row = this.#db.get('SELECT block, data FROM tx_list WHERE key = ?', key);
+      if (row === undefined) {
+        throw new RangeError(`no list of transactions ${key}`);
       }
-      previous += reader.int();
-      const id = knownRows?.get(previous)?.txId ?? (ids ??= this.#idsIn(block)).get(previous) ?? '';
-      list.push({ id, ...this.#dictionary.objectOf(rest) });
-    }
-    this.#lists.set(key, list);
-    return list;
+      const [block, data] = row as [number, Uint8Array];
+      let ids: ReadonlyMap<number, string> | undefined;
+      const reader = new ByteReader(data);
+      let previous = 0;
+      const list: TxRef[] = [];
+      for (let left = reader.uint(); left > 0; left--) {
+        const rest = reader.uint();
+        if (rest === 0) {
+          list.push(JSON.parse(reader.text()) as TxRef);
+          continue;
+        }
+        previous += reader.int();
+        const id = knownRows?.get(previous)?.txId ?? (ids ??= this.#idsIn(block)).get(previous) ?? '';
+        list.push({ id, ...this.#dictionary.objectOf(rest) });
+      }
+      return list;
+    });
   }
 
   #idsIn(block: number): Map<number, string> {

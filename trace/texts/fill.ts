@@ -1,3 +1,5 @@
+import { getOrMake } from '#base/getOrMake.ts';
+
 /** Puts values into the words of a template. With `dropsSpaces`, a space between a Chinese value and a Chinese word is removed. */
 export function fill(template: string, values: Readonly<Record<string, string | number>>, dropsSpaces = false): string {
   const parts = partsOf(template);
@@ -34,11 +36,5 @@ const PARTS = new Map<string, readonly string[]>();
 
 /** The text before the first value, its name, the text after it, the next name … */
 function partsOf(template: string): readonly string[] {
-  const known = PARTS.get(template);
-  if (known !== undefined) {
-    return known;
-  }
-  const parts = template.split(/\{(\w+)\}/);
-  PARTS.set(template, parts);
-  return parts;
+  return getOrMake(PARTS, template, () => template.split(/\{(\w+)\}/));
 }

@@ -4,7 +4,7 @@ import { readRuleFile } from '#app/serving/ruleFile.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { parseInput } from '#server/http/parseInput.ts';
 import { readInbox } from '#server/inbox/readInbox.ts';
-import { InboxQuery, type Report, VIEWS } from '#server/inbox/schemas.ts';
+import { DEFAULT_ENDED, InboxQuery, type Report, VIEWS } from '#server/inbox/schemas.ts';
 import { Journal } from '#server/journal/journal.ts';
 import { OwnRules } from '#server/rules/ownRules.ts';
 import { visibleDecisions } from '#server/visibility/visibleDecisions.ts';
@@ -69,10 +69,9 @@ Exit status: 0, even if something needs attention (see ftl status).`,
       if (inbox.problem !== null || inbox.lag !== undefined) {
         process.stderr.write(`Note: The list may be incomplete. ${inbox.problem ?? 'FTL is behind'}.\n`);
       }
-      const listed = inbox.incidents.filter((incident) => incident.to !== null).length;
-      if (inbox.endedCount > listed) {
+      if (inbox.endedCount > DEFAULT_ENDED) {
         process.stderr.write(
-          `Note: Only the latest ${listed} of ${inbox.endedCount} ended incidents are listed. \`ftl incidents\` lists more.\n`,
+          `Note: Only the latest ${DEFAULT_ENDED} of ${inbox.endedCount} ended incidents are listed. \`ftl incidents\` lists more.\n`,
         );
       }
       if (json === true) {
