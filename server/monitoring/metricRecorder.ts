@@ -24,7 +24,7 @@ export class MetricRecorder {
   /** The latest scrape of each node. It is parsed only when it is saved, because a step keeps only one scrape. */
   readonly #scrapes = new Map<string, { readonly at: number; readonly text: string }>();
   #savedAt = -Infinity;
-  #saving: Promise<void> | null = null;
+  #isSaving = false;
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -34,10 +34,14 @@ export class MetricRecorder {
 
   start(): void {
     this.#timer ??= setInterval(() => {
+      if (this.#isSaving) {
+        return;
+      }
+      this.#isSaving = true;
       // The node pages and the health check already report a failing Prometheus or store.
-      this.#saving ??= this.save(Date.now())
+      void this.save(Date.now())
         .catch((error: unknown) => this.#modules.logger.debug({ err: error }, 'failed to store metrics'))
-        .finally(() => (this.#saving = null));
+        .finally(() => (this.#isSaving = false));
     }, STEP_MS).unref();
   }
 

@@ -183,14 +183,14 @@ class Sight {
   #withoutClues(text: Text, clues: readonly Clue[], visible: readonly Observation[]): Text {
     const hidden = clues.filter((clue) => !visible.includes(clue));
     const sentences = hidden.filter((clue) => !this.#showsClue(clue)).map((clue) => clue.text);
-    const names = hidden.filter((clue) => this.#isOfHiddenChannel(clue)).flatMap((clue) => valuesIn(clue.text));
+    const names = new Set(hidden.filter((one) => this.#isOfHiddenChannel(one)).flatMap((one) => valuesIn(one.text)));
     const withoutSentence = <T extends TextValue>(value: T) =>
       sentences.some((one) => isDeepStrictEqual(one, value)) ? HIDDEN_VALUE : value;
     return mapValues(withoutSentence(mapValues(text, withoutSentence)), (value) => {
       const isHidden =
         typeof value === 'object' && 'quote' in value
           ? isQuotedIn(hidden, value.quote) && !isQuotedIn(visible, value.quote)
-          : typeof value === 'string' && value !== '' && names.includes(value);
+          : typeof value === 'string' && value !== '' && names.has(value);
       return isHidden ? HIDDEN_VALUE : value;
     });
   }

@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { PrometheusClient } from '#server/monitoring/prometheus/prometheusClient.ts';
+import { prometheusSamples } from '#server/monitoring/prometheus/prometheusSamples.ts';
 import { PrometheusSource } from '#server/monitoring/prometheus/prometheusSource.ts';
 import { RunningPrometheus } from '#test/kit/monitoring/prometheus.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
+import { ChunkBuilder } from '#trace/metrics/metricChunk.ts';
+import { seriesIn } from '#trace/metrics/metricSeries.ts';
 
 const NODE = targetAt(new URL('http://10.0.0.1:9443'));
 
@@ -26,4 +29,19 @@ it('fills panels from a Prometheus that scrapes once a minute, its default', asy
   for (const [, value] of cpu?.points ?? []) {
     expect(value).toBeCloseTo(0.5);
   }
+});
+
+it('reads the raw samples of the known nodes for the diagnosis', async () => {
+  const end = Math.floor(Date.now() / 1000) - 10;
+  const past = ['fabric_version', 'endorser_proposals_received', 'ledger_blockchain_height'].flatMap((name) =>
+    [NODE.node, 'foreign'].flatMap((host) =>
+      [0, 1, 2].map((n) => `${name}{instance="${host}:9443",job="fabric"} ${30 * n} ${end - 30 + 15 * n}\n`),
+    ),
+  );
+  await using running = await RunningPrometheus.start({ jobs: {}, past: `${past.join('')}# EOF\n` });
+  const builder = new ChunkBuilder();
+  await prometheusSamples(new PrometheusClient({ url: running.url, timeoutMs: 20_000 }), [NODE], 600_000, builder);
+  expect([...seriesIn([...builder.chunks.values()])]).toMatchObject([
+    { target: { node: NODE.id }, name: 'endorser_proposals_received', points: [{ value: 2 }, { value: 2 }] },
+  ]);
 });

@@ -3,7 +3,7 @@ import type { NodeSummary } from '../topology/summaries.ts';
 import { nodeOfTarget } from './metricLabels.ts';
 
 const NODES = ['A/peer0.org1.example.com', 'B/peer0.org10.example.com', 'A/twin', 'B/twin'].map(
-  (id) => ({ id, kind: 'peer', msp: id[0], name: id.slice(2) }) as NodeSummary,
+  (id) => ({ id, kind: 'peer', msp: id[0] }) as NodeSummary,
 );
 
 test.for<[Record<string, string>, string]>([

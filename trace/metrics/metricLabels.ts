@@ -13,6 +13,7 @@ export function selectorOf({ name, labels }: MetricSeries): string {
   return pairs.length === 0 ? name : `${name}{${pairs.join()}}`;
 }
 
+const nameIn = (id: string) => id.slice(id.indexOf('/') + 1);
 const hostOf = (address: string) => address.replace(/:\d+$/, '');
 /** Jobs and pods spell a host name with other separators, and often without its domain. */
 const wordsOf = (name: string) => `${name.replaceAll(/[_-]/g, '.')}.`;
@@ -24,9 +25,9 @@ export function nodeOfTarget(target: MetricSeries['target'], all: readonly NodeS
     (one) => (one.kind === 'peer' || one.kind === 'orderer') && (msp ?? one.msp) === (one.msp ?? msp ?? null),
   );
   for (const label of [node, instance && hostOf(instance), pod, job].filter((one) => one !== undefined)) {
-    const exact = nodes.filter(({ id, name }) => id === label || name === label);
+    const exact = nodes.filter(({ id }) => id === label || nameIn(id) === label);
     // A single word, such as the job `peer`, may stand for several nodes of which FTL knows only one.
-    const alike = nodes.filter(({ name }) => /[._-]/.test(label) && wordsOf(name ?? '').startsWith(wordsOf(label)));
+    const alike = nodes.filter(({ id }) => /[._-]/.test(label) && wordsOf(nameIn(id)).startsWith(wordsOf(label)));
     const [only] = [exact, alike].find(({ length }) => length === 1) ?? [];
     if (only !== undefined) {
       return only.id;

@@ -21,7 +21,7 @@ export interface MetricSeries {
 /** @param chunks oldest first */
 export function* seriesIn(chunks: readonly MetricChunk[]): Generator<MetricSeries> {
   for (const node of new Set(chunks.flatMap(Object.keys))) {
-    const parts = chunks.flatMap((chunk) => chunk[node] ?? []);
+    const parts = chunks.map((chunk) => chunk[node]).filter((part) => part !== undefined);
     const scrapes = parts.flatMap((part) => part[TIME]!.flatMap((at, step) => (at === null ? [] : { at, part, step })));
     const keys = new Set(parts.flatMap(Object.keys));
     const column = (key: string) => scrapes.map(({ part, step }) => part[key]?.[step] ?? NaN);
@@ -42,11 +42,11 @@ export function* seriesIn(chunks: readonly MetricChunk[]): Generator<MetricSerie
   }
 }
 
-/** Divides the increases of two counters. An absent counter is 0, because Fabric omits it until it counts. A reset gives no value. */
-function ratiosOf(counter: readonly number[], divisor: readonly number[]): number[] {
-  const increase = (values: readonly number[], n: number) => {
-    const by = (values[n] || 0) - (values[n - 1] || 0);
-    return n === 0 || by < 0 ? NaN : by;
-  };
-  return counter.map((_, n) => increase(counter, n) / increase(divisor, n));
+/** An absent counter is 0, because Fabric omits it until it counts. A reset gives no value. */
+function increaseAt(counter: readonly number[], n: number): number {
+  const by = (counter[n] || 0) - (counter[n - 1] || 0);
+  return n === 0 || by < 0 ? NaN : by;
 }
+
+const ratiosOf = (counter: readonly number[], divisor: readonly number[]): number[] =>
+  counter.map((_, n) => increaseAt(counter, n) / increaseAt(divisor, n));

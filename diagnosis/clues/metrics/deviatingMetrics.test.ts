@@ -18,6 +18,11 @@ const duration = (name: string, seconds: number, labels = {}): Series[] => [
   [`${name}_sum`, counter(0.01, seconds), labels],
   [`${name}_count`, counter(1, 1), labels],
 ];
+const known = (node: string, peers: number): Series => [
+  'gossip_membership_total_peers_known',
+  gauge(3, peers),
+  { node },
+];
 const COUCH_DB = 'couchdb_processing_time';
 
 async function answers(all: readonly Series[], scene: Partial<Scene> = {}) {
@@ -39,7 +44,7 @@ async function answers(all: readonly Series[], scene: Partial<Scene> = {}) {
     involved: new Set<string>(),
     transactions: [],
   };
-  return ask({ ...base, ...scene } as Scene).map((one) =>
+  return ask({ ...base, ...scene }).map((one) =>
     Object.assign(one, { words: english(one.text), score: Number(one.score.toFixed(2)) }),
   );
 }
@@ -53,15 +58,10 @@ test('names and suspects a slow component, with the series of its siblings', asy
     series: [{ node: 'A/p0' }, { node: 'B/p1' }],
   });
   expect(answer?.series?.[0]?.points).toHaveLength(22);
-  expect(english(answer!.suspicion!.title)).toBe('the response time of CouchDB rose on A/p0');
+  expect(english(answer!.suspicion!.title)).toBe('On A/p0, the response time of CouchDB rose');
 });
 
 test('names a metric that deviates on several nodes once, at the node with the greatest change', async () => {
-  const known = (node: string, peers: number): Series => [
-    'gossip_membership_total_peers_known',
-    gauge(3, peers),
-    { node },
-  ];
   const found = await answers([known('A/p0', 2), known('A/p1', 0)], {
     place: { ...PLACE, nodes: [], organization: 'A' },
   });

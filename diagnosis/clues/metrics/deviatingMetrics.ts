@@ -12,8 +12,8 @@ import { BASELINE_MS, deviationOf } from './deviation.ts';
 import { countsFailures, MEANINGS, PER_KEY, RESTATES } from './metricWords.ts';
 
 const TEXTS = defineTexts('clue.metric', {
-  rose: ['{what} rose on {node}', '{node} 上{what}上升'],
-  fell: ['{what} fell on {node}', '{node} 上{what}下降'],
+  rose: ['On {node}, {what} rose', '{node} 上{what}上升'],
+  fell: ['On {node}, {what} fell', '{node} 上{what}下降'],
   changed: [
     'On {node}, {what} was {value} instead of the usual {usual}',
     '在 {node} 上，{what}为 {value}，而通常为 {usual}',
@@ -118,7 +118,13 @@ function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning:
   // The gauges that locate a fault count members, and more members are no fault.
   const locates = nextStep !== undefined && (how !== 'gauge' || change < 0);
   const match = (isAtPlace ? 0.45 : 0.25) + 0.1 * [isNew, hasRecovered, steady > shared].filter(Boolean).length;
-  const weight = isMinor(scene, own, change) ? 0.3 : locates ? 1 : RESTATES.test(name) ? 0.45 : 0.6;
+  const weight = isMinor(scene, own, change)
+    ? 0.3
+    : locates
+      ? 1
+      : RESTATES.test(name) || words === fallback
+        ? 0.45
+        : 0.6;
   // Among equal matches, the greater change comes first.
   const score = match * weight + (0.01 * Math.abs(change)) / Math.max(value, usual ?? 0);
   const subject = { node: { node }, what: words() };
