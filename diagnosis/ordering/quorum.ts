@@ -1,3 +1,4 @@
+import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { absorb, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
@@ -34,10 +35,11 @@ const TEXTS = defineTexts('incident.quorum', {
     '未收集到通道配置，因此这些是日志中提到的排序节点。',
   ],
   oneWitness: [
-    'Only {node} reports this, and it may be cut off itself. The log of another orderer would show whether it is.',
-    '只有 {node} 报告了这一情况，它自身也可能连接中断。另一个排序节点的日志可以说明。',
+    'Only {node} reported this, so the fault may be in the network on that side.',
+    '只有 {node} 报告了这一情况，因此故障也可能出在报告方一侧的网络。',
   ],
   since: ['{what} (from {time})', '{what}（自 {time} 起）'],
+  separator: ['; ', '；'],
   failed: ['{faults}.', '{faults}。'],
   start: ['Start or reconnect at least {count} of {nodes}.', '启动或重新连接 {nodes} 中的至少 {count} 个。'],
   repair: [
@@ -106,6 +108,8 @@ const hasOwnCause = ({ outage }: NodeHypothesis): boolean => outage.own.some(({ 
 export const membersOf = (timeline: Timeline, channel: string, all: readonly NodeHypothesis[]): NodeHypothesis[] =>
   all
     .filter(({ outage }) => !outage.isBrief && consentersOf(timeline, channel).at(outage.from).includes(outage.node))
+    // An orderer that only writes its blocks late still votes.
+    .filter(({ kind, outage }) => kind !== 'peer_behind' || outage.symptoms.length > outage.lags.length)
     .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
 
 /** Periods without a block in which too many orderers were unavailable. */
@@ -170,8 +174,8 @@ export const quorumLost = (channel: string, period: Period) =>
   }) as const;
 
 export function whatFailed(faults: readonly Hypothesis[]): Text | null {
-  const list = faults.map(({ title, from }) => TEXTS.since({ what: title, time: timeValue(from) }));
-  return list.length === 0 ? null : TEXTS.failed({ faults: { list } });
+  const parts = faults.map(({ title, from }) => TEXTS.since({ what: title, time: timeValue(from) }));
+  return parts.length === 0 ? null : TEXTS.failed({ faults: { parts, separator: TEXTS.separator() } });
 }
 
 /** An orderer without a collected log may have recovered unnoticed, so old complaints do not prove that it is still unavailable. */
@@ -215,23 +219,23 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
       .at(period.from)
       .every((id) => absent.includes(id) || firstAfter(timeline.node(id).life, period.from + SECOND) !== undefined);
   // A node that is cut off also reports all others as unreachable. If only some refuse its connections, it did reach their hosts.
-  const witness = theOnly(
-    away.flatMap(({ outage }) =>
-      outage.symptoms.map((one) =>
-        one.type === 'complaint' && (one.failure !== 'refused' || nodes.length === count) ? one.by : null,
-      ),
+  const witnesses = away.flatMap(({ outage }) =>
+    outage.symptoms.map((one) =>
+      one.type === 'complaint' && (one.failure !== 'refused' || nodes.length === count) ? one.by : null,
     ),
   );
+  // The peers of one organisation often share their connection to the orderers.
+  const side = theOnly(witnesses.map((id) => (id && timeline.names.kindOf(id) === 'peer' ? (mspIdOf(id) ?? id) : id)));
   return {
     ...quorumLost(channel, period),
-    ...(witness !== null && { wouldTell: TEXTS.oneWitness({ node: { node: witness } }) }),
+    ...(side !== null && { wouldTell: TEXTS.oneWitness({ node: nodeList(uniqueIds(witnesses)) }) }),
     nodes,
     cause: paragraph(
       (!isKnown ? TEXTS.atMost : !isOpen ? TEXTS.responded : responding === 1 ? TEXTS.oneResponds : TEXTS.respond)(
         values,
       ),
       whatFailed(away),
-      consenters.isComplete ? null : TEXTS.asLogged(),
+      consenters.isComplete || side !== null ? null : TEXTS.asLogged(),
     ),
     remedy: isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) }),
     evidence: away.flatMap(({ evidence }) => evidence.slice(0, 1)),

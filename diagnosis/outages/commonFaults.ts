@@ -3,6 +3,8 @@ import { exitAt } from '../signals/containers.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { absorb, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
 import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
+import { whatFailed } from '../ordering/quorum.ts';
+import { isOnlyHeardOf } from './observedStates.ts';
 import { REMEDIES } from './outageTexts.ts';
 import { isOfLag } from './symptoms.ts';
 import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
@@ -13,14 +15,14 @@ const TEXTS = defineTexts('incident.common', {
   behind: ['{nodes} are behind', '{nodes} 落后'],
   fellBehind: ['{nodes} fell behind', '{nodes} 曾落后'],
   together: [
-    '{nodes} committed blocks late at the same time, as happens when the load exceeds their capacity. FTL found no other reason in their logs.',
-    '{nodes} 在同一时间延迟提交区块，可能是负载超过了它们的提交能力。FTL 未在其日志中找到其他原因。',
+    '{nodes} committed blocks late at the same time. The cause is unknown.',
+    '{nodes} 在同一时间延迟提交区块。原因未知。',
   ],
   failed: ['{nodes} became unreachable at the same time', '{nodes} 同时变得无法访问'],
   wentDown: ['{nodes} went down at the same time', '{nodes} 同时宕机'],
   shared: [
-    'They failed within seconds of each other, as happens when a shared host or network fails.',
-    '它们在几秒之内相继故障，可能是共用的主机或网络发生了故障。',
+    'They became unavailable within seconds of each other, as happens when a shared host or network fails.',
+    '它们在几秒之内相继不可用，可能是共用的主机或网络发生了故障。',
   ],
   lookAtShared: [
     'Check what {nodes} share: a host, its power or its network.',
@@ -88,14 +90,15 @@ export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypo
   );
   return [
     ...hypotheses.filter((one) => !isUnexplained(one)),
-    ...groups.map((group) => (group.length === 1 ? group[0]! : commonFailure(group))),
+    ...groups.map((group) => (group.length === 1 ? group[0]! : commonFailure(timeline, group))),
   ];
 }
 
-function commonFailure(group: readonly Hypothesis[]): Hypothesis {
+function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hypothesis {
   const all = joined(group);
   const nodes = nodeList(all.nodes);
   const kind = theOnly(group.map((one) => one.kind)) ?? 'node_unreachable';
+  const areDown = kind === 'node_down' && !group.some(({ outage }) => isOnlyHeardOf(timeline, outage));
   const open = group.filter(({ to }) => to === null);
   return {
     ...all,
@@ -106,18 +109,18 @@ function commonFailure(group: readonly Hypothesis[]): Hypothesis {
     subject: group[0]!.nodes[0]!,
     needsTransactions: group.every((one) => one.needsTransactions === true),
     mayBePlanned: group.every((one) => one.mayBePlanned === true),
-    title: open.length === 1 ? open[0]!.title : (kind === 'node_down' ? TEXTS.wentDown : TEXTS.failed)({ nodes }),
-    cause: paragraph(...group.map(({ cause }) => cause), TEXTS.shared()),
+    title: open.length === 1 ? open[0]!.title : (areDown ? TEXTS.wentDown : TEXTS.failed)({ nodes }),
+    cause: paragraph(whatFailed(group), TEXTS.shared()),
     remedy: paragraph(TEXTS.lookAtShared({ nodes }), ...open.map(({ remedy }) => remedy)),
   };
 }
 
 /** Merges repeated outages of a peer whose log is not collected. Its restarts are unknown, and other nodes only lose contact repeatedly. */
 export function withRelapses(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
-  const isOnlyHeardOf = (one: Hypothesis) =>
+  const hasNoLog = (one: Hypothesis) =>
     isOfNode(one) && one.area === 'peers' && !one.needsTransactions && timeline.node(one.outage.node).life.length === 0;
-  const runs = runsBy(hypotheses.filter(isOnlyHeardOf), ['nodes', 'kind'], (a, b) => b.from - endOf(a) > NOTICE_MS);
-  return [...hypotheses.filter((one) => !isOnlyHeardOf(one)), ...runs.map((run) => run.reduce(relapsed))];
+  const runs = runsBy(hypotheses.filter(hasNoLog), ['nodes', 'kind'], (a, b) => b.from - endOf(a) > NOTICE_MS);
+  return [...hypotheses.filter((one) => !hasNoLog(one)), ...runs.map((run) => run.reduce(relapsed))];
 }
 
 function relapsed(first: Hypothesis, next: Hypothesis): Hypothesis {

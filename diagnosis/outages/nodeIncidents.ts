@@ -1,16 +1,15 @@
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import { memoised } from '#base/memoised.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import { exitAt } from '../signals/containers.ts';
 import { type Fit, type Hypothesis, type Seen, uniqueIds } from '../checks/hypothesis.ts';
-import { isWithin, lastUntil, timeValue } from '../signals/time.ts';
+import { isWithin, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { didOrderingFail, fitOfOrderer } from '../ordering/orderingFit.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../signals/readTransaction.ts';
 import { channelStopsOf } from './channelStops.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './outageCase.ts';
-import { CAUSES } from './outageTexts.ts';
 import type { Outage } from './outages.ts';
 import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
 import type { Check } from '../checks/check.ts';
@@ -62,10 +61,6 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   return {
     ...diagnosis,
     outage,
-    cause:
-      diagnosis.reports === undefined || to === null || outage.recovery?.isUnproved === true
-        ? diagnosis.cause
-        : paragraph(diagnosis.cause, CAUSES.recovered({ time: timeValue(to) })),
     mayBePlanned: diagnosis.reports === undefined && mayBePlanned(timeline, outage),
     area: diagnosis.kind === 'certificate_expired' ? 'certificates' : isOrderer ? 'ordering' : 'peers',
     severity: 'error',

@@ -1,20 +1,37 @@
 import { paragraph } from '#trace/texts/templates.ts';
+import { briefCause } from '../checks/briefCause.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { explained, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, durationValue, endOf, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { HARM } from '../harm/texts.ts';
 import type { Lag } from './lags.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { unansweredSubmissions } from './submissions.ts';
 import { seenLate } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
-import { APART_MS, BRIEF_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS, STALL_MS } from '../checks/durations.ts';
+import {
+  APART_MS,
+  BRIEF_MS,
+  IN_FLIGHT_MS,
+  NOTICE_MS,
+  REPORT_HOLDS_MS,
+  SETTLING_MS,
+  STALL_MS,
+} from '../checks/durations.ts';
 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
 export const OBSERVED_STATES = [down, frozen, stuck, unreachable];
+
+/** Whether the node wrote records between two signs that it was gone. It was then neither down nor frozen. */
+function loggedMeanwhile({ timeline, outage, probes, complaints }: Case): boolean {
+  const until = probes.length > 0 ? (outage.to ?? timeline.at) : (complaints.at(-1)?.at ?? 0);
+  const life = between(timeline.node(outage.node).life, outage.from + APART_MS, until - APART_MS);
+  return life[0] !== undefined && life[0].at - outage.from < SETTLING_MS && life.at(-1)!.at - life[0].at >= STALL_MS;
+}
 
 function down(known: Case): Diagnosis | null {
   const { timeline, outage, own, probes, complaints, next, node, subject, isOpen } = known;
@@ -34,6 +51,7 @@ function down(known: Case): Diagnosis | null {
   } else if (
     refusal !== undefined &&
     outage.starts.length === 0 &&
+    !loggedMeanwhile(known) &&
     (probes.length > 0 || refusal.at - outage.from < NOTICE_MS)
   ) {
     cause = CAUSES.refuses({ node, time: timeValue(refusal.at) });
@@ -55,32 +73,35 @@ function down(known: Case): Diagnosis | null {
     basis: 'process',
     against: lasting.map(seenIn),
     title: (isStillDown ? TITLES.down : TITLES.wasDown)({ node: subject }),
-    cause: paragraph(
-      cause,
-
-      isStillDown ? null : afterwards(known, outage.from),
-      mayBeBack(known),
-    ),
+    cause: paragraph(cause, isStillDown ? null : afterwards(known, outage.from), mayBeBack(known)),
     remedy: (isStillDown
       ? REMEDIES.start
       : (stop ?? exit?.requestedAt) === undefined
         ? REMEDIES.findWhy
         : REMEDIES.findSender)({ node }),
     relapses: Math.max(0, outage.starts.length - 1),
+    ...(isOnlyHeardOf(timeline, outage) && {
+      title: (isOpen ? TITLES.refuses : TITLES.refused)({ node }),
+      remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
+    }),
   };
 }
+
+/** Whether only the complaints of other nodes show the outage. They prove no more than that the node is unreachable at one address. */
+export const isOnlyHeardOf = (timeline: Timeline, { node, from, symptoms, complaints }: Outage): boolean =>
+  complaints.length === symptoms.length &&
+  timeline.node(node).life.length === 0 &&
+  exitAt(timeline, node, from) === undefined;
 
 /** Says that the node may be back if the complaints about it have stopped. Nodes repeat their complaints every minute. */
 function mayBeBack({ timeline, outage, complaints, isOpen }: Case): Text | null {
   const last = complaints.at(-1)?.seen.at ?? Infinity;
-  const isOnlyHeardOf =
-    complaints.length === outage.symptoms.length && !complaints.some(({ isStanding }) => isStanding);
-  return isOpen && isOnlyHeardOf && timeline.node(outage.node).life.length === 0 && timeline.at - last > REPORT_HOLDS_MS
-    ? CAUSES.mayBeBack({ time: timeValue(last) })
-    : null;
+  const hasLapsed = timeline.at - last > REPORT_HOLDS_MS && !complaints.some(({ isStanding }) => isStanding);
+  return isOpen && hasLapsed && isOnlyHeardOf(timeline, outage) ? CAUSES.mayBeBack({ time: timeValue(last) }) : null;
 }
 
-function frozen({ timeline, outage, own, probes, complaints, next, node, subject, isOpen }: Case): Diagnosis | null {
+function frozen(known: Case): Diagnosis | null {
+  const { timeline, outage, own, probes, complaints, next, node, subject, isOpen } = known;
   const common = { kind: 'node_frozen', basis: 'silence' } as const;
   const time = timeValue(outage.from);
   // A peer counts as frozen only with a complaint or a failed probe. Otherwise it may just have received no blocks.
@@ -113,14 +134,14 @@ function frozen({ timeline, outage, own, probes, complaints, next, node, subject
   }
   const title = (isOpen ? TITLES.frozen : TITLES.froze)({ node: subject });
   const remedy = (isOpen ? REMEDIES.unfreeze : REMEDIES.lookAtHost)({ node });
-  return probes.some(({ failure }) => failure === 'silent')
+  return probes.some(({ failure }) => failure === 'silent') && !loggedMeanwhile(known)
     ? { ...common, title, cause: CAUSES.timesOut({ node, time }), remedy }
     : null;
 }
 
 const CONNECTION_PROBLEMS = new Set(['orderer_unreachable', 'consenter_unreachable', 'no_leader']);
 const isFailedCall = ({ node }: Outage, one: Report): boolean =>
-  one.node === node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind);
+  one.node === node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind) && !one.says.has('active_nodes');
 
 /** Diagnoses a node that is running, but does not receive or does not commit blocks. */
 function stuck(known: Case): Diagnosis | null {
@@ -153,11 +174,11 @@ function stuck(known: Case): Diagnosis | null {
   const silent = uniqueIds(unanswered.flatMap(({ orderers }) => orderers));
   const progress = lateBlocks(timeline, outage);
   if ((calls.length > 0 || silent.length > 1) && (stated === undefined || stated.kind === 'behind')) {
-    const called = uniqueIds([...calls.map(({ other }) => other), ...silent]);
+    const called = uniqueIds([...calls.map(({ other }) => other), ...silent]).filter((id) => id !== outage.node);
     const isOrderer = timeline.names.kindOf(outage.node) === 'orderer';
     const others = called.length > 0 ? nodeList(called) : isOrderer ? TITLES.orderers() : TITLES.ordering();
     const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
-    const how = explained(calls[0] === undefined ? null : reasonOf(calls[0]), calls[0] ?? unanswered[0]!);
+    const how = explained(null, calls[0] ?? unanswered[0]!);
     const cause = paragraph(CAUSES.cutOff({ node, others }), progress, how);
     return { kind: 'node_cut_off', basis: 'blocks', title, cause, remedy: REMEDIES.network({ node, others }) };
   }
@@ -175,7 +196,7 @@ function stuck(known: Case): Diagnosis | null {
       : lag === undefined
         ? TITLES.stuck({ node })
         : TITLES.behind({ node, blocks: missingOf(known, lag) }),
-    cause: paragraph(progress, why),
+    cause: cause === null ? paragraph(progress, why ?? HARM.unknown()) : briefCause(why, progress),
     remedy: cause?.remedy ?? (isAlive || reason !== undefined ? REMEDIES.catchUp : REMEDIES.reach)({ node }),
   };
 }
@@ -187,7 +208,7 @@ function missingOf({ timeline, outage }: Case, { channel }: Lag): Text {
 }
 
 /** Which blocks the node lacked; null if that is not proved. */
-export function lateBlocks(timeline: Timeline, outage: Outage): Text | null {
+function lateBlocks(timeline: Timeline, outage: Outage): Text | null {
   const lag = outage.lags.find(({ isProved }) => isProved);
   if (lag === undefined) {
     return null;
@@ -226,14 +247,10 @@ function unreachable(known: Case): Diagnosis {
     return { ...common, cause: paragraph(cause, mayBeBack(known)), remedy: REMEDIES.resolve(values) };
   }
   const lastLife = lastUntil(timeline.node(outage.node).life, outage.from + IN_FLIGHT_MS);
-  const wouldTell =
-    lastLife === undefined ? CAUSES.ownLogWouldTell() : CAUSES.logEnds({ time: timeValue(lastLife.at) });
   const keptRunning = lastLife !== undefined && known.next?.isStart === false;
   return {
     ...common,
-    cause: keptRunning
-      ? CAUSES.keptRunning(values)
-      : paragraph(CAUSES.unreachable(values), mayBeBack(known) ?? wouldTell),
-    remedy: (isOpen ? REMEDIES.reach : REMEDIES.lookAtHost)({ node }),
+    cause: keptRunning ? CAUSES.keptRunning(values) : paragraph(CAUSES.unreachable(values), mayBeBack(known)),
+    remedy: (isOpen ? REMEDIES.reach : REMEDIES.readLog)({ node }),
   };
 }

@@ -1,4 +1,3 @@
-import { paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import type { Cause } from '../causes/cause.ts';
 import { causeOf } from '../signals/causeOf.ts';
@@ -53,10 +52,8 @@ export function reasonOf({ message, release }: Report): Cause | null {
   return cause?.isSymptom === true ? null : cause;
 }
 
-/** Returns sentences that report the node's last start after a time, and say that this start does not yet prove a recovery. */
+/** Reports the node's last start after a time. A start does not yet prove a recovery. */
 export function afterwards({ outage, isOpen }: Case, after: number): Text | null {
   const start = outage.starts.findLast((at) => at > after);
-  return start === undefined
-    ? null
-    : paragraph(CAUSES.startedAgain({ time: timeValue(start) }), isOpen ? CAUSES.noWorkYet() : null);
+  return start === undefined ? null : (isOpen ? CAUSES.noWorkYet : CAUSES.startedAgain)({ time: timeValue(start) });
 }

@@ -4,6 +4,8 @@ import { declareFigures } from '../checks/runningFigures.ts';
 export const TITLES = defineTexts('incident.node.title', {
   down: ['{node} is down', '{node} 已宕机'],
   wasDown: ['{node} was down', '{node} 曾宕机'],
+  refuses: ['Connections to {node} are refused', '到 {node} 的连接被拒绝'],
+  refused: ['Connections to {node} were refused', '到 {node} 的连接曾被拒绝'],
   crashed: ['{node} crashed', '{node} 崩溃'],
   crashing: ['{node} crashed {count} times', '{node} 崩溃了 {count} 次'],
   notStarting: ['{node} does not start', '{node} 无法启动'],
@@ -35,11 +37,6 @@ export const TITLES = defineTexts('incident.node.title', {
 
 export const CAUSES = defineTexts('incident.node.cause', {
   stopped: ['{node} received a signal to stop at {time}.', '{node} 于 {time} 收到停止信号。'],
-  crashed: ['{node} crashed at {time}.', '{node} 于 {time} 崩溃。'],
-  crashing: [
-    '{node} crashed {count} times between {first} and {last}, and did no work in between.',
-    '{node} 在 {first} 至 {last} 之间崩溃了 {count} 次，其间未完成任何工作。',
-  ],
   notStarting: ['{node} exited during startup.', '{node} 在启动过程中退出。'],
   containerDown: ['The container of {node} was down, starting at {time}.', '{node} 的容器自 {time} 起停止运行。'],
   vanished: [
@@ -47,33 +44,31 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{node} 的进程约在 {time} 结束且未留下消息，可能是被强制终止或主机故障。',
   ],
   refuses: [
-    'Connections to {node} were refused, starting at {time}. It was down, or did not listen at the address that was called.',
-    '自 {time} 起，到 {node} 的连接被拒绝。它已宕机，或未在被调用的地址上监听。',
+    'Connections to {node} were refused, starting at {time}, so it was down, did not listen at that address, or a firewall rejected them.',
+    '自 {time} 起，到 {node} 的连接被拒绝：它已宕机、未在该地址上监听，或连接被防火墙拒绝。',
   ],
   startedAgain: ['It was started again at {time}.', '它于 {time} 再次启动。'],
   noWorkYet: [
-    'It has not written or committed a block since, so it is unknown whether it works.',
-    '此后它尚未写入或提交区块，因此无法确认它是否正常。',
+    'It was started again at {time}, but nothing shows yet that it works.',
+    '它于 {time} 再次启动，但尚无证据表明它工作正常。',
   ],
   lostChannel: [
     '{node} is running, but since its restart it no longer has a channel that it used to order, as happens after a start with an empty volume.',
     '{node} 在运行，但重启后不再识别它之前排序的通道，可能是使用空卷启动所致。',
   ],
-  wasAway: ['{node} had been unavailable since {time}, and was restarted.', '{node} 自 {time} 起不可用，随后被重启。'],
   channelStopped: [
     '{node} stopped the channel {channel} at {time}, while its process kept running.',
     '{node} 于 {time} 停止了通道 {channel}，其进程仍继续运行。',
   ],
   notLoaded: [
-    '{node} could not load the ledger of {channel} when it started at {time}. It runs without the channel, and does not try again.',
-    '{node} 于 {time} 启动时无法加载通道 {channel} 的账本。它在没有该通道的情况下运行，且不会重试。',
+    '{node} could not load the ledger of {channel} when it started at {time}, and does not try again.',
+    '{node} 于 {time} 启动时无法加载通道 {channel} 的账本，且不会重试。',
   ],
   also: ['Starting at {time}, it had also reported: {what}.', '自 {time} 起，它还报告过：{what}。'],
   keptRunning: [
     '{others} got no response from {node}, starting at {time}. Its log continues without a restart, so it was paused, slow or cut off.',
     '自 {time} 起，{others} 未收到 {node} 的响应。其日志在未重启的情况下继续，因此它曾暂停、过慢或连接中断。',
   ],
-  recovered: ['It worked again at {time}.', '它于 {time} 恢复工作。'],
   isDown: ['It is down.', '它处于宕机状态。'],
   froze: [
     '{node} stopped responding at about {time}, and continued at {until} without a restart.',
@@ -92,11 +87,9 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '自 {time} 起，{others} 无法解析 {node} 的名称：“{quote}”。其容器已停止，或其名称或 DNS 有误。',
   ],
   mayBeBack: [
-    'Nothing has called it since {time}, so it may have recovered. Its own log or its operations port would show whether it has.',
-    '自 {time} 起没有调用它的记录，因此它可能已恢复。它自己的日志或运维端口可以说明。',
+    'No call to it has been recorded since {time}, so it may have recovered.',
+    '自 {time} 起没有调用它的记录，因此它可能已恢复。',
   ],
-  ownLogWouldTell: ['Its own log would show which.', '它自己的日志可以说明是哪种情况。'],
-  logEnds: ['FTL has no record of its activity after {time}.', 'FTL 没有它在 {time} 之后的工作记录。'],
   cutOff: ['{node} was running, but could not reach {others}.', '{node} 在运行，但无法访问 {others}。'],
   lacks: [
     '{node} lacks block {block} and later blocks of {channel}, which other nodes have had since {time}.',
@@ -116,7 +109,7 @@ export const CAUSES = defineTexts('incident.node.cause', {
   ],
   thenCrashed: ['The peer then crashed at {time}.', '随后该节点于 {time} 崩溃。'],
 });
-declareFigures({ count: 'total' }, TITLES.crashing, CAUSES.crashing);
+declareFigures({ count: 'total' }, TITLES.crashing);
 
 export const REMEDIES = defineTexts('incident.node.remedy', {
   start: [
@@ -145,8 +138,8 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     '检查 {node} 的主机在此期间的情况：暂停、CPU、内存和磁盘。',
   ],
   reach: [
-    'Check that {node} is running and that its port can be reached. Start or restart it if not.',
-    '检查 {node} 是否在运行，其端口是否可访问。否则请启动或重启它。',
+    'Check whether {node} is running, and whether its callers can reach its port. Start it if it is down.',
+    '检查 {node} 是否在运行，以及调用方能否访问其端口。如果它已宕机，请启动它。',
   ],
   resolve: [
     'Check that {node} runs, and that its name resolves where {others} runs. The names come from the channel’s configuration.',
@@ -157,9 +150,13 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     '检查 {node} 与 {others} 之间的网络、防火墙和 DNS。',
   ],
   networkAmong: ['Check the network, firewall and DNS among {nodes}.', '检查 {nodes} 之间的网络、防火墙和 DNS。'],
+  readLog: [
+    'Read the log of {node} for this period. If it shows no stop or pause, check the network between it and its callers.',
+    '查看 {node} 在此期间的日志。如果其中没有停止或暂停，请检查它与调用方之间的网络。',
+  ],
   catchUp: [
-    'Check the load, the disk and the state database of {node}, and its connection to the orderers. Until it has caught up, send queries and proposals to other peers.',
-    '检查 {node} 的负载、磁盘和状态数据库，以及它与排序节点的连接。在它追上之前，请将查询和提案发送到其他节点。',
+    'Read the log of {node} from the first late block on, to see whether the blocks arrived late or took long to commit.',
+    '从第一个延迟的区块起查看 {node} 的日志，确认是区块到达晚，还是提交耗时长。',
   ],
   database: [
     'Start the CouchDB of {node}, or find out why it does not respond. Then start the peer if it has exited.',

@@ -380,3 +380,16 @@ test('ends the outage of a peer whose earlier log is gone when other peers reach
   const { incidents } = await incidentsOf([...facts, ...scenario.records]);
   expect(incidents.map(({ nodes, to }) => [nodes, secondOf(to)])).toEqual([[[P01.id], 50]]);
 });
+
+test.for([
+  ['one organisation', P11, 'suspected'],
+  ['two organisations', P02, 'established'],
+] as const)('judges a lost quorum that the peers of %s report', async ([, peer, certainty]) => {
+  const scenario = working();
+  for (const second of [30, 90]) {
+    for (const orderer of ORDERERS) {
+      [P01, peer].forEach((by) => scenario.report(second, by, 'orderer_unreachable', REFUSED, orderer));
+    }
+  }
+  expect((await incidentsOf(scenario.records)).incidents).toMatchObject([{ kind: 'quorum_lost', certainty }]);
+});

@@ -1,4 +1,5 @@
 import { paragraph } from '#trace/texts/templates.ts';
+import { briefCause } from '../checks/briefCause.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import { explained, seenIn } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
@@ -52,7 +53,7 @@ function expiredCertificate(known: Case): Diagnosis | null {
     cause && {
       ...found.common,
       title: TITLES.expired({ node }),
-      cause: paragraph(CAUSES.notStarting({ node }), cause.cause),
+      cause: briefCause(cause.cause, CAUSES.notStarting({ node })),
       remedy: cause.remedy,
     }
   );
@@ -69,7 +70,7 @@ function lostDatabase(known: Case): Diagnosis | null {
   return {
     ...found.common,
     title: (found.isPresent ? TITLES.database : TITLES.hadNoDatabase)({ node }),
-    cause: paragraph(
+    cause: briefCause(
       explained(cause, found.report),
       crash === undefined ? null : CAUSES.thenCrashed({ time: timeValue(crash.at) }),
     ),
@@ -87,7 +88,7 @@ function crashed(known: Case): Diagnosis | null {
   const original = reasonOf(first);
   // A fault with its own kind of incident is diagnosed separately.
   const isOther = original !== null && original.id !== cause?.id && (original.incident ?? 'node_').startsWith('node_');
-  const reason = paragraph(
+  const reason = briefCause(
     explained(cause, last),
     isOther ? CAUSES.also({ what: original.title, time: timeValue(first.at) }) : null,
   );
@@ -99,16 +100,12 @@ function crashed(known: Case): Diagnosis | null {
   const isStartError = last.kind === 'start_failed' || cause?.incident === 'node_not_starting';
   if (isStartError || (isAtStart && (cause?.incident ?? null) === null)) {
     const title = (isOpen ? TITLES.notStarting : TITLES.didNotStart)({ node });
-    return { ...common, kind: 'node_not_starting', title, cause: paragraph(CAUSES.notStarting({ node }), reason) };
+    return { ...common, kind: 'node_not_starting', title, cause: briefCause(reason, CAUSES.notStarting({ node })) };
   }
   const now = afterwards(known, last.at) ?? (isOpen ? CAUSES.isDown() : null);
-  const [count, time] = [crashes.length, timeValue(last.at)];
-  const what =
-    count === 1
-      ? CAUSES.crashed({ node, time })
-      : CAUSES.crashing({ node, count, first: timeValue(first.at), last: time });
+  const count = crashes.length;
   const title = count === 1 ? TITLES.crashed({ node: subject }) : TITLES.crashing({ node: subject, count });
-  return { ...common, kind: count === 1 ? 'node_down' : 'node_crashing', title, cause: paragraph(what, reason, now) };
+  return { ...common, kind: count === 1 ? 'node_down' : 'node_crashing', title, cause: briefCause(reason, now) };
 }
 
 function stoppedChannel(known: Case): Diagnosis | null {
@@ -121,19 +118,18 @@ function stoppedChannel(known: Case): Diagnosis | null {
   const { at } = stops.find((one) => one.channel === last.channel)!;
   const values = { node, channel: last.channel ?? '', time: timeValue(at) };
   const cause = reasonOf(last);
-  const wasAway = outage.from < at - BRIEF_MS && outage.starts.some((start) => start <= at + BRIEF_MS);
+  const isNotLoaded = last.says.has('ledger_not_loaded');
   return {
     kind: 'channel_stopped',
     basis: 'own_failure',
     reports: stops,
     title: (isOpen ? TITLES.channelStopped : TITLES.channelHadStopped)(values),
-    cause: paragraph(
-      wasAway ? CAUSES.wasAway({ node, time: timeValue(outage.from) }) : null,
-      (last.says.has('ledger_not_loaded') ? CAUSES.notLoaded : CAUSES.channelStopped)(values),
+    cause: briefCause(
       explained(cause, last),
+      (isNotLoaded ? CAUSES.notLoaded : CAUSES.channelStopped)(values),
       afterwards(known, last.at + BRIEF_MS),
     ),
-    remedy: last.says.has('ledger_not_loaded')
+    remedy: isNotLoaded
       ? paragraph(cause?.remedy ?? null, REMEDIES.loadAgain())
       : (cause?.remedy ?? REMEDIES.repairChannel({ node })),
   };

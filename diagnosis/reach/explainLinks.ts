@@ -90,6 +90,7 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanati
   return {
     kind: 'misconfiguration',
     area: 'certificates',
+    element: { part: 'identity' },
     severity: 'error',
     nodes: [node.node],
     title: (endOfAll(links) === null ? TEXTS.handshakes : TEXTS.hadNoHandshakes)({ node }),

@@ -4,7 +4,10 @@ import type { Answer, Question } from '../clues/clue.ts';
 import { endOf, MINUTE } from '../signals/time.ts';
 import { cutsOf, shareEnd } from './cuts.ts';
 import { clearestFailure, describeLinks, faultsAmong, nodesOf } from './describeLinks.ts';
-import { failedLinksOf, type Link } from './matrix.ts';
+import { failedLinksOf } from './matrix.ts';
+
+/** In a long incident, the same links fail again and again. */
+const MAX_LINKS = 200;
 
 /** Who did not reach whom during the incident? */
 export const whoReachesWhom: Question = ({ timeline }) => {
@@ -18,11 +21,11 @@ export const whoReachesWhom: Question = ({ timeline }) => {
     const failedCalls = new Set(
       scene.transactions.flatMap(({ errors }) => errors.map(({ by, called }) => [by, called].join())),
     );
-    return faultsAmong(during, shareEnd).map((links): Answer => {
+    return faultsAmong(during.slice(0, MAX_LINKS), shareEnd).map((links): Answer => {
       const { from: at } = links[0]!;
       const { text, report } = clearestFailure(links);
       const isAtPlace = nodesOf(links).some((id) => scene.involved.has(id));
-      const isDecisive = ({ ends, reports }: Link) => failedCalls.has(ends.join()) || ofCuts.has(reports[0]!);
+      const isDecisive = links.some(({ ends, reports }) => failedCalls.has(ends.join()) || ofCuts.has(reports[0]!));
       // A link that had long been failing does not explain why the harm began now.
       const weight = at < scene.from - MINUTE ? 0.5 : 1;
       return {
@@ -33,7 +36,7 @@ export const whoReachesWhom: Question = ({ timeline }) => {
         records: [report.record],
         about: { channel: report.channel },
         links: [...new Map(links.map(({ ends: [from, to] }) => [`${from} ${to}`, { from, to }])).values()],
-        score: weight * (!isAtPlace ? 0.3 : links.some(isDecisive) ? 0.9 : 0.6),
+        score: weight * (!isAtPlace ? 0.3 : isDecisive ? 0.9 : 0.6),
       };
     });
   };

@@ -118,5 +118,5 @@ function withOtherOrderers(timeline: Timeline, link: Link): Link[] {
   const running = (isOfAll ? consentersOf(timeline, channel).at(at) : []).filter(
     (id) => id !== other && (firstAfter(timeline.node(id).life, at)?.at ?? Infinity) <= link.failedUntil,
   );
-  return [link, ...running.map((id): Link => ({ ...link, ends: [node, id] }))];
+  return [link, ...running.map((id) => Object.assign({}, link, { ends: [node, id] as const }))];
 }

@@ -2,6 +2,7 @@ import { between, overlaps, type Period } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Outage } from '../../outages/outages.ts';
 import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
+import { isExcused } from '../../reach/excuses.ts';
 import type { Claim } from './claims.ts';
 import { IN_FLIGHT_MS } from '../durations.ts';
 
@@ -35,6 +36,7 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
   );
   return (
     !isBehind &&
+    !isExcused(timeline, channel, [reporter, suspect], { from: at - waited / 2, to: at }) &&
     !away.includes(suspect) &&
     !away.includes(reporter) &&
     consenters.length - away.length >= quorumOf(consenters.length, true)

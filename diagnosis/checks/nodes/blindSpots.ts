@@ -19,8 +19,8 @@ const TEXTS = defineTexts('incident.blindSpot', {
   ],
   worked: ['It still endorsed or signed at {time}.', '它在 {time} 仍在背书或签名。'],
   notMissed: [
-    'No other node reports it as unreachable. Its operations port would show whether it is running.',
-    '没有其他节点报告无法访问它。其运维端口可以说明它是否正常。',
+    'No other node reports it as unreachable. Its operations port may show whether it works.',
+    '没有其他节点报告无法访问它。其运维端口可能说明它是否正常。',
   ],
   remedy: [
     'Check the log shipper, the log rotation and the log level of {node}. Traces of this period lack the node’s steps.',

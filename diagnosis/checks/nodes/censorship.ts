@@ -2,20 +2,21 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import { firstAfter, isWithin, laterEnd, MINUTE, runsBy, SECOND } from '../../signals/time.ts';
 import { isCensorship } from '../../outages/symptoms.ts';
+import { isExcused } from '../../reach/excuses.ts';
 import type { Check } from '../check.ts';
 import { faultOf } from '../faultOf.ts';
 import { NOTICE_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.censorship', {
-  title: ['Blocks withheld by {orderer}, reported by {peers}', '据 {peers} 报告，{orderer} 扣留了区块'],
+  title: ['{peers} reported missing blocks from {orderer}', '{peers} 报告未收到 {orderer} 的区块'],
   someOrderer: ['an orderer', '某个排序节点'],
   cause: [
-    '{peers} saw that other orderers had blocks which {orderer} did not send. Only the peer reports this, and no signature proves it.',
-    '{peers} 发现其他排序节点已有区块，而 {orderer} 并未发送。这是节点的报告，没有签名可以证明。',
+    '{peers} saw that other orderers had blocks which did not arrive from {orderer}. A broken connection, a slow orderer and censorship all look like this to a peer.',
+    '{peers} 发现其他排序节点已有区块，却未从 {orderer} 收到。在节点看来，连接中断、排序节点过慢和审查都是这种表现。',
   ],
   remedy: [
-    'The peer switches to another orderer automatically. Check whether the reported orderer is behind or overloaded. If it is neither, ask its organisation why it withheld blocks.',
-    '节点会自行切换到另一个排序节点。请检查该排序节点是否落后或过载。如果都不是，请向其所属组织询问为何扣留区块。',
+    'The peer switches to another orderer automatically. Check the connection between the two nodes, and then whether the orderer had the blocks at that time.',
+    '节点会自行切换到另一个排序节点。请先检查两者之间的连接，再检查该排序节点当时是否已有这些区块。',
   ],
 });
 
@@ -28,6 +29,10 @@ export const withheldBlocks: Check = ({ timeline, outages }) => {
     (report) =>
       !report.isEnd &&
       isCensorship(report) &&
+      !isExcused(timeline, report.channel, [report.node, report.other], {
+        from: report.at - waitOf(report.waitedMs),
+        to: report.at,
+      }) &&
       // A peer that was frozen finds its own timers expired, so its report does not count.
       !outages.some(
         (outage) =>

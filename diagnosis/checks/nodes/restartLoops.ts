@@ -1,4 +1,4 @@
-import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
 import { containersOf } from '../../signals/containers.ts';
 import {
   between,
@@ -12,6 +12,7 @@ import {
   timeValue,
 } from '../../signals/time.ts';
 import type { Moment, NodeHistory, Timeline } from '../../signals/timeline.ts';
+import { briefCause } from '../briefCause.ts';
 import type { Check, Signals } from '../check.ts';
 import { BRIEF_MS, STALL_MS } from '../durations.ts';
 import type { Hypothesis } from '../hypothesis.ts';
@@ -29,8 +30,8 @@ const TEXTS = defineTexts('incident.loop', {
   ],
   signalled: ['Each time, it had received a signal to stop.', '每次启动之前，它都收到了停止信号。'],
   remedy: [
-    'Find out what terminates the process of {node}, such as a failing liveness probe, a memory limit or a supervisor. The events of its pod, container or service show the reason.',
-    '查明是什么结束了 {node} 的进程，例如存活探针失败、内存限制或进程管理器。其 Pod、容器或服务的事件可以说明原因。',
+    'Find out what terminates the process of {node}, such as a failing liveness probe, a memory limit or a supervisor. The events of its pod, container or service may show the reason.',
+    '查明是什么结束了 {node} 的进程，例如存活探针失败、内存限制或进程管理器。其 Pod、容器或服务的事件可能说明原因。',
   ],
 });
 declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause, TEXTS.remedy);
@@ -83,9 +84,10 @@ function loopOf(
     to,
     relapses: events.length - 1,
     title: (to === null ? TEXTS.title : TEXTS.ended)(values),
-    cause: paragraph(
+    cause: briefCause(
+      reported?.cause ?? null,
       TEXTS.cause({ ...values, first: timeValue(first), last: timeValue(last), every: durationValue(everyMs) }),
-      reported?.cause ?? (stops.length >= events.length ? TEXTS.signalled() : (parts.at(-1)?.cause ?? null)),
+      reported ? null : stops.length >= events.length ? TEXTS.signalled() : (parts.at(-1)?.cause ?? null),
     ),
     remedy: reported?.remedy ?? TEXTS.remedy(values),
     evidence: events.map(({ at }) => seenStart(id, at)),

@@ -15,8 +15,8 @@ const TEXTS = defineTexts('incident.silentPeers', {
     '{time} 之后，FTL 没有 {nodes} 的记录。区块仍在产生，但其中没有其组织的交易或背书，可能是主机发生了故障。',
   ],
   wouldTell: [
-    'A health check of the operations port would confirm or rule out the outage.',
-    '对运维端口的健康检查可以说明。',
+    'A health check of the operations port may show whether they are down.',
+    '对运维端口的健康检查可能说明它们是否已宕机。',
   ],
 });
 

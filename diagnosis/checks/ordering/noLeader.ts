@@ -21,17 +21,17 @@ const TEXTS = defineTexts('incident.noLeader', {
   ],
   never: ['The channel has never had a leader, so nothing can be ordered.', '该通道从未有过领导者，因此无法排序。'],
   unknownWhy: [
-    'No collected log shows which orderers failed. Collect the logs of all orderers to find out.',
-    '已收集的日志未显示哪些排序节点发生故障。请收集所有排序节点的日志以查明。',
+    'The collected logs do not show why. The logs of all orderers may show it.',
+    '已收集的日志未显示原因。所有排序节点的日志可能说明原因。',
   ],
   noneFailed: ['FTL found no orderer failure in the orderers’ logs.', 'FTL 未在排序节点的日志中发现故障。'],
   brokeBefore: [
-    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits. The log of that orderer would show whether it did.',
-    '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。该排序节点的日志可以说明。',
+    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits. The log of that orderer may show whether it did.',
+    '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。该排序节点的日志可能说明。',
   ],
   remedy: [
-    'Check that a quorum of the orderers is running, and that they can reach each other at the addresses in the channel’s configuration.',
-    '检查是否有达到法定人数的排序节点在运行，并且它们能通过通道配置中的地址相互访问。',
+    'Check that a quorum of the orderers works, and that they can reach each other at the addresses in the channel’s configuration.',
+    '检查是否有达到法定人数的排序节点正常工作，并且它们能通过通道配置中的地址相互访问。',
   ],
   stalled: [
     'Leader {leader} does not order transactions on {channel}',

@@ -1,8 +1,8 @@
-import { english } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { between, firstAfter, isWithin, MINUTE, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
+import { briefParts } from '../briefCause.ts';
 import { explained, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import {
   CLIENT_QUIET_MS,
@@ -88,9 +88,6 @@ export interface Particulars extends Partial<Omit<Hypothesis, 'cause' | 'fit'>> 
   readonly fitOfOthers?: Hypothesis['fit'];
 }
 
-const MAX_SENTENCES = 3;
-const sentencesIn = (texts: readonly Text[]): number => english(paragraph(...texts)).split(/\. (?=[A-Z\d`])/).length;
-
 /** Builds a hypothesis from the catalogue's texts, overridden by what the check knows more precisely. */
 export function namedCause(
   timeline: Timeline,
@@ -105,7 +102,7 @@ export function namedCause(
   const own = new Set(errors.map(({ transaction }) => transaction));
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
   const parts = [explained(cause, report), ...details.filter((one) => one !== null)];
-  const stated = parts.filter((_, n) => n === 0 || sentencesIn(parts.slice(0, n + 1)) <= MAX_SENTENCES);
+  const stated = briefParts(...parts);
   const further = parts.slice(stated.length).map((text) => Object.assign(seenIn(report), { text }));
   return {
     kind,
