@@ -1,6 +1,7 @@
 import { isChaincodeText } from '../causes/findCause.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { isInvalidRequest, type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
+import type { Report } from '../signals/reports.ts';
 import { between, byTime, groupsOf, MINUTE, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
@@ -23,10 +24,10 @@ const MIN_MOMENTS = 4;
 /** This many calls that failed or waited for seconds are more than a brief glitch. */
 const MANY_CALLS = 100;
 /** In sparse traffic, this many harmed calls in a row are harm. */
-const MIN_STREAK = 4;
+export const MIN_STREAK = 4;
 
 /** The baseline share of an outcome that hardly ever occurs. */
-const RARE = 0.02;
+export const RARE = 0.02;
 
 /** Finds the failures, losses and delays that clients experienced, whatever the cause. @param transactions sorted by start */
 export function findHarms(timeline: Timeline, transactions: readonly ReadTransaction[]): Harm[] {
@@ -92,9 +93,9 @@ function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): s
   return durationOf(summary) - batching > 2 * LATE_MS ? SLOW : null;
 }
 
-const isQuiet = ({ evidence }: Timeline, { at, endedAt, summary }: ReadTransaction, until: number): boolean =>
+const isQuiet = ({ evidence }: Timeline, { at, endedAt, summary }: ReadTransaction, until: number, calls = QUIET_CALLS): boolean =>
   until - at > IDLE_MS ||
-  (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS && evidence.traffic.count(summary, at, until) >= QUIET_CALLS);
+  (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS && evidence.traffic.count(summary, at, until) >= calls);
 
 /**
  * Finds the runs in which an outcome exceeds its baseline share, using Page's cumulative sum (CUSUM). Each call with the outcome adds
@@ -161,6 +162,8 @@ function areAttempts(all: readonly ReadTransaction[]): boolean {
   );
 }
 
+export const isUntraced = ({ kind }: Report): boolean => kind === 'call_failed' || kind === 'call_slow';
+
 export function harmOf(timeline: Timeline, outcome: string, located: readonly Located[]): Harm {
   const transactions = located.map(({ transaction }) => transaction);
   const { from, to: lastAt } = spanOf(located);
@@ -177,6 +180,9 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
     effect === 'waiting' ||
     usual >= (transactions.length < MANY_CALLS ? SLOT_MS : DELAYED_US / 1000);
   const isHiccup = transactions.length < MIN_COMPARED || (moments < MIN_MOMENTS && !isGrave);
+  const share = Math.min(1, transactions.length / traffic.count(first.summary, from, lastAt));
+  // The larger the share of harmed calls was, the fewer unharmed calls show the end.
+  const proof = Math.min(QUIET_CALLS, (MIN_STREAK - 1) / share);
   const gateways = new Set(transactions.map(({ gateway }) => gateway));
   return {
     ...placeOf(timeline, located, unharmedBeside(timeline, located)),
@@ -184,19 +190,17 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
       effect === 'rejected' && first.summary.function === null
         ? missingFunction(normal, traffic.calls(first.summary, from, Math.min(lastAt, from + IDLE_MS)))
         : null,
-    untraced: between(timeline.reports, from, lastAt).filter(
-      ({ kind, node }) => (kind === 'call_failed' || kind === 'call_slow') && gateways.has(node),
-    ),
+untraced: between(timeline.reports, from, lastAt).filter((one) => isUntraced(one) && gateways.has(one.node)),
     channel: first.summary.channel,
     effect,
     outcome,
     from,
     // Wait one usual duration longer before ending the harm, because a call that is still under way may turn out to be slow.
-    to: effect !== 'waiting' && isQuiet(timeline, transactions.at(-1)!, timeline.at - usual) ? lastAt : null,
+    to: effect !== 'waiting' && isQuiet(timeline, transactions.at(-1)!, timeline.at - usual, proof) ? lastAt : null,
     lastAt,
     transactions,
     located,
-    share: Math.min(1, transactions.length / traffic.count(first.summary, from, lastAt)),
+share,
     normal,
     isBrief: (isHiccup && awaitedEndorsers(located).length === 0) || areAttempts(transactions),
   };

@@ -9,6 +9,7 @@ import type { Harm } from '../harm/harm.ts';
 import { shareOf } from '../harm/statistics.ts';
 import { SLOT_MS } from '../harm/traffic.ts';
 import { unexplainedOutages } from '../harm/unexplainedOutages.ts';
+import { untracedHarms } from '../harm/untracedCalls.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import { withoutConsequences } from './consequences.ts';
@@ -122,6 +123,7 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
       stated.push(unexplained(harm));
     }
   }
+  stated.push(...untracedHarms(timeline, stated));
   // What proves nothing comes last, so that no harm is attributed to it.
   return withContainers(mergeSymptoms(timeline, [...stated, ...absencesOf(timeline)]), 'nothing');
 }

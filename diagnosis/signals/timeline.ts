@@ -1,5 +1,6 @@
 import { eventRecords } from '#trace/topology/eventRecords.ts';
-import { channelBlocks, type ClockOffset, type OrderedBlock } from './channelBlocks.ts';
+import { channelBlocks, type OrderedBlock, timedBlocks } from './channelBlocks.ts';
+import { type ClockOffset, clockOffsetsOf } from './clockOffsets.ts';
 import type { IncidentEvidence } from './evidence.ts';
 import { NodeNames } from './nodeNames.ts';
 import { withoutRefutedCrashes } from './refutedCrashes.ts';
@@ -226,10 +227,11 @@ export class Timeline {
   }
 
   #addBlocks(): void {
-    for (const [channel, works] of this.evidence.blocks) {
-      const { blocks, offsets } = channelBlocks(channel, works, this.names);
+    const channels = new Map([...this.evidence.blocks].map(([name, works]) => [name, timedBlocks(works, this.names)]));
+    this.clockOffsets.push(...clockOffsetsOf(channels, this.evidence.transactions));
+    for (const [channel, timed] of channels) {
+      const blocks = channelBlocks(channel, timed, this.clockOffsets, this.names);
       this.#blocks.set(channel, blocks);
-      this.clockOffsets.push(...offsets);
       for (const block of blocks) {
         for (const [id, at] of block.times) {
           const node = this.#growing(id);

@@ -47,7 +47,9 @@ const files = listed.stdout.split('\n').filter((file) => file !== '');
 const code = files.filter((file) => file.endsWith('.ts'));
 const tests = new TestsOf(root, code);
 
-const isProduct = (file: string): boolean => !file.endsWith('.test.ts');
+/** These files of the diagnosis hold wording and layout instead of rules. */
+const WORDING = /^diagnosis\/(?:causes\/subjects\/|report\/|metricPanels|.*[tT]exts\.ts$)/;
+const isProduct = (file: string): boolean => !file.endsWith('.test.ts') && !WORDING.test(file);
 const ids = values.only?.split(',');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const all = values.deliberate
@@ -93,7 +95,8 @@ class Place {
     const path = join(this.root, file);
     const source = readFileSync(path, 'utf8');
     const related = only === undefined ? tests.of(file) : [only];
-    for (const some of [related.slice(0, NEAREST), related.slice(NEAREST)]) {
+    // Vitest chooses its own order within a run, so the nearest file gets a run of its own.
+    for (const some of [related.slice(0, 1), related.slice(1, NEAREST), related.slice(NEAREST)]) {
       for (;;) {
         const left = some.filter((test) => !this.#failing.has(test));
         if (left.length === 0) {

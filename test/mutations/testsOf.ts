@@ -21,6 +21,15 @@ const TESTS_ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
   'fabric/msp': ['test/unit/commit', 'test/unit/endorser/', 'fabric/policy/'],
   'node/orderer': ['test/unit/operations/'],
   'collector/decoders': ['test/unit/fieldCases', 'test/unit/golden', 'test/unit/compare', 'test/unit/assemble'],
+  diagnosis: [
+    'test/unit/knownDefects',
+    'test/unit/traceExplainer',
+    'test/unit/incidentsOfRecordings',
+    'test/unit/greyFailures',
+    'test/unit/production',
+    'test/unit/storedIncidents',
+    'test/unit/incidentHorizon',
+  ],
   server: ['test/unit/traceMetrics'],
 };
 
@@ -53,7 +62,7 @@ export class TestsOf {
       }
     }
     const room = ROOMS.find((one) => file.startsWith(`${one}/`)) ?? dirname(file);
-    const places = [`${dirname(file)}/`, `${room}/`, ...(TESTS_ELSEWHERE[room] ?? [])];
+    const places = [file.replace(/ts$/, ''), `${dirname(file)}/`, `${room}/`, ...(TESTS_ELSEWHERE[room] ?? [])];
     const found = [...reached].filter((one) => one.endsWith('.test.ts'));
     const near = places.flatMap((place) => found.filter((one) => one.startsWith(place)));
     const direct = (this.#importers.get(file) ?? []).filter(

@@ -1,7 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { uniqueIds } from '../hypothesis.ts';
-import { durationValue, endOfAll, overlaps, runsBy } from '../../signals/time.ts';
-import { NOTICE_MS } from '../durations.ts';
+import { durationValue, overlaps, runsBy } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { faultOf, seenAt } from '../faultOf.ts';
 
@@ -14,10 +13,7 @@ const TEXTS = defineTexts('incident.clock', {
     '对于通道 {channel} 的区块 {first} 至 {last}，{node} 的时间与其他节点始终相差 {offset}',
   ],
   cause: ['{seen}.', '{seen}。'],
-  orLate: [
-    'Blocks that reach the node with a constant delay would look the same. Check the time on its host to find out which.',
-    '区块始终晚到相同的时间也会有同样的表现。请检查其主机上的时间以确认。',
-  ],
+  orLate: ['Blocks that reach the node with a constant delay would look the same.', '区块始终晚到相同的时间也会如此。'],
   remedy: [
     'Synchronise the clocks of the hosts with NTP. Nodes refuse requests whose time is off by more than 15 minutes (`authentication.timewindow`).',
     '使用 NTP 同步各主机的时钟。时间偏差超过 15 分钟的请求会被节点拒绝（`authentication.timewindow`）。',
@@ -39,7 +35,8 @@ export const clockSkew: Check = ({ timeline }) => {
       severity: 'warning',
       nodes: uniqueIds([id, comparedWith]),
       from,
-      to: endOfAll(run),
+      // The busiest channel ends it, because an idle channel has no next block.
+      to: run.reduce((a, b) => (b.last - b.first > a.last - a.first ? b : a)).to,
       title:
         comparedWith !== null
           ? TEXTS.differ({ ...values, other: { node: comparedWith } })
@@ -47,7 +44,7 @@ export const clockSkew: Check = ({ timeline }) => {
       cause: TEXTS.cause({ seen }),
       remedy: TEXTS.remedy(),
       evidence: [seenAt(from, null, seen)],
-      ...(signed > 0 && signed < NOTICE_MS && { wouldTell: TEXTS.orLate() }),
+      ...(signed > 0 && !run.some(({ isProved }) => isProved) && { wouldTell: TEXTS.orLate() }),
     });
   });
 };

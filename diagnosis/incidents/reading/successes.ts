@@ -64,15 +64,13 @@ export class Successes {
     const state = (['valid', 'query', 'unknown'] as const).filter(
       (one) => isCommitted === undefined || isCommitted === (one === 'valid'),
     );
-    const { items } = await this.#store.traces({
-      ...conditions,
-      state: isUnknown ? 'unknown' : state,
-      from: isoOf(from),
-      hasProblem: false,
-      order,
-      limit: 1,
-    });
-    return items[0];
+    const query = { ...conditions, state: isUnknown ? ('unknown' as const) : state, from: isoOf(from), order };
+    // Another peer that lacks the block does not undo a success. Otherwise a new peer would reopen incidents until it has caught up.
+    const isHarmless = ({ severity, code, identities = [] }: TraceSummary['findings'][number]) =>
+      severity === 'info' || (code === 'not_committed_by' && !identities.includes(question.participant!));
+    const { items, next } = await this.#store.traces({ ...query, limit: NEAREST_CALLS });
+    const near = items.find(({ findings }) => findings.every(isHarmless));
+    return near || next === null ? near : (await this.#store.traces({ ...query, hasProblem: false, limit: 1 })).items[0];
   }
 
   /** Calls to a node fail while it is away and succeed afterwards, so a binary search finds the first response. */
@@ -106,6 +104,7 @@ export class Successes {
   }
 }
 
+const NEAREST_CALLS = 30;
 const FIRST_STEP_MS = 2000;
 
 const startOf = (summary: TraceSummary | undefined): number | null =>

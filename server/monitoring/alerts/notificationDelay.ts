@@ -30,7 +30,8 @@ function delayOf(incident: Incident): number {
   if (kind === 'network_stopped') {
     return RECREATION_MS;
   }
-  if (isBlindSpot(incident)) {
+  // A clock that is stepped harms no client either, and NTP may set it right again.
+  if (isBlindSpot(incident) || kind === 'clock_skew') {
     return BLIND_SPOT_MS;
   }
   const isHarmful = severity === 'critical' || hasUncountedHarm || EFFECTS.some((effect) => transactions[effect] > 0);

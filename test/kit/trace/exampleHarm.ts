@@ -1,9 +1,13 @@
 // Builds the inputs of the rules about harm directly, which is much faster than deriving them from records.
 import type { Harm, Located } from '#diagnosis/harm/harm.ts';
 import { measure } from '#diagnosis/harm/normal.ts';
+import { Traffic } from '#diagnosis/harm/traffic.ts';
 import { type ReadTransaction, readTransactions } from '#diagnosis/signals/readTransaction.ts';
+import { isoOf } from '#diagnosis/signals/time.ts';
+import { Timeline } from '#diagnosis/signals/timeline.ts';
+import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { hex } from './exampleNetwork.ts';
+import { CHANNEL, hex, networkFacts, ORDERERS, PEERS, policyFacts } from './exampleNetwork.ts';
 
 /** An object with only the fields that the tested rule reads. */
 export const stub = <T>(fields: { readonly [Name in keyof T]?: unknown }): T => fields as T;
@@ -14,7 +18,7 @@ export const times = <T>(length: number, make: (index: number) => T): T[] =>
 /** A valid transaction that took `ms`. */
 export const summaryOf = (ms: number, fields: Partial<TraceSummary> = {}): TraceSummary =>
   stub({
-    channel: 'trade',
+    channel: CHANNEL,
     txId: hex('call'),
     chaincode: 'basic',
     function: null,
@@ -42,7 +46,7 @@ export const harmWith = (
   place: Partial<Harm['place']> = {},
   fields: Partial<Harm> = {},
 ): Harm => ({
-  channel: 'trade',
+  channel: CHANNEL,
   effect: 'slow',
   outcome: 'slow',
   from: 0,
@@ -61,3 +65,27 @@ export const harmWith = (
   isBrief: false,
   ...fields,
 });
+
+function trafficOf(calls: readonly ReadTransaction[]): Traffic {
+  const traffic = new Traffic();
+  calls.forEach(({ summary, at }) => traffic.add(summary, at));
+  return traffic;
+}
+
+/** The timeline of the example network, in which only these calls happened. */
+export function timelineOf(calls: readonly ReadTransaction[] = [], consensus = 'etcdraft'): Timeline {
+  const facts = [...networkFacts(), ...policyFacts()];
+  facts.forEach(({ record }) => Object.assign(record.ftl.config ?? {}, { consensus, consenters: ORDERERS }));
+  const nodes = PEERS.map(({ id }) => ({ id, starts: [isoOf(0)], firstSeenAt: null, lastSeenAt: null, channels: [] }));
+  return new Timeline(
+    stub({
+      network: buildNetwork(facts),
+      nodes,
+      logEnds: new Map(),
+      blocks: new Map([[CHANNEL, []]]),
+      transactions: [],
+      traffic: trafficOf(calls),
+      at: (calls.at(-1)?.at ?? 0) + 20_000,
+    }),
+  );
+}
