@@ -93,7 +93,12 @@ function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): s
   return durationOf(summary) - batching > 2 * LATE_MS ? SLOW : null;
 }
 
-const isQuiet = ({ evidence }: Timeline, { at, endedAt, summary }: ReadTransaction, until: number, calls = QUIET_CALLS): boolean =>
+const isQuiet = (
+  { evidence }: Timeline,
+  { at, endedAt, summary }: ReadTransaction,
+  until: number,
+  calls = QUIET_CALLS,
+): boolean =>
   until - at > IDLE_MS ||
   (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS && evidence.traffic.count(summary, at, until) >= calls);
 
@@ -190,7 +195,7 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
       effect === 'rejected' && first.summary.function === null
         ? missingFunction(normal, traffic.calls(first.summary, from, Math.min(lastAt, from + IDLE_MS)))
         : null,
-untraced: between(timeline.reports, from, lastAt).filter((one) => isUntraced(one) && gateways.has(one.node)),
+    untraced: between(timeline.reports, from, lastAt).filter((one) => isUntraced(one) && gateways.has(one.node)),
     channel: first.summary.channel,
     effect,
     outcome,
@@ -200,7 +205,7 @@ untraced: between(timeline.reports, from, lastAt).filter((one) => isUntraced(one
     lastAt,
     transactions,
     located,
-share,
+    share,
     normal,
     isBrief: (isHiccup && awaitedEndorsers(located).length === 0) || areAttempts(transactions),
   };

@@ -8,7 +8,9 @@ import { clockOffsetsOf, type TimedBlock } from './clockOffsets.ts';
 const blocksOf = (delays: readonly number[], interval = 1, peer = 'late'): TimedBlock[] =>
   delays.map((delay, number) => ({
     work: stub({ number, steps: [], signers: [] }),
-    times: new Map(Object.entries({ a: 0, b: 0, [peer]: delay }).map(([id, s]) => [id, (number * interval + s) * 1000])),
+    times: new Map(
+      Object.entries({ a: 0, b: 0, [peer]: delay }).map(([id, s]) => [id, (number * interval + s) * 1000]),
+    ),
   }));
 
 const offsetsOf = (delays: readonly number[], interval = 1) =>

@@ -12,7 +12,10 @@ test.for([
 ] as const)('after a call with %s (%s) of the %s peer, finds a success at %i', async ([code, severity, peer, at]) => {
   const first = summaryOf(100, { startedAt: isoOf(1000), findings: [{ code, severity, identities: [peer] }] });
   const traces = ({ hasProblem }: TraceQuery) =>
-    Promise.resolve({ items: [hasProblem === false ? summaryOf(100, { startedAt: isoOf(9000) }) : first], next: 'more' });
+    Promise.resolve({
+      items: [hasProblem === false ? summaryOf(100, { startedAt: isoOf(9000) }) : first],
+      next: 'more',
+    });
   const successes = new Successes(stub({ traces }));
   const question = { after: 0, participant: 'asked' };
   expect(successes.first(question)).toBeNull();

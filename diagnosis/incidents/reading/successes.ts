@@ -70,7 +70,9 @@ export class Successes {
       severity === 'info' || (code === 'not_committed_by' && !identities.includes(question.participant!));
     const { items, next } = await this.#store.traces({ ...query, limit: NEAREST_CALLS });
     const near = items.find(({ findings }) => findings.every(isHarmless));
-    return near || next === null ? near : (await this.#store.traces({ ...query, hasProblem: false, limit: 1 })).items[0];
+    return near || next === null
+      ? near
+      : (await this.#store.traces({ ...query, hasProblem: false, limit: 1 })).items[0];
   }
 
   /** Calls to a node fail while it is away and succeed afterwards, so a binary search finds the first response. */
