@@ -38,7 +38,7 @@ export const slowLeader = delayCheck((harm, _commits, timeline) => {
   }
   const waited = transactions.filter(({ submission, isSampled }) => isSampled && (submission?.ms ?? 0) >= LATE_MS);
   const isAlone = waited.length > 1 && commonValues(waited, ({ orderers }) => orderers.slice(0, 1)).includes(term.node);
-  // A slow link to the leader would spare the calls to its followers. With BFT, there are none: each call goes to all orderers.
+  // A slow link to the leader would spare the calls to its followers. With BFT, each call goes to all orderers.
   const delaysOthers = !isBft && transactions.some(({ orderers: [first = term.node] }) => first !== term.node);
   const node = { node: term.node };
   return {

@@ -75,7 +75,8 @@ function trafficOf(calls: readonly ReadTransaction[]): Traffic {
 /** The timeline of the example network, in which only these calls happened. */
 export function timelineOf(calls: readonly ReadTransaction[] = [], consensus = 'etcdraft'): Timeline {
   const facts = [...networkFacts(), ...policyFacts()];
-  facts.forEach(({ record }) => Object.assign(record.ftl.config ?? {}, { consensus, consenters: ORDERERS }));
+  const consenters = ORDERERS.map(({ name, msp, address }, index) => ({ id: index + 1, name, msp, address }));
+  facts.forEach(({ record }) => Object.assign(record.ftl.config ?? {}, { consensus, consenters }));
   const nodes = PEERS.map(({ id }) => ({ id, starts: [isoOf(0)], firstSeenAt: null, lastSeenAt: null, channels: [] }));
   return new Timeline(
     stub({
