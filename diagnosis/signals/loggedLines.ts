@@ -23,7 +23,8 @@ export const reportOfCall = ({ summary }: ReadTransaction, { by, called, ...erro
   channel: summary.channel === '' ? null : summary.channel,
   other: called,
   isEnd: false,
-  starter: starterOf(summary),
+  // The error of a phantom read names a key that another organisation may have written.
+  starter: summary.code === 'PHANTOM_READ_CONFLICT' ? null : starterOf(summary),
   source: 'log',
 });
 

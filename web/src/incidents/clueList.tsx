@@ -21,7 +21,7 @@ export function ClueList({ clues, hasLogs }: Pick<Incident, 'clues'> & { readonl
               {node !== null && <NodeLinks ids={[node]} />}
             </div>
             {withCode(localSentence(clue.message, clue.translations['zh-CN'], clue.text))}
-            {hasLogs && node !== null && records.length > 0 && <RawLogs at={at} node={node} />}
+            {hasLogs && node !== null && records.length > 0 && <RawLogs title={text('clueLog')} at={at} node={node} />}
           </li>
         ))}
       </ol>

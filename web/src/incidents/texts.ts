@@ -50,6 +50,7 @@ export const incidentsTexts = definePageTexts('incidents', {
     'The best match with the incident comes first. A clue need not be the cause.',
     '与故障最吻合的线索排在最前。线索不一定是原因。',
   ],
+  clueLog: ['The node’s log at this time', '该节点此时的日志'],
   clue_change: ['Change', '变更'],
   clue_message: ['Log message', '日志消息'],
   clue_metric: ['Metric', '指标'],

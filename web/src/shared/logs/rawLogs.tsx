@@ -7,14 +7,14 @@ import { logTexts } from './texts.ts';
 const LogView = loadedLater(async () => (await import('./logView.tsx')).LogView);
 
 /** Sends no request until it is opened, because each read and each refusal is an entry in the audit trail. */
-export function RawLogs(subject: LogSubject) {
+export function RawLogs({ title, ...subject }: LogSubject & { readonly title?: string }) {
   const text = logTexts.useText();
   const [isOpen, setOpen] = useState(false);
   const isAllowed = useSession().data?.rawLogs === true;
   return (
     <details className="panel pad" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
-        <b>{text('title')}</b>
+        <b>{title ?? text('title')}</b>
       </summary>
       {isOpen &&
         (isAllowed ? (
