@@ -14,6 +14,8 @@ function line(second: number, level: string, logger: string, message: string): s
   const time = new Date(Date.UTC(2026, 2, 1, 8) + second * 1000).toISOString().slice(0, -1).replace('T', ' ');
   return `${time} UTC 0001 ${level} [${logger}] f -> ${message}`;
 }
+const failed = (second: number, reason: string) =>
+  line(second, 'WARN', 'peer.blocksprovider', `Could not connect to ordering service: ${reason}`);
 const starting = (second: number) => [line(second, 'INFO', 'nodeCmd', 'Starting peer:'), ' Version: v2.5.9'];
 
 describe('exits of a node', () => {
@@ -92,8 +94,6 @@ describe('warnings and errors without a rule', () => {
   });
 
   it('counts the repetitions and other wordings of a known problem, without further events', () => {
-    const failed = (second: number, reason: string) =>
-      line(second, 'WARN', 'peer.blocksprovider', `Could not connect to ordering service: ${reason}`);
     const lines = [failed(0, 'EOF'), ...Array.from({ length: 70 }, (_, n) => failed(n + 1, 'no such host'))];
     expect(
       eventsOf(lines)
