@@ -19,6 +19,7 @@ test.for<[string, number, Partial<Incident>]>([
   ['a stopped node that harms nobody', 60, {}],
   ['a suspicion without harm', 60, { kind: 'endorsements_differ', severity: 'warning', certainty: 'suspected' }],
   ['a blind spot', 600, { kind: 'blind_spot' }],
+  ['a stepped clock', 600, { kind: 'clock_skew', severity: 'warning' }],
 ])('notifies of %s after %i s', ([, seconds, fields]) => {
   expect([seconds - 1, seconds].map((age) => isPendingIn(after(age, fields)))).toEqual([true, false]);
 });
@@ -28,6 +29,7 @@ test.for<[string, Partial<Incident>]>([
   ['a silent node whose clients still wait', { hasUncountedHarm: true }],
   ['a channel that cannot work', { severity: 'critical' }],
   ['a full disk', { kind: 'disk_full' }],
+  ['a clock for which calls are refused', { kind: 'clock_skew', severity: 'error' }],
 ])('notifies of %s at once', ([, fields]) => {
   expect(isPendingIn(after(0, fields))).toBe(false);
 });

@@ -31,7 +31,7 @@ function delayOf(incident: Incident): number {
     return RECREATION_MS;
   }
   // A clock that is stepped harms no client either, and NTP may set it right again.
-  if (isBlindSpot(incident) || kind === 'clock_skew') {
+  if (isBlindSpot(incident) || (kind === 'clock_skew' && severity === 'warning')) {
     return BLIND_SPOT_MS;
   }
   const isHarmful = severity === 'critical' || hasUncountedHarm || EFFECTS.some((effect) => transactions[effect] > 0);

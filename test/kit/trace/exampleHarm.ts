@@ -10,7 +10,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { CHANNEL, hex, networkFacts, ORDERERS, PEERS, policyFacts } from './exampleNetwork.ts';
 
 /** An object with only the fields that the tested rule reads. */
-export const stub = <T>(fields: { readonly [Name in keyof T]?: unknown }): T => fields as T;
+export const stub = <T>(fields: NoInfer<Partial<Record<keyof T, unknown>>>): T => fields as T;
 
 export const times = <T>(length: number, make: (index: number) => T): T[] =>
   Array.from({ length }, (_, index) => make(index));
@@ -75,7 +75,7 @@ function trafficOf(calls: readonly ReadTransaction[]): Traffic {
 /** The timeline of the example network, in which only these calls happened. */
 export function timelineOf(calls: readonly ReadTransaction[] = [], consensus = 'etcdraft'): Timeline {
   const facts = [...networkFacts(), ...policyFacts()];
-  const consenters = ORDERERS.map(({ name, msp, address }, index) => ({ id: index + 1, name, msp, address }));
+  const consenters = ORDERERS.map(({ name, msp, address }, index) => ({ node: index + 1, name, msp, address }));
   facts.forEach(({ record }) => Object.assign(record.ftl.config ?? {}, { consensus, consenters }));
   const nodes = PEERS.map(({ id }) => ({ id, starts: [isoOf(0)], firstSeenAt: null, lastSeenAt: null, channels: [] }));
   return new Timeline(
