@@ -7,7 +7,7 @@ import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from '../checks/ordering/no
 import { CONSENTER_CUT, didLeaderKeepQuorum, orderedNothing } from './stalls.ts';
 import { gapAround } from './terms.ts';
 import { unansweredSubmissions } from '../outages/submissions.ts';
-import { SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
 import { between, durationValue, endOf, lastUntil, laterEnd, type Period, runsBy, timeValue } from '../signals/time.ts';
 
 const TEXTS = defineTexts('incident.consequence', {
@@ -90,7 +90,7 @@ export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis
   };
 }
 
-/** An election does not end a fault of unknown origin while submissions still fail. A further loss of the leader is then a relapse. */
+/** An election does not end a fault of unknown origin while submissions still fail. Another loss of the leader soon after is a relapse. */
 export function withFailingSubmissions(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   const { periods = [], others = [] } = Object.groupBy(hypotheses, (one) =>
     one.kind === 'no_leader' ? 'periods' : 'others',
@@ -99,14 +99,15 @@ export function withFailingSubmissions(timeline: Timeline, hypotheses: readonly 
     between(unansweredSubmissions(timeline), endOf(period), Infinity)
       .filter(({ channel }) => channel === period.channel)
       .reduce((until, { at }) => (at - until <= SETTLING_MS ? at : until), endOf(period));
-  const isApart = (a: Hypothesis, b: Hypothesis) => failingUntil(a) === a.to || b.from - failingUntil(a) > SETTLING_MS;
+  const isApart = (a: Hypothesis, b: Hypothesis) => b.from - failingUntil(a) > NOTICE_MS;
   const joined = runsBy(
     periods.toSorted((a, b) => a.from - b.from),
     ['channel', 'nodes'],
     isApart,
   ).map((run): Hypothesis => {
     const [first, last] = [run[0]!, run.at(-1)!];
-    if (failingUntil(first) === endOf(first)) {
+    const keptFailing = failingUntil(first) > endOf(first);
+    if (!keptFailing && run.length === 1) {
       return first;
     }
     const until = failingUntil(last);
@@ -115,9 +116,9 @@ export function withFailingSubmissions(timeline: Timeline, hypotheses: readonly 
       to: last.to,
       openUntil: isFailing || last.to === null ? null : until,
       relapses: run.length - 1,
-      needsTransactions: false,
+      needsTransactions: !keptFailing && run.every((one) => one.needsTransactions === true),
       title: isFailing ? TEXTS.stillFailing({ channel: last.channel! }) : last.title,
-      cause: paragraph(first.cause, TEXTS.unanswered({ time: timeValue(endOf(first)) })),
+      cause: paragraph(first.cause, keptFailing ? TEXTS.unanswered({ time: timeValue(endOf(first)) }) : null),
     });
   });
   return [...others, ...joined];

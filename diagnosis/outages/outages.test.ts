@@ -393,3 +393,18 @@ test.for([
   }
   expect((await incidentsOf(scenario.records)).incidents).toMatchObject([{ kind: 'quorum_lost', certainty }]);
 });
+
+test.for([
+  [65, 1],
+  [69, 2],
+] as const)('reports a second loss of the leader at second %i as part of %i incidents', async ([second, count]) => {
+  const scenario = ofPeers(20);
+  for (const [from, until] of [
+    [21, second],
+    [second, 120],
+  ] as const) {
+    [from, from + 12].forEach((at) => scenario.report(at, P01, 'delivery_refused', 'bad status SERVICE_UNAVAILABLE'));
+    scenario.blocks(from + 15, until, { without: ORDERERS });
+  }
+  expect(await found(scenario)).toHaveLength(count);
+});

@@ -21,13 +21,13 @@ const TEXTS = defineTexts('incident.noLeader', {
   ],
   never: ['The channel has never had a leader, so nothing can be ordered.', '该通道从未有过领导者，因此无法排序。'],
   unknownWhy: [
-    'The collected logs do not show why. The logs of all orderers may show it.',
-    '已收集的日志未显示原因。所有排序节点的日志可能说明原因。',
+    'FTL found no reason, but may lack the logs of some orderers.',
+    'FTL 未找到原因，但可能缺少部分排序节点的日志。',
   ],
   noneFailed: ['FTL found no orderer failure in the orderers’ logs.', 'FTL 未在排序节点的日志中发现故障。'],
   brokeBefore: [
-    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits. The log of that orderer may show whether it did.',
-    '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。该排序节点的日志可能说明。',
+    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits.',
+    '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。',
   ],
   remedy: [
     'Check that a quorum of the orderers works, and that they can reach each other at the addresses in the channel’s configuration.',
