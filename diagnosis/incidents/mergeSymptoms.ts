@@ -56,9 +56,12 @@ function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
   const [own, its] = [elementOf(root), elementOf(other)];
   const isAtPlace =
     own.nodes.length === 0 ? root.channel === other.channel : its.nodes.some((id) => own.nodes.includes(id));
+  // A change comes just before the failures that it causes, and these say what it broke.
+  const isOfSameChange =
+    root.kind === 'misconfiguration' && root.from > other.from && root.from - other.from <= STALL_MS;
   // Repeated errors share one kind, but have many causes.
   return (
-    (isOfNode(root) || other.harm !== undefined) &&
+    (isOfNode(root) || other.harm !== undefined || isOfSameChange) &&
     isAtPlace &&
     (root.kind === 'repeated_error' ? root.title.id === other.title.id : own.part === its.part)
   );

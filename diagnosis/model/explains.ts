@@ -89,7 +89,7 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
 /** Whether the root began only after the symptom was over. A node may have failed before that was noticed, unless it logged or worked. */
 function hasFailedAfter(timeline: Timeline, root: Hypothesis, symptom: Period): boolean {
   if (!isOfNode(root) || root.from <= endOf(symptom) + SECOND) {
-    return false;
+    return root.kind === 'quorum_lost' && root.from > endOf(symptom) + STALL_MS;
   }
   const { outage } = root;
   const work = between(timeline.node(outage.node).work, symptom.from, outage.from);

@@ -395,16 +395,16 @@ test.for([
 });
 
 test.for([
-  [65, 1],
-  [69, 2],
+  [75, 1],
+  [79, 2],
 ] as const)('reports a second loss of the leader at second %i as part of %i incidents', async ([second, count]) => {
-  const scenario = ofPeers(20);
+  const scenario = working();
   for (const [from, until] of [
     [21, second],
     [second, 120],
   ] as const) {
-    [from, from + 12].forEach((at) => scenario.report(at, P01, 'delivery_refused', 'bad status SERVICE_UNAVAILABLE'));
-    scenario.blocks(from + 15, until, { without: ORDERERS });
+    ORDERERS.forEach((orderer) => scenario.report(from, orderer, 'no_leader', 'No leader is present'));
+    scenario.blocks(from + 25, until);
   }
   expect(await found(scenario)).toHaveLength(count);
 });
