@@ -80,7 +80,8 @@ export function leaderReportsOf(
     const at = record['@timestamp'];
     const isReport = point === 'leader.consensus' && consensus?.leader !== undefined;
     const reason = point === 'leader.complaint' ? COMPLAINT_REASONS.find((one) => one === stage) : undefined;
-    const isLogged = point === 'node.event' && source === 'log' && stage !== 'ended' && BFT_COMPLAINT.test(error);
+    const isLogged =
+      record.ftl.event === 'no_leader' && source === 'log' && stage !== 'ended' && BFT_COMPLAINT.test(error);
     if (!sender || !(isReport || isLogged || reason !== undefined)) {
       continue;
     }
