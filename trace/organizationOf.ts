@@ -17,3 +17,7 @@ export const starterIdOf = ({ creator, participants }: Started): string | null =
 
 /** MSP ID of the organisation that started the transaction; null if unknown. */
 export const starterOf = (trace: Started): string | null => mspIdOf(starterIdOf(trace) ?? '');
+
+/** The organisation that may read a transaction's errors. Null after a phantom read, whose error names a key that anybody may have written. */
+export const errorOwnerOf = (summary: TraceSummary): string | null =>
+  summary.code === 'PHANTOM_READ_CONFLICT' ? null : starterOf(summary);

@@ -1,5 +1,5 @@
 import { wholePercent } from '#trace/figures.ts';
-import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
+import { mspIdOf, errorOwnerOf } from '#trace/organizationOf.ts';
 import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
@@ -93,7 +93,7 @@ function commonErrors({ channel, transactions }: Harm): Parameters<typeof seenIn
           source: 'log',
           kind: 'request_refused',
           channel,
-          starter: starterOf(summary),
+          starter: errorOwnerOf(summary),
         } as const)
       : [],
   );

@@ -1,5 +1,5 @@
 import { BoundedMap } from '#base/boundedMap.ts';
-import { starterOf } from '#trace/organizationOf.ts';
+import { errorOwnerOf } from '#trace/organizationOf.ts';
 import { COUNTED, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { ReadTransaction, TransactionError } from './readTransaction.ts';
 import { type Report, reportsOf } from './reports.ts';
@@ -23,8 +23,7 @@ export const reportOfCall = ({ summary }: ReadTransaction, { by, called, ...erro
   channel: summary.channel === '' ? null : summary.channel,
   other: called,
   isEnd: false,
-  // The error of a phantom read names a key that another organisation may have written.
-  starter: summary.code === 'PHANTOM_READ_CONFLICT' ? null : starterOf(summary),
+  starter: errorOwnerOf(summary),
   source: 'log',
 });
 

@@ -1,4 +1,4 @@
-import { starterOf } from '#trace/organizationOf.ts';
+import { errorOwnerOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
 import { causeOf } from '../../signals/causeOf.ts';
@@ -115,7 +115,7 @@ function incidentOf(timeline: Timeline, blames: readonly Blame[]): Hypothesis {
       kind: 'request_refused',
       source: 'log',
       channel: summary.channel,
-      starter: starterOf(summary),
+      starter: errorOwnerOf(summary),
     } as const);
   const isOfPolicy = proof === 'oldPolicy' || proof === 'keyPolicy' || proof === 'untested';
   const isOfOrdering = element.startsWith('/Channel/Orderer') || timeline.names.kindOf(node ?? '') === 'orderer';
