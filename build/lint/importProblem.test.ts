@@ -13,6 +13,8 @@ test.for([
   ['collector/collector.ts', '#node/peer/peer.ts', 'collector/ may not import node/peer/peer.ts'],
   ['web/src/app.tsx', '../../server/options.ts', 'more than types'],
   ['store/sqlite/append.ts', '../../trace/record/record.ts', 'Import it as #trace/record/record.ts'],
+  ['diagnosis/checks/latency/slowPeer.ts', './slowLink.ts', 'may import a check'],
+  ['diagnosis/incidents/weigh.ts', '../checks/nodes/clocks.ts', 'may import a check'],
   ['store/core/pages.ts', '../sqlite/database.ts', 'imports no back end'],
   ['server/journal/journal.ts', '../incidents/routes.ts', 'only features before it'],
   ['server/traces/routes.ts', '../unlisted/routes.ts', 'only features before it'],
@@ -24,6 +26,8 @@ test.for([
 test.for([
   ['web/src/app.tsx', '../../server/options.ts', true],
   ['node/peer/peer.ts', '#trace/record/record.ts', false],
+  ['diagnosis/checks/checks.ts', './latency/slowLink.ts', false],
+  ['diagnosis/checks/latency/slowPeer.ts', './peerPace.ts', false],
   ['server/options.ts', '#base/bytes.ts', false],
   ['app/cli/commands/store.ts', '../store/copyStore.ts', false],
   ['server/traces/routes.ts', '../http/operation.ts', false],

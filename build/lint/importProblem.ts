@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { INNER_RULES, PARTS, reaches, SERVER_FEATURES } from './architecture.ts';
 
@@ -29,11 +30,22 @@ export function importProblem(file: string, specifier: string, isType: boolean):
     return `${name} may not import ${hasTypes ? 'more than types of ' : ''}${target} (CONTRIBUTING.md, "Architecture").`;
   }
   if (topFolderOf(target) === topFolderOf(file)) {
-    return featureProblem(file, target) ?? pageProblem(file, target);
+    return checkProblem(file, target) ?? featureProblem(file, target) ?? pageProblem(file, target);
   }
   // The page has its own build, without these aliases.
   return specifier.startsWith('#') || name === 'web/' ? null : `Import it as #${target}.`;
 }
+
+const CHECK_LIST = 'diagnosis/checks/checks.ts';
+const CHECK_FILES = Array.from(
+  readFileSync(new URL(`../../${CHECK_LIST}`, import.meta.url), 'utf8').matchAll(/^import \{[^}]+\} from '(.+)'/gm),
+  ([, specifier]) => posix.join(posix.dirname(CHECK_LIST), specifier!),
+);
+
+const checkProblem = (file: string, target: string): string | null =>
+  file !== CHECK_LIST && CHECK_FILES.includes(target)
+    ? `Only ${CHECK_LIST} may import a check. Move what checks share into a file of its own.`
+    : null;
 
 function featureProblem(file: string, target: string): string | null {
   const [own, other] = [featureOf(file), featureOf(target)];

@@ -27,7 +27,7 @@ import { revocation } from './requests/revocations.ts';
 import { setting } from './requests/settings.ts';
 import { conflictStorm } from './requests/conflictStorms.ts';
 import { harmfulChange } from './requests/harmfulChanges.ts';
-import { nodeOutage } from '../outages/nodeIncidents.ts';
+import { nodeOutage } from './nodes/nodeOutages.ts';
 import { blindSpots } from './nodes/blindSpots.ts';
 import { restartLoops } from './nodes/restartLoops.ts';
 import { flappingLeaders } from './ordering/flappingLeaders.ts';

@@ -29,32 +29,34 @@ export interface Hypothesis
   /** The incident stays open until this time, although it stopped disturbing the network earlier. Null while it is open. */
   readonly openUntil?: number | null;
   readonly relapses?: number;
-  /** The fault looks like maintenance, so it is not an error unless it affected a transaction. */
-  readonly mayBePlanned?: boolean;
   readonly evidence: readonly Seen[];
   /** The harm that this hypothesis explains. Hypotheses for the same harm compete. */
   readonly harm?: Harm;
   /** The faulty element, where it differs from what the kind, the nodes and the harm imply. */
   readonly element?: Partial<Element>;
-  /** Evidence that contradicts the hypothesis, which is then reported as suspected. */
-  readonly against?: readonly Seen[];
   /** Names the evidence that would confirm the hypothesis. If it is set, the hypothesis is reported as suspected. */
   readonly wouldTell?: Text;
   /** Other nodes that report the fault or are affected by it. */
   readonly affectedNodes?: readonly string[];
   /** Distinguishes the incident from others of the same kind that begin at the same time, such as the key of a conflict storm. */
   readonly subject?: string;
-  /** The fault is too short to be an incident unless it affected a transaction. */
-  readonly needsTransactions?: boolean;
+  /** If it affected no transaction, a brief fault is dropped, and a fault that looks like maintenance is only a warning. */
+  readonly ifHarmless?: 'drop' | 'warn' | null;
   /** The fault was reported only when a timer expired. It began at this time, or with an earlier transaction that it affected. */
   readonly waitingSince?: number;
-  /** How long after its end the fault may still affect transactions, if that is more than a few minutes. */
-  readonly reachMs?: number;
   readonly fit: (transaction: ReadTransaction) => Fit | null;
 }
 
-export const certaintyOf = ({ kind, wouldTell, against = [] }: Hypothesis): Incident['certainty'] =>
-  WITHOUT_CAUSE.has(kind) ? 'unknown' : wouldTell !== undefined || against.length > 0 ? 'suspected' : 'established';
+export const certaintyOf = ({ kind, wouldTell }: Hypothesis): Incident['certainty'] =>
+  WITHOUT_CAUSE.has(kind) ? 'unknown' : wouldTell !== undefined ? 'suspected' : 'established';
+
+/** Faults that are reported together count as much as the gravest of them. */
+export const ifAllHarmless = (all: readonly Hypothesis[]): 'drop' | 'warn' | null =>
+  all.some(({ ifHarmless }) => !ifHarmless)
+    ? null
+    : all.some(({ ifHarmless }) => ifHarmless === 'warn')
+      ? 'warn'
+      : 'drop';
 
 export function bestFit(fits: readonly (Fit | null)[]): Fit | null {
   return FITS.findLast((fit) => fits.includes(fit)) ?? null;

@@ -1,4 +1,3 @@
-import type { Text } from '#trace/texts/text.ts';
 import type { Signals } from '../checks/check.ts';
 import type { Clue, Incident, Place } from '../incidents/incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
@@ -23,7 +22,7 @@ export interface Answer extends Omit<Clue, 'at'> {
    */
   readonly score: number;
   /** What an incident without a known cause may suspect because of this answer, and how to test that. */
-  readonly suspicion?: Pick<Incident, 'title' | 'remedy'> & { readonly cause?: Text };
+  readonly suspicion?: Pick<Incident, 'remedy'> & Partial<Pick<Incident, 'title' | 'cause'>>;
 }
 
 /** A question that an operator asks about any fault. The outer call does the work that all incidents share. */

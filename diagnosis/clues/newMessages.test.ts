@@ -87,7 +87,7 @@ test('gives the count, the past, the explanation and a suspicion', () => {
     /^a logged at least 15 .* counted 1 there in the preceding 10 min\. A write failed/,
   );
   expect(answer!.series![0]!.points.join(' ')).toBe('500000,1 1000000,1 1010000,14');
-  expect(render(answer!.suspicion!.title).en).toBe('The disk is full');
+  expect(render(answer!.suspicion!.title!).en).toBe('The disk is full');
 });
 
 test('suspects nothing from a wrapper, and says nothing about a past that was not logged', () => {

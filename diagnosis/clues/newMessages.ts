@@ -96,7 +96,10 @@ function answerOf(timeline: Timeline, scene: Scene, alike: Lines, harmShare: num
       cause?.cause ?? null,
     ),
     series: seriesOf([...past, ...lines]),
-    ...(cause?.isSymptom === false && { suspicion: { title: cause.title, cause: cause.cause, remedy: cause.remedy } }),
+    // A message with several possible causes never sets the title.
+    ...(cause?.isSymptom === false && {
+      suspicion: { ...(!cause.isAmbiguous && { title: cause.title }), cause: cause.cause, remedy: cause.remedy },
+    }),
   };
   return [{ answer, meaning: known?.id ?? template.split(': ').at(-1) }];
 }

@@ -24,7 +24,7 @@ import { slowLink } from '../checks/latency/slowLink.ts';
 import type { Incident } from '../incidents/incident.ts';
 
 const found = async (scenario: FaultScenario) => (await incidentsOf(recordsOf(scenario))).incidents;
-const wordsOf = ({ title, cause }: Incident) => `${render(title).en}: ${render(cause).en}`;
+const wordsOf = ({ title, cause, remedy }: Incident) => `${render(title).en}: ${render(cause).en} ${render(remedy).en}`;
 const always = (fault: (call: PlannedCall) => Effects) => ({ fault, otherwise: fault });
 const REFUSED = { error: 'chaincode response 500, no such asset' };
 const LINK = FAULTS['a slow link']!;
@@ -229,8 +229,8 @@ const rival =
   (signals) =>
     slowLink(signals).map((link) => Object.assign({}, link, { kind: 'node_slow' }, change(link)));
 
-test('reports the hypothesis that no evidence contradicts, whichever check runs first', async () => {
-  const checks = [rival(({ evidence }) => ({ against: evidence })), slowLink];
+test('reports the hypothesis that needs no further evidence, whichever check runs first', async () => {
+  const checks = [rival(({ remedy }) => ({ wouldTell: remedy })), slowLink];
   expect(await withChecks(checks, recordsOf(LINK))).toMatchObject([{ kind: 'link_slow', certainty: 'established' }]);
 });
 

@@ -25,11 +25,12 @@ export function withoutConsequences(timeline: Timeline, offered: readonly Hypoth
  * Hides a restart in progress that affects no transaction, so that it wakes nobody up. A stop that the platform confirms is still shown.
  */
 function sparingMaintenance(timeline: Timeline, one: Hypothesis): Hypothesis {
-  const mayBePlanned = one.mayBePlanned === true && one.severity === 'error';
+  if (one.ifHarmless !== 'warn') {
+    return one;
+  }
   const isUnderWay =
-    mayBePlanned &&
     one.to === null &&
     timeline.isFollowedAt(timeline.at) &&
     !one.nodes.some((node) => wasStoppedAlone(timeline, node, one.from));
-  return { ...one, mayBePlanned, ...(isUnderWay && { needsTransactions: true }) };
+  return { ...one, ifHarmless: one.severity !== 'error' ? null : isUnderWay ? 'drop' : 'warn' };
 }

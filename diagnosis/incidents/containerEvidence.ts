@@ -7,6 +7,7 @@ import { dependenceOn, isSymptom } from '../model/explains.ts';
 import { type ContainerSignal, mayRun } from '../signals/containers.ts';
 import { laterEnd, overlaps, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { stressing } from './briefCause.ts';
 
 /** What Docker or Kubernetes saw of an element. The logs may show the same fault from inside. */
 export interface ContainerHypothesis extends Hypothesis {
@@ -29,7 +30,7 @@ export function withContainer(
     (one) => added.periods.some((period) => overlaps(period, one)) && needs(timeline, one, added),
   );
   if (linked.length === 0) {
-    return added.needsTransactions === true ? stated : [...stated, added];
+    return added.ifHarmless === 'drop' ? stated : [...stated, added];
   }
   // An incident that began earlier, or that concerns more than this node, keeps its title.
   const effects = linked.filter(
@@ -53,7 +54,7 @@ function needs(timeline: Timeline, one: Hypothesis, added: ContainerHypothesis):
   if (
     !element.nodes.includes(container.node) ||
     (isOfContainer(one) && one.proves === 'nothing') ||
-    (proves === 'nothing' && one.needsTransactions === true && added.needsTransactions !== true)
+    (proves === 'nothing' && one.ifHarmless === 'drop' && added.ifHarmless !== 'drop')
   ) {
     return false;
   }
@@ -69,9 +70,9 @@ function mentioning(incident: Hypothesis, { proves, cause, remedy, evidence }: C
   );
   return {
     ...incident,
-    cause: proves === 'nothing' && isKnown ? incident.cause : paragraph(incident.cause, cause),
+    cause: proves === 'nothing' && isKnown ? incident.cause : stressing(incident.cause, cause),
     evidence: [...incident.evidence, ...evidence],
-    ...(proves !== 'nothing' && { needsTransactions: false, mayBePlanned: false }),
+    ...(proves !== 'nothing' && { ifHarmless: null }),
     ...(proves === 'reason' && { remedy: paragraph(remedy, incident.remedy) }),
   };
 }

@@ -20,15 +20,11 @@ import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import { affectedOf, type Ties, tieTransactions } from './tieTransactions.ts';
 import { type Examined, statementOf, withCommonLeads } from './followClues.ts';
+import { seenAt } from '../checks/faultOf.ts';
+import { briefCause } from './briefCause.ts';
 
 const TEXTS = defineTexts('incident.remedy', {
   resubmit: ['Submit the lost transactions again.', '请重新提交丢失的交易。'],
-});
-
-const SUSPICION = defineTexts('incident.suspicion', {
-  title: ['Suspected: {title}', '疑似：{title}'],
-  cause: ['This cause is suspected, not confirmed.', '这一原因只是推测，尚未确认。'],
-  against: ['Evidence against it: {text}', '相反的证据：{text}'],
 });
 
 /** Finds the causes of what went wrong. Pure: the order in which the records arrived does not matter. */
@@ -63,7 +59,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
   });
   const examine = (hypotheses: readonly Hypothesis[]): Examined[] =>
     [...tieTransactions(hypotheses, transactions)]
-      .filter(([{ needsTransactions }, { harmed }]) => needsTransactions !== true || harmed.length > 0)
+      .filter(([{ ifHarmless }, { harmed }]) => ifHarmless !== 'drop' || harmed.length > 0)
       .map(([hypothesis, ties]) => {
         const scene = sceneOf(timeline, hypothesis, ties);
         return { hypothesis, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
@@ -117,14 +113,11 @@ function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lan
   const { harmed } = ties;
   const { kind, area, severity, channel, nodes, accusation, from, relapses = 0 } = hypothesis;
   const to = hypothesis.openUntil === undefined ? hypothesis.to : laterEnd(hypothesis.to, hypothesis.openUntil);
-  const { certainty, title, cause, remedy } = statementOf(examined);
-  const against = (hypothesis.against ?? []).map((one) =>
-    Object.assign({}, one, { text: SUSPICION.against({ text: one.text }) }),
-  );
+  const statement = statementOf(examined);
   const missing = missingTraffic(timeline, hypothesis);
-  const isPlanned = hypothesis.mayBePlanned === true && harmed.length === 0;
+  const isPlanned = hypothesis.ifHarmless === 'warn' && harmed.length === 0;
   const isOpenError = to === null && !isPlanned && severity === 'error';
-  const notes = [certainty === 'suspected' ? SUSPICION.cause() : null, missing];
+  const { cause, details } = briefCause(paragraph(statement.cause, missing));
   const transactions = countEffects(affectedOf(ties));
   // Later evidence may change the diagnosis of a node's outage. The ID must stay the same, so it depends only on the node.
   const subject = hypothesis.subject ?? ('outage' in hypothesis ? nodes[0] : `${kind} ${channel} ${nodes[0]}`);
@@ -141,14 +134,16 @@ function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lan
     ),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
-    certainty,
+    ...statement,
     place: placeOf(timeline, hypothesis),
-    title: certainty === 'suspected' ? SUSPICION.title({ title }) : title,
-    cause: notes.some((note) => note !== null) ? paragraph(cause, ...notes) : cause,
-    remedy: transactions.lost > 0 ? paragraph(remedy, TEXTS.resubmit()) : remedy,
+    cause,
+    ...(transactions.lost > 0 && { remedy: paragraph(statement.remedy, TEXTS.resubmit()) }),
     transactions,
     ...(isOpenError && (missing !== null || hypothesis.harm !== undefined) && { hasUncountedHarm: true }),
-    evidence: selectEvidence([...hypothesis.evidence, ...against]),
+    evidence: selectEvidence(
+      hypothesis.evidence,
+      details.map((text) => seenAt(from, null, text)),
+    ),
     clues: clues.map(clueOf),
   };
 }
@@ -176,12 +171,15 @@ export function withoutRepetitions<T extends Pick<Seen, 'node' | 'text'>>(eviden
   return distinct.length <= MAX_EVIDENCE ? distinct : [...distinct.slice(0, MAX_EVIDENCE - 6), ...distinct.slice(-6)];
 }
 
-function selectEvidence(evidence: readonly Seen[]): Observation[] {
+function selectEvidence(evidence: readonly Seen[], details: readonly Seen[]): Observation[] {
   // Remove duplicates, which occur when one record is evidence of both an incident and its consequence.
   const distinct = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
-  return withoutRepetitions([...distinct.values()].toSorted(byTime)).map(({ at, node, text, records, about }) =>
-    Object.assign({ at: isoOf(at), node, text, records }, about && { about }),
-  );
+  return withoutRepetitions([...distinct.values()].toSorted(byTime))
+    .concat(details)
+    .toSorted(byTime)
+    .map(({ at, node, text, records, about }) =>
+      Object.assign({ at: isoOf(at), node, text, records }, about && { about }),
+    );
 }
 
 const SEVERITIES = ['critical', 'error', 'warning'];

@@ -1,4 +1,4 @@
-import { paragraph } from '#trace/texts/templates.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { NOTICE_MS } from '../checks/durations.ts';
 import { certaintyOf, type Hypothesis, spanning } from '../checks/hypothesis.ts';
 import type { Answer } from '../clues/clue.ts';
@@ -7,9 +7,14 @@ import { isSymptom } from '../model/explains.ts';
 import { endOf, groupsOf, overlaps, byTime } from '../signals/time.ts';
 import { CERTAINTIES, type Incident } from './incident.ts';
 import type { Ties } from './tieTransactions.ts';
+import { partsOf } from './briefCause.ts';
+
+const TEXTS = defineTexts('incident.suspicion', { title: ['Suspected: {title}', '疑似：{title}'] });
 
 /** A clue with this score matches both the time and the place of an incident. */
 const TELLING_SCORE = 0.6;
+/** With this score, the errors also name it, or the harm ended with it. */
+const PROVING_SCORE = 0.9;
 
 /** A hypothesis with its ranked clues, and its transactions. */
 export interface Examined {
@@ -23,17 +28,18 @@ const leadOf = (clues: readonly Answer[]): Answer | undefined =>
 
 const doubtOf = ({ hypothesis }: Examined): number => CERTAINTIES.indexOf(certaintyOf(hypothesis));
 
-/** Whether an unproved hypothesis leads to the same suspicion as a better one of the same time. */
+/** Whether a hypothesis leads to the same suspicion as a better one of the same time. */
 function sharesLead(better: Examined, other: Examined): boolean {
   const [own, its] = [leadOf(better.clues), leadOf(other.clues)];
   return (
     own !== undefined &&
-    (doubtOf(other) > 0 || isSymptom(other.hypothesis)) &&
+    its !== undefined &&
+    (doubtOf(other) > 0 || isSymptom(other.hypothesis) || (own.type === 'change' && its.score >= PROVING_SCORE)) &&
     overlaps(
       { from: better.hypothesis.from - NOTICE_MS, to: endOf(better.hypothesis) + NOTICE_MS },
       other.hypothesis,
     ) &&
-    JSON.stringify(own.suspicion!.title) === JSON.stringify(its?.suspicion!.title)
+    JSON.stringify(own.suspicion!.remedy) === JSON.stringify(its.suspicion!.remedy)
   );
 }
 
@@ -62,8 +68,18 @@ export function statementOf({
   const certainty = certaintyOf(hypothesis);
   const lead = certainty === 'unknown' ? leadOf(clues) : undefined;
   if (lead?.suspicion === undefined) {
-    return { certainty, title, cause: wouldTell === null ? cause : paragraph(cause, wouldTell), remedy };
+    return {
+      certainty,
+      title: certainty === 'suspected' ? TEXTS.title({ title }) : title,
+      cause,
+      remedy: wouldTell === null ? remedy : paragraph(wouldTell, remedy),
+    };
   }
-  const observed = harm === undefined ? cause : describeHarm(harm);
-  return { certainty: 'suspected', ...lead.suspicion, cause: paragraph(lead.suspicion.cause ?? lead.text, observed) };
+  const { suspicion, text } = lead;
+  return {
+    certainty: 'suspected',
+    title: suspicion.title === undefined ? title : TEXTS.title({ title: suspicion.title }),
+    cause: paragraph(partsOf(suspicion.cause ?? text)[0]!, harm === undefined ? cause : describeHarm(harm)),
+    remedy: suspicion.remedy,
+  };
 }

@@ -1,5 +1,5 @@
 import { APART_MS, STALL_MS } from '../checks/durations.ts';
-import { absorb, certaintyOf, type Hypothesis, spanning } from '../checks/hypothesis.ts';
+import { absorb, certaintyOf, type Hypothesis, spanning, ifAllHarmless } from '../checks/hypothesis.ts';
 import { elementOf } from '../model/elements.ts';
 import { explains, isSymptom } from '../model/explains.ts';
 import { isLeaderless, withLeaderlessTime } from '../ordering/leaderlessTime.ts';
@@ -41,7 +41,7 @@ export function mergeSymptoms(
 const meritOf = (root: Hypothesis, symptom: Hypothesis, isCertain: boolean): number =>
   8 * Number(root.evidence.some(({ at }) => Math.abs(at - symptom.from) <= APART_MS) && isCertain) +
   4 * Number(isCertain) +
-  2 * Number(root.needsTransactions !== true) +
+  2 * Number(root.ifHarmless !== 'drop') +
   Number(root.from <= symptom.from + APART_MS);
 
 /** Whether the second hypothesis repeats the first, for another channel, another stage or from other evidence. */
@@ -86,6 +86,6 @@ function merged(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Hypo
     ...(root.harm === undefined &&
       harm !== undefined &&
       !saysMore && { harm, cause: paragraph(root.cause, describeHarm(harm)) }),
-    needsTransactions: root.needsTransactions === true && symptom.needsTransactions === true,
+    ifHarmless: ifAllHarmless([root, symptom]),
   };
 }

@@ -3,6 +3,7 @@ import { causeOf } from '../signals/causeOf.ts';
 import { endOf, MINUTE } from '../signals/time.ts';
 import { type AffectedTransaction, CERTAINTIES, EFFECTS, type RelatedTransaction } from './incident.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
+import { reachOf } from '../model/elements.ts';
 
 export interface Ties {
   readonly related: RelatedTransaction[];
@@ -41,7 +42,7 @@ export function tieTransactions(
   let near: Hypothesis[] = [];
   for (const transaction of transactions) {
     if ((waiting.at(-1)?.from ?? Infinity) <= transaction.at + REACH_MS) {
-      near = near.filter((hypothesis) => endOf(hypothesis) + (hypothesis.reachMs ?? REACH_MS) >= transaction.at);
+      near = near.filter((hypothesis) => endOf(hypothesis) + reachOf(hypothesis, REACH_MS) >= transaction.at);
     }
     while ((waiting.at(-1)?.from ?? Infinity) <= transaction.at + REACH_MS) {
       near.push(waiting.pop()!);

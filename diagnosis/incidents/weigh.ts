@@ -14,7 +14,7 @@ import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import { withoutConsequences } from './consequences.ts';
 import { needsOf } from '../model/dependencies.ts';
-import { elementOfHarm } from '../model/elements.ts';
+import { elementOfHarm, reachOf } from '../model/elements.ts';
 import { beganWith, dependenceOn, explains } from '../model/explains.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type ContainerHypothesis, isOfContainer, withContainer } from './containerEvidence.ts';
@@ -24,8 +24,7 @@ const TEXTS = defineTexts('incident.weigh', {
   rival: ['The evidence fits another explanation equally well: {title}.', '证据同样符合：{title}。'],
 });
 
-const supportOf = (hypothesis: Hypothesis): number =>
-  Number(certaintyOf(hypothesis) === 'established') - (hypothesis.against?.length ?? 0);
+const supportOf = (hypothesis: Hypothesis): number => Number(certaintyOf(hypothesis) === 'established');
 
 /** The best supported hypothesis. If another is supported equally well, the result is only suspected. */
 function bestOf(timeline: Timeline, rivals: readonly Hypothesis[]): Hypothesis | undefined {
@@ -58,7 +57,7 @@ function explanationOf(
   const near = hypotheses.filter(
     (one) =>
       one.kind !== 'blind_spot' &&
-      overlaps({ from: one.from - SLOT_MS, to: endOf(one) + (one.reachMs ?? 3 * SLOT_MS) }, harm),
+      overlaps({ from: one.from - SLOT_MS, to: endOf(one) + reachOf(one, 3 * SLOT_MS) }, harm),
   );
   const needs = needsOf(timeline, elementOfHarm(harm), harm.from);
   const shares = near.map((hypothesis) => {

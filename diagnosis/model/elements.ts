@@ -2,6 +2,7 @@ import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Harm } from '../harm/harm.ts';
 import type { IncidentKind } from '../incidents/kinds.ts';
 import type { Element, Part } from './dependencies.ts';
+import { CHANGE_REACH_MS } from '../signals/changes.ts';
 
 /** The kinds of faults that each part can have. */
 const KINDS: Partial<Record<Part, readonly IncidentKind[]>> = {
@@ -55,3 +56,7 @@ export function elementOf(hypothesis: Hypothesis): Element {
     ...element,
   };
 }
+
+/** How long after its end a fault may affect transactions. Nodes keep connections that a new configuration no longer allows. */
+export const reachOf = (hypothesis: Hypothesis, usualMs: number): number =>
+  PARTS.get(hypothesis.kind) === 'configuration' ? CHANGE_REACH_MS : usualMs;

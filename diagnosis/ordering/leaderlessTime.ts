@@ -2,13 +2,14 @@ import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { absorb, type Hypothesis } from '../checks/hypothesis.ts';
-import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from '../checks/ordering/noLeader.ts';
+import { absorb, type Hypothesis, ifAllHarmless } from '../checks/hypothesis.ts';
+import { NEVER_HAD_LEADER, type NoLeaderHypothesis } from './leaderlessPeriods.ts';
 import { CONSENTER_CUT, didLeaderKeepQuorum, orderedNothing } from './stalls.ts';
 import { gapAround } from './terms.ts';
 import { unansweredSubmissions } from '../outages/submissions.ts';
 import { NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
 import { between, durationValue, endOf, lastUntil, laterEnd, type Period, runsBy, timeValue } from '../signals/time.ts';
+import { stressing } from '../incidents/briefCause.ts';
 
 const TEXTS = defineTexts('incident.consequence', {
   noLeader: [
@@ -68,11 +69,11 @@ function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderH
 /** Adds the time without a leader to the incident that caused it. The incident lasts until the channel works again. */
 export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis, timeline: Timeline): Hypothesis {
   const merged = { ...absorb(cause, period), from: Math.min(cause.from, period.from) };
-  if (period.isLed || (cause.kind === 'orderer_removed' && period.needsTransactions === true)) {
+  if (period.isLed || (cause.kind === 'orderer_removed' && period.ifHarmless === 'drop')) {
     return merged;
   }
   const { channel, to, hasNeverHadOne, waitingSince } = period;
-  const isLasting = to === null && (period.needsTransactions !== true || hasNeverHadOne);
+  const isLasting = to === null && (period.ifHarmless !== 'drop' || hasNeverHadOne);
   const sentence = hasNeverHadOne
     ? NEVER_HAD_LEADER
     : isLasting
@@ -86,7 +87,7 @@ export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis
     ...(waitingSince !== undefined &&
       cause.kind !== 'quorum_lost' && { waitingSince: Math.min(waitingSince, cause.waitingSince ?? Infinity) }),
     ...(sentence !== null &&
-      cause.severity !== 'critical' && { cause: paragraph(cause.cause, sentence), severity: 'critical' }),
+      cause.severity !== 'critical' && { cause: stressing(cause.cause, sentence), severity: 'critical' }),
   };
 }
 
@@ -116,7 +117,7 @@ export function withFailingSubmissions(timeline: Timeline, hypotheses: readonly 
       to: last.to,
       openUntil: isFailing || last.to === null ? null : until,
       relapses: run.length - 1,
-      needsTransactions: !keptFailing && run.every((one) => one.needsTransactions === true),
+      ifHarmless: keptFailing ? null : ifAllHarmless(run),
       title: isFailing ? TEXTS.stillFailing({ channel: last.channel! }) : last.title,
       cause: paragraph(first.cause, keptFailing ? TEXTS.unanswered({ time: timeValue(endOf(first)) }) : null),
     });

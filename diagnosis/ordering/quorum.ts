@@ -10,6 +10,7 @@ import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
 import { APART_MS, IN_FLIGHT_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
 import { theOnly } from '../checks/faultOf.ts';
+import { stressing } from '../incidents/briefCause.ts';
 
 const TEXTS = defineTexts('incident.quorum', {
   title: ['Nothing can be ordered on {channel}: the quorum is lost', '通道 {channel} 无法排序：已失去法定人数'],
@@ -73,7 +74,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
           nodes: [],
           fit: fitOfStandstill(channel, period),
         });
-        const cause = paragraph(known.cause, (isAlone ? TEXTS.only : TEXTS.none)({ channel }));
+        const cause = stressing(known.cause, (isAlone ? TEXTS.only : TEXTS.none)({ channel }));
         // Call it critical only if the configuration is known, because otherwise there may be orderers that no log names.
         kept.set(only, consenters.isComplete ? { ...known, severity: 'critical', cause } : known);
         continue;

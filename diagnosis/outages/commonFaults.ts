@@ -1,7 +1,7 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { absorb, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import { absorb, type Hypothesis, nodeList, uniqueIds, ifAllHarmless } from '../checks/hypothesis.ts';
 import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
 import { whatFailed } from '../ordering/quorum.ts';
 import { isOnlyHeardOf } from './observedStates.ts';
@@ -107,8 +107,7 @@ function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hy
     severity: group.some(({ severity }) => severity === 'critical') ? 'critical' : 'error',
     channel: theOnly(group.map(({ channel }) => channel)),
     subject: group[0]!.nodes[0]!,
-    needsTransactions: group.every((one) => one.needsTransactions === true),
-    mayBePlanned: group.every((one) => one.mayBePlanned === true),
+    ifHarmless: ifAllHarmless(group),
     title: open.length === 1 ? open[0]!.title : (areDown ? TEXTS.wentDown : TEXTS.failed)({ nodes }),
     cause: paragraph(whatFailed(group), TEXTS.shared()),
     remedy: paragraph(TEXTS.lookAtShared({ nodes }), ...open.map(({ remedy }) => remedy)),
@@ -118,13 +117,22 @@ function commonFailure(timeline: Timeline, group: readonly NodeHypothesis[]): Hy
 /** Merges repeated outages of a peer whose log is not collected. Its restarts are unknown, and other nodes only lose contact repeatedly. */
 export function withRelapses(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
   const hasNoLog = (one: Hypothesis) =>
-    isOfNode(one) && one.area === 'peers' && !one.needsTransactions && timeline.node(one.outage.node).life.length === 0;
+    isOfNode(one) &&
+    one.area === 'peers' &&
+    one.ifHarmless !== 'drop' &&
+    timeline.node(one.outage.node).life.length === 0;
   const runs = runsBy(hypotheses.filter(hasNoLog), ['nodes', 'kind'], (a, b) => b.from - endOf(a) > NOTICE_MS);
   return [...hypotheses.filter((one) => !hasNoLog(one)), ...runs.map((run) => run.reduce(relapsed))];
 }
 
 function relapsed(first: Hypothesis, next: Hypothesis): Hypothesis {
   const { to, title, remedy } = next;
-  const mayBePlanned = first.mayBePlanned === true && next.mayBePlanned === true;
-  return { ...absorb(first, next), to, title, remedy, mayBePlanned, relapses: (first.relapses ?? 0) + 1 };
+  return {
+    ...absorb(first, next),
+    to,
+    title,
+    remedy,
+    ifHarmless: ifAllHarmless([first, next]),
+    relapses: (first.relapses ?? 0) + 1,
+  };
 }

@@ -1,4 +1,3 @@
-import { briefCause } from '../checks/briefCause.ts';
 import { OBSERVED_STATES } from './observedStates.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { BASES, caseOf, type Diagnosis } from './outageCase.ts';
@@ -6,6 +5,7 @@ import type { Outage } from './outages.ts';
 import { CAUSES } from './outageTexts.ts';
 import { REPORTED_FAULTS } from './reportedFaults.ts';
 import { timeValue } from '../signals/time.ts';
+import { paragraph } from '#trace/texts/templates.ts';
 
 const isContradicted = ({ against = [] }: Diagnosis): boolean => against.length > 0;
 
@@ -26,5 +26,5 @@ export function diagnose(timeline: Timeline, outage: Outage, wasLeader: boolean)
   const earlier = offered
     .filter((one) => one !== best && one.basis === 'own_reason')
     .map(({ title, reports }) => CAUSES.also({ what: title, time: timeValue(reports![0]!.at) }));
-  return earlier.length === 0 ? best : { ...best, cause: briefCause(best.cause, ...earlier) };
+  return earlier.length === 0 ? best : { ...best, cause: paragraph(best.cause, ...earlier) };
 }

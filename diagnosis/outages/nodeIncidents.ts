@@ -12,10 +12,14 @@ import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './outageCase.ts';
 import type { Outage } from './outages.ts';
 import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
-import type { Check } from '../checks/check.ts';
 import { seenAt, theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.proof', {
+  contradicted: [
+    'Read the evidence first, because some of it contradicts this cause.',
+    '请先阅读证据，其中有些与此原因相矛盾。',
+  ],
+  against: ['Evidence against it: {text}', '相反的证据：{text}'],
   started: ['{node} started', '{node} 已启动'],
   wrote: ['{node} wrote block {block}', '{node} 写入了区块 {block}'],
   committed: ['{node} committed block {block}', '{node} 提交了区块 {block}'],
@@ -44,15 +48,11 @@ const describerOf = memoised((timeline: Timeline) => memoised((outage: Outage) =
 /** Memoised, because several checks need the same incident. */
 export const nodeIncident = (timeline: Timeline, outage: Outage): NodeHypothesis => describerOf(timeline)(outage);
 
-/** Finds the nodes that did not work, each with the best supported reason. */
-export const nodeOutage: Check = ({ timeline, outages }) =>
-  outages.filter((one) => !one.isIsolated).map((one) => nodeIncident(timeline, one));
-
 function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   const { node, from, to, symptoms, isBrief } = outage;
   const isOrderer = timeline.names.kindOf(node) === 'orderer';
   const led = isOrderer ? ledChannels(timeline, outage) : [];
-  const diagnosis = diagnose(timeline, outage, led.length > 0);
+  const { against = [], ...diagnosis } = diagnose(timeline, outage, led.length > 0);
   const lagging = uniqueIds(outage.lags.map(({ channel }) => channel));
   const stopped = uniqueIds(channelStopsOf(outage.own).map(({ channel }) => channel));
   const joined = diagnosis.kind === 'channel_stopped' ? stopped : [...timeline.node(node).channels];
@@ -61,16 +61,20 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
   return {
     ...diagnosis,
     outage,
-    mayBePlanned: diagnosis.reports === undefined && mayBePlanned(timeline, outage),
+    ...(against.length > 0 && { wouldTell: TEXTS.contradicted() }),
     area: diagnosis.kind === 'certificate_expired' ? 'certificates' : isOrderer ? 'ordering' : 'peers',
     severity: 'error',
     channel: theOnly(channels),
     nodes: [node],
     from,
     to,
-    needsTransactions: isBrief,
+    ifHarmless: isBrief ? 'drop' : diagnosis.reports === undefined && mayBePlanned(timeline, outage) ? 'warn' : null,
     affectedNodes: outage.complaints.map(({ by }) => by),
-    evidence: [...symptoms.map(({ seen }) => seen), ...proofsOf(outage, isOrderer)],
+    evidence: [
+      ...symptoms.map(({ seen }) => seen),
+      ...proofsOf(outage, isOrderer),
+      ...against.map((one) => Object.assign({}, one, { text: TEXTS.against({ text: one.text }) })),
+    ],
     fit: isOrderer
       ? fitOfOrderer(outage, led, lastUntil(timeline.node(node).work, from)?.at)
       : (transaction) => fitOfPeer(outage, diagnosis.kind, transaction),

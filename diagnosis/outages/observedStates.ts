@@ -1,5 +1,4 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { briefCause } from '../checks/briefCause.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { explained, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
 import { exitAt } from '../signals/containers.ts';
@@ -196,7 +195,7 @@ function stuck(known: Case): Diagnosis | null {
       : lag === undefined
         ? TITLES.stuck({ node })
         : TITLES.behind({ node, blocks: missingOf(known, lag) }),
-    cause: cause === null ? paragraph(progress, why ?? HARM.unknown()) : briefCause(why, progress),
+    cause: cause === null ? paragraph(progress, why ?? HARM.unknown()) : paragraph(why, progress),
     remedy: cause?.remedy ?? (isAlive || reason !== undefined ? REMEDIES.catchUp : REMEDIES.reach)({ node }),
   };
 }

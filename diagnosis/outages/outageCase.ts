@@ -4,7 +4,7 @@ import { causeOf } from '../signals/causeOf.ts';
 import type { Report } from '../signals/reports.ts';
 import { runsOf, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import type { Hypothesis, Seen } from '../checks/hypothesis.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, TITLES } from './outageTexts.ts';
 import { IN_FLIGHT_MS } from '../checks/durations.ts';
@@ -13,7 +13,9 @@ import { IN_FLIGHT_MS } from '../checks/durations.ts';
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
 
 /** One possible explanation of an outage. */
-export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses' | 'against'> {
+export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses'> {
+  /** Evidence that contradicts the diagnosis. */
+  readonly against?: readonly Seen[];
   readonly basis: (typeof BASES)[number];
   /** The node's own reports that support this diagnosis. */
   readonly reports?: readonly Report[];

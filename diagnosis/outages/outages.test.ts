@@ -259,7 +259,7 @@ test('suspects an outage if all followed logs stop as their organisation drops o
     {
       kind: 'node_down',
       nodes: [P01.id, P11.id],
-      cause: expect.stringContaining('suspected, not confirmed') as string,
+      title: expect.stringMatching(/^Suspected: /) as string,
     },
     { kind: 'blind_spot', nodes: [P02.id] },
     { kind: 'blind_spot' },

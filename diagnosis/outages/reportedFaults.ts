@@ -1,5 +1,4 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { briefCause } from '../checks/briefCause.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import { explained, seenIn } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
@@ -53,7 +52,7 @@ function expiredCertificate(known: Case): Diagnosis | null {
     cause && {
       ...found.common,
       title: TITLES.expired({ node }),
-      cause: briefCause(cause.cause, CAUSES.notStarting({ node })),
+      cause: paragraph(cause.cause, CAUSES.notStarting({ node })),
       remedy: cause.remedy,
     }
   );
@@ -70,7 +69,7 @@ function lostDatabase(known: Case): Diagnosis | null {
   return {
     ...found.common,
     title: (found.isPresent ? TITLES.database : TITLES.hadNoDatabase)({ node }),
-    cause: briefCause(
+    cause: paragraph(
       explained(cause, found.report),
       crash === undefined ? null : CAUSES.thenCrashed({ time: timeValue(crash.at) }),
     ),
@@ -88,7 +87,7 @@ function crashed(known: Case): Diagnosis | null {
   const original = reasonOf(first);
   // A fault with its own kind of incident is diagnosed separately.
   const isOther = original !== null && original.id !== cause?.id && (original.incident ?? 'node_').startsWith('node_');
-  const reason = briefCause(
+  const reason = paragraph(
     explained(cause, last),
     isOther ? CAUSES.also({ what: original.title, time: timeValue(first.at) }) : null,
   );
@@ -100,12 +99,12 @@ function crashed(known: Case): Diagnosis | null {
   const isStartError = last.kind === 'start_failed' || cause?.incident === 'node_not_starting';
   if (isStartError || (isAtStart && (cause?.incident ?? null) === null)) {
     const title = (isOpen ? TITLES.notStarting : TITLES.didNotStart)({ node });
-    return { ...common, kind: 'node_not_starting', title, cause: briefCause(reason, CAUSES.notStarting({ node })) };
+    return { ...common, kind: 'node_not_starting', title, cause: paragraph(reason, CAUSES.notStarting({ node })) };
   }
   const now = afterwards(known, last.at) ?? (isOpen ? CAUSES.isDown() : null);
   const count = crashes.length;
   const title = count === 1 ? TITLES.crashed({ node: subject }) : TITLES.crashing({ node: subject, count });
-  return { ...common, kind: count === 1 ? 'node_down' : 'node_crashing', title, cause: briefCause(reason, now) };
+  return { ...common, kind: count === 1 ? 'node_down' : 'node_crashing', title, cause: paragraph(reason, now) };
 }
 
 function stoppedChannel(known: Case): Diagnosis | null {
@@ -124,7 +123,7 @@ function stoppedChannel(known: Case): Diagnosis | null {
     basis: 'own_failure',
     reports: stops,
     title: (isOpen ? TITLES.channelStopped : TITLES.channelHadStopped)(values),
-    cause: briefCause(
+    cause: paragraph(
       explained(cause, last),
       (isNotLoaded ? CAUSES.notLoaded : CAUSES.channelStopped)(values),
       afterwards(known, last.at + BRIEF_MS),

@@ -4,6 +4,7 @@ import { isBlindSpot } from '../incidents/blindness.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { lengthOf, outside, type Period, within } from './period.ts';
 import type { Availability, UNSEEN_REASONS } from './periodReport.ts';
+import { paragraph } from '#trace/texts/templates.ts';
 
 /** A longer time without a logged transaction counts as not observed, because an idle network and a lost log leave the same records. */
 export const MAX_PAUSE_MS = 5 * MINUTE_MS;
@@ -33,13 +34,16 @@ const spanOf = ({ from, to }: Incident, until: number): Period => ({
 
 /** The time for which an incident stopped ordering, if it did. */
 export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
-  const { kind, severity, relapses, cause } = incident;
+  const { kind, severity, relapses, cause, evidence } = incident;
   if (kind === 'ledgers_diverge' || (severity !== 'critical' && kind !== 'network_stopped')) {
     return [];
   }
   const { from, to } = spanOf(incident, diagnosedUntil);
   // Prefer the duration in the cause text, because a replaced leader may stay down for days. That text covers only the first halt.
-  const stated = relapses === 0 && kind !== 'quorum_lost' ? standstillMs(cause) : null;
+  const stated =
+    relapses === 0 && kind !== 'quorum_lost'
+      ? (standstillMs(cause) ?? standstillMs(paragraph(...evidence.map(({ text }) => text))))
+      : null;
   return [{ from, to: stated === null ? to : Math.min(to, from + stated) }];
 }
 

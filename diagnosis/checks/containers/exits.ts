@@ -50,7 +50,7 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
     ),
     remedy: REMEDIES[event === 'out_of_memory' ? 'memory' : event === 'evicted' ? event : 'log'](),
     evidence: exits.map((exit) => seenOf(exit, exitText(exit))),
-    needsTransactions: !isFault,
+    ifHarmless: isFault ? null : 'drop',
     proves: !isFault ? 'nothing' : event === 'exited' ? 'failure' : 'reason',
     // A chaincode's exit counts for a limited time, because an old version never starts again.
     periods: exits.map((exit) => ({
@@ -76,6 +76,6 @@ export const tearDown: Check = ({ timeline }) =>
       cause: TEXTS.together({ nodes: nodeList(nodes), time: timeValue(from) }),
       remedy: REMEDIES.start(),
       evidence: exits.map((exit) => seenOf(exit, exitText(exit))),
-      needsTransactions: to !== null && to - from < RECREATION_MS,
+      ifHarmless: to !== null && to - from < RECREATION_MS ? 'drop' : null,
     });
   });

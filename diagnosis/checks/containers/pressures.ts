@@ -79,7 +79,7 @@ export const nearLimit: Check = ({ timeline }) =>
       cause: TEXTS.since({ what: title, time }),
       remedy: isDisk ? REMEDIES.disk() : REMEDIES.memory(),
       evidence: [seenOf(pressure, title)],
-      needsTransactions: !isDisk && (to ?? timeline.at) - from < LASTING_MS,
+      ifHarmless: !isDisk && (to ?? timeline.at) - from < LASTING_MS ? 'drop' : null,
       proves: 'nothing',
       periods: [{ from: (to ?? timeline.at) - MINUTE, to }],
     });

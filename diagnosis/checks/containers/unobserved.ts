@@ -41,7 +41,7 @@ export const unobservedNodes: Check = ({ timeline }) =>
         cause: TEXTS.cause({ time: timeValue(from) }),
         remedy: TEXTS.remedy(),
         evidence: periods.map((one) => seenOf(one, TEXTS.seen({ node: { node: one.node } }))),
-        needsTransactions: to !== null && to - from < NOTICE_MS,
+        ifHarmless: to !== null && to - from < NOTICE_MS ? 'drop' : null,
       });
     },
   );

@@ -126,8 +126,8 @@ describe('a report without signatures', () => {
       (await new VisibleIncidents(store, store, visibility).report()).incidents.flatMap(({ cause, evidence }) =>
         [cause, ...evidence.map(({ text }) => text)].map((text) => render(text).en.includes('alice')),
       );
-    expect(await seenBy({ organizations: [consenter(2).msp], channels: [CHANNEL] })).toEqual([true, true]);
-    expect(await seenBy({ organizations: ['Org1MSP'], channels: null })).toEqual([false, false]);
+    expect(await seenBy({ organizations: [consenter(2).msp], channels: [CHANNEL] })).toEqual([true, true, false]);
+    expect(await seenBy({ organizations: ['Org1MSP'], channels: null })).toEqual([false, false, false]);
     expect(await seenBy({ organizations: null, channels: ['other'] })).toEqual([]);
     await store.close();
   });

@@ -130,7 +130,7 @@ function incidentOf({ timeline, outages, transactions }: Signals, links: readonl
     affectedNodes: all,
     from,
     to: starved.map(({ to }) => to ?? (links.every(isLogged) ? null : healed)).reduce(laterEnd, healed),
-    needsTransactions: !isFelt && links.every((one) => isLogged(one) && one.failedUntil - from < SETTLING_MS),
+    ifHarmless: !isFelt && links.every((one) => isLogged(one) && one.failedUntil - from < SETTLING_MS) ? 'drop' : null,
     evidence: reportsIn(links).map(seenIn),
     fit: (transaction) => bestFit(fits.map((fit) => fit(transaction))),
     ...explainLinks(timeline, links, starved),

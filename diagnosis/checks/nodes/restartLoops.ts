@@ -1,4 +1,4 @@
-import { defineTexts } from '#trace/texts/templates.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { containersOf } from '../../signals/containers.ts';
 import {
   between,
@@ -12,7 +12,6 @@ import {
   timeValue,
 } from '../../signals/time.ts';
 import type { Moment, NodeHistory, Timeline } from '../../signals/timeline.ts';
-import { briefCause } from '../briefCause.ts';
 import type { Check, Signals } from '../check.ts';
 import { BRIEF_MS, STALL_MS } from '../durations.ts';
 import type { Hypothesis } from '../hypothesis.ts';
@@ -84,7 +83,7 @@ function loopOf(
     to,
     relapses: events.length - 1,
     title: (to === null ? TEXTS.title : TEXTS.ended)(values),
-    cause: briefCause(
+    cause: paragraph(
       reported?.cause ?? null,
       TEXTS.cause({ ...values, first: timeValue(first), last: timeValue(last), every: durationValue(everyMs) }),
       reported ? null : stops.length >= events.length ? TEXTS.signalled() : (parts.at(-1)?.cause ?? null),

@@ -5,7 +5,7 @@ import { NOTICE_MS, STALL_MS } from '../durations.ts';
 import { type Hypothesis, nodeList, type Seen, uniqueIds } from '../hypothesis.ts';
 import { repetitionsOf } from '../repetitions.ts';
 import { consentersOf } from '../../ordering/consenters.ts';
-import { lostOrderers, noLeader } from './noLeader.ts';
+import { lostOrderers, leaderlessPeriods } from '../../ordering/leaderlessPeriods.ts';
 import { fitOfStandstill } from '../../ordering/orderingFit.ts';
 import { termsOf } from '../../ordering/terms.ts';
 import { seenAt } from '../faultOf.ts';
@@ -81,7 +81,7 @@ function electionsOf(signals: Signals, channel: string): Election[] {
     lostOrderers(timeline, at - NOTICE_MS, at + STALL_MS).some(({ other }) => other === (orderer ?? other));
   if (!timeline.views.some((view) => view.channel === channel)) {
     // Without orderers' logs, count the moments without a leader, which is how peers see each election.
-    return noLeader(signals)
+    return leaderlessPeriods(signals)
       .filter((one) => one.channel === channel && !hasExited(one.from))
       .map(({ from, evidence }) => ({ at: from, former: null, seen: evidence[0]! }));
   }

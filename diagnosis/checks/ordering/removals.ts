@@ -1,6 +1,6 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
-import { MINUTE, SECOND, timeValue } from '../../signals/time.ts';
+import { SECOND, timeValue } from '../../signals/time.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { consentersOf, type Removal } from '../../ordering/consenters.ts';
 import { didOrderingFail, fitOfStandstill, submittedAt } from '../../ordering/orderingFit.ts';
@@ -8,6 +8,7 @@ import type { Check, Signals } from '../check.ts';
 import { IN_FLIGHT_MS, STOPPING_MS } from '../durations.ts';
 import { ledChannels } from '../../outages/nodeIncidents.ts';
 import { seenAt } from '../faultOf.ts';
+import { CHANGE_REACH_MS } from '../../signals/changes.ts';
 
 const TEXTS = defineTexts('incident.removal', {
   title: ['{node} was removed from the consenters of {channel}', '{node} 已从通道 {channel} 的共识节点中移除'],
@@ -31,9 +32,6 @@ const TEXTS = defineTexts('incident.removal', {
   ],
 });
 
-/** A removal can affect transactions for this long, because gateways keep their connections to a removed orderer. */
-const REACH_MS = 60 * MINUTE;
-
 /** Finds orderers that a configuration update removed from the consenters. */
 export const removedOrderer: Check = (signals) =>
   signals.timeline.channels.flatMap((channel) =>
@@ -50,7 +48,7 @@ function removalIncident({ timeline, transactions }: Signals, channel: string, r
     (one.summary.state === 'rejected' || didOrderingFail(one)) &&
     one.orderers.at(-1) === orderer &&
     submittedAt(one) > at - IN_FLIGHT_MS &&
-    submittedAt(one) < at + REACH_MS;
+    submittedAt(one) < at + CHANGE_REACH_MS;
   const rejected = transactions.filter((one) => one.summary.state === 'rejected' && isSentThere(one));
   const peers = uniqueIds(rejected.map(({ gateway }) => gateway));
   return {
@@ -69,7 +67,6 @@ function removalIncident({ timeline, transactions }: Signals, channel: string, r
       peers.length === 0 ? null : TEXTS.stillCalled({ peers: nodeList(peers), time: timeValue(rejected.at(-1)!.at) }),
     ),
     remedy: TEXTS.remedy({ node }),
-    reachMs: REACH_MS,
     evidence: [...(block === null ? [] : [seenAt(at, null, what)]), ...reports.map(seenIn)],
     fit: (transaction) => (isSentThere(transaction) ? 'by_node' : wasLeader ? takeOver(transaction) : null),
   };

@@ -181,9 +181,11 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
       addresses.size > 1 && peers.length > 1 ? TEXTS.ownAddresses() : null,
     ),
     // Errors just after a peer's start count only if they affect a transaction, because its chaincode service often starts later.
-    needsTransactions:
+    ifHarmless:
       to !== null &&
-      timeline.node(errors[0]!.report.node).starts.some(({ at }) => at <= from && errors.at(-1)!.at - at < IN_A_ROW_MS),
+      timeline.node(errors[0]!.report.node).starts.some(({ at }) => at <= from && errors.at(-1)!.at - at < IN_A_ROW_MS)
+        ? 'drop'
+        : null,
     fitOfOthers: ({ summary, submittedAfter, errors: own }) => {
       // A plain timeout also fits, because the gateway gives up before the peer does and logs nothing else.
       const hasTimedOut =

@@ -2,7 +2,6 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { between, firstAfter, isWithin, MINUTE, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import { briefParts } from '../briefCause.ts';
 import { explained, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
 import {
   CLIENT_QUIET_MS,
@@ -101,9 +100,6 @@ export function namedCause(
   const channels = named.length === 0 ? timeline.channels : named;
   const own = new Set(errors.map(({ transaction }) => transaction));
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
-  const parts = [explained(cause, report), ...details.filter((one) => one !== null)];
-  const stated = briefParts(...parts);
-  const further = parts.slice(stated.length).map((text) => Object.assign(seenIn(report), { text }));
   return {
     kind,
     area: reporters.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
@@ -115,10 +111,10 @@ export function namedCause(
     from,
     to,
     title: cause?.title ?? TEXTS.title(values),
-    cause: paragraph(...stated),
+    cause: paragraph(explained(cause, report), ...details),
     ...(kind === 'repeated_error' && cause?.isAmbiguous === true && { wouldTell: TEXTS.ambiguous() }),
     remedy: cause?.remedy ?? TEXTS.remedy(values),
-    evidence: [...evidence, ...further, ...errors.map((one) => seenIn(one.report))],
+    evidence: [...evidence, ...errors.map((one) => seenIn(one.report))],
     fit: (transaction) => {
       if (own.has(transaction)) {
         return 'by_cause';

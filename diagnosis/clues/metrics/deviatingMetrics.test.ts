@@ -58,7 +58,7 @@ test('names and suspects a slow component, with the series of its siblings', asy
     series: [{ node: 'A/p0' }, { node: 'B/p1' }],
   });
   expect(answer?.series?.[0]?.points).toHaveLength(22);
-  expect(english(answer!.suspicion!.title)).toBe('On A/p0, the response time of CouchDB rose');
+  expect(english(answer!.suspicion!.title!)).toBe('On A/p0, the response time of CouchDB rose');
 });
 
 test('names a metric that deviates on several nodes once, at the node with the greatest change', async () => {
@@ -68,7 +68,7 @@ test('names a metric that deviates on several nodes once, at the node with the g
   expect(found).toMatchObject([
     { node: 'A/p1', score: 0.66, words: expect.stringContaining('also deviated on another') },
   ]);
-  expect(english(found[0]!.suspicion!.title)).toContain('fell');
+  expect(english(found[0]!.suspicion!.title!)).toContain('fell');
 });
 
 const SLOW_CALLS = { transactions: [{ summary: { durationUs: 10e6 } }] } as unknown as Scene;

@@ -1,0 +1,32 @@
+import { english } from '#trace/texts/render.ts';
+import { paragraph } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { valuesIn } from '#trace/texts/mapValues.ts';
+
+const MAX_SENTENCES = 3;
+
+const sentencesIn = (texts: readonly Text[]): number =>
+  english(paragraph(...texts))
+    .replace(/“[^”]*”/g, '')
+    .split('. ').length;
+
+/** The texts of which a paragraph consists. */
+export function partsOf(text: Text): Text[] {
+  const { sentences: value } = text.values;
+  return typeof value === 'object' && 'sentences' in value ? value.sentences.flatMap(partsOf) : [text];
+}
+
+/** Adds an important sentence to a cause. It comes before the details, for which there may be no room. */
+export const stressing = (cause: Text, sentence: Text): Text => paragraph(...partsOf(cause).toSpliced(1, 0, sentence));
+
+/** Splits a cause into a statement of at most three sentences, and the details that do not fit. Nothing is said twice. */
+export function briefCause(whole: Text): { readonly cause: Text; readonly details: readonly Text[] } {
+  const parts = [...new Map(partsOf(whole).map((part) => [english(part), part])).values()];
+  const stated = parts.filter((_, index) => index === 0 || sentencesIn(parts.slice(0, index + 1)) <= MAX_SENTENCES);
+  // The evidence has each quote already, together with the source that decides who may see it.
+  const isQuoting = (part: Text) => valuesIn(part).some((value) => typeof value === 'object' && 'quote' in value);
+  return {
+    cause: stated.length === 1 ? stated[0]! : paragraph(...stated),
+    details: parts.slice(stated.length).filter((part) => !isQuoting(part)),
+  };
+}

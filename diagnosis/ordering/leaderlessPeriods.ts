@@ -1,0 +1,254 @@
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { type Hypothesis, nodeList, type Seen, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import type { Report } from '../signals/reports.ts';
+import { between, isWithin, lastUntil, SECOND, timeValue } from '../signals/time.ts';
+import type { Timeline } from '../signals/timeline.ts';
+import { isRequestTimeout } from '../outages/symptoms.ts';
+import { consentersOf, quorumOf, toleratedFaults } from './consenters.ts';
+import { fitOfStandstill } from './orderingFit.ts';
+import { IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
+import { seenAt, theOnly } from '../checks/faultOf.ts';
+import type { Signals } from '../checks/check.ts';
+import { isOfLostProcess } from '../signals/failures.ts';
+
+const TEXTS = defineTexts('incident.noLeader', {
+  title: ['Nothing can be ordered on {channel}: there is no leader', '通道 {channel} 无法排序：没有领导者'],
+  ended: ['The ordering service of {channel} had no leader', '通道 {channel} 的排序服务曾没有领导者'],
+  reported: [
+    'According to {nodes}, the ordering service had no leader, starting at {time}.',
+    '据 {nodes} 报告，排序服务自 {time} 起没有领导者。',
+  ],
+  never: ['The channel has never had a leader, so nothing can be ordered.', '该通道从未有过领导者，因此无法排序。'],
+  unknownWhy: [
+    'FTL found no reason, but may lack the logs of some orderers.',
+    'FTL 未找到原因，但可能缺少部分排序节点的日志。',
+  ],
+  noneFailed: ['FTL found no orderer failure in the orderers’ logs.', 'FTL 未在排序节点的日志中发现故障。'],
+  brokeBefore: [
+    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits.',
+    '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。',
+  ],
+  remedy: [
+    'Check that a quorum of the orderers works, and that they can reach each other at the addresses in the channel’s configuration.',
+    '检查是否有达到法定人数的排序节点正常工作，并且它们能通过通道配置中的地址相互访问。',
+  ],
+  stalled: [
+    'Leader {leader} does not order transactions on {channel}',
+    '领导者 {leader} 未对通道 {channel} 的交易排序',
+  ],
+  hadStalled: [
+    'Leader {leader} did not order transactions on {channel}',
+    '领导者 {leader} 曾未对通道 {channel} 的交易排序',
+  ],
+  complained: [
+    '{nodes} complained at {time} that the leader {leader} had not ordered a transaction in time. No log shows that it was down.',
+    '{nodes} 于 {time} 投诉领导者 {leader} 未及时对交易排序。没有日志表明它已宕机。',
+  ],
+  askLeader: [
+    'The other orderers replace such a leader automatically. Read the log of {leader} for this period, and check its load and its connections to the others.',
+    '其他排序节点会自行更换这样的领导者。请查看 {leader} 在此期间的日志，并检查其负载以及与其他排序节点的连接。',
+  ],
+  elected: ['{node} saw {leader} become the leader', '{node} 看到 {leader} 成为领导者'],
+});
+
+export interface NoLeaderHypothesis extends Hypothesis {
+  readonly channel: string;
+  readonly hasNeverHadOne: boolean;
+  /** A quorum had a leader, and only the reporting orderers did not know it. */
+  readonly isLed: boolean;
+}
+
+export const NEVER_HAD_LEADER = TEXTS.never();
+
+/** An orderer without a leader refuses to deliver blocks, so the logs of peers show it too. */
+const isSign = ({ kind, says, isEnd }: Report): boolean =>
+  !isEnd &&
+  (kind === 'no_leader' ||
+    (kind === 'delivery_refused' && says.has('service_unavailable')) ||
+    says.has('consenter_error'));
+
+/** Finds the periods in which a channel had no leader. Most of them are consequences of other incidents. */
+export function leaderlessPeriods(signals: Signals): NoLeaderHypothesis[] {
+  const { timeline } = signals;
+  return timeline.channels.flatMap((channel) => {
+    const signs = timeline.reports.filter(
+      (report) =>
+        report.channel === channel && isSign(report) && !consentersOf(timeline, channel).isOnKafkaAt(report.at),
+    );
+    const hypotheses: NoLeaderHypothesis[] = [];
+    for (let index = 0; index < signs.length; ) {
+      const own = [signs[index++]!];
+      let end = endOfSigns(timeline, channel, own);
+      for (; index < signs.length && signs[index]!.at <= (end?.holdsAt ?? Infinity); index++) {
+        own.push(signs[index]!);
+        end = endOfSigns(timeline, channel, own);
+      }
+      hypotheses.push(periodOf(signals, channel, own, end));
+    }
+    return hypotheses;
+  });
+}
+
+interface End {
+  readonly at: number;
+  readonly holdsAt: number;
+  readonly seen: readonly Seen[];
+}
+
+function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[]): End | null {
+  const end = endAfter(timeline, channel, signs.at(-1)!.at);
+  const at = leaderHeardAgain(timeline, channel, signs);
+  return at < (end?.at ?? Infinity) ? { at, holdsAt: at, seen: [] } : end;
+}
+
+/**
+ * When FTL's BFT followers heard from the same leader again, or infinity. An idle channel has no election and no block that would show
+ * this.
+ */
+function leaderHeardAgain({ reports, views }: Timeline, channel: string, signs: readonly Report[]): number {
+  if (!signs.every(({ source, says }) => source === 'node' && says.has('heartbeat_timeout'))) {
+    return Infinity;
+  }
+  const endOf = (sign: Report): number =>
+    between(reports, sign.at, Infinity).find(
+      (one) => one.isEnd && one.kind === 'no_leader' && one.node === sign.node && one.channel === channel,
+    )?.at ?? Infinity;
+  const at = Math.max(...new Map(signs.map((sign) => [sign.node, sign])).values().map(endOf));
+  return between(views, signs[0]!.at, at + SECOND).some((view) => view.channel === channel) ? Infinity : at;
+}
+
+/** The period ends with the next block. On an idle channel, a lasting election ends it, because an election needs a quorum. */
+function endAfter(timeline: Timeline, channel: string, after: number): End | null {
+  const block = timeline.blockAfter(channel, after);
+  const view = timeline.views.find(({ at, channel: own, leader }) => own === channel && leader !== null && at >= after);
+  if (view?.leader === null || view === undefined) {
+    return block === null ? null : { at: block, holdsAt: block, seen: [] };
+  }
+  const { at, orderer, leader, record } = view;
+  const seen = [seenAt(at, orderer, TEXTS.elected({ node: { node: orderer }, leader: { node: leader } }), record)];
+  if (block !== null && block <= at + STALL_MS) {
+    return { at: block, holdsAt: block, seen: at <= block ? seen : [] };
+  }
+  return at + STALL_MS <= timeline.at ? { at, holdsAt: at + STALL_MS, seen } : null;
+}
+
+function periodOf(signals: Signals, channel: string, signs: readonly Report[], end: End | null): NoLeaderHypothesis {
+  const { timeline } = signals;
+  const from = signs[0]!.at;
+  const until = end?.seen[0]?.at ?? end?.at ?? timeline.at;
+  const views = timeline.views.filter((view) => view.channel === channel);
+  const latest = new Map(views.filter(({ at }) => at <= until - SECOND).map((view) => [view.orderer, view.leader]));
+  const consenters = consentersOf(timeline, channel);
+  const reporters = uniqueIds(signs.map(({ node }) => node));
+  // One orderer that has lost contact with the others does not mean that the channel has no leader.
+  const led = [...latest].filter(([orderer, leader]) => leader !== null && !reporters.includes(orderer));
+  const isLed = led.length >= quorumOf(consenters.at(from).length, consenters.isBft);
+  // The first election belongs to the start, because Raft's first term has no leader.
+  const isFirstElection = signs.some(({ says }) => says.has('first_election'));
+  const isAtStart =
+    isFirstElection ||
+    signs.every(({ node, at }) => at - (lastUntil(timeline.node(node).starts, at)?.at ?? -Infinity) < STARTUP_MS);
+  const isElected = views.some(({ at, leader }) => leader !== null && at >= signs.at(-1)!.at);
+  // Peers do not log when an orderer has a leader again, so only their repeated reports show that the orderer still had none.
+  const lasted = (isElected || signs.some(({ kind }) => kind === 'no_leader') ? until : signs.at(-1)!.at) - from;
+  const isOpen = end === null;
+  const hasAllLogs = consenters.isComplete && consenters.at(from).every((id) => timeline.node(id).life.length > 0);
+  const hasNeverHadOne =
+    isFirstElection &&
+    !views.some(({ leader }) => leader !== null) &&
+    timeline.blocks(channel).every(({ number }) => number === 0);
+  // If only one orderer lacked a leader, the fault may be its own.
+  const orderers = uniqueIds(
+    signs.map(({ kind, node, other }) => (kind === 'delivery_refused' ? (other ?? node) : node)),
+  );
+  return {
+    kind: 'no_leader',
+    area: 'ordering',
+    severity: 'critical',
+    channel,
+    nodes: [],
+    affectedNodes: reporters,
+    from,
+    to: end?.at ?? null,
+    hasNeverHadOne,
+    isLed,
+    ...(orderers.length === 1 && { element: { nodes: orderers } }),
+    ifHarmless:
+      isLed ||
+      (isOpen && isElected) ||
+      lasted < (isAtStart && isElected ? STARTUP_MS : isAtStart ? SETTLING_MS : STALL_MS)
+        ? 'drop'
+        : null,
+    title: (isOpen ? TEXTS.title : TEXTS.ended)({ channel }),
+    cause: paragraph(
+      hasNeverHadOne ? TEXTS.never() : TEXTS.reported({ nodes: nodeList(reporters), time: timeValue(from) }),
+      breakBefore(timeline, from) ?? (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)(),
+    ),
+    remedy: TEXTS.remedy(),
+    ...stalledLeader(signals, channel, signs, isOpen),
+    evidence: [...signs.map(seenIn), ...(end?.seen ?? [])],
+    fit: fitOfStandstill(channel, { from, to: end?.at ?? null }),
+  };
+}
+
+/** The reports that the connection to an orderer broke, unless the orderer's own log shows that its process kept running. */
+export const lostOrderers = (timeline: Timeline, from: number, to: number): Report[] =>
+  between(timeline.reports, from, to).filter(
+    ({ at, other, isEnd, failure }) =>
+      !isEnd &&
+      isOfLostProcess(failure) &&
+      other !== null &&
+      timeline.names.kindOf(other) === 'orderer' &&
+      !timeline.ranThrough(other, at - SECOND, at + SECOND),
+  );
+
+/** When a leader is killed, peers may see nothing more than one broken stream. */
+function breakBefore(timeline: Timeline, at: number): Text | null {
+  const lost = lostOrderers(timeline, at - STALL_MS, at);
+  const id = theOnly(lost.map(({ other }) => other));
+  return id === null
+    ? null
+    : TEXTS.brokeBefore({ node: { node: lost[0]!.node }, orderer: { node: id }, time: timeValue(lost[0]!.at) });
+}
+
+/** The complaints of FTL's BFT orderers about requests that led to a view change at this time. */
+const recordedComplaints = ({ complaints }: Timeline, channel: string, changedAt: number) =>
+  between(complaints, changedAt - IN_FLIGHT_MS, changedAt + IN_FLIGHT_MS).filter(
+    (one) => one.reason === 'request' && one.channel === channel,
+  );
+
+/** Finds a BFT leader that is running but, according to its followers, does not order their requests. */
+function stalledLeader(
+  { timeline, outages }: Signals,
+  channel: string,
+  signs: readonly Report[],
+  isOpen: boolean,
+): Partial<Omit<Hypothesis, 'channel'>> {
+  const logged = signs
+    .filter(isRequestTimeout)
+    .flatMap(({ at, node, leaderSeat }) =>
+      leaderSeat === null ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, leaderSeat) },
+    );
+  const complaints = logged.length > 0 ? logged : recordedComplaints(timeline, channel, signs[0]!.at);
+  // Do not blame the leader if the quorum is lost. BFT tolerates at least one fault, however few of its orderers the logs name.
+  const { at: from } = signs[0]!;
+  const away = outages.filter((one) => timeline.names.kindOf(one.node) === 'orderer' && isWithin(from, one));
+  const tolerated = Math.max(1, toleratedFaults(consentersOf(timeline, channel).at(from).length));
+  if (complaints[0] === undefined || away.length > tolerated) {
+    return {};
+  }
+  const leader = { node: complaints[0].leader };
+  const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
+  return {
+    // Blame the leader only for complaints in Go's logs. FTL's orderers report their evidence against a leader in a separate record.
+    ...(logged.length > 0 && { nodes: [leader.node], ifHarmless: null }),
+    waitingSince: signs.reduce(
+      (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),
+      Infinity,
+    ),
+    title: (isOpen ? TEXTS.stalled : TEXTS.hadStalled)({ leader, channel }),
+    cause: TEXTS.complained({ nodes, leader, time: timeValue(complaints[0].at) }),
+    remedy: TEXTS.askLeader({ leader }),
+  };
+}
