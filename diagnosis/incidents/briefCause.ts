@@ -16,8 +16,11 @@ export function partsOf(text: Text): Text[] {
   return typeof value === 'object' && 'sentences' in value ? value.sentences.flatMap(partsOf) : [text];
 }
 
-/** Adds an important sentence to a cause. It comes before the details, for which there may be no room. */
-export const stressing = (cause: Text, sentence: Text): Text => paragraph(...partsOf(cause).toSpliced(1, 0, sentence));
+/** Adds an important sentence to a cause. If room is short, it comes before the details. */
+export function stressing(cause: Text, sentence: Text): Text {
+  const parts = partsOf(cause);
+  return paragraph(...parts.toSpliced(sentencesIn([cause]) < MAX_SENTENCES ? parts.length : 1, 0, sentence));
+}
 
 /** Splits a cause into a statement of at most three sentences, and the details that do not fit. Nothing is said twice. */
 export function briefCause(whole: Text): { readonly cause: Text; readonly details: readonly Text[] } {

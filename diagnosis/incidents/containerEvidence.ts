@@ -7,7 +7,6 @@ import { dependenceOn, isSymptom } from '../model/explains.ts';
 import { type ContainerSignal, mayRun } from '../signals/containers.ts';
 import { laterEnd, overlaps, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { stressing } from './briefCause.ts';
 
 /** What Docker or Kubernetes saw of an element. The logs may show the same fault from inside. */
 export interface ContainerHypothesis extends Hypothesis {
@@ -70,7 +69,7 @@ function mentioning(incident: Hypothesis, { proves, cause, remedy, evidence }: C
   );
   return {
     ...incident,
-    cause: proves === 'nothing' && isKnown ? incident.cause : stressing(incident.cause, cause),
+    cause: proves === 'nothing' && isKnown ? incident.cause : paragraph(cause, incident.cause),
     evidence: [...incident.evidence, ...evidence],
     ...(proves !== 'nothing' && { ifHarmless: null }),
     ...(proves === 'reason' && { remedy: paragraph(remedy, incident.remedy) }),

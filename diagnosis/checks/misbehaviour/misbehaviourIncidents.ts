@@ -169,8 +169,8 @@ function provedIncident(
     title: TITLES.proved(values),
     cause: paragraph(
       CAUSES.proved(values),
-      proofs.length > 1 ? CAUSES.again({ count: proofs.length }) : null,
       isOwnOrderer(timeline, culprit) ? null : CAUSES.misled(),
+      proofs.length > 1 ? CAUSES.again({ count: proofs.length }) : null,
     ),
     remedy: REMEDIES.proved(values),
     accusation: {

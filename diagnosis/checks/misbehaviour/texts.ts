@@ -30,7 +30,7 @@ export const TITLES = defineTexts('incident.misbehaviour.title', {
 
 export const CAUSES = defineTexts('incident.misbehaviour.cause', {
   proved: [
-    'The key of {suspect} (consenter {consenter}) signed two different blocks with number {number} in view {view}. The protocol forbids that. FTL has verified both signatures against the certificate in the channel’s configuration, so this does not depend on anybody’s report.',
+    'The key of {suspect} (consenter {consenter}) signed two different blocks with number {number} in view {view}, which the protocol forbids. FTL has verified both signatures against the certificate in the channel’s configuration, so this does not depend on anybody’s report.',
     '{suspect}（共识节点 {consenter}）的密钥在视图 {view} 中签署了两个编号均为 {number} 的不同区块。协议禁止这种行为。FTL 已用通道配置中的证书验证了这两个签名，因此该结论不依赖任何节点的报告。',
   ],
   misled: [
