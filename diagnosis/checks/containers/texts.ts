@@ -30,7 +30,7 @@ export const TEXTS = defineTexts('incident.container', {
   since: ['{what}, starting at {time}.', '{what}（自 {time} 起）。'],
   reason: ['Kubernetes reported: “{quote}”.', 'Kubernetes 报告：“{quote}”。'],
   killed: [
-    'That code means SIGKILL. The platform did not report an out-of-memory kill.',
+    'That code means SIGKILL, and the platform did not report an out-of-memory kill.',
     '该退出码表示 SIGKILL。平台未报告内存不足。',
   ],
   cpu_throttled: [
