@@ -81,12 +81,14 @@ export function absorb(
   };
 }
 
-/** As `absorb`, but the incident also covers the time and the severity of the consequence. */
+/** As `absorb`, but the incident also covers the time, the channel and the severity of the consequence. */
 export const spanning = (root: Hypothesis, consequence: Hypothesis): Hypothesis => ({
   ...absorb(root, consequence),
   from: Math.min(root.from, consequence.from),
   to: laterEnd(root.to, consequence.to),
+  channel: (consequence.channel ?? root.channel) === root.channel ? root.channel : null,
   severity: consequence.severity === 'critical' ? 'critical' : root.severity,
+  ifHarmless: ifAllHarmless([root, consequence]),
 });
 
 const TEXTS = defineTexts('incident.evidence', {

@@ -1,6 +1,10 @@
 import type { Answer } from './clue.ts';
 
 const MIN_SCORE = 0.25;
+/** A clue with this score matches both the time and the place of an incident. */
+const TELLING_SCORE = 0.6;
+/** With this score, the errors also name it, or the harm ended with it. */
+const PROVING_SCORE = 0.9;
 const MAX_CLUES = 8;
 /** Each further answer to the same question counts less, so that one question does not crowd out the others. */
 const REPETITION_WEIGHT = 0.75;
@@ -16,3 +20,11 @@ export function rankClues(answers: readonly Answer[]): Answer[] {
     .slice(0, MAX_CLUES)
     .map(({ answer }) => answer);
 }
+
+/** The change that most probably started the fault. */
+export const provedChange = (clues: readonly Answer[]): Answer | undefined =>
+  clues.find(({ type, score, suspicion }) => type === 'change' && score >= PROVING_SCORE && suspicion !== undefined);
+
+/** The clue that an operator would follow first. */
+export const leadOf = (clues: readonly Answer[]): Answer | undefined =>
+  provedChange(clues) ?? clues.find(({ score, suspicion }) => score >= TELLING_SCORE && suspicion !== undefined);

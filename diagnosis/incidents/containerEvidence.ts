@@ -7,6 +7,7 @@ import { dependenceOn, isSymptom } from '../model/explains.ts';
 import { type ContainerSignal, mayRun } from '../signals/containers.ts';
 import { laterEnd, overlaps, type Period } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { stressing } from './briefCause.ts';
 
 /** What Docker or Kubernetes saw of an element. The logs may show the same fault from inside. */
 export interface ContainerHypothesis extends Hypothesis {
@@ -67,9 +68,11 @@ function mentioning(incident: Hypothesis, { proves, cause, remedy, evidence }: C
   const isKnown = incident.evidence.some(
     ({ node, text }) => node === evidence[0]!.node && text.id === evidence[0]!.text.id,
   );
+  // What the platform saw says more than other nodes' errors, but less than the node's own.
+  const both = 'reports' in incident ? stressing(incident.cause, cause) : paragraph(cause, incident.cause);
   return {
     ...incident,
-    cause: proves === 'nothing' && isKnown ? incident.cause : paragraph(cause, incident.cause),
+    cause: proves === 'nothing' && isKnown ? incident.cause : both,
     evidence: [...incident.evidence, ...evidence],
     ...(proves !== 'nothing' && { ifHarmless: null }),
     ...(proves === 'reason' && { remedy: paragraph(remedy, incident.remedy) }),

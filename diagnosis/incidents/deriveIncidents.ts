@@ -19,9 +19,10 @@ import { outagesOf } from '../outages/outages.ts';
 import { withoutEarlyCalls } from '../checks/requests/deployments.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
 import { affectedOf, type Ties, tieTransactions } from './tieTransactions.ts';
-import { type Examined, statementOf, withCommonLeads } from './followClues.ts';
+import { type Examined, statementOf } from './statement.ts';
 import { seenAt } from '../checks/faultOf.ts';
-import { briefCause } from './briefCause.ts';
+import { briefCause, partsOf } from './briefCause.ts';
+import { withCommonSuspects } from './commonSuspects.ts';
 
 const TEXTS = defineTexts('incident.remedy', {
   resubmit: ['Submit the lost transactions again.', '请重新提交丢失的交易。'],
@@ -64,7 +65,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
         const scene = sceneOf(timeline, hypothesis, ties);
         return { hypothesis, ties, clues: rankClues(questions.flatMap((ask) => ask(scene))) };
       });
-  const kept = (attempt('weigh', () => withCommonLeads(examine(weigh(signals, offered)))) ?? []).flatMap(
+  const kept = (attempt('weigh', () => withCommonSuspects(examine(weigh(signals, offered)))) ?? []).flatMap(
     (one) =>
       attempt(one.hypothesis.kind, () => ({
         ties: one.ties,
@@ -127,7 +128,6 @@ function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lan
     area,
     severity: isPlanned ? 'warning' : severity,
     channel,
-    nodes,
     ...(accusation !== undefined && { accusation }),
     from: isoOf(
       hypothesis.waitingSince === undefined ? from : Math.min(from, hypothesis.waitingSince, harmed[0]?.at ?? from),
@@ -135,14 +135,17 @@ function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lan
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     ...statement,
-    place: placeOf(timeline, hypothesis),
+    place: placeOf(timeline, { ...hypothesis, nodes: statement.nodes }),
     cause,
     ...(transactions.lost > 0 && { remedy: paragraph(statement.remedy, TEXTS.resubmit()) }),
     transactions,
     ...(isOpenError && (missing !== null || hypothesis.harm !== undefined) && { hasUncountedHarm: true }),
     evidence: selectEvidence(
       hypothesis.evidence,
-      details.map((text) => seenAt(from, null, text)),
+      details
+        // A clue has its own limits of visibility, so its words must not become evidence.
+        .filter((text) => !clues.some((clue) => partsOf(clue.text).includes(text)))
+        .map((text) => seenAt(from, null, text)),
     ),
     clues: clues.map(clueOf),
   };

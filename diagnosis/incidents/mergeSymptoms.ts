@@ -1,5 +1,5 @@
-import { APART_MS, STALL_MS } from '../checks/durations.ts';
-import { absorb, certaintyOf, type Hypothesis, spanning, ifAllHarmless } from '../checks/hypothesis.ts';
+import { APART_MS, NOTICE_MS, STALL_MS } from '../checks/durations.ts';
+import { absorb, certaintyOf, type Hypothesis, spanning } from '../checks/hypothesis.ts';
 import { elementOf } from '../model/elements.ts';
 import { explains, isSymptom } from '../model/explains.ts';
 import { isLeaderless, withLeaderlessTime } from '../ordering/leaderlessTime.ts';
@@ -37,17 +37,21 @@ export function mergeSymptoms(
   return [...kept.values()];
 }
 
-/** Prefers a root that is certainly needed, then one that is an incident in any case, then one that came first. */
+/** Prefers a root that is certainly needed, above all if it was reported at that moment. Then a lasting root, and then an earlier one. */
 const meritOf = (root: Hypothesis, symptom: Hypothesis, isCertain: boolean): number =>
   8 * Number(root.evidence.some(({ at }) => Math.abs(at - symptom.from) <= APART_MS) && isCertain) +
   4 * Number(isCertain) +
   2 * Number(root.ifHarmless !== 'drop') +
   Number(root.from <= symptom.from + APART_MS);
 
+const callsOf = ({ harm }: Hypothesis): number => harm?.transactions.length ?? 0;
+
 /** Whether the second hypothesis repeats the first, for another channel, another stage or from other evidence. */
 function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
+  // One fault delays some calls and fails others. The harm with more calls describes it.
+  const areUnexplained = [root, other].every((one) => one.kind.startsWith('transactions_'));
   if (
-    root.kind !== other.kind ||
+    (areUnexplained ? callsOf(root) < callsOf(other) : root.kind !== other.kind) ||
     isOfNode(other) ||
     !overlaps({ from: root.from - STALL_MS, to: endOf(root) + STALL_MS }, other)
   ) {
@@ -55,13 +59,15 @@ function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
   }
   const [own, its] = [elementOf(root), elementOf(other)];
   const isAtPlace =
-    own.nodes.length === 0 ? root.channel === other.channel : its.nodes.some((id) => own.nodes.includes(id));
+    own.nodes.length === 0
+      ? root.channel === other.channel || (areUnexplained && Math.abs(root.from - other.from) <= NOTICE_MS)
+      : its.nodes.some((id) => own.nodes.includes(id));
   // A change comes just before the failures that it causes, and these say what it broke.
   const isOfSameChange =
     root.kind === 'misconfiguration' && root.from > other.from && root.from - other.from <= STALL_MS;
   // Repeated errors share one kind, but have many causes.
   return (
-    (isOfNode(root) || other.harm !== undefined || isOfSameChange) &&
+    (isOfNode(root) || other.harm !== undefined || areUnexplained || isOfSameChange) &&
     isAtPlace &&
     (root.kind === 'repeated_error' ? root.title.id === other.title.id : own.part === its.part)
   );
@@ -82,10 +88,8 @@ function merged(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Hypo
     (!isSymptom(symptom) && certaintyOf(symptom) === 'established' && certaintyOf(root) !== 'established');
   return {
     ...(saysMore ? spanning(symptom, root) : spanning(root, symptom)),
-    ...(root.kind === symptom.kind && root.channel !== symptom.channel && { channel: null }),
     ...(root.harm === undefined &&
       harm !== undefined &&
       !saysMore && { harm, cause: paragraph(root.cause, describeHarm(harm)) }),
-    ifHarmless: ifAllHarmless([root, symptom]),
   };
 }

@@ -15,7 +15,7 @@ import { endOf, overlaps } from '../signals/time.ts';
 import { withoutConsequences } from './consequences.ts';
 import { needsOf } from '../model/dependencies.ts';
 import { elementOfHarm, reachOf } from '../model/elements.ts';
-import { beganWith, dependenceOn, explains } from '../model/explains.ts';
+import { beganWith, dependenceOn, explains, isRefutedBy } from '../model/explains.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { type ContainerHypothesis, isOfContainer, withContainer } from './containerEvidence.ts';
 import { mergeSymptoms } from './mergeSymptoms.ts';
@@ -57,7 +57,8 @@ function explanationOf(
   const near = hypotheses.filter(
     (one) =>
       one.kind !== 'blind_spot' &&
-      overlaps({ from: one.from - SLOT_MS, to: endOf(one) + reachOf(one, 3 * SLOT_MS) }, harm),
+      overlaps({ from: one.from - SLOT_MS, to: endOf(one) + reachOf(one, 3 * SLOT_MS) }, harm) &&
+      !isRefutedBy(harm, one),
   );
   const needs = needsOf(timeline, elementOfHarm(harm), harm.from);
   const shares = near.map((hypothesis) => {

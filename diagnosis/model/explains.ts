@@ -9,6 +9,10 @@ import type { Timeline } from '../signals/timeline.ts';
 import { type Need, needsOf } from './dependencies.ts';
 import { elementOf } from './elements.ts';
 import { isStarved } from '../outages/commonFaults.ts';
+import type { Harm } from '../harm/harm.ts';
+import { shareOf } from '../harm/statistics.ts';
+import { causeOf } from '../signals/causeOf.ts';
+import type { TransactionError } from '../signals/readTransaction.ts';
 
 /** Faults that only slow an element down. They do not explain that something is down. */
 const SLOWDOWNS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
@@ -70,7 +74,13 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
   // An outage ends with proof that the node works. A later outage is a new fault, and a brief restart must not hide a longer fault.
   const hasRecovered =
     isOfNode(root) && symptom.nodes.includes(root.outage.node) && (isOfNode(symptom) || root.ifHarmless === 'drop');
-  if (!beganWith(root, symptom, 'certain') || outlasts || hasRecovered || hasFailedAfter(timeline, root, symptom)) {
+  if (
+    !beganWith(root, symptom, 'certain') ||
+    outlasts ||
+    hasRecovered ||
+    (symptom.harm && isSymptom(symptom) && isRefutedBy(symptom.harm, root)) ||
+    hasFailedAfter(timeline, root, symptom)
+  ) {
     return null;
   }
   const dependence = dependenceOn(root, needsOfSymptom(timeline)(symptom));
@@ -93,3 +103,15 @@ function hasFailedAfter(timeline: Timeline, root: Hypothesis, symptom: Period): 
   const work = between(timeline.node(outage.node).work, symptom.from, outage.from);
   return beganWithStop(outage) || work.some(({ block }) => block.at > symptom.from);
 }
+
+/** Whether an error gives a reason, and does not just say that a node was missing or late. */
+const givesReason = ({ failure, says, message }: TransactionError): boolean =>
+  failure === null && !says.has('timed_out') && causeOf(message)?.isAmbiguous !== true;
+
+/** Whether a harm has another cause: it lasted much longer than a brief fault, or the endorsers gave a reason that the fault does not. */
+export const isRefutedBy = ({ transactions, effect, place }: Harm, root: Hypothesis): boolean =>
+  (root.ifHarmless === 'drop' && transactions.at(-1)!.at > endOf(root) + SETTLING_MS) ||
+  (effect === 'rejected' &&
+    place.stage === 'endorse' &&
+    !isSymptom(root) &&
+    shareOf(transactions, (one) => one.errors.some(givesReason) && root.fit(one) === null) > 0.75);

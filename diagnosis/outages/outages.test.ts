@@ -35,7 +35,8 @@ async function found({ records }: Pick<Scenario, 'records'>, liveAt?: number) {
   const { incidents } = await incidentsOf(records, liveAt === undefined ? undefined : { since: 0, until });
   return incidents
     .toSorted((a, b) => a.from.localeCompare(b.from))
-    .map(({ kind, severity, nodes, to, cause }) => ({
+    .map(({ kind, certainty, severity, nodes, to, cause }) => ({
+      certainty,
       kind,
       severity,
       nodes,
@@ -259,7 +260,7 @@ test('suspects an outage if all followed logs stop as their organisation drops o
     {
       kind: 'node_down',
       nodes: [P01.id, P11.id],
-      title: expect.stringMatching(/^Suspected: /) as string,
+      certainty: 'suspected',
     },
     { kind: 'blind_spot', nodes: [P02.id] },
     { kind: 'blind_spot' },

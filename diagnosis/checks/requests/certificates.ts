@@ -71,18 +71,18 @@ function misnamedNode({ names, evidence }: Timeline, { report }: ReportedCause):
  */
 function renewedEnd(timeline: Timeline, errors: Errors): End | null {
   const last = errors.at(-1)!.report;
-  // The node's own warning is logged once, and holds until a restart.
-  const isOwnWarning = errors.some(({ report }) => report.says.has('own_certificate_expired'));
+  // The node's own warning is logged once, and holds until a restart. Callers repeat their last error for a while after that.
+  const warning = errors.findLast(({ report }) => report.says.has('own_certificate_expired'));
   const times = holdersOf(timeline, errors).map((id) => {
     const { starts, work, contacts } = timeline.node(id);
-    const start = firstAfter(starts, last.at + SAME_START_MS);
+    const start = firstAfter(starts, (warning ?? last).at + SAME_START_MS);
     const reached = contacts.find(({ at, by }) => by !== null && at > (start ?? last).at)?.at;
     if (start === undefined) {
-      return isOwnWarning ? null : reached;
+      return warning ? null : reached;
     }
     return firstAfter(work, start.at)?.at ?? reached;
   });
-  return lastEnd(times) ?? (isOwnWarning ? null : quietEnd(timeline, last, NODE_QUIET_MS));
+  return lastEnd([...times, last.at]) ?? (warning ? null : quietEnd(timeline, last, NODE_QUIET_MS));
 }
 
 function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypothesis {
