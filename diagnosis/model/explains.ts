@@ -109,9 +109,11 @@ const givesReason = ({ failure, says, message }: TransactionError): boolean =>
   failure === null && !says.has('timed_out') && causeOf(message)?.isAmbiguous !== true;
 
 /** Whether a harm has another cause: it lasted much longer than a brief fault, or the endorsers gave a reason that the fault does not. */
-export const isRefutedBy = ({ transactions, effect, place }: Harm, root: Hypothesis): boolean =>
-  (root.ifHarmless === 'drop' && transactions.at(-1)!.at > endOf(root) + SETTLING_MS) ||
-  (effect === 'rejected' &&
-    place.stage === 'endorse' &&
-    !isSymptom(root) &&
-    shareOf(transactions, (one) => one.errors.some(givesReason) && root.fit(one) === null) > 0.75);
+export function isRefutedBy({ transactions, effect, place }: Harm, root: Hypothesis): boolean {
+  if (root.ifHarmless === 'drop' && transactions.at(-1)!.at > endOf(root) + SETTLING_MS) {
+    return true;
+  }
+  const isRefusal = effect === 'rejected' && place.stage === 'endorse' && !isSymptom(root);
+  const telling = isRefusal ? transactions.filter(({ errors }) => errors.some(givesReason)) : [];
+  return telling.length > transactions.length / 3 && shareOf(telling, (one) => root.fit(one) === null) > 0.75;
+}

@@ -45,7 +45,7 @@ const HEAVY = [
   'fabric/{msp/hostileIdentities,protos/hostileBytes}.test.ts',
   'node/orderer/consensus/{bft,raft}/*/simulation.test.ts',
   'store/{core/assembleAt,sqlite/sameAnswers,sqlite/sums/sums}.test.ts',
-  'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,greyFailures,incidentCuts,incidentRetention,states,storedIncidents}.test.ts',
+  'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,greyFailures,incidentCuts,incidentRetention,productionFaults,states,storedIncidents}.test.ts',
   'trace/behaviour/observe.test.ts',
 ];
 

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { callOf, times } from '#test/kit/trace/exampleHarm.ts';
+import { answerOf, hypothesisOf as fault } from '#test/kit/trace/exampleHypothesis.ts';
+import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
+import type { Hypothesis } from '../checks/hypothesis.ts';
+import type { Answer } from '../clues/clue.ts';
+import { withCommonSuspects } from './commonSuspects.ts';
+import type { Examined } from './statement.ts';
+
+const examined = (hypothesis: Hypothesis, calls: number, ...clues: Answer[]): Examined => ({
+  hypothesis,
+  clues,
+  ties: { harmed: times(calls, (at) => callOf(at)), related: [] },
+});
+const [MESSAGE, CHANGE] = [answerOf('message', 1, 'X'), answerOf('change', 1, 'Y')];
+const LAG = examined(fault('peer_behind', [P01]), 8, MESSAGE);
+const [LIMIT, DISK] = [fault('limit_reached'), fault('disk_full', [P02])];
+const restartOf = (node: typeof P01) =>
+  examined(Object.assign(fault('node_down', [node], { ifHarmless: 'drop' }), { outage: { node: node.id } }), 1);
+
+test.for<[string, Examined[], string]>([
+  ['a symptom and a cause with one suspect', [LAG, examined(LIMIT, 2, MESSAGE)], 'limit_reached 10'],
+  ['the error of a few calls', [LAG, examined(LIMIT, 1, MESSAGE)], 'peer_behind 9'],
+  ['a node’s fault that no call names', [LAG, examined(DISK, 0, MESSAGE)], 'disk_full 8'],
+  ['two suspects', [LAG, examined(LIMIT, 2, CHANGE)], 'peer_behind 8,limit_reached 2'],
+  [
+    'a suspect that returns later',
+    [LAG, examined({ ...LIMIT, from: 91_000 }, 2, MESSAGE)],
+    'peer_behind 8,limit_reached 2',
+  ],
+  [
+    'two causes with a message',
+    [examined(DISK, 1, MESSAGE), examined(LIMIT, 2, MESSAGE)],
+    'disk_full 1,limit_reached 2',
+  ],
+  ['two causes with a change', [examined(DISK, 1, CHANGE), examined(LIMIT, 2, CHANGE)], 'limit_reached 3'],
+  ['the restarts around a fault', [restartOf(P01), LAG, restartOf(P01)], 'peer_behind 10'],
+  ['the restart of another node', [restartOf(P02), LAG], 'node_down 1,peer_behind 8'],
+])('merges or separates %s', ([, all, incidents]) => {
+  expect(
+    withCommonSuspects(all)
+      .map(({ hypothesis, ties }) => `${hypothesis.kind} ${ties.harmed.length}`)
+      .join(),
+  ).toBe(incidents);
+});

@@ -1,0 +1,91 @@
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { pino } from 'pino';
+import { Registry } from 'prom-client';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { importAll } from '#collector/importAll.ts';
+import type { Incident } from '#diagnosis/incidents/incident.ts';
+import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
+import { openStore } from '#store/openStore.ts';
+import { english } from '#trace/texts/render.ts';
+import { unpackBlocks } from '../kit/blocks/packedBlocks.ts';
+import { vectorPath } from '../kit/setup/vectorPath.ts';
+import { temporaryFolder } from '../kit/temporaryFolder.ts';
+import type { Fault } from '../perf/faults/recording.ts';
+
+const pathOf = (name: string) => vectorPath('fabric-production-faults', name);
+const FAULTS = JSON.parse(readFileSync(pathOf('incidents.json'), 'utf8')) as Fault[];
+
+async function incidentsIn(paths: readonly string[]): Promise<Incident[]> {
+  const [folder, store] = [temporaryFolder(), await openStore('sqlite::memory:')];
+  try {
+    for (const channel of ['trade', 'audit']) {
+      for (const [number, block] of unpackBlocks(gunzipSync(readFileSync(pathOf(`${channel}.blocks.gz`)))).entries()) {
+        writeFileSync(join(folder.path, `${channel}_${number}.block`), block);
+      }
+    }
+    await importAll(
+      { paths: [...paths, folder.path] },
+      { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
+    );
+    const { incidents, failedChecks } = await readIncidents(store);
+    expect(failedChecks).toBeUndefined();
+    return incidents.filter(({ severity }) => severity !== 'warning').toSorted((a, b) => a.from.localeCompare(b.from));
+  } finally {
+    await store.close().finally(folder.remove);
+  }
+}
+
+const wordsOf = ({ title, cause }: Incident) => `${english(title)}\n${english(cause)}`;
+const faultAt = (incident: Incident) =>
+  FAULTS.findLast(({ from }) => Date.parse(from) - 10_000 <= Date.parse(incident.from))!;
+
+const views = { all: [] as Incident[], bank: [] as Incident[] };
+
+beforeAll(async () => {
+  views.all = await incidentsIn([pathOf('logs'), pathOf('metrics.om.gz')]);
+  views.bank = await incidentsIn(globSync(pathOf('logs/*bank*')));
+});
+
+describe.for(['all', 'bank'] as const)('with the logs of %s', (view) => {
+  test('reports each harmful fault as one ended incident, and no harmless event as an error', () => {
+    const harmful = FAULTS.filter(({ harm, seenBy }) => (view === 'all' ? harm : seenBy['BankMSP']));
+    expect(views[view].map((one) => faultAt(one).kind)).toEqual(harmful.map(({ kind }) => kind));
+    expect(views[view].filter(({ to }) => to === null)).toEqual([]);
+  });
+
+  test('makes none of the known false statements, and needs at most three sentences for a cause', () => {
+    for (const incident of views[view]) {
+      expect(wordsOf(incident)).not.toMatch(new RegExp(faultAt(incident).untrue ?? '^$', 'i'));
+      expect(
+        english(incident.cause)
+          .replace(/“[^”]*”/g, '')
+          .split('. ').length,
+      ).toBeLessThanOrEqual(3);
+    }
+  });
+});
+
+test('names the cause and the node of each fault', () => {
+  for (const incident of views.all) {
+    const { words, node } = faultAt(incident);
+    expect(wordsOf(incident)).toMatch(new RegExp(words!, 'i'));
+    expect(incident.place.nodes.map((id) => id.split('/')[1])).toEqual([node ?? []].flat());
+  }
+});
+
+test('answers each fault first with the question that solves it', () => {
+  expect(Object.fromEntries(views.all.map((one) => [faultAt(one).kind, one.clues?.[0]?.type]))).toEqual({
+    called_chaincode_down: 'message',
+    key_level_policy: 'change',
+    peer_cut_off_from_peers: 'link',
+    writers_policy_changed: 'change',
+    collection_needs_too_many_peers: 'change',
+    leader_cut_off_from_orderers: 'link',
+    tls_certificate_of_other_ca: 'change',
+    slow_chaincode_on_sparse_channel: 'metric',
+    chaincode_slows_gradually: 'metric',
+    orderer_endpoints_do_not_resolve: 'change',
+  });
+});
