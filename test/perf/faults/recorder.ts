@@ -93,6 +93,10 @@ class Recorder implements Disposable {
     const note = (what: string): void => {
       steps.push({ at: now(), what });
       console.log(`${now()} ${kind}: ${what}`);
+      if (scenarioOf(kind).isFinal === true) {
+        // No peer may be left to deliver the blocks at the end.
+        void this.#saveLedgers();
+      }
     };
     const place = await scenarioOf(kind)
       .run({
@@ -127,14 +131,14 @@ class Recorder implements Disposable {
       const harmed = this.#clients.calls.findLast(
         (call) => call.tag === 'load' && (hasFailed(call) || durationOf(call) > SLOW_CALL_MS),
       );
-      end = Math.max(end, Date.parse(harmed?.client.proposed ?? this.#loadFrom) + restMs);
+      end = Math.max(end, Date.parse(harmed === undefined ? this.#loadFrom : (harmed.client.done ?? now())) + restMs);
     }
     return Date.now() >= end;
   }
 
   async save(): Promise<void> {
     const { layout } = this.#network.context;
-    await Promise.all(layout.channels.map(({ name }) => this.#saveBlocks(name).catch(console.log)));
+    await this.#saveLedgers();
     writeFileSync(join(this.#folder, METRICS_FILE), gzipSync(this.#scraper.dump(), { level: 1 }));
     const notes: Notes = {
       seed: this.#seed,
@@ -161,6 +165,11 @@ class Recorder implements Disposable {
     const text = String(bytes).replaceAll(this.#network.context.folder.path, '/opt/fabric');
     writeFileSync(join(this.#folder, name), gzipSync(text, { level: 1 }));
     return name;
+  }
+
+  async #saveLedgers(): Promise<void> {
+    const { channels } = this.#network.context.layout;
+    await Promise.all(channels.map(({ name }) => this.#saveBlocks(name).catch(console.log)));
   }
 
   async #saveBlocks(channelId: string): Promise<void> {

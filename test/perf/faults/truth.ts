@@ -45,7 +45,8 @@ export function attributeHarm({ calls, injections }: Pick<Notes, 'calls' | 'inje
   for (const fault of faults.toSorted((a, b) => rank(a) - rank(b))) {
     let end = Date.parse(fault.to);
     for (const call of harmed.filter((one) => canCause(fault, one))) {
-      if (overlaps(call, fault.from, new Date(end + AFTERMATH_GAP_MS).toISOString())) {
+      const isEarlierHarm = rank(fault) === 0 && owners.has(call) && call.client.proposed < fault.from;
+      if (!isEarlierHarm && overlaps(call, fault.from, new Date(end + AFTERMATH_GAP_MS).toISOString())) {
         owners.set(call, fault);
         end = Math.max(end, Date.parse(call.client.proposed));
       }
