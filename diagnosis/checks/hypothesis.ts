@@ -87,7 +87,7 @@ export const spanning = (root: Hypothesis, consequence: Hypothesis): Hypothesis 
   from: Math.min(root.from, consequence.from),
   to: laterEnd(root.to, consequence.to),
   channel: (consequence.channel ?? root.channel) === root.channel ? root.channel : null,
-  severity: consequence.severity === 'critical' ? 'critical' : root.severity,
+  severity: consequence.severity === 'critical' || root.severity === 'warning' ? consequence.severity : root.severity,
   ifHarmless: ifAllHarmless([root, consequence]),
 });
 

@@ -12,7 +12,7 @@ type Whose = 'own' | 'leader' | 'supplier' | 'anyPeer' | 'anyOrderer' | 'sometim
 
 /** The parts of a Fabric network, each with the parts that it needs in order to work. */
 const DEPENDENCIES = {
-  organization: { client: 'own' },
+  organization: { client: 'sometimes' },
   client: { endorsement: 'own', submission: 'own', commit: 'own' },
   // A gateway collects endorsements, submits the transaction, and waits for its own commit.
   endorsement: { endorser: 'own', remote_endorser: 'anyPeer', commit: 'sometimes' },
