@@ -15,7 +15,7 @@ import { withheldBlocks } from './nodes/censorship.ts';
 import { misbehavingOrderer } from './misbehaviour/misbehaviourIncidents.ts';
 import { clockSkew } from './nodes/clocks.ts';
 import { removedOrderer } from './ordering/removals.ts';
-import { notConsenter } from './ordering/followers.ts';
+import { notConsenter } from './ordering/missingChannels.ts';
 import { divergence } from './requests/divergence.ts';
 import { certificate } from './requests/certificates.ts';
 import { chaincodeDown } from './requests/chaincodeDown.ts';

@@ -1,6 +1,7 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Signals } from '../checks/check.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
+import { isBeyond } from '../outages/restarts.ts';
 import { groupsOf, laterEnd, timeValue } from '../signals/time.ts';
 import { HARM } from './texts.ts';
 import { SLOT_MS } from './traffic.ts';
@@ -11,9 +12,12 @@ const TEXTS = defineTexts('incident.unexplainedOutage', {
 });
 
 /** The outages for which no check has a hypothesis. Calls to an unavailable node leave no record, so no other harm shows these outages. */
-export function unexplainedOutages({ timeline, outages }: Signals, offered: readonly Hypothesis[]): Hypothesis[] {
+export function unexplainedOutages(
+  { timeline, outages, harms }: Signals,
+  offered: readonly Hypothesis[],
+): Hypothesis[] {
   const explained = new Set(offered.map((one) => ('outage' in one ? one.outage : null)));
-  const rest = outages.filter((one) => !explained.has(one) && !one.isIsolated);
+  const rest = outages.filter((one) => !explained.has(one) && !one.isIsolated && !isBeyond(one, harms));
   return groupsOf(rest, (a, b) => b.from - a.from < (a.node === b.node ? 3 * SLOT_MS : SLOT_MS)).map((group) => {
     const { from } = group[0]!;
     // Prefer to blame nodes with other symptoms, because a node that only lacks blocks may be waiting for one of them.

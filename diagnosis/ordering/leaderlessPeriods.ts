@@ -1,14 +1,14 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import type { Text } from '#trace/texts/text.ts';
 import { type Hypothesis, nodeList, type Seen, seenIn, uniqueIds } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
-import { between, isWithin, lastUntil, SECOND, timeValue } from '../signals/time.ts';
+import { between, lastUntil, overlaps, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
+import { failedLinksOf } from '../reach/matrix.ts';
 import { isRequestTimeout } from '../outages/symptoms.ts';
-import { consentersOf, quorumOf, toleratedFaults } from './consenters.ts';
+import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
 import { IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
-import { seenAt, theOnly } from '../checks/faultOf.ts';
+import { seenAt } from '../checks/faultOf.ts';
 import type { Signals } from '../checks/check.ts';
 import { isOfLostProcess } from '../signals/failures.ts';
 
@@ -25,25 +25,23 @@ const TEXTS = defineTexts('incident.noLeader', {
     'FTL 未找到原因，但可能缺少部分排序节点的日志。',
   ],
   noneFailed: ['FTL found no orderer failure in the orderers’ logs.', 'FTL 未在排序节点的日志中发现故障。'],
-  brokeBefore: [
-    'The connection of {node} to {orderer} broke at {time}, as happens when a leader’s process exits.',
-    '{node} 与 {orderer} 的连接于 {time} 中断，可能是领导者的进程已结束。',
-  ],
   remedy: [
     'Check that a quorum of the orderers works, and that they can reach each other at the addresses in the channel’s configuration.',
     '检查是否有达到法定人数的排序节点正常工作，并且它们能通过通道配置中的地址相互访问。',
   ],
-  stalled: [
-    'Leader {leader} does not order transactions on {channel}',
-    '领导者 {leader} 未对通道 {channel} 的交易排序',
+  late: ['Transactions on {channel} are not ordered in time', '通道 {channel} 的交易未被及时排序'],
+  wereLate: ['Transactions on {channel} were not ordered in time', '通道 {channel} 的交易曾未被及时排序'],
+  waited: [
+    '{nodes} complained at {time} that a transaction had not been ordered in time, which a faulty leader, broken links or a missing quorum can cause.',
+    '{nodes} 于 {time} 投诉有交易未被及时排序，原因可能是领导者故障、连接中断或不足法定人数。',
   ],
   hadStalled: [
     'Leader {leader} did not order transactions on {channel}',
     '领导者 {leader} 曾未对通道 {channel} 的交易排序',
   ],
   complained: [
-    '{nodes} complained at {time} that the leader {leader} had not ordered a transaction in time. No log shows that it was down.',
-    '{nodes} 于 {time} 投诉领导者 {leader} 未及时对交易排序。没有日志表明它已宕机。',
+    '{nodes} complained at {time} that the leader {leader} had not ordered a transaction in time. Ordering resumed under another leader.',
+    '{nodes} 于 {time} 投诉领导者 {leader} 未及时对交易排序。更换领导者后排序恢复。',
   ],
   askLeader: [
     'The other orderers replace such a leader automatically. Read the log of {leader} for this period, and check its load and its connections to the others.',
@@ -183,10 +181,10 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
     title: (isOpen ? TEXTS.title : TEXTS.ended)({ channel }),
     cause: paragraph(
       hasNeverHadOne ? TEXTS.never() : TEXTS.reported({ nodes: nodeList(reporters), time: timeValue(from) }),
-      breakBefore(timeline, from) ?? (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)(),
+      (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)(),
     ),
     remedy: TEXTS.remedy(),
-    ...stalledLeader(signals, channel, signs, isOpen),
+    ...stalledLeader(signals, channel, signs, end),
     evidence: [...signs.map(seenIn), ...(end?.seen ?? [])],
     fit: fitOfStandstill(channel, { from, to: end?.at ?? null }),
   };
@@ -203,15 +201,6 @@ export const lostOrderers = (timeline: Timeline, from: number, to: number): Repo
       !timeline.ranThrough(other, at - SECOND, at + SECOND),
   );
 
-/** When a leader is killed, peers may see nothing more than one broken stream. */
-function breakBefore(timeline: Timeline, at: number): Text | null {
-  const lost = lostOrderers(timeline, at - STALL_MS, at);
-  const id = theOnly(lost.map(({ other }) => other));
-  return id === null
-    ? null
-    : TEXTS.brokeBefore({ node: { node: lost[0]!.node }, orderer: { node: id }, time: timeValue(lost[0]!.at) });
-}
-
 /** The complaints of FTL's BFT orderers about requests that led to a view change at this time. */
 const recordedComplaints = ({ complaints }: Timeline, channel: string, changedAt: number) =>
   between(complaints, changedAt - IN_FLIGHT_MS, changedAt + IN_FLIGHT_MS).filter(
@@ -223,7 +212,7 @@ function stalledLeader(
   { timeline, outages }: Signals,
   channel: string,
   signs: readonly Report[],
-  isOpen: boolean,
+  end: End | null,
 ): Partial<Omit<Hypothesis, 'channel'>> {
   const logged = signs
     .filter(isRequestTimeout)
@@ -231,24 +220,29 @@ function stalledLeader(
       leaderSeat === null ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, leaderSeat) },
     );
   const complaints = logged.length > 0 ? logged : recordedComplaints(timeline, channel, signs[0]!.at);
-  // Do not blame the leader if the quorum is lost. BFT tolerates at least one fault, however few of its orderers the logs name.
-  const { at: from } = signs[0]!;
-  const away = outages.filter((one) => timeline.names.kindOf(one.node) === 'orderer' && isWithin(from, one));
-  const tolerated = Math.max(1, toleratedFaults(consentersOf(timeline, channel).at(from).length));
-  if (complaints[0] === undefined || away.length > tolerated) {
+  if (complaints[0] === undefined) {
     return {};
   }
   const leader = { node: complaints[0].leader };
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
+  const values = { nodes, leader, channel, time: timeValue(complaints[0].at) };
+  const period = { from: signs[0]!.at - SETTLING_MS, to: end?.at ?? null };
+  const isOrderer = (id: string) => timeline.names.kindOf(id) === 'orderer';
+  const next = between(timeline.views, period.from, end?.at ?? 0).findLast((one) => one.channel === channel)?.leader;
+  // Followers complain about the leader whatever stops the ordering, so blame it only if replacing it helped and nothing else failed.
+  const isAtFault =
+    (next ?? leader.node) !== leader.node &&
+    !outages.some((one) => isOrderer(one.node) && one.node !== leader.node && overlaps(one, period)) &&
+    !failedLinksOf(timeline).some((one) => one.ends.every(isOrderer) && overlaps(one, period));
   return {
     // Blame the leader only for complaints in Go's logs. FTL's orderers report their evidence against a leader in a separate record.
-    ...(logged.length > 0 && { nodes: [leader.node], ifHarmless: null }),
+    ...(logged.length > 0 && { nodes: isAtFault ? [leader.node] : [], ifHarmless: null }),
     waitingSince: signs.reduce(
       (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),
       Infinity,
     ),
-    title: (isOpen ? TEXTS.stalled : TEXTS.hadStalled)({ leader, channel }),
-    cause: TEXTS.complained({ nodes, leader, time: timeValue(complaints[0].at) }),
-    remedy: TEXTS.askLeader({ leader }),
+    title: (isAtFault ? TEXTS.hadStalled : end === null ? TEXTS.late : TEXTS.wereLate)(values),
+    cause: (isAtFault ? TEXTS.complained : TEXTS.waited)(values),
+    ...(isAtFault && { remedy: TEXTS.askLeader({ leader }) }),
   };
 }

@@ -81,8 +81,7 @@ export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis
       : pastStandstill(timeline, cause, period);
   return {
     ...merged,
-    channel:
-      cause.channel ?? (cause.area === 'certificates' || cause.kind === 'orderer_not_consenter' ? channel : null),
+    channel: cause.channel ?? (cause.area === 'certificates' ? channel : null),
     to: laterEnd(cause.to, to),
     ...(waitingSince !== undefined &&
       cause.kind !== 'quorum_lost' && { waitingSince: Math.min(waitingSince, cause.waitingSince ?? Infinity) }),

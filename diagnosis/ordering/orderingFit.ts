@@ -55,10 +55,6 @@ export function fitOfOrderer(outage: Outage, led: readonly string[], workedAt = 
     const isDuring = isWithin(at, outage, UNNOTICED_MS);
     // The orderer accepted the transaction and then failed.
     const wasLastThere = isDuring && transaction.orderers.at(-1) === outage.node;
-    const isRejected = transaction.summary.state === 'rejected';
-    if (wasLastThere && isRejected && outage.own.some(({ says }) => says.has('no_channel'))) {
-      return 'by_node';
-    }
     const hasFailedThere = transaction.errors.some(({ called, failure }) => called === outage.node && failure !== null);
     if (
       didOrderingFail(transaction)

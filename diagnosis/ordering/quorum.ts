@@ -1,8 +1,18 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { absorb, type Hypothesis, nodeList, uniqueIds } from '../checks/hypothesis.ts';
-import { between, endOf, firstAfter, isWithin, MINUTE, type Period, SECOND, timeValue } from '../signals/time.ts';
+import { absorb, type Hypothesis, nodeList, spanning, uniqueIds } from '../checks/hypothesis.ts';
+import {
+  between,
+  endOf,
+  firstAfter,
+  groupsOf,
+  isWithin,
+  MINUTE,
+  type Period,
+  SECOND,
+  timeValue,
+} from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
 import type { Symptom } from '../outages/symptoms.ts';
@@ -15,6 +25,8 @@ import { stressing } from '../incidents/briefCause.ts';
 const TEXTS = defineTexts('incident.quorum', {
   title: ['Nothing can be ordered on {channel}: the quorum is lost', '通道 {channel} 无法排序：已失去法定人数'],
   ended: ['The ordering service of {channel} lost its quorum', '通道 {channel} 的排序服务曾失去法定人数'],
+  ofAll: ['Nothing can be ordered: the quorum is lost', '无法排序：已失去法定人数'],
+  endedOfAll: ['The ordering service lost its quorum', '排序服务曾失去法定人数'],
   oneResponds: [
     '1 of {count} orderers responds, and {needed} are needed.',
     '{count} 个排序节点中有 1 个响应，需要 {needed} 个。',
@@ -99,7 +111,24 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
       quorums.push(quorum);
     }
   }
-  return [...kept.values(), ...quorums];
+  return [...kept.values(), ...acrossChannels(timeline, quorums)];
+}
+
+/** Merges a fault that the same orderers have on every channel. Fewer channels stay apart, because no channel means all channels. */
+export function acrossChannels(timeline: Timeline, faults: readonly Hypothesis[]): Hypothesis[] {
+  const until = ({ to }: Period) => to ?? timeline.at;
+  const areAlike = (a: Hypothesis, b: Hypothesis) =>
+    a.severity === b.severity &&
+    a.nodes.join() === b.nodes.join() &&
+    Math.max(Math.abs(a.from - b.from), Math.abs(until(a) - until(b))) <= NOTICE_MS;
+  const openFirst = faults.toSorted((a, b) => Number(b.to === null) - Number(a.to === null) || a.from - b.from);
+  return groupsOf(openFirst, areAlike).flatMap((group) => {
+    const all = { ...group.reduce(spanning), channel: null };
+    const title = all.kind === 'quorum_lost' ? (all.to === null ? TEXTS.ofAll : TEXTS.endedOfAll)() : all.title;
+    return uniqueIds(group.map(({ channel }) => channel)).length < Math.max(2, timeline.channels.length)
+      ? group
+      : { ...all, title };
+  });
 }
 
 /** Whether the remedy involves more than starting the orderer. */

@@ -1,4 +1,4 @@
-import { OBSERVED_STATES } from './observedStates.ts';
+import { observedStates } from './observedStates.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { BASES, caseOf, type Diagnosis } from './outageCase.ts';
 import type { Outage } from './outages.ts';
@@ -21,7 +21,9 @@ const bySupport = (a: Diagnosis, b: Diagnosis): number =>
  */
 export function diagnose(timeline: Timeline, outage: Outage, wasLeader: boolean): Diagnosis {
   const known = caseOf(timeline, outage, wasLeader);
-  const offered = [...REPORTED_FAULTS, ...OBSERVED_STATES].flatMap((offer) => offer(known) ?? []).toSorted(bySupport);
+  const offered = [...REPORTED_FAULTS, ...observedStates(known)]
+    .flatMap((offer) => offer(known) ?? [])
+    .toSorted(bySupport);
   const best = offered[0]!;
   const earlier = offered
     .filter((one) => one !== best && one.basis === 'own_reason')

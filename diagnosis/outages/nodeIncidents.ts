@@ -11,7 +11,7 @@ import { channelStopsOf } from './channelStops.ts';
 import { diagnose } from './diagnose.ts';
 import type { Diagnosis } from './outageCase.ts';
 import type { Outage } from './outages.ts';
-import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STARTUP_MS } from '../checks/durations.ts';
+import { APART_MS, BRIEF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
 import { seenAt, theOnly } from '../checks/faultOf.ts';
 
 const TEXTS = defineTexts('incident.proof', {
@@ -68,7 +68,11 @@ function describe(timeline: Timeline, outage: Outage): NodeHypothesis {
     nodes: [node],
     from,
     to,
-    ifHarmless: isBrief ? 'drop' : diagnosis.reports === undefined && mayBePlanned(timeline, outage) ? 'warn' : null,
+    ifHarmless: isBrief
+      ? 'drop'
+      : diagnosis.reports === undefined && diagnosis.basis !== 'blocks' && mayBePlanned(timeline, outage)
+        ? 'warn'
+        : null,
     affectedNodes: outage.complaints.map(({ by }) => by),
     evidence: [
       ...symptoms.map(({ seen }) => seen),
@@ -134,7 +138,8 @@ function fitOfPeer(outage: Outage, kind: Hypothesis['kind'], transaction: ReadTr
     const isUnexplained = errors.some(
       ({ says, failure, called }) => called === null && (says.has('too_few_peers') || failure === 'silent'),
     );
-    return transaction.submittedAfter === null && isUnexplained && isWithin(at, outage, APART_MS, NOTICE_MS)
+    const tailMs = outage.isBrief ? STALL_MS : NOTICE_MS;
+    return transaction.submittedAfter === null && isUnexplained && isWithin(at, outage, APART_MS, tailMs)
       ? 'by_time'
       : null;
   }

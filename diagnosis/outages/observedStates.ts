@@ -23,7 +23,21 @@ import {
 } from '../checks/durations.ts';
 
 /** Explanations based on the node's process, its blocks and the reports of other nodes. The last explanation always applies. */
-export const OBSERVED_STATES = [down, frozen, stuck, unreachable];
+export const observedStates = ({ runningSince }: Case) =>
+  runningSince === undefined ? [down, frozen, stuck, unreachable] : [restartedInVain];
+
+/** A node that runs after its restart is not down, and the stop does not explain why it fails. */
+function restartedInVain(known: Case): Diagnosis {
+  const { node, own, runningSince } = known;
+  const state = stuck({ ...known, own: own.filter(({ kind }) => kind !== 'stopped') });
+  const { cause, remedy, ...rest } = state ?? unreachable(known);
+  const running = CAUSES.running({ node, time: timeValue(runningSince!) });
+  return {
+    ...rest,
+    cause: paragraph(running, state && cause),
+    remedy: paragraph(REMEDIES.compareStarts({ node }), state && remedy),
+  };
+}
 
 /** Whether the node wrote records between two signs that it was gone. It was then neither down nor frozen. */
 function loggedMeanwhile({ timeline, outage, probes, complaints }: Case): boolean {
@@ -60,18 +74,10 @@ function down(known: Case): Diagnosis | null {
   const start = outage.starts.at(-1);
   const since = own.filter(({ at }) => at > (start ?? Infinity));
   const isStillDown = isOpen && (start === undefined || since.at(-1)?.kind === 'stopped');
-  // If the new process still reports that it gets no blocks, that is evidence against a mere restart as the cause.
-  const lasting = between(timeline.reports, (start ?? Infinity) + NOTICE_MS, Infinity).filter(
-    (one) =>
-      isOpen &&
-      !isStillDown &&
-      (since.includes(one) || (known.lags.some(({ isProved }) => isProved) && isFailedCall(outage, one))),
-  );
   return {
     kind: 'node_down',
     basis: 'process',
-    against: lasting.map(seenIn),
-    title: (isStillDown ? TITLES.down : TITLES.wasDown)({ node: subject }),
+    title: (isStillDown ? TITLES.down : outage.isBrief ? TITLES.restarted : TITLES.wasDown)({ node: subject }),
     cause: paragraph(cause, isStillDown ? null : afterwards(known, outage.from), mayBeBack(known)),
     remedy: (isStillDown
       ? REMEDIES.start
@@ -152,7 +158,7 @@ function stuck(known: Case): Diagnosis | null {
   }
   // Do not take a later stop as the reason, because it does not explain the missing blocks.
   const stated = own.find((one) => reasonOf(one) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
-  const reports = between(timeline.reports, outage.from - APART_MS, endOf(outage)).filter(
+  const reports = between(timeline.reports, known.runningSince ?? outage.from - APART_MS, endOf(outage)).filter(
     (one) => one.node === outage.node,
   );
   // A retry after a refusal of blocks is not a failed call, because the orderer was reached. The retry's line names no orderer.

@@ -1,13 +1,15 @@
+import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import type { Cause } from '../causes/cause.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import type { Report } from '../signals/reports.ts';
-import { runsOf, SECOND, timeValue } from '../signals/time.ts';
+import { between, runsOf, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Hypothesis, Seen } from '../checks/hypothesis.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, TITLES } from './outageTexts.ts';
-import { IN_FLIGHT_MS } from '../checks/durations.ts';
+import type { Symptom } from './symptoms.ts';
+import { BRIEF_MS, IN_FLIGHT_MS, SETTLING_MS } from '../checks/durations.ts';
 
 /** What a diagnosis is based on, from the least direct evidence to the most direct. */
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
@@ -39,6 +41,7 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
     node,
     subject,
     isOpen: outage.to === null,
+    runningSince: faultyStart(timeline, outage),
     // Count lines within a second of each other as one crash, because one crash may write several lines.
     crashes: runsOf(exits, (a, b) => b.at - a.at > SECOND || starts.some((at) => at > a.at && at <= b.at)).map(
       (run) => run.find((one) => reasonOf(one) !== null) ?? run.at(-1)!,
@@ -46,6 +49,22 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
     /** The node's first record after the outage had begun. */
     next: timeline.nextLife(outage.node, outage.from + IN_FLIGHT_MS),
   };
+}
+
+/** The start of a process that ran but did not work. It describes the outage if it still runs, or ran for most of the time. */
+function faultyStart(timeline: Timeline, { node, from, to, starts, symptoms, lags }: Outage): number | undefined {
+  const { life, contacts } = timeline.node(node);
+  const isExit = (one: Symptom) => one.type === 'own' && EXITS.has(one.report.kind);
+  return starts.find((start, index) => {
+    const next = starts[index + 1] ?? Infinity;
+    const end = Math.min(between(symptoms, start, next).find(isExit)?.at ?? next - BRIEF_MS, to ?? Infinity);
+    const settled = start + SETTLING_MS;
+    const seenAt = Math.max(...[life, contacts].map((signs) => between(signs, settled, end).at(-1)?.at ?? 0));
+    const hasFailed =
+      lags.some(({ isProved, until }) => isProved && (until ?? Infinity) > settled) ||
+      between(symptoms, settled, seenAt).some((one) => !isExit(one));
+    return seenAt > 0 && hasFailed && (to === null ? end === Infinity : seenAt - start > (to - from) / 2);
+  });
 }
 
 /** The catalogue's entry for the report's message, unless it only describes a symptom. */

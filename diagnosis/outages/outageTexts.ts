@@ -4,6 +4,7 @@ import { declareFigures } from '../checks/runningFigures.ts';
 export const TITLES = defineTexts('incident.node.title', {
   down: ['{node} is down', '{node} 已宕机'],
   wasDown: ['{node} was down', '{node} 曾宕机'],
+  restarted: ['{node} was restarted', '{node} 曾重启'],
   refuses: ['Connections to {node} are refused', '到 {node} 的连接被拒绝'],
   refused: ['Connections to {node} were refused', '到 {node} 的连接曾被拒绝'],
   crashed: ['{node} crashed', '{node} 崩溃'],
@@ -21,8 +22,6 @@ export const TITLES = defineTexts('incident.node.title', {
   fellBehind: ['{node} fell behind', '{node} 曾落后'],
   database: ['{node} cannot use its state database', '{node} 无法使用其状态数据库'],
   hadNoDatabase: ['{node} could not use its state database', '{node} 曾无法使用其状态数据库'],
-  lostChannel: ['{node} has lost its channel', '{node} 丢失了它的通道'],
-  hadLostChannel: ['{node} had lost its channel', '{node} 曾丢失它的通道'],
   channelStopped: ['The channel {channel} has stopped on {node}', '通道 {channel} 已在 {node} 上停止'],
   channelHadStopped: ['The channel {channel} had stopped on {node}', '通道 {channel} 曾在 {node} 上停止'],
   diskFull: ['The disk of {node} is full', '{node} 的磁盘已满'],
@@ -52,10 +51,7 @@ export const CAUSES = defineTexts('incident.node.cause', {
     'It was started again at {time}, but nothing shows yet that it works.',
     '它于 {time} 再次启动，但尚无证据表明它工作正常。',
   ],
-  lostChannel: [
-    '{node} is running, but since its restart it no longer has a channel that it used to order, as happens after a start with an empty volume.',
-    '{node} 在运行，但重启后不再识别它之前排序的通道，可能是使用空卷启动所致。',
-  ],
+  running: ['{node} was running after its restart at {time}.', '{node} 于 {time} 重启后处于运行状态。'],
   channelStopped: [
     '{node} stopped the channel {channel} at {time}, while its process kept running.',
     '{node} 于 {time} 停止了通道 {channel}，其进程仍继续运行。',
@@ -66,8 +62,8 @@ export const CAUSES = defineTexts('incident.node.cause', {
   ],
   also: ['Starting at {time}, it had also reported: {what}.', '自 {time} 起，它还报告过：{what}。'],
   keptRunning: [
-    '{others} got no response from {node}, starting at {time}. Its log continues without a restart, so it was paused, slow or cut off.',
-    '自 {time} 起，{others} 未收到 {node} 的响应。其日志在未重启的情况下继续，因此它曾暂停、过慢或连接中断。',
+    '{others} got no response from {node}, starting at {time}. Its log continues without a restart, so it was paused, slow, cut off or misconfigured.',
+    '自 {time} 起，{others} 未收到 {node} 的响应。其日志在未重启的情况下继续，因此它曾暂停、过慢、连接中断或配置有误。',
   ],
   isDown: ['It is down.', '它处于宕机状态。'],
   froze: [
@@ -79,8 +75,8 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '自 {time} 起，{node} 不响应健康检查。其进程已挂起，或网络丢弃了它的数据包。',
   ],
   unreachable: [
-    '{others} could not reach {node}, starting at {time}. It was down, frozen or cut off.',
-    '自 {time} 起，{others} 无法访问 {node}。它已宕机、挂起或连接中断。',
+    '{others} could not reach {node}, starting at {time}. It was down, frozen, cut off or misconfigured.',
+    '自 {time} 起，{others} 无法访问 {node}。它已宕机、挂起、连接中断或配置有误。',
   ],
   unresolved: [
     '{others} could not resolve the name of {node}, starting at {time}: “{quote}”. Its container was stopped, or its name or the DNS was wrong.',
@@ -124,6 +120,10 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     'If this was not planned, find out what stopped {node}, such as a deployment or a liveness probe.',
     '如果这不是计划内的操作，请查明是什么停止了 {node}，例如部署或存活探针。',
   ],
+  compareStarts: [
+    'Find out what changed with the restart of {node}: compare its settings, certificates, channels and startup log with those of the previous start.',
+    '请查明 {node} 重启时有何变化：将其设置、证书、通道和启动日志与上一次启动进行比较。',
+  ],
   loadAgain: ['Restart the peer once the cause is removed.', '排除原因后，请重启该节点。'],
   readPanic: [
     'Read the stack trace in the log of {node}, remove its cause and start the node.',
@@ -146,8 +146,8 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
     '检查 {node} 是否在运行，以及在 {others} 所在的位置能否解析其名称。这些名称来自通道配置。',
   ],
   network: [
-    'Check the network, firewall and DNS between {node} and {others}.',
-    '检查 {node} 与 {others} 之间的网络、防火墙和 DNS。',
+    'Check the network, firewall and DNS on the path from {node} to {others}.',
+    '检查从 {node} 到 {others} 的网络、防火墙和 DNS。',
   ],
   networkAmong: ['Check the network, firewall and DNS among {nodes}.', '检查 {nodes} 之间的网络、防火墙和 DNS。'],
   readLog: [
@@ -161,10 +161,6 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
   database: [
     'Start the CouchDB of {node}, or find out why it does not respond. Then start the peer if it has exited.',
     '启动 {node} 的 CouchDB，或查明它不响应的原因。如果节点已退出，再启动该节点。',
-  ],
-  joinAgain: [
-    'Restore the volume of {node}. If the data is lost, restart the leader, then join {node} again with the latest configuration block (`osnadmin channel join`).',
-    '请恢复 {node} 的卷。如果数据已丢失，请先重启领导者，再用最新的配置区块让 {node} 重新加入（`osnadmin channel join`）。',
   ],
   repairChannel: [
     'Remove the cause that {node} reports, and restart it if the channel does not resume.',

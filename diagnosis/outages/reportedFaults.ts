@@ -5,12 +5,11 @@ import type { Report } from '../signals/reports.ts';
 import { between, byTime, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
 import { channelStopsOf } from './channelStops.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
-import { hasLostChannel } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
 import { BRIEF_MS } from '../checks/durations.ts';
 
 /** Explanations based on the node's own reports. */
-export const REPORTED_FAULTS = [fullDisk, expiredCertificate, lostDatabase, crashed, stoppedChannel, lostChannel];
+export const REPORTED_FAULTS = [fullDisk, expiredCertificate, lostDatabase, crashed, stoppedChannel];
 
 /** The reports that name a fault. If a later process fails without naming the fault, that fault no longer applies. */
 function evidenceOf({ outage, own, probes, crashes, isOpen }: Case, kind: Diagnosis['kind'], event?: Report['kind']) {
@@ -131,20 +130,5 @@ function stoppedChannel(known: Case): Diagnosis | null {
     remedy: isNotLoaded
       ? paragraph(cause?.remedy ?? null, REMEDIES.loadAgain())
       : (cause?.remedy ?? REMEDIES.repairChannel({ node })),
-  };
-}
-
-function lostChannel({ timeline, own, node, isOpen }: Case): Diagnosis | null {
-  const report = own.find((one) => hasLostChannel(timeline, one));
-  if (report === undefined) {
-    return null;
-  }
-  return {
-    kind: 'orderer_not_consenter',
-    basis: 'own_failure',
-    reports: [report],
-    title: (isOpen ? TITLES.lostChannel : TITLES.hadLostChannel)({ node }),
-    cause: paragraph(CAUSES.lostChannel({ node }), explained(null, report)),
-    remedy: REMEDIES.joinAgain({ node }),
   };
 }

@@ -91,7 +91,7 @@ const OF_REQUESTS = new Set<NodeEventKind>(['request_refused', 'chaincode_unavai
 /** The symptoms of each node, sorted by time. */
 export function symptomsOf(timeline: Timeline): Map<string, Symptom[]> {
   const own = timeline.reports
-    .filter((one) => !one.isEnd && (one.source === 'probe' || isOwnFailure(timeline, one)))
+    .filter((one) => !one.isEnd && (one.source === 'probe' || isOwnFailure(one)))
     .filter((one) => !isWaitAtStart(timeline, one) && !isRetirement(timeline, one))
     .filter((one) => !containersOf(timeline).handovers.some(({ refusals }) => refusals.includes(one)))
     .map((report): Symptom => {
@@ -129,9 +129,8 @@ const REFUTATIONS: readonly ((timeline: Timeline, complaint: Complaint) => boole
   wentOnWithout,
 ];
 
-const isOwnFailure = (timeline: Timeline, one: Report): boolean =>
+const isOwnFailure = (one: Report): boolean =>
   OWN.has(one.kind) ||
-  hasLostChannel(timeline, one) ||
   (!ABOUT_OTHERS.has(one.kind) && !OF_REQUESTS.has(one.kind) && causeOf(one.message)?.incident === 'node_not_starting');
 
 /** Whether an orderer was stopped after it had been removed from all its channels. */
@@ -154,20 +153,6 @@ function isWaitAtStart(timeline: Timeline, { at, node, kind, says }: Report): bo
     next !== undefined &&
     !later.some((one) => OWN.has(one.kind) && one.kind !== kind && one.kind !== 'stopped' && one.at <= next + SECOND)
   );
-}
-
-/** Whether an orderer no longer has a channel that it ordered before its restart. */
-export function hasLostChannel(timeline: Timeline, { at, node, missingChannel: channel }: Report): boolean {
-  if (
-    channel === null ||
-    timeline.names.kindOf(node) === 'peer' ||
-    consentersOf(timeline, channel).isRemovedAt(node, at + SECOND)
-  ) {
-    return false;
-  }
-  const { work, starts } = timeline.node(node);
-  const last = work.findLast((one) => one.at < at && one.block.channel === channel);
-  return last !== undefined && between(starts, last.at, at).length > 0;
 }
 
 function* reported(timeline: Timeline): Generator<Complaint> {

@@ -76,7 +76,7 @@ function failedWhileRunning(timeline: Timeline, link: Link): boolean {
     return false;
   }
   // A TLS error is a response.
-  const isAnswered = reports[0]!.failure === null;
+  const isAnswered = reports[0]!.failure === null && reports[0]!.says.has('tls_failed');
   const signs = isAnswered ? reports : signsOfLife(timeline, ends[1], failingSince(link), until);
   if (signs[0] === undefined) {
     return false;
@@ -107,8 +107,10 @@ const CAUSES = new Set([
 
 const hasReportedCause = (timeline: Timeline, { ends: [, called], from, failedUntil, reports }: Link): boolean =>
   [reports[0]!, ...between(timeline.reports, from - MINUTE, Math.min(failedUntil, from + MINUTE))].some(
-    ({ node, other, message, says }) =>
-      (other ?? node) === called && !says.has('too_many_requests') && CAUSES.has(causeOf(message)?.incident ?? ''),
+    ({ node, other, message, says, missingChannel }) =>
+      (other ?? node) === called &&
+      (timeline.node(called).channels.has(missingChannel ?? '') ||
+        (!says.has('too_many_requests') && CAUSES.has(causeOf(message)?.incident ?? ''))),
   );
 
 /**

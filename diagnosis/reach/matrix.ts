@@ -38,11 +38,11 @@ export const failedCallsOf = memoised(({ evidence, names }: Timeline): Report[] 
 });
 
 /** Leaves out Raft's list of active nodes, which a follower only relays, and aborted handshakes, which name only an IP address. */
-const isAttempt = ({ kind, source, isEnd, failure, says }: Report): boolean =>
+const isAttempt = ({ kind, source, isEnd, failure, says, consenterAddress }: Report): boolean =>
   (kind.endsWith('_unreachable') || (kind === 'handshake_failed' && failure === null)) &&
   source !== 'probe' &&
   !says.has('active_nodes') &&
-  (isEnd || source === 'node' || failure !== null || says.has('tls_failed'));
+  (isEnd || source === 'node' || failure !== null || consenterAddress !== null || says.has('tls_failed'));
 
 /** Who did not reach whom, and when. Gossip, delivery, consensus and the gateway each have their own links. Sorted by start. */
 export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {

@@ -119,7 +119,10 @@ function incidentOf({ timeline, outages, transactions }: Signals, links: readonl
   const isFelt =
     starved.length > 0 ||
     between(transactions, from - NOTICE_MS, healed ?? Infinity).some(
-      (one) => one.summary.state === 'rejected' && fitOfCalls(one) !== null,
+      // On BFT, a client gets an error if too few orderers were reached, even if its transaction becomes valid.
+      (one) =>
+        (one.summary.state === 'rejected' || one.errors.some(({ says }) => says.has('too_few_orderers'))) &&
+        fitOfCalls(one) !== null,
     );
   const shared = timeline.channels.filter((one) => all.filter((id) => timeline.node(id).channels.has(one)).length > 1);
   const hypothesis: Hypothesis = {

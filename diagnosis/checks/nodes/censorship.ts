@@ -1,6 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
-import { firstAfter, isWithin, laterEnd, MINUTE, runsBy, SECOND } from '../../signals/time.ts';
+import type { Report } from '../../signals/reports.ts';
+import type { Timeline } from '../../signals/timeline.ts';
+import { between, firstAfter, isWithin, laterEnd, MINUTE, runsBy, SECOND } from '../../signals/time.ts';
 import { isCensorship } from '../../outages/symptoms.ts';
 import { isExcused } from '../../reach/excuses.ts';
 import type { Check } from '../check.ts';
@@ -23,12 +25,26 @@ const TEXTS = defineTexts('incident.censorship', {
 /** How long the peer had waited for the block. Go peers do not log this, so Fabric's default is assumed. */
 const waitOf = (waitedMs: number | null): number => (waitedMs === null ? NOTICE_MS : waitedMs + SECOND);
 
+/** A peer measures the delivery by the height of its ledger, so it also suspects the orderer when its own commit is stalled. */
+function hadOwnFault(timeline: Timeline, { at, node, channel, waitedMs }: Report): boolean {
+  const next = between(timeline.node(node).work, at, Infinity).find(({ block }) => block.channel === channel);
+  const commit = next?.block.work.steps.find(({ by }) => timeline.names.of(by) === node);
+  const before = between(timeline.reports, at - waitOf(waitedMs) - NOTICE_MS, at);
+  return (
+    // The peer already had the block, or the next orderer did not help.
+    (commit !== undefined && commit.at - (commit.durationUs ?? 0) / 1000 < at) ||
+    (next?.at ?? timeline.at) - at > NOTICE_MS ||
+    before.some((one) => one.node === node && /^(?:chaincode|state_database|disk)_/.test(one.kind))
+  );
+}
+
 /** Finds peers of a BFT channel that accuse an orderer of withholding blocks while that orderer was running. */
 export const withheldBlocks: Check = ({ timeline, outages }) => {
   const reports = timeline.reports.filter(
     (report) =>
       !report.isEnd &&
       isCensorship(report) &&
+      !hadOwnFault(timeline, report) &&
       !isExcused(timeline, report.channel, [report.node, report.other], {
         from: report.at - waitOf(report.waitedMs),
         to: report.at,

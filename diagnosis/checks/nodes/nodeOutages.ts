@@ -1,6 +1,7 @@
 import { nodeIncident } from '../../outages/nodeIncidents.ts';
+import { isBeyond } from '../../outages/restarts.ts';
 import type { Check } from '../check.ts';
 
 /** Finds the nodes that did not work, each with the best supported reason. */
-export const nodeOutage: Check = ({ timeline, outages }) =>
-  outages.filter((one) => !one.isIsolated).map((one) => nodeIncident(timeline, one));
+export const nodeOutage: Check = ({ timeline, outages, harms }) =>
+  outages.filter((one) => !one.isIsolated && !isBeyond(one, harms)).map((one) => nodeIncident(timeline, one));

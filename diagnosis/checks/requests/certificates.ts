@@ -39,8 +39,14 @@ export const certificate: Check = (signals) => {
   ).map((episode) => hypothesisOf(timeline, episode));
 };
 
-const holdersOf = (timeline: Timeline, errors: Errors): string[] =>
-  uniqueIds(errors.map((one) => (one.kind === 'certificate_expired' ? expiredNode : misnamedNode)(timeline, one)));
+function holdersOf(timeline: Timeline, errors: Errors): string[] {
+  const all = uniqueIds(
+    errors.map((one) => (one.kind === 'certificate_expired' ? expiredNode : misnamedNode)(timeline, one)),
+  );
+  // A handshake error gives only the IP address of a node that other errors name.
+  const named = all.filter((id) => !/^(?:[\d.]+|\[.*\]):\d+$/.test(id));
+  return named.length > 0 ? named : all;
+}
 
 /**
  * The node whose certificate has expired. The node logged the expiry itself, a caller refused its certificate, or it was called by the node
