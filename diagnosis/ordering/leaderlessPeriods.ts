@@ -1,7 +1,7 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { type Hypothesis, nodeList, type Seen, seenIn, uniqueIds } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
-import { between, lastUntil, overlaps, SECOND, timeValue } from '../signals/time.ts';
+import { between, lastUntil, MINUTE, overlaps, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { failedLinksOf } from '../reach/matrix.ts';
 import { isRequestTimeout } from '../outages/symptoms.ts';
@@ -29,8 +29,8 @@ const TEXTS = defineTexts('incident.noLeader', {
     'Check that a quorum of the orderers works, and that they can reach each other at the addresses in the channel’s configuration.',
     '检查是否有达到法定人数的排序节点正常工作，并且它们能通过通道配置中的地址相互访问。',
   ],
-  late: ['Transactions on {channel} are not ordered in time', '通道 {channel} 的交易未被及时排序'],
-  wereLate: ['Transactions on {channel} were not ordered in time', '通道 {channel} 的交易曾未被及时排序'],
+  late: ['Transactions are not ordered in time', '交易未被及时排序'],
+  wereLate: ['Transactions were not ordered in time', '交易曾未被及时排序'],
   waited: [
     '{nodes} complained at {time} that a transaction had not been ordered in time, which a faulty leader, broken links or a missing quorum can cause.',
     '{nodes} 于 {time} 投诉有交易未被及时排序，原因可能是领导者故障、连接中断或不足法定人数。',
@@ -95,7 +95,8 @@ interface End {
 }
 
 function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[]): End | null {
-  const end = endAfter(timeline, channel, signs.at(-1)!.at);
+  // While a request waits, the channel is not idle, and followers announce their leader again without any progress.
+  const end = endAfter(timeline, channel, signs.at(-1)!.at, isRequestTimeout(signs[0]!) ? MINUTE : STALL_MS);
   const at = leaderHeardAgain(timeline, channel, signs);
   return at < (end?.at ?? Infinity) ? { at, holdsAt: at, seen: [] } : end;
 }
@@ -117,7 +118,7 @@ function leaderHeardAgain({ reports, views }: Timeline, channel: string, signs: 
 }
 
 /** The period ends with the next block. On an idle channel, a lasting election ends it, because an election needs a quorum. */
-function endAfter(timeline: Timeline, channel: string, after: number): End | null {
+function endAfter(timeline: Timeline, channel: string, after: number, holdMs: number): End | null {
   const block = timeline.blockAfter(channel, after);
   const view = timeline.views.find(({ at, channel: own, leader }) => own === channel && leader !== null && at >= after);
   if (view?.leader === null || view === undefined) {
@@ -125,10 +126,10 @@ function endAfter(timeline: Timeline, channel: string, after: number): End | nul
   }
   const { at, orderer, leader, record } = view;
   const seen = [seenAt(at, orderer, TEXTS.elected({ node: { node: orderer }, leader: { node: leader } }), record)];
-  if (block !== null && block <= at + STALL_MS) {
+  if (block !== null && block <= at + holdMs) {
     return { at: block, holdsAt: block, seen: at <= block ? seen : [] };
   }
-  return at + STALL_MS <= timeline.at ? { at, holdsAt: at + STALL_MS, seen } : null;
+  return at + holdMs <= timeline.at ? { at, holdsAt: at + holdMs, seen } : null;
 }
 
 function periodOf(signals: Signals, channel: string, signs: readonly Report[], end: End | null): NoLeaderHypothesis {
@@ -225,7 +226,7 @@ function stalledLeader(
   }
   const leader = { node: complaints[0].leader };
   const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
-  const values = { nodes, leader, channel, time: timeValue(complaints[0].at) };
+  const values = { nodes, leader, time: timeValue(complaints[0].at) };
   const period = { from: signs[0]!.at - SETTLING_MS, to: end?.at ?? null };
   const isOrderer = (id: string) => timeline.names.kindOf(id) === 'orderer';
   const next = between(timeline.views, period.from, end?.at ?? 0).findLast((one) => one.channel === channel)?.leader;
@@ -241,7 +242,7 @@ function stalledLeader(
       (first, one) => Math.min(first, one.at - (isRequestTimeout(one) ? (one.waitedMs ?? 0) : 0)),
       Infinity,
     ),
-    title: (isAtFault ? TEXTS.hadStalled : end === null ? TEXTS.late : TEXTS.wereLate)(values),
+    title: isAtFault ? TEXTS.hadStalled({ leader, channel }) : (end === null ? TEXTS.late : TEXTS.wereLate)(),
     cause: (isAtFault ? TEXTS.complained : TEXTS.waited)(values),
     ...(isAtFault && { remedy: TEXTS.askLeader({ leader }) }),
   };

@@ -82,6 +82,7 @@ export function withLeaderlessTime(cause: Hypothesis, period: NoLeaderHypothesis
   return {
     ...merged,
     channel: cause.channel ?? (cause.area === 'certificates' ? channel : null),
+    ...(cause.kind === 'no_leader' && cause.channel !== channel && { channel: null }),
     to: laterEnd(cause.to, to),
     ...(waitingSince !== undefined &&
       cause.kind !== 'quorum_lost' && { waitingSince: Math.min(waitingSince, cause.waitingSince ?? Infinity) }),

@@ -1,7 +1,9 @@
 import type { Signals } from '../checks/check.ts';
-import { APART_MS, NOTICE_MS } from '../checks/durations.ts';
-import { certaintyOf, type Hypothesis, uniqueIds } from '../checks/hypothesis.ts';
+import { APART_MS, BACKOFF_MS, NOTICE_MS } from '../checks/durations.ts';
+import { type Hypothesis, uniqueIds } from '../checks/hypothesis.ts';
 import type { Harm } from '../harm/harm.ts';
+import { isSymptom } from '../model/explains.ts';
+import { follows } from '../signals/changeEffects.ts';
 import { isWithin } from '../signals/time.ts';
 import { seenStart } from './nodeIncidents.ts';
 import type { Outage } from './outages.ts';
@@ -14,14 +16,15 @@ export function isBeyond({ isBrief, from, starts }: Outage, harms: readonly Harm
 
 /** Places a harm without a cause and a place at the nodes with whose restart it began. */
 export function placedAtRestarts({ timeline, outages }: Signals, hypothesis: Hypothesis): Hypothesis {
-  const { from, nodes, harm, evidence } = hypothesis;
-  const kind = harm?.place.stage === 'order' ? 'orderer' : 'peer';
-  const restarts = outages.filter(
-    (one) =>
-      one.starts.length > 0 && timeline.names.kindOf(one.node) === kind && isWithin(from, one, APART_MS, NOTICE_MS),
-  );
+  const { nodes, harm, evidence } = hypothesis;
+  if (harm === undefined || nodes.length > 0 || !isSymptom(hypothesis)) {
+    return hypothesis;
+  }
+  const from = Math.min(hypothesis.waitingSince ?? hypothesis.from, harm.from);
+  const restarts = outages
+    .filter((one) => one.starts.length > 0 && isWithin(from, one, APART_MS, BACKOFF_MS))
+    .filter(({ node }) => (timeline.names.kindOf(node) === 'orderer') === (harm.place.stage === 'order'))
+    .filter(({ starts }) => follows(timeline, starts[0]!, from, harm.transactions[0]));
   const starts = restarts.map((one) => seenStart(one.node, one.starts[0]!));
-  return harm === undefined || nodes.length > 0 || certaintyOf(hypothesis) !== 'unknown'
-    ? hypothesis
-    : { ...hypothesis, nodes: uniqueIds(restarts.map(({ node }) => node)), evidence: evidence.concat(starts) };
+  return { ...hypothesis, nodes: uniqueIds(restarts.map(({ node }) => node)), evidence: evidence.concat(starts) };
 }

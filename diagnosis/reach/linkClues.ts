@@ -14,8 +14,10 @@ const MAX_LINKS = 200;
 export const whoReachesWhom: Question = ({ timeline }) => {
   const ofCuts = new Set(cutsOf(timeline).flatMap(({ reports }) => reports));
   return (scene) => {
+    // A timer may report a fault long after its first call was harmed.
+    const since = Math.min(scene.from, scene.transactions[0]?.at ?? Infinity);
     const near = failedLinksOf(timeline)
-      .filter(({ from, failedUntil }) => from <= endOf(scene) && failedUntil >= scene.from - APART_MS)
+      .filter(({ from, failedUntil }) => from <= endOf(scene) && failedUntil >= since - APART_MS)
       .slice(0, MAX_LINKS);
     const didRun = ({ ends, from }: Link) => ends.every((id) => timeline.ranThrough(id, from - NOTICE_MS, from));
     const isMutual = (link: Link) =>
@@ -32,7 +34,6 @@ export const whoReachesWhom: Question = ({ timeline }) => {
       const { text, report } = clearestFailure(links);
       const isAtPlace = nodesOf(links).some((id) => scene.involved.has(id));
       const isCut = links.some((one) => ofCuts.has(one.reports[0]!) || isMutual(one));
-      const { title, remedy, nodes } = explainLinks(timeline, links, []);
       const isDecisive = isCut || links.some(({ ends }) => failedCalls.has(ends.join()));
       // A link that had long been failing does not explain why the harm began now.
       const weight = at < scene.from - MINUTE ? 0.5 : 1;
@@ -44,7 +45,7 @@ export const whoReachesWhom: Question = ({ timeline }) => {
         records: [report.record],
         about: { channel: report.channel },
         links: [...new Map(links.map(({ ends: [from, to] }) => [`${from} ${to}`, { from, to }])).values()],
-        ...(isCut && { suspicion: { title, remedy, nodes } }),
+        ...(isCut && { suspicion: explainLinks(timeline, links, []) }),
         score: weight * (!isAtPlace ? 0.3 : isDecisive ? 0.9 : 0.6),
       };
     });

@@ -119,3 +119,36 @@ test('does not call a chaincode unavailable while its peer waits for the state d
     .add(25, peer, { ...chaincode, stage: 'began', error: 'transaction 27d2780c has waited for it for 5 s' });
   expect((await periodsOf(scenario)).map(([kind]) => kind)).toEqual(['state_database_unavailable']);
 });
+
+const stalled = () => complainedInLogs(new BftScenario().blocks(0, 20).blocks(41, 60));
+const blamed = async ({ records }: BftScenario) => (await incidentsOf(records)).incidents.map(({ nodes }) => nodes);
+const idsOf = (...seats: number[]) => seats.map((seat) => consenter(seat).id);
+
+function failSend(scenario: BftScenario, by: number, to: number): BftScenario {
+  const error = 'Send of ConsensusRequest took 1ms but failed due to EOF';
+  const fields = { event: 'consenter_unreachable', stage: 'began', receiver: consenter(to).full, error } as const;
+  return scenario.add(39, consenter(by), { point: 'node.event', source: 'log', ...fields });
+}
+
+test('blames a leader only if ordering resumed under another leader and no link failed', async () => {
+  expect(await blamed(stalled().replace(40.5))).toEqual([idsOf(1)]);
+  expect(await blamed(stalled())).toEqual([[]]);
+  expect(await blamed(failSend(stalled().replace(40.5), 2, 3))).toEqual([[]]);
+});
+
+test('suspects the link between running orderers whose sends fail in both directions', async () => {
+  expect(await blamed(failSend(failSend(stalled(), 2, 3), 3, 2))).toEqual([idsOf(2, 3)]);
+});
+
+test.for<[number[], string]>([
+  [[2], 'error'],
+  [[2, 3], 'critical'],
+])('reports consenters %j without their channel as one incident of severity %s', async ([seats, severity]) => {
+  const scenario = new BftScenario().blocks(0, 20).blocks(50, 60);
+  const error = '[channel: mychannel] Could not get message processor for serving 127.0.0.1:1: channel does not exist';
+  for (const seat of seats) {
+    scenario.add(21, consenter(seat), { point: 'node.event', event: 'request_refused', stage: 'began', error });
+  }
+  expect((await incidentsOf(scenario.records)).incidents).toMatchObject([{ severity, nodes: idsOf(...seats) }]);
+  expect(await periodsOf(scenario)).toEqual([['orderer_not_consenter', 21, 50]]);
+});
