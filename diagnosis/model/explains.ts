@@ -75,7 +75,9 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
     endOf(root) + (isSymptom(symptom) && symptom.harm === undefined ? BACKOFF_MS : NOTICE_MS);
   // An outage ends with proof that the node works. A later outage is a new fault, and a brief restart must not hide a longer fault.
   const hasRecovered =
-    isOfNode(root) && symptom.nodes.includes(root.outage.node) && (isOfNode(symptom) || root.ifHarmless === 'drop');
+    isOfNode(root) &&
+    (symptom.nodes.includes(root.outage.node) || symptom.waitingSince !== undefined) &&
+    (isOfNode(symptom) || root.ifHarmless === 'drop');
   if (
     !beganWith(root, symptom, 'certain') ||
     outlasts ||

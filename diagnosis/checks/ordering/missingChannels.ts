@@ -1,6 +1,7 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { consentersOf, quorumOf } from '../../ordering/consenters.ts';
 import { fitOfStandstill } from '../../ordering/orderingFit.ts';
+import { lagsOf } from '../../outages/lags.ts';
 import { acrossChannels } from '../../ordering/quorum.ts';
 import {
   between,
@@ -97,10 +98,13 @@ export const notConsenter: Check = (signals) => {
 };
 
 function hypothesisOf(timeline: Timeline, run: readonly Refusal[]): Hypothesis {
-  const [{ at: from, channel }, isFollower] = [run[0]!, run.some(isFollowing)];
+  const [{ at: from, channel, orderer }, isFollower] = [run[0]!, run.some(isFollowing)];
   const latest = new Map(run.map((one) => [one.orderer, one]));
   const to = [...latest.values()].map((one) => endAfter(timeline, one, isFollower)).reduce(laterEnd);
-  const period = { from, to };
+  const missed = lagsOf(timeline, timeline.node(orderer)).find(
+    ({ first }) => first.at < from && from - first.at < NOTICE_MS,
+  );
+  const period = { from: missed?.first.at ?? from, to };
   const nodes = uniqueIds(latest.keys());
   const consenters = consentersOf(timeline, channel);
   const all = consenters.at(from);
