@@ -15,7 +15,7 @@ import type { Timeline } from './timeline.ts';
 /** A call that began this long before a change may still meet it. */
 export const IN_FLIGHT_MS = 3 * SECOND;
 /** Nodes may need this long to act on a change. */
-const EFFECT_MS = 15 * SECOND;
+export const EFFECT_MS = 15 * SECOND;
 const MAX_CALLS_BETWEEN = 200;
 
 /** The stages that an element can disturb. The first match applies, and other elements can disturb every stage. */
@@ -50,7 +50,10 @@ export function proofOf({ evidence: { network } }: Timeline, change: Change, { s
 function touches({ node, chaincode, organization, element }: Change, scene: Scene): boolean {
   const { place, involved, transactions } = scene;
   if (node !== undefined) {
-    return place.nodes.length > 0 ? place.nodes.includes(node) : involved.has(node);
+    const failedThere = ({ errors }: ReadTransaction) => errors.some(({ by, called }) => (called ?? by) === node);
+    return place.nodes.length > 0
+      ? place.nodes.includes(node) || shareOf(transactions, failedThere) >= 0.5
+      : involved.has(node) || (place.organization ?? '') === mspIdOf(node);
   }
   const parties = [...involved, ...transactions.flatMap(({ summary }) => summary.participants)];
   const stages = STAGES.find(([pattern]) => pattern.test(element))?.[1];
@@ -107,7 +110,9 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
   return between(changesOf(timeline), onset - CHANGE_REACH_MS, latest).flatMap((change) => {
     const { at, requestedAt = at, channel = scene.channel, next, node, element } = change;
     const isLate =
-      node === undefined ? Math.min(at, requestedAt) > onset + IN_FLIGHT_MS : element === 'start' && at > scene.from;
+      node === undefined
+        ? Math.min(at, requestedAt) > onset + IN_FLIGHT_MS
+        : (element === 'start' || change.isUndoing) && at > scene.from;
     if (isLate || (scene.channel ?? channel) !== channel || (next?.at ?? Infinity) < scene.from - IN_FLIGHT_MS) {
       return [];
     }
@@ -120,8 +125,13 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
     const isBatching = isAtPlace && element.endsWith('/BatchTimeout') && waitedForBatch(timeline, change, scene);
     const isJustBefore = follows(timeline, at, transactions[0]?.at ?? onset, first) || scene.from - at <= EFFECT_MS;
     const endedWithNext =
-      next !== undefined && end <= next.at + 2 * EFFECT_MS && follows(timeline, scene.to!, next.at, last);
-    return isJustBefore || isBatching || (isNamed && change.isUndoing !== true && onset - at < 5 * MINUTE)
+      next !== undefined &&
+      next.at > scene.from + IN_FLIGHT_MS &&
+      end <= next.at + 2 * EFFECT_MS &&
+      follows(timeline, scene.to!, next.at, last);
+    // Other nodes may need minutes to notice that a node has changed.
+    const isTied = isNamed || (node !== undefined && change.isUndone && endedWithNext);
+    return isJustBefore || isBatching || (isTied && change.isUndoing !== true && onset - at < 5 * MINUTE)
       ? { change, isAtPlace, isNamed, isBatching, endedWithNext }
       : [];
   });
@@ -142,5 +152,4 @@ export const CHANGE_TEXTS = defineTexts('incident.change', {
   undone: ['This change was undone at {time}.', '此变更已于 {time} 撤销。'],
 });
 
-export const remedyFor = ({ name, next }: Change) =>
-  CHANGE_TEXTS[next?.isUndoing === true ? 'review' : 'undo']({ name });
+export const remedyFor = ({ name, isUndone }: Change) => CHANGE_TEXTS[isUndone ? 'review' : 'undo']({ name });

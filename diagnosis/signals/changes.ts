@@ -2,11 +2,13 @@ import { countUntil } from '#base/countUntil.ts';
 import { memoised } from '#base/memoised.ts';
 import { type NetworkChange, nodeChanges, TEXTS } from '#trace/changes/networkChanges.ts';
 import { containersOf } from './containers.ts';
-import { byTime, MINUTE } from './time.ts';
+import { byTime, MINUTE, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A change is not connected with a harm, or with another change, that comes later than this. */
 export const CHANGE_REACH_MS = 60 * MINUTE;
+/** A block that was first seen this long after the next block was requested has been held up on its way. */
+const LATE_BLOCK_MS = 10 * SECOND;
 
 export interface Change extends NetworkChange {
   /** The orderers act on an update before the peers commit it. */
@@ -15,6 +17,13 @@ export interface Change extends NetworkChange {
   next?: Change;
   /** It restored the value from before the previous change. */
   isUndoing?: boolean;
+  isUndone?: boolean;
+}
+
+function blockOf(timeline: Timeline, channel: string, wanted: number) {
+  const blocks = timeline.blocks(channel);
+  const block = blocks[countUntil(blocks, ({ number }) => number < wanted)];
+  return block?.number === wanted ? block : undefined;
 }
 
 /** Everything that changed in the network, sorted by time. */
@@ -22,10 +31,10 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
   const { network, ledgerChanges } = timeline.evidence;
   // A block has only the time of its request, which may have been signed long before the commit.
   const committed = ledgerChanges.map((change) => {
-    const blocks = timeline.blocks(change.channel!);
-    const block = blocks[countUntil(blocks, ({ number }) => number < change.block!)];
-    const at = block !== undefined && block.number === change.block ? block.at : change.at;
-    return Object.assign({ requestedAt: change.at }, change, { at });
+    const [previous, own, next] = [-1, 0, 1].map((step) => blockOf(timeline, change.channel!, change.block! + step));
+    const seen = own?.at ?? change.at;
+    const ordered = Math.max(change.at, previous?.at ?? seen, next?.work.requestedAt ?? seen);
+    return Object.assign({ requestedAt: change.at }, change, { at: seen - ordered > LATE_BLOCK_MS ? ordered : seen });
   });
   const states = (point: 'node.start' | 'node.identity') =>
     network.factsAt(point).flatMap(({ record }) => {
@@ -48,9 +57,11 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
   const all: Change[] = [...committed, ...starts, ...logged, ...images].toSorted(byTime);
   for (const own of Map.groupBy(all, ({ channel, node, element }) => `${channel} ${node} ${element}`).values()) {
     for (const [index, change] of own.slice(1).entries()) {
-      const { at, before, after, isUndoing } = Object.assign(own[index]!, { next: change });
-      const isReverse = before !== after && change.after === before && change.before === after;
-      change.isUndoing = isReverse && !isUndoing && change.at - at < CHANGE_REACH_MS;
+      const { at, before, after, isUndoing } = own[index]!;
+      // A removal does not list the value that it removed.
+      const isUndone = before !== after && change.after === before && (change.before ?? after) === after;
+      Object.assign(own[index]!, { next: change, isUndone });
+      change.isUndoing = isUndone && !isUndoing && change.at - at < CHANGE_REACH_MS;
     }
   }
   return all;

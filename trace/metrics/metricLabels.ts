@@ -3,7 +3,7 @@ import type { MetricSeries } from './metricSeries.ts';
 
 /** A scrape configuration may add other labels, which differ between nodes. */
 const FABRIC_LABELS =
-  /^(?:channel|chaincode|database|function_name|result|host|method|status|success|\w*(?:code|type))$/;
+  /^(?:channel|chaincode|database|function_name|result|host|level|method|status|success|\w*(?:code|type))$/;
 
 /** Names a series alike on all nodes. A chaincode's package ID loses its hash, because each organisation may have its own package. */
 export function selectorOf({ name, labels }: MetricSeries): string {

@@ -6,7 +6,6 @@ import { CHANGE_TEXTS, effectsOn, follows, IN_FLIGHT_MS, proofOf, remedyFor } fr
 import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
-import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { explained, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
 
@@ -50,13 +49,12 @@ interface Blame {
 export const harmfulChange: Check = (signals) => {
   const { timeline, harms } = signals;
   const byCalls = changesOf(timeline).flatMap((change) =>
-    change.element === 'start' ? [] : blameByCalls(signals, change),
+    change.node !== undefined && change.words.length === 0 ? [] : blameByCalls(signals, change),
   );
   const byCourse = harms.flatMap((harm): Blame | [] => {
     const [effect, ...rivals] = effectsOn(timeline, { ...harm, involved: new Set() }).filter(
       ({ change, isAtPlace, isBatching, endedWithNext }) =>
-        isBatching ||
-        (isAtPlace && endedWithNext && !harm.isBrief && change.next!.isUndoing && change.node === undefined),
+        isBatching || (isAtPlace && endedWithNext && !harm.isBrief && change.isUndone && change.node === undefined),
     );
     return effect === undefined || rivals.length > 0 || harm.transactions.length < MIN_COMPARED
       ? []
@@ -72,7 +70,7 @@ export const harmfulChange: Check = (signals) => {
     ({ calls }) => !calls[calls.length >> 1]!.errors.some(({ message }) => causeOf(message)?.incident),
   );
   const byEvent = Map.groupBy(all, ({ change: { channel, block, node, at } }) => [channel, block, node, at].join());
-  return Array.from(byEvent.values(), (blames) => incidentOf(timeline, blames));
+  return Array.from(byEvent.values(), (blames) => incidentOf(signals, blames));
 };
 
 function blameByCalls({ timeline, transactions }: Signals, change: Change): Blame | [] {
@@ -101,7 +99,7 @@ function blameByCalls({ timeline, transactions }: Signals, change: Change): Blam
   return proof === 'named' && isWeak ? [] : { change, proof, calls, to };
 }
 
-function incidentOf(timeline: Timeline, blames: readonly Blame[]): Hypothesis {
+function incidentOf({ timeline, transactions }: Signals, blames: readonly Blame[]): Hypothesis {
   const { change, proof, calls } = blames[0]!;
   const { at, name, text, channel = null, chaincode, organization, node = null, element } = change;
   const own = new Set(blames.flatMap((one) => one.calls));
@@ -118,6 +116,12 @@ function incidentOf(timeline: Timeline, blames: readonly Blame[]): Hypothesis {
       starter: errorOwnerOf(summary),
     } as const);
   const isOfPolicy = proof === 'oldPolicy' || proof === 'keyPolicy' || proof === 'untested';
+  // A policy that no peer can satisfy invalidates the few calls in flight, and all later calls fail before they are ordered.
+  const refused = between(transactions, at, Math.min(at + MINUTE, change.next?.at ?? Infinity)).filter(
+    (one) => hasFailed(one) && one.summary.block === null && one.summary.channel === channel,
+  );
+  const isMinor = proof === 'oldPolicy' && refused.length > calls.length;
+  const said = proof === 'named' || proof === 'untested' ? report && explained(null, report) : TEXTS[proof]();
   const isOfOrdering = element.startsWith('/Channel/Orderer') || timeline.names.kindOf(node ?? '') === 'orderer';
   return {
     kind: isOfPolicy ? 'policy_changed' : 'misconfiguration',
@@ -132,9 +136,10 @@ function incidentOf(timeline: Timeline, blames: readonly Blame[]): Hypothesis {
     title: CHANGE_TEXTS[calls.some(hasFailed) && proof !== 'batching' ? 'failing' : 'slow']({ name }),
     cause: paragraph(
       text,
-      proof === 'named' || proof === 'untested' ? (report ? explained(null, report) : null) : TEXTS[proof](),
+      blames.find((one) => one.change.text !== text)?.change.text ?? null,
+      (!isMinor && said) || null,
     ),
-    remedy: isOfPolicy ? TEXTS.resubmit() : remedyFor(change),
+    remedy: isOfPolicy && !isMinor ? TEXTS.resubmit() : remedyFor(change),
     evidence: [{ at, node, text, records: [] }, ...(report ? [seenIn(report)] : [])],
     ...(proof === 'untested' && { wouldTell: TEXTS.untested() }),
     fit: (transaction) => (own.has(transaction) ? 'by_cause' : null),

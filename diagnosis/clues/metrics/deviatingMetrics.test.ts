@@ -106,10 +106,24 @@ test('counts a new counter from zero, and words an unknown metric', async () => 
     ['process_cpu_seconds_total', counter(1, 20)],
   ]);
   expect(found.map(({ words }) => words).toSorted()).toEqual([
-    'On A/p0, a metric was 50 instead of the usual 1 (`gossip_novel_size`).',
     'On A/p0, the number of busy CPU cores was 2 instead of the usual 0.1 (`process_cpu_seconds_total`).',
-    'On A/p0, the rate of failures was 6 a minute instead of the usual 0 a minute (`gossip_novel_failures`).',
+    'On A/p0, the rate of gossip novel failures was 6 a minute instead of the usual 0 a minute (`gossip_novel_failures`).',
+    'On A/p0, the value of gossip novel size was 50 instead of the usual 1 (`gossip_novel_size`).',
   ]);
+});
+
+test.for([
+  [
+    'grpc_server_unary_requests_completed',
+    { method: 'Endorse', code: 'Aborted' },
+    ['Endorse calls that ended with Aborted'],
+  ],
+  ['logging_entries_written', { level: 'debug' }, ['log lines at the level debug']],
+  ['logging_entries_written', { level: 'warn' }, []],
+  ['chaincode_shim_requests_completed', { chaincode: '_lifecycle.syscc' }, []],
+] as const)('words or ignores %s %j', async ([name, labels, expected]) => {
+  const found = await answers([[name, counter(1, 500), labels], known('A/p0', 3)]);
+  expect(found.map(({ words }) => /rate of (.*) was/.exec(words)?.[1])).toEqual(expected);
 });
 
 test('ignores counter resets and other channels', async () => {

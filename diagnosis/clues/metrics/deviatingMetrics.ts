@@ -9,7 +9,7 @@ import { median } from '../../harm/statistics.ts';
 import { between, durationValue, endOf, MINUTE, SECOND } from '../../signals/time.ts';
 import type { Answer, Question, Scene } from '../clue.ts';
 import { BASELINE_MS, deviationOf } from './deviation.ts';
-import { countsFailures, MEANINGS, PER_KEY, RESTATES } from './metricWords.ts';
+import { countsFailures, MEANINGS, NOISE, PER_KEY, RESTATES } from './metricWords.ts';
 
 const TEXTS = defineTexts('clue.metric', {
   rose: ['On {node}, {what} rose', '{node} 上{what}上升'],
@@ -31,10 +31,9 @@ const TEXTS = defineTexts('clue.metric', {
     'It also deviated on another node.',
   ],
   perMinute: ['{value} a minute', '每分钟 {value} 次'],
-  failures: ['the rate of failures', '失败的速率'],
-  rate: ['a rate', '某项速率'],
-  mean: ['a mean', '某项平均值'],
-  gauge: ['a metric', '某项指标'],
+  rate: ['the rate of {words}', '{words} 的速率'],
+  mean: ['the mean {words}', '{words} 的平均值'],
+  gauge: ['the value of {words}', '{words} 的值'],
 });
 
 /** Only the start of a long incident is examined, so its clues settle and cost nothing afterwards. */
@@ -74,7 +73,7 @@ export const deviatingMetrics: Question = ({ timeline: { evidence } }) => {
     const found = compare(evidence.metrics ?? [], scene.from, to).flatMap((alike) => {
       const all = alike.map((one) => Object.assign(one, { node: nodeOf(one.target) }));
       return all
-        .filter((one) => one.deviation && isOnChannel(one.labels['channel']))
+        .filter((one) => one.deviation && isOnChannel(one.labels['channel']) && !NOISE.test(selectorOf(one)))
         .map((one) => answerOf(scene, one, all));
     });
     // Many series measure the same thing, so only the best of them is named.
@@ -107,7 +106,7 @@ function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning:
   const { node, how, name, labels } = own;
   const { at, usual, value, isNew, hasRecovered } = own.deviation!;
   const [selector, change] = [selectorOf(own), value - (usual ?? 0)];
-  const fallback = TEXTS[countsFailures(own) ? 'failures' : how];
+  const fallback = () => TEXTS[how]({ words: name.replaceAll('_', ' ') });
   const [, words = fallback, nextStep] = MEANINGS.find(([pattern]) => pattern.test(selector)) ?? [];
   const siblings = all.filter((one) => one.node !== node);
   const steady = countNodes(siblings.filter(({ deviation }) => deviation === null));
@@ -127,7 +126,8 @@ function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning:
         : 0.6;
   // Among equal matches, the greater change comes first.
   const score = match * weight + (0.01 * Math.abs(change)) / Math.max(value, usual ?? 0);
-  const subject = { node: { node }, what: words() };
+  const { method = 'Broadcast', code = '', status = code } = labels;
+  const subject = { node: { node }, what: words({ method, status }) };
   const figures = { ...subject, value: figureOf(own, value) };
   const statement =
     usual === null ? TEXTS.appeared(figures) : TEXTS.changed({ ...figures, usual: figureOf(own, usual) });

@@ -22,6 +22,15 @@ const WORDS = defineTexts('clue.metricWords', {
   denied: ['the rate of proposals that were denied access', '被拒绝访问的提案的速率'],
   commit: ['the time to commit a block', '提交区块的耗时'],
   calls: ['the duration of calls', '调用的耗时'],
+  method: ['the duration of {method} calls', '{method} 调用的耗时'],
+  status: ['the rate of {method} calls that ended with {status}', '以 {status} 结束的 {method} 调用的速率'],
+  poolTime: ['the time that a transaction waits to be ordered', '交易等待排序的时间'],
+  pool: ['the number of transactions that wait to be ordered', '等待排序的交易数'],
+  overdue: ['the rate of transactions that were not ordered in time', '未及时排序的交易的速率'],
+  agreement: ['the time to agree on a block', '就区块达成共识的耗时'],
+  queue: ['the queue of messages for another orderer', '发往其他排序节点的消息队列'],
+  streams: ['the number of connections with other orderers', '与其他排序节点的连接数'],
+  debug: ['the rate of log lines at the level debug', 'debug 级别日志行的速率'],
 });
 
 const STEPS = defineTexts('clue.metricSteps', {
@@ -38,7 +47,11 @@ const STEPS = defineTexts('clue.metricSteps', {
   chaincode: ['Read the log of the chaincode of {node}.', '请查看 {node} 的链码日志。'],
 });
 
-type Meaning = readonly [selector: RegExp, what: () => Text, nextStep?: (typeof STEPS)['disk']];
+type Meaning = readonly [
+  selector: RegExp,
+  what: (call: { method: string; status: string }) => Text,
+  nextStep?: (typeof STEPS)['disk'],
+];
 
 /** The first match counts. A metric with a next step measures one component, so it locates a fault. */
 export const MEANINGS: readonly Meaning[] = [
@@ -59,12 +72,23 @@ export const MEANINGS: readonly Meaning[] = [
   [/^process_open_fds/, WORDS.files],
   [/^endorser_proposal_acl_failures/, WORDS.denied],
   [/^gossip_(?:state_commit|privdata_commit_block)_duration/, WORDS.commit],
-  [/^(?:endorser|grpc_server|broadcast)_\w+_duration/, WORDS.calls],
+  [/^consensus_\w+_pool_latency/, WORDS.poolTime],
+  [/^consensus_\w+_pool_count_of_elements\b/, WORDS.pool],
+  [/^consensus_\w+_pool_count_(?:leader_forward|timeout)/, WORDS.overdue],
+  [/^consensus_\w+_latency_batch_processing/, WORDS.agreement],
+  [/^cluster_comm_egress_queue_length/, WORDS.queue],
+  [/^cluster_comm_\w+_(?:workers|stream_count|connection_count)/, WORDS.streams],
+  [/^logging_/, WORDS.debug],
+  [/^grpc_server_\w+_completed|^broadcast_processed/, WORDS.status],
+  [/^grpc_server_\w+_duration/, WORDS.method],
+  [/^(?:endorser|broadcast)_\w+_duration/, WORDS.calls],
 ];
 
 /** These metrics count or time the calls themselves, so they move with any harm or load. */
 export const RESTATES =
   /^(?:endorser_(?!proposal_acl)|grpc_|broadcast_|deliver_|blockcutter_|ledger_transaction|\w+_proposals?_[fr])/;
+/** System chaincodes are busy during every deployment, and warnings are clues of their own. */
+export const NOISE = /chaincode="(?:_lifecycle|[clq]scc)[".:]|^logging_(?!.*"debug")/;
 /** A call waits for these steps once for each key that it reads. */
 export const PER_KEY = /^(?:couchdb|chaincode_shim)_/;
 const FAILURES = /^\w+_(?:fail|timeout|dropped|overflow)|success="false"|[{,_](?:code|status)="(?!OK|SUCCESS|VALID)/;

@@ -13,6 +13,10 @@ peer:
         pkcs11:
             pin: 1234
     id: peer0
+    hsmpin: 1234
+    hook: https://host/${'a1'.repeat(16)}
+    my-secrets:
+        first: x
 vm:
     endpoint: x`;
   expect(settingsIn(dump)).toEqual(['ledger.couchdbconfig.maxretries=3', 'peer.id=peer0']);
