@@ -28,7 +28,7 @@ export interface CauseEntry {
   /** Set only if the message shows a fault of the network. A mistake in one request, or by one client, is not an incident. */
   readonly incident?: IncidentKind;
   /** The message has several possible causes in different parts of the network, so it establishes none. Its title states only the effect. */
-  readonly isAmbiguous?: true;
+  readonly isAmbiguous?: boolean;
   /** Healthy networks log the message all day. It is harmless unless it is the error of unusually many calls. */
   readonly isRoutine?: true;
   /** The chaincode itself returns the message. No other entry applies to text that comes from a chaincode. */

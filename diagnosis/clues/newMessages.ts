@@ -2,15 +2,18 @@ import { EXITS } from '#trace/record/nodeEvents.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Cause } from '../causes/cause.ts';
 import { hasForeignText, isHearsay } from '../causes/findCause.ts';
-import { APART_MS, NOTICE_MS, STALL_MS } from '../checks/durations.ts';
-import { nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import { APART_MS, NOTICE_MS, STALL_MS, BRIEF_MS } from '../checks/durations.ts';
+import { nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
 import { shareOf } from '../harm/statistics.ts';
 import { causeOf } from '../signals/causeOf.ts';
-import { type LoggedLine, loggedLines } from '../signals/loggedLines.ts';
-import type { Report } from '../signals/reports.ts';
-import { between, durationValue, endOf, MINUTE, SECOND } from '../signals/time.ts';
+import { type LoggedLine, loggedLines, totalOf } from '../signals/loggedLines.ts';
+import { type Report, isUntraced } from '../signals/reports.ts';
+import { between, durationValue, endOf, MINUTE, SECOND, lastUntil } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Answer, Question, Scene } from './clue.ts';
+import type { Signals } from '../checks/check.ts';
+import { MIN_STREAK } from '../harm/findHarms.ts';
+import { onlyFailing } from '../harm/place.ts';
 
 const TEXTS = defineTexts('clue.message', {
   once: ['{nodes} logged “{quote}”.', '{nodes} 记录了“{quote}”。'],
@@ -19,6 +22,10 @@ const TEXTS = defineTexts('clue.message', {
     '{nodes} 记录了至少 {count} 条类似“{quote}”的消息。',
   ],
   new: ['FTL counted none there in the preceding {time}.', '在此前的 {time} 内，FTL 未在该处统计到此类消息。'],
+  remedy: [
+    'FTL does not know this message. Read the log of {nodes} around it.',
+    'FTL 不认识这条消息。请阅读 {nodes} 在该消息前后的日志。',
+  ],
   usual: ['FTL counted {count} there in the preceding {time}.', '在此前的 {time} 内，FTL 在该处统计到 {count} 条。'],
 });
 
@@ -27,42 +34,44 @@ const COMPARED_MS = 10 * MINUTE;
 const STEP_MS = 10 * SECOND;
 /** A usual message surges if its rate rises by this factor. */
 const SURGE = 4;
+const UNKNOWN_WEIGHT = 0.85;
 
 type Lines = readonly LoggedLine[];
 
-const totalOf = (lines: Lines): number => lines.reduce((sum, { count }) => sum + count, 0);
-
 /** Which warnings and errors are new or surging at the time and place of an incident? */
-export const newMessages: Question = ({ timeline, transactions }) => {
-  let all: Lines | undefined;
-  return (scene) => {
-    all ??= loggedLines(timeline, transactions);
-    const from = scene.from - NOTICE_MS;
-    const to = Math.min(endOf(scene) + SECOND, scene.from + COMPARED_MS);
-    const near = between(all, from - COMPARED_MS, to).filter(
-      ({ report: { channel } }) => channel === null || channel === (scene.channel ?? channel),
-    );
-    const calls = scene.transactions.filter(({ at, isSampled }) => isSampled && at <= to);
-    const callOf = new Map(calls.flatMap((call) => call.errors.map(({ record }) => [record, call] as const)));
-    const answers = [...Map.groupBy(near, ({ template }) => template).values()].flatMap((alike) => {
-      const harmed = new Set(alike.flatMap(({ report }) => callOf.get(report.record) ?? []));
-      // The error of a single call may be chance.
-      return answerOf(timeline, scene, alike, harmed.size / Math.max(2, calls.length));
-    });
-    // Several layers log one failure in their own words. The best of these lines stands for all.
-    const best = answers.toSorted((a, b) => b.answer.score - a.answer.score);
-    return [...Map.groupBy(best, ({ meaning }) => meaning).values()].map(([first]) => first!.answer);
-  };
+export const newMessages: Question = (signals) => (scene) => {
+  const from = scene.from - NOTICE_MS;
+  const to = Math.min(endOf(scene) + SECOND, scene.from + COMPARED_MS);
+  const near = between(loggedLines(signals), from - COMPARED_MS, to).filter(
+    ({ report: { channel, kind, says } }) =>
+      (channel === null || channel === (scene.channel ?? channel)) &&
+      kind !== 'stopped' &&
+      kind !== 'call_slow' &&
+      !says.has('no_content'),
+  );
+  const calls = scene.transactions.filter(({ at, isSampled }) => isSampled && at <= to);
+  const callOf = new Map(calls.flatMap((call) => call.errors.map(({ record }) => [record, call] as const)));
+  const answers = [...Map.groupBy(near, ({ template }) => template).values()].flatMap((alike) => {
+    const harmed = new Set(alike.flatMap(({ report }) => callOf.get(report.record) ?? []));
+    // The error of a single call may be chance.
+    return answerOf(signals, scene, alike, harmed.size / Math.max(2, calls.length));
+  });
+  // Several layers log one failure in their own words. The best of these lines stands for all.
+  const best = answers.toSorted((a, b) => b.answer.score - a.answer.score);
+  return [...Map.groupBy(best, ({ meaning }) => meaning).values()].map(([first]) => first!.answer);
 };
 
 /** @param harmShare the share of the harmed calls that failed with this message */
-function answerOf(timeline: Timeline, scene: Scene, alike: Lines, harmShare: number) {
+function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: number) {
+  const { timeline } = signals;
   const from = scene.from - NOTICE_MS;
   const recent = between(alike, from, Infinity);
-  // A message that stopped before the incident belongs to an earlier fault, unless a node of the place logged it.
+  // A message that stopped before the incident belongs to an earlier fault, unless it is from the place or from a start.
   const nodes = uniqueIds(
-    recent.map(({ at, report: { node } }) =>
-      at >= scene.from - APART_MS || scene.place.nodes.includes(node) ? node : null,
+    recent.map(({ at, report }) =>
+      at >= scene.from - APART_MS || scene.place.nodes.includes(report.node) || isOfStart(timeline, report)
+        ? report.node
+        : null,
     ),
   );
   const lines = recent.filter(({ report }) => nodes.includes(report.node));
@@ -75,31 +84,60 @@ function answerOf(timeline: Timeline, scene: Scene, alike: Lines, harmShare: num
   const { report, template } = lines.find(isAtPlace) ?? lines[0]!;
   const known = causeOf(report.message, report.release);
   const cause = known === null || isHearsay(report.message, known) ? null : known;
-  const novelty = Math.max(harmShare, noveltyOf(lines, past, pastMs) * timingOf(timeline, scene, lines));
-  if (novelty < 0.5 || (harmShare < 0.5 && (cause?.isRoutine === true || hasForeignText(report.message)))) {
+  const novelty = Math.max(harmShare, noveltyOf(lines, past, pastMs) * timingOf(signals, scene, lines));
+  const count = totalOf(lines);
+  // Calls without a trace are the harm, if there are no others.
+  const share =
+    isUntraced(report) && scene.transactions.length < MIN_STREAK && count >= MIN_STREAK ? 1 - 1 / count : harmShare;
+  if (
+    novelty < 0.5 ||
+    (share < 0.5 && (cause?.isRoutine === true || isUntraced(report) || hasForeignText(report.message)))
+  ) {
     return [];
   }
   // A message that the siblings of the involved nodes log too says less about the place.
   const placeShare = scene.involved.size === 0 ? 0.5 : shareOf(lines, isAtPlace);
-  const count = totalOf(lines);
-  const match = 0.35 + 0.25 * placeShare + Math.max(0.3 * harmShare, 0.15 * (1 - 1 / count));
+  const isOwn = nodes.every((id) => scene.place.nodes.includes(id));
+  const weight = weightOf(cause, report);
+  // The faulty node's own reason comes before the consequences that others log.
+  const directness = isOwn && weight === 1 ? 0.8 : (1 - 1 / count) / 2;
+  const match = 0.35 + 0.25 * placeShare + 0.3 * Math.max(share, directness);
+  const isElsewhere = scene.place.nodes.length > 0 && !scene.place.nodes.some((id) => nodes.includes(id));
+  const isUnknownReason = weight >= UNKNOWN_WEIGHT && (share >= 0.5 || isOwn);
+  const origin =
+    isUntraced(report) && weight === 1
+      ? onlyFailing(
+          timeline,
+          nodes,
+          lines.map((one) => one.report),
+        )
+      : [];
   const values = { nodes: nodeList(nodes), quote: { quote: report.message, by: report.node } };
   const time = durationValue(pastMs);
   const usual = past.length === 0 ? TEXTS.new({ time }) : TEXTS.usual({ time, count: totalOf(past) });
   const answer: Answer = {
     ...seenIn(report),
     type: 'message',
-    score: match * novelty * weightOf(cause, report),
+    score: match * novelty * weight,
     text: paragraph(
       count === 1 ? TEXTS.once(values) : TEXTS.often({ ...values, count }),
       pastMs < NOTICE_MS ? null : usual,
       cause?.cause ?? null,
     ),
     series: seriesOf([...past, ...lines]),
-    // A message with several possible causes never sets the title.
-    ...(cause?.isSymptom === false && {
-      suspicion: { ...(!cause.isAmbiguous && { title: cause.title }), cause: cause.cause, remedy: cause.remedy },
+    ...(isUnknownReason && {
+      suspicion: { cause: explained(null, report), remedy: TEXTS.remedy({ nodes: values.nodes }) },
     }),
+    // A message with several possible causes never sets the title. Away from the place, it is only a consequence.
+    ...(cause?.isSymptom === false &&
+      !(cause.isAmbiguous && isElsewhere) && {
+        suspicion: {
+          ...(!cause.isAmbiguous && { title: cause.title }),
+          ...(origin.length > 0 && { nodes: origin }),
+          cause: cause.cause,
+          remedy: cause.remedy,
+        },
+      }),
   };
   return [{ answer, meaning: known?.id ?? template.split(': ').at(-1) }];
 }
@@ -115,17 +153,35 @@ function noveltyOf(lines: Lines, past: Lines, pastMs: number): number {
   return Math.max(isSurging ? 0.9 : 0, isUnbroken ? 0 : 1 - minutesOf(past) / Math.max(3, pastMs / MINUTE));
 }
 
-/** Discounts a message that stopped before the incident, began long after it, or only accompanies a node's start. */
-function timingOf(timeline: Timeline, { from }: Scene, lines: Lines): number {
-  const isOfStart = ({ at, report }: LoggedLine) =>
-    !EXITS.has(report.kind) && between(timeline.node(report.node).starts, at - STALL_MS, at + SECOND).length > 0;
-  return lines.at(-1)!.at < from - APART_MS || lines[0]!.at > from + NOTICE_MS || lines.every(isOfStart) ? 0.65 : 1;
+const isOfStart = (timeline: Timeline, { at, node, kind }: Report): boolean =>
+  !EXITS.has(kind) && between(timeline.node(node).starts, at - STALL_MS, at + BRIEF_MS).length > 0;
+
+/** Discounts a message that stopped before the incident, began long after it, or may accompany every start. */
+function timingOf(signals: Signals, { from, place }: Scene, lines: Lines): number {
+  const { timeline } = signals;
+  const { at, template, report } = lines[0]!;
+  if (at > from + NOTICE_MS) {
+    return at > from + MINUTE && !place.nodes.includes(report.node) ? 0 : 0.65;
+  }
+  if (!lines.every((one) => isOfStart(timeline, one.report))) {
+    return lines.at(-1)!.at < from - APART_MS ? 0.65 : 1;
+  }
+  const earlier = timeline.nodes
+    .filter(({ id }) => timeline.names.kindOf(id) === timeline.names.kindOf(report.node))
+    .flatMap(({ starts }) => lastUntil(starts, from - MINUTE) ?? []);
+  const usual = earlier.flatMap((start) => between(loggedLines(signals), start.at - BRIEF_MS, start.at + STALL_MS));
+  // Any restart breaks connections.
+  const isOfLink = report.failure !== null || report.says.has('tls_failed');
+  return earlier.length === 0 || isOfLink || usual.some((one) => one.template === template) ? 0.65 : 1;
 }
 
 /** A reason comes before the messages that only wrap it or state its effect. */
 function weightOf(cause: Cause | null, { failure, kind }: Report): number {
+  if (EXITS.has(kind)) {
+    return 1;
+  }
   if (cause === null) {
-    return failure === null && kind !== 'no_leader' ? 0.85 : 0.55;
+    return failure === null && kind !== 'no_leader' ? UNKNOWN_WEIGHT : 0.55;
   }
   return cause.isSymptom ? 0.55 : cause.isAmbiguous ? 0.7 : 1;
 }

@@ -1,7 +1,7 @@
 import { isChaincodeText } from '../causes/findCause.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { isInvalidRequest, type ReadTransaction, readTransactions } from '../signals/readTransaction.ts';
-import type { Report } from '../signals/reports.ts';
+import { isUntraced } from '../signals/reports.ts';
 import { between, byTime, groupsOf, MINUTE, runsOf, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
@@ -93,14 +93,16 @@ function harmfulOutcome(timeline: Timeline, { at, summary }: ReadTransaction): s
   return durationOf(summary) - batching > 2 * LATE_MS ? SLOW : null;
 }
 
+/** @param share of the harmed calls. The larger it was, the fewer unharmed calls show the end. */
 const isQuiet = (
   { evidence }: Timeline,
   { at, endedAt, summary }: ReadTransaction,
   until: number,
-  calls = QUIET_CALLS,
+  share = 0,
 ): boolean =>
   until - at > IDLE_MS ||
-  (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS && evidence.traffic.count(summary, at, until) >= calls);
+  (until - Math.min(endedAt, at + SLOT_MS / 2) > QUIET_MS &&
+    evidence.traffic.count(summary, at, until) >= Math.min(QUIET_CALLS, (MIN_STREAK - 1) / share));
 
 /**
  * Finds the runs in which an outcome exceeds its baseline share, using Page's cumulative sum (CUSUM). Each call with the outcome adds
@@ -115,7 +117,13 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
     const faulty = Math.max(0.1, (4 * steady) / (1 + 3 * steady));
     const [gain, loss] = [Math.log(faulty / steady), Math.log((1 - steady) / (1 - faulty))];
     let [score, best, last] = [gain, gain, first];
-    for (let next = first + 1; next < alike.length && !isQuiet(timeline, alike[last]!, alike[next]!.at); next++) {
+    const calls = () => traffic.countAround(alike[first]!.summary, alike[first]!.at, alike[last]!.at);
+    const hasEnded = ({ at }: ReadTransaction) =>
+      isQuiet(timeline, alike[last]!, at) ||
+      (last - first >= 2 &&
+        at - alike[last]!.at > MINUTE &&
+        isQuiet(timeline, alike[last]!, at - SLOT_MS, (last - first + 1) / calls()));
+    for (let next = first + 1; next < alike.length && !hasEnded(alike[next]!); next++) {
       score -= loss * (traffic.count(alike[next]!.summary, alike[next - 1]!.at, alike[next]!.at) - 1);
       if (score <= 0) {
         break;
@@ -124,7 +132,6 @@ function excessRuns(timeline: Timeline, outcome: string, alike: readonly ReadTra
       [best, last] = score > best ? [score, next] : [best, last];
     }
     // Check the run against the calls of its whole slots, because the sum assumes an even spread, which a batch or a new slot lacks.
-    const calls = () => traffic.countAround(alike[first]!.summary, alike[first]!.at, alike[last]!.at);
     const run = alike.slice(first, last + 1);
     // Waits for the same peers need less evidence, because our gateways may see only a few calls that another organisation's fault affects.
     const isOfOnePeer = () =>
@@ -167,8 +174,6 @@ function areAttempts(all: readonly ReadTransaction[]): boolean {
   );
 }
 
-export const isUntraced = ({ kind }: Report): boolean => kind === 'call_failed' || kind === 'call_slow';
-
 export function harmOf(timeline: Timeline, outcome: string, located: readonly Located[]): Harm {
   const transactions = located.map(({ transaction }) => transaction);
   const { from, to: lastAt } = spanOf(located);
@@ -186,8 +191,6 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
     usual >= (transactions.length < MANY_CALLS ? SLOT_MS : DELAYED_US / 1000);
   const isHiccup = transactions.length < MIN_COMPARED || (moments < MIN_MOMENTS && !isGrave);
   const share = Math.min(1, transactions.length / traffic.count(first.summary, from, lastAt));
-  // The larger the share of harmed calls was, the fewer unharmed calls show the end.
-  const proof = Math.min(QUIET_CALLS, (MIN_STREAK - 1) / share);
   const gateways = new Set(transactions.map(({ gateway }) => gateway));
   return {
     ...placeOf(timeline, located, unharmedBeside(timeline, located)),
@@ -201,7 +204,7 @@ export function harmOf(timeline: Timeline, outcome: string, located: readonly Lo
     outcome,
     from,
     // Wait one usual duration longer before ending the harm, because a call that is still under way may turn out to be slow.
-    to: effect !== 'waiting' && isQuiet(timeline, transactions.at(-1)!, timeline.at - usual, proof) ? lastAt : null,
+    to: effect !== 'waiting' && isQuiet(timeline, transactions.at(-1)!, timeline.at - usual, share) ? lastAt : null,
     lastAt,
     transactions,
     located,

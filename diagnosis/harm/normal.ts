@@ -12,6 +12,7 @@ export interface Normal {
   readonly ms: Readonly<Partial<Record<TxState | (typeof MEASURES)[number], number>>>;
   /** The fastest endorsement of each function so far, in milliseconds. */
   readonly fastest?: ReadonlyMap<string, number>;
+  readonly isSparse?: boolean;
   /** The size of the sample. */
   readonly calls: number;
   /** How many calls of the sample had each outcome. */
@@ -28,11 +29,13 @@ export interface Normal {
 /** A call is slow if it takes this many times as long as normal, and at least `FELT_MS` longer. */
 const SLOW_FACTOR = 3;
 export const FELT_MS = 2 * SECOND;
+/** In sparse traffic, where no queue explains a delay, this factor is enough for a call that takes over a second. */
+const SPARSE_FACTOR = 5;
 export const SLOW = 'slow';
 
 export const durationOf = ({ durationUs }: TraceSummary): number => (durationUs ?? 0) / 1000;
 
-type Times = Pick<Normal, 'ms' | 'fastest'>;
+type Times = Pick<Normal, 'ms' | 'fastest' | 'isSparse'>;
 
 /** A function that has never been fast is compared with its own usual duration. */
 export function usualDuration({ state, function: name }: TraceSummary, { ms, fastest }: Times): number | undefined {
@@ -59,7 +62,8 @@ export function fastestOf(
   return fastest;
 }
 
-const isMuchLonger = (ms: number, usual = Infinity): boolean => ms > Math.max(SLOW_FACTOR * usual, usual + FELT_MS);
+const isMuchLonger = (ms: number, usual = Infinity, isSparse = false): boolean =>
+  ms > Math.max(SLOW_FACTOR * usual, usual + FELT_MS) || (isSparse && ms > SECOND && ms >= SPARSE_FACTOR * usual);
 
 /**
  * What went wrong, as a key that is equal for calls with the same outcome. Null if nothing went wrong. A call that timed out counts as
@@ -70,7 +74,7 @@ export function outcomeOf(summary: TraceSummary, normal: Times | null): string |
   if (state === 'lost' || state === 'invalid') {
     return code ?? state;
   }
-  if (normal !== null && isMuchLonger(durationOf(summary), usualDuration(summary, normal))) {
+  if (normal !== null && isMuchLonger(durationOf(summary), usualDuration(summary, normal), normal.isSparse)) {
     return SLOW;
   }
   // The client got an error from Submit, although the transaction was ordered.

@@ -2,13 +2,14 @@ import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { Place } from '../incidents/incident.ts';
 import { isInvalidRequest } from '../signals/readTransaction.ts';
-import { groupsOf, overlaps } from '../signals/time.ts';
+import { groupsOf, overlaps, MINUTE } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { Harm, Located } from './harm.ts';
 import { blockOf, LATE_MS } from './locate.ts';
-import { exceedsChance, functionsIn, type Normal } from './normal.ts';
+import { exceedsChance, functionsIn, type Normal, outcomeOf } from './normal.ts';
 import { commonValues, NEARLY_ALL, shareOf, sum } from './statistics.ts';
 import { type Call, SLOT_MS } from './traffic.ts';
+import type { Report } from '../signals/reports.ts';
 
 /** A comparison needs this many transactions, because fewer may have something in common by chance. */
 export const MIN_COMPARED = 3;
@@ -139,26 +140,51 @@ export const acceptedAtOnce = (located: readonly Located[]): number =>
 const collectedNodes = ({ nodes }: Timeline): string[] =>
   nodes.filter(({ life }) => life.length > 0).map(({ id }) => id);
 
+/** The peers at which errors arose, if they are of one organisation, and an observed sibling worked meanwhile or called them. */
+export function onlyFailing(
+  timeline: Timeline,
+  peers: readonly string[],
+  errors: readonly Report[],
+): readonly string[] {
+  const { at, channel: named } = errors[0]!;
+  const siblings = collectedNodes(timeline).filter((id) => !peers.includes(id));
+  const worksOn = (channel: string) =>
+    timeline.evidence.traffic
+      .calls({ channel, chaincode: null }, at, Math.min(errors.at(-1)!.at, at + MINUTE))
+      .some(
+        ({ summary }) => outcomeOf(summary, null) === null && summary.endorsers.some((id) => siblings.includes(id)),
+      );
+  const isOfOne = new Set(peers.map(mspIdOf)).size === 1 && peers.every((id) => timeline.names.kindOf(id) === 'peer');
+  // A gateway asks another organisation only after its own.
+  const isRemote = errors.some(({ node }) => mspIdOf(node) !== mspIdOf(peers[0]!));
+  return isOfOne && (isRemote || (named === null ? timeline.channels : [named]).some(worksOn)) ? peers : [];
+}
+
 const isOnlyReported = ({ ms, nodes, transaction: { errors } }: Located) =>
   ms === 0 && nodes.every((id) => errors.some(({ by }) => by === id));
 
 /** Whether all observed peers behaved alike and no other peer ran these calls. The calls may then behave the same everywhere. */
 const lacksComparison = (located: readonly Located[], shared: readonly string[], peers: readonly string[]): boolean =>
   peers.length > 1 &&
-  peers.every((id) => shared.includes(id)) &&
+  peers.every(
+    (id) => shared.includes(id) || shareOf(located, ({ ms, nodes }) => ms === 0 && nodes.includes(id)) > 0.25,
+  ) &&
   shareOf(
     located,
     ({ stage, transaction: { summary } }) => stage === 'endorse' && summary.endorsers.every((id) => peers.includes(id)),
   ) > 0.5;
 
-/** The peer that is at one end of nearly all failed calls between peers, both as the caller and as the endorser. */
-function commonEnd(located: readonly Located[]): string[] {
+/** The peer that is at one end of nearly all failed calls between peers, as the caller. Calls to it failed too, or only its calls timed out. */
+function commonEnd(located: readonly Located[], unharmed: readonly Call[]): string[] {
   const links = located.map(({ transaction }) =>
     transaction.errors.filter(({ by, called }) => called && called !== by),
   );
   const ends = commonValues(links, (all) => all.flatMap(({ by, called }) => [by, called]));
   const isAt = (end: 'by' | 'called') => links.flat().some((one) => one[end] === ends[0]);
-  return ends.length === 1 && isAt('by') && isAt('called') ? ends : [];
+  const others = unharmed.filter(({ summary }) => summary.state === 'valid' && !summary.endorsers.includes(ends[0]!));
+  const isAlone =
+    Math.min(links.length, others.length) > MIN_COMPARED && links.flat().every(({ says }) => says.has('timed_out'));
+  return ends.length === 1 && isAt('by') && (isAt('called') || isAlone) ? ends : [];
 }
 
 /** The organisation whose calls both its own and other peers refused, while only other clients' transactions succeeded. */
@@ -177,7 +203,7 @@ function gatewaysAtFault(timeline: Timeline, located: readonly Located[], unharm
   if (stage === 'order') {
     return ms === 0 ? refusedGateways(located, unharmed) : overtakenGateways(timeline, located, unharmed);
   }
-  return stage === 'endorse' ? [...new Set([...outpacedGateways(located), ...commonEnd(located)])] : [];
+  return stage === 'endorse' ? [...new Set([...outpacedGateways(located), ...commonEnd(located, unharmed)])] : [];
 }
 
 /** Locates a harm by what distinguishes the harmed transactions from the other transactions of the same period. */

@@ -108,7 +108,7 @@ class Series {
     slot.after = { normal, isUsual, fastest, unusualFor: Math.max(0, unusualFor + (isOdd ? 1 : -1)) };
     if (isUsual) {
       const usual = this.#usualUntil(index);
-      const next = { fastest, ...combine(usual) };
+      const next = { fastest, isSparse: sum(usual.map((one) => one.calls)) <= 2 * usual.length, ...combine(usual) };
       const needed = next.calls >= MIN_CALLS ? MIN_SLOTS : SPARSE_SLOTS;
       slot.after = { ...slot.after, normal: usual.length >= needed ? next : normal };
     }

@@ -1,55 +1,106 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { faultOf } from '../checks/faultOf.ts';
-import { type Hypothesis, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
-import { between, isWithin, MINUTE, runsBy, runsOf } from '../signals/time.ts';
+import { type Hypothesis, nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
+import { between, isWithin, MINUTE, runsOf, byTime, endOf } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { isUntraced, MIN_STREAK, RARE } from './findHarms.ts';
-import { sum } from './statistics.ts';
-import { HARM, NEXT_STEPS, TITLES } from './texts.ts';
-import { SLOT_MS } from './traffic.ts';
+import { MIN_STREAK, RARE } from './findHarms.ts';
+import { sum, commonValues } from './statistics.ts';
+import { NEXT_STEPS, TITLES } from './texts.ts';
+import { SLOT_MS, type Call } from './traffic.ts';
+import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
+import type { Signals } from '../checks/check.ts';
+import { type LoggedLine, loggedLines, totalOf } from '../signals/loggedLines.ts';
+import { isUntraced, type Report } from '../signals/reports.ts';
+import { onlyFailing } from './place.ts';
 
 const TEXTS = defineTexts('incident.untracedCalls', {
   place: [' through {nodes}', '（经由 {nodes}）'],
   cause: [
-    'The access log shows at least {count} failed or slow gateway calls, but does not name their transactions.',
-    '访问日志显示至少 {count} 次失败或缓慢的网关调用，但未指明其交易。',
+    'At least {count} calls or connections failed or were slow, and the log does not name their transactions.',
+    '至少 {count} 次调用或连接失败或缓慢，日志未指明其交易。',
   ],
 });
 
 const QUIET_MS = 2 * MINUTE;
 const BASELINE_MS = 10 * MINUTE;
-/** A call is logged when it ends, and clients commonly wait for the commit status for a minute. */
-const DEADLINE_MS = MINUTE + SLOT_MS;
 
-/** Finds failed or slow gateway calls that have no trace, and that none of the stated incidents accounts for. */
-export function untracedHarms(timeline: Timeline, stated: readonly Hypothesis[]): Hypothesis[] {
+type Lines = readonly LoggedLine[];
+
+const runsIn = (lines: Lines, ms = QUIET_MS) => runsOf(lines, (a, b) => b.at - a.at > ms);
+const isHandshake = ({ says }: Report): boolean => says.has('caller_address') && says.has('tls');
+
+/** Leaves out the lines that a fault accounts for: their first call was under way during it, and is linked to it by time, place or harm. */
+function withoutExplained(run: Lines, stated: readonly Hypothesis[]): Lines {
+  const { at, node, waitedMs, kind } = run[0]!.report;
+  // Clients commonly wait for a minute.
+  const tookMs = waitedMs ?? (kind.startsWith('call_') ? MINUTE : 0);
+  const faults = stated.filter(
+    (one) =>
+      (one.severity !== 'warning' || one.harm !== undefined) &&
+      at - tookMs <= endOf(one) + SLOT_MS &&
+      (at - one.from <= QUIET_MS ||
+        one.harm !== undefined ||
+        one.severity === 'critical' ||
+        one.nodes.concat(one.affectedNodes ?? []).includes(node)),
+  );
+  return run.filter(
+    (line) => !faults.some((one) => isWithin(line.at, one, SLOT_MS, one.ifHarmless ? tookMs : MINUTE + SLOT_MS)),
+  );
+}
+
+/** Whether the calls of a gateway's own clients have stopped. A port scanner also fails handshakes, but stops no calls. */
+function haveCallsStopped({ evidence, channels }: Timeline, run: Lines): boolean {
+  const { at, node } = run[0]!.report;
+  const ms = Math.min(QUIET_MS, run.at(-1)!.at - at);
+  const isOwn = ({ summary }: Call) =>
+    summary.endorsers.includes(node) && (summary.state === 'query' || starterOf(summary) === mspIdOf(node));
+  const count = (from: number, to: number) =>
+    channels.flatMap((channel) => evidence.traffic.calls({ channel, chaincode: null }, from, to)).filter(isOwn).length;
+  return (count(at - QUIET_MS, at) * ms) / QUIET_MS >= MIN_STREAK * (1 + count(at, at + ms));
+}
+
+/** Finds clients' calls and handshakes that newly keep failing, that have no trace, and that no stated incident accounts for. */
+export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): Hypothesis[] {
+  const { timeline } = signals;
   const { traffic } = timeline.evidence;
   const scopes = timeline.channels.map((channel) => ({ channel, chaincode: null }));
-  const faults = stated.filter(({ severity }) => severity !== 'warning');
-  const all = timeline.reports.filter(isUntraced);
-  const rest = all.filter(({ at }) => !faults.some((fault) => isWithin(at, fault, SLOT_MS, DEADLINE_MS)));
-  return runsOf(rest, (a, b) => b.at - a.at > QUIET_MS).flatMap((run) => {
-    const [from, lastAt] = [run[0]!.at, run.at(-1)!.at];
-    // Each report has the count of its burst so far.
-    const bursts = runsBy(run, ['node', 'message'], (a, b) => b.count! <= a.count!);
-    const count = sum(bursts.map((burst) => burst.at(-1)!.count! - burst[0]!.count! + 1));
+  const all = loggedLines(signals).filter(
+    ({ report }) =>
+      isUntraced(report) ||
+      (timeline.names.kindOf(report.node) === 'peer' && (isHandshake(report) || report.says.has('reader_refused'))),
+  );
+  // Judge each method and status by itself, so that a steady error hides no new one.
+  const kinds = Map.groupBy(all, ({ report, template }) => `${report.node} ${template.split(' after ')[0]}`);
+  const fresh = [...kinds.values()].flatMap((alike) => {
+    const rest = runsIn(alike, MINUTE).flatMap((run) => withoutExplained(run, stated));
+    const isNew = ({ at }: LoggedLine) =>
+      between(rest, at - BASELINE_MS, at - 1).length < MIN_STREAK &&
+      scopes.some((scope) => traffic.normalAt(scope, at - SLOT_MS) !== null);
+    return runsIn(rest).filter(
+      (run) => isNew(run[0]!) && (!isHandshake(run[0]!.report) || haveCallsStopped(timeline, run)),
+    );
+  });
+  return runsIn(fresh.flat().toSorted(byTime)).flatMap((run) => {
+    const [from, lastAt, count] = [run[0]!.at, run.at(-1)!.at, totalOf(run)];
     const traced = sum(scopes.map((scope) => traffic.count(scope, from, lastAt)));
-    const isNew =
-      between(rest, from - BASELINE_MS, from - 1).length < MIN_STREAK &&
-      scopes.some((scope) => traffic.normalAt(scope, from - SLOT_MS) !== null);
-    if (!(isNew && count >= Math.max(MIN_STREAK, RARE * traced) && lastAt - from >= SLOT_MS)) {
+    if (count < Math.max(MIN_STREAK, RARE * traced) || lastAt - from < SLOT_MS) {
       return [];
     }
-    const gateways = uniqueIds(run.map(({ node }) => node));
-    const isSlow = run.every(({ kind }) => kind === 'call_slow');
-    return faultOf(timeline, gateways.length === 1 ? gateways : [], {
+    const reports = run.map(({ report }) => report);
+    const gateways = uniqueIds(reports.map(({ node }) => node));
+    const isSlow = reports.every(({ kind }) => kind === 'call_slow');
+    const [typical] = commonValues(run, ({ template }) => [template], 0);
+    return faultOf(timeline, gateways.length === 1 ? gateways : onlyFailing(timeline, gateways, reports), {
       kind: isSlow ? 'transactions_slow' : 'transactions_failing',
       from,
       to: timeline.at - lastAt > QUIET_MS ? lastAt : null,
       title: TITLES[isSlow ? 'slow' : 'rejected']({ place: TEXTS.place({ nodes: nodeList(gateways) }) }),
-      cause: paragraph(HARM.unknown(), TEXTS.cause({ count })),
+      cause: paragraph(
+        explained(null, run.find(({ template }) => template === typical)!.report),
+        TEXTS.cause({ count }),
+      ),
       remedy: NEXT_STEPS.client(),
-      evidence: run.map(seenIn),
+      evidence: reports.map(seenIn),
     });
   });
 }

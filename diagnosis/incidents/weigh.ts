@@ -124,7 +124,7 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
       stated.push(unexplained(harm));
     }
   }
-  stated.push(...untracedHarms(timeline, stated));
+  stated.push(...untracedHarms(signals, stated));
   const placed = stated.map((one) => placedAtRestarts(signals, one));
   // What proves nothing comes last, so that no harm is attributed to it.
   return withContainers(mergeSymptoms(timeline, [...placed, ...absencesOf(timeline)]), 'nothing');

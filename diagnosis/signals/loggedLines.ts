@@ -4,7 +4,8 @@ import { COUNTED, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import type { ReadTransaction, TransactionError } from './readTransaction.ts';
 import { type Report, reportsOf } from './reports.ts';
 import { byTime } from './time.ts';
-import type { Timeline } from './timeline.ts';
+import { memoised } from '#base/memoised.ts';
+import type { Signals } from '../checks/check.ts';
 
 /** A warning or an error of a node, about itself or about a call. */
 export interface LoggedLine {
@@ -35,12 +36,13 @@ function templateOf(message: string): string {
   return template;
 }
 
-/** FTL itself words the reports of probes and of gateway calls without a transaction. */
-const isLogged = ({ isEnd, source, kind, message }: Report): boolean =>
-  !isEnd && source !== 'probe' && !kind.startsWith('call_') && message !== '';
+/** FTL itself words the reports of probes. */
+const isLogged = ({ isEnd, source, message }: Report): boolean => !isEnd && source !== 'probe' && message !== '';
+
+export const totalOf = (lines: readonly LoggedLine[]): number => lines.reduce((sum, { count }) => sum + count, 0);
 
 /** Sorted by time. */
-export function loggedLines(timeline: Timeline, transactions: readonly ReadTransaction[]): LoggedLine[] {
+export const loggedLines = memoised(({ timeline, transactions }: Signals): readonly LoggedLine[] => {
   const ofCalls = transactions
     .filter(({ isSampled }) => isSampled)
     .flatMap((call) => call.errors.filter(({ by }) => by !== null).map((error) => reportOfCall(call, error)));
@@ -60,4 +62,4 @@ export function loggedLines(timeline: Timeline, transactions: readonly ReadTrans
     const added = Math.max(Number(before?.at !== at), total - (before?.total ?? total));
     return added === 0 ? [] : { at, template, count: added, report };
   });
-}
+});

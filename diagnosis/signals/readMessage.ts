@@ -30,6 +30,8 @@ const STATEMENTS = {
   // Delivery, gossip and the parts of a peer
   service_unavailable: /SERVICE_UNAVAILABLE/,
   blocks_denied: /(?:bad status |received: status:)(?:FORBIDDEN|NOT_FOUND|BAD_REQUEST)/,
+  /** A node that denies a client its blocks or events still ends the stream with the status OK. */
+  reader_refused: /^(?:\[channel: \S+ )?Client (?:\S+ is not authorized|authorization revoked)/,
   censorship: /censorship/i,
   member_expired: /^Closing connection to /,
   /** Gossip calls a configured address that has never responded. */
@@ -59,6 +61,7 @@ const STATEMENTS = {
   /** A timeout of the connection, and not of the work that the called node does. */
   not_connected:
     /waiting for connections|keepalive ping|while dialing|i\/o timeout|connection timed out|new connection/,
+  dial_failed: /^[^:]*grpc: addrConn\.createTransport failed/,
   of_called_chaincode: /INVOKE_CHAINCODE failed/,
   timed_out: /timed out|deadline|timeout|canceled/i,
   forbidden: /FORBIDDEN|\b403\b|access denied|permission denied/,
@@ -72,6 +75,8 @@ const STATEMENTS = {
     /no combination of peers|no peer combination|no peers available|any endorsing peers|no endorsement plan|failed to select a set of endorsers|eligible peers/i,
   too_few_collection_peers: /eligible peers/,
   too_few_endorsements: /failed to collect enough transaction endorsements/,
+  /** The line only refers to other errors, or is the logger's complaint about its arguments. */
+  no_content: /see attached details for more info$|\] Ignored key/,
   /** The level of a line that no rule of the decoder knows. */
   warning: /^WARN /,
   too_few_orderers: /insufficient number of orderers/i,
@@ -87,6 +92,7 @@ const VALUES = {
   certifiedNames: /certificate is valid for (.+?), not /,
   pkiId: /\bPKI(?:id:|-ID: )([\da-f]{64})\b/,
   consenterAddress: /connection to \d+\((\S+:\d+)\)/,
+  callMs: /^\w+ returned \w+ after (\d+) ms/,
   dialled: /dial tcp (\S+:\d+): /,
 } as const;
 
@@ -142,12 +148,12 @@ export function readMessage(message: string): ReadMessage {
   if (read === undefined) {
     const says = new Set(NAMES.filter((name) => STATEMENTS[name].test(message)));
     const value = (name: keyof typeof VALUES) => VALUES[name].exec(message)?.[1] ?? null;
-    const seat = value('leaderSeat');
+    const [seat, callMs] = [value('leaderSeat'), value('callMs')];
     read = {
       message,
       says,
       failure: failureOf(message),
-      waitedMs: says.has('member_expired') ? GOSSIP_EXPIRY_MS : silenceIn(message),
+      waitedMs: says.has('member_expired') ? GOSSIP_EXPIRY_MS : callMs ? Number(callMs) : silenceIn(message),
       leaderSeat: seat === null ? null : Number(seat),
       missingChannel: says.has('no_channel') ? value('missingChannel') : null,
       certifiedNames: value('certifiedNames')?.split(', ') ?? [],

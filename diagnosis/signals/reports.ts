@@ -28,6 +28,8 @@ export interface Report extends ReadMessage {
   readonly source: 'log' | 'node' | 'probe';
 }
 
+export const isUntraced = ({ kind }: Report): boolean => kind === 'call_failed' || kind === 'call_slow';
+
 /** Which node an orderer regarded as the leader, starting at a time. */
 export interface LeaderView {
   readonly at: number;
@@ -67,7 +69,8 @@ export function reportsOf(
     }
     const at = Date.parse(record['@timestamp']);
     const node = names.ofWriter(record, sender);
-    const read = readMessage(error ?? '');
+    // The error of a call may quote the request, so it states no facts about nodes.
+    const read = readMessage((event === 'call_failed' ? error?.split(': ')[0] : error) ?? '');
     // FTL's BFT orderers state the wait in the complaint that they record with the report.
     const complaint = read.says.has('heartbeat_timeout')
       ? between(complaints, at - SECOND, at + SECOND).find((one) => one.orderer === node && one.channel === channel)
@@ -83,6 +86,7 @@ export function reportsOf(
     return [
       {
         ...read,
+        message: error ?? '',
         ...(isOfNewLeader && { leaderSeat: null }),
         at,
         node,

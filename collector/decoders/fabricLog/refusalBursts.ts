@@ -15,7 +15,7 @@ import type { Burst } from './stateSnapshot.ts';
 const REPORT_MS = 5000;
 /** A burst of calls ends only after this longer silence. Calls may fail every few seconds for days, and each burst leaves a record. */
 const CALLS_END_MS = 60_000;
-const MAX_BURSTS = 8;
+const MAX_BURSTS = 16;
 
 const isLongAgo = (time: string, now: string, ms = REPORT_MS): boolean =>
   Math.abs(Date.parse(now) - Date.parse(time)) >= ms;
@@ -28,6 +28,10 @@ export function reportRefusal(
 ): TraceRecord | undefined {
   const words = wordsWithoutNumbers(error);
   const known = state.bursts.find((one) => wordsWithoutNumbers(one.error) === words);
+  // Clients can vary the words of an error at will. If bursts abound, only method and status tell calls apart.
+  if (known === undefined && event && state.bursts.length >= MAX_BURSTS / 2 && error.includes(': ')) {
+    return reportRefusal({ time, level, logger }, state, error.split(': ')[0]!, event);
+  }
   const isDue = known === undefined || isLongAgo(known.told, time);
   const count = (known?.count ?? 0) + 1;
   const burst = {

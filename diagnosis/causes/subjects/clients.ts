@@ -3,6 +3,19 @@ import type { Subject } from '../entry.ts';
 export const CLIENTS: Subject = {
   heading: 'The peer command and the SDKs',
   entries: {
+    commit_deadline: {
+      patterns: [/^CommitStatus returned (?:DeadlineExceeded|Canceled) after (?<ms>\d{1,4}) ms/],
+      example: 'CommitStatus returned DeadlineExceeded after 300 ms: context deadline exceeded',
+      title: ['Clients stop waiting before the commit', '客户端在提交完成前停止等待'],
+      cause: [
+        'The client’s deadline for the commit status, about {ms} ms, passed before the peer committed the transaction.',
+        '节点提交交易之前，客户端等待提交状态的期限（约 {ms} 毫秒）已过。',
+      ],
+      remedy: [
+        'Compare the deadline with the batch timeout and the commit time. Look up a transaction before you send it again.',
+        '请将该期限与批次超时和提交耗时比较。再次发送交易之前，请先查询该交易。',
+      ],
+    },
     commit_wait_timeout: {
       patterns: [
         /timed out waiting for txid on all peers/,

@@ -204,6 +204,7 @@ export const CONNECTIONS: Subject = {
         /(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:|Unable to resolve host|DNS resolution failed for) (?<host>[\w.-]+)/,
       ],
       rank: 'connection',
+      isAmbiguous: false,
       example: 'dial tcp: lookup orderer.example.com on 127.0.0.11:53: no such host',
       title: ['A host name cannot be resolved', '无法解析主机名'],
       cause: [

@@ -146,7 +146,7 @@ export const ENDORSEMENT: Subject = {
       ],
       unless: /channel does not exist/,
       example: "error validating proposal: channel 'trade' not found",
-      title: ['The peer has not joined the channel', '节点未加入该通道'],
+      title: ['The peer does not have the channel', '节点没有该通道'],
       cause: [
         'The peer does not have the channel {channel}. It has not joined the channel, it has lost the ledger or could not open it, or the channel’s name is wrong.',
         '节点没有通道 {channel}。它尚未加入、账本已丢失或无法打开，或者名称有误。',

@@ -74,7 +74,7 @@ export const LIFECYCLE: Subject = {
       ],
       example:
         'make sure the chaincode basic has been successfully defined on channel trade and try again: chaincode basic not found',
-      title: ['The chaincode is not defined on the channel', '通道上未定义该链码'],
+      title: ['The peer does not know the chaincode on this channel', '节点不知道该通道上有此链码'],
       cause: [
         'The peer knows no committed definition of {chaincode} on this channel. The name or channel is wrong, the definition is not committed, or the peer is behind.',
         '节点不知道 {chaincode} 在此通道上有已提交的定义。名称或通道有误、定义尚未提交，或节点落后。',

@@ -91,7 +91,7 @@ export const PRIVATE_DATA: Subject = {
       example: "collection-name: prices -- collection member 'Org3MSP' is not part of the channel",
       title: ['The collection configuration is not allowed', '集合配置不合法'],
       cause: [
-        'A collection breaks one of these rules. Its policy must be an `OR` of organisations of the channel. `maxPeerCount` must be at least `requiredPeerCount`. An existing collection must not be removed, and its `blockToLive` must not change.',
+        'A collection’s policy must be an `OR` of organisations of the channel, and `maxPeerCount` must be at least `requiredPeerCount`. An existing collection must not be removed, and its `blockToLive` must not change.',
         '某个集合违反了规则：其策略必须是通道内组织的 `OR`，`maxPeerCount` 不得小于 `requiredPeerCount`，现有集合必须保留且 `blockToLive` 不变。',
       ],
       remedy: [
@@ -210,7 +210,7 @@ export const PRIVATE_DATA: Subject = {
       patterns: [/Received AliveMessage from a peer with the same PKI-ID as myself/],
       incident: 'misconfiguration',
       example: 'Bad configuration detected: Received AliveMessage from a peer with the same PKI-ID as myself',
-      title: ['Two peers use the same certificate', '两个节点使用了同一证书'],
+      title: ['A peer’s certificate appears under two addresses', '同一节点证书出现在两个地址上'],
       cause: [
         'The peer learned of a peer that has the same certificate but a different address. Two peers share an identity, or this peer’s address has just changed.',
         '节点得知有一个节点使用它的证书但地址不同。两个节点共用一个身份，或此节点的地址刚刚变更。',

@@ -3,7 +3,7 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { containersOf, type Exit, mayRun } from '../../signals/containers.ts';
 import { waitedForEndorsers } from '../../signals/readTransaction.ts';
-import { isWithin, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
+import { isWithin, MINUTE, overlaps, SECOND, timeValue, between } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
@@ -19,6 +19,9 @@ import {
   successEnd,
 } from './namedCause.ts';
 import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import type { Cause } from '../../causes/cause.ts';
+import { causeOf } from '../../signals/causeOf.ts';
+import { loggedLines } from '../../signals/loggedLines.ts';
 
 const TEXTS = defineTexts('incident.chaincode', {
   down: ['The chaincode {chaincode} is unavailable', '链码 {chaincode} 不可用'],
@@ -47,7 +50,7 @@ export const chaincodeDown: Check = (signals) => {
   const all = reportedCauses(signals, 'chaincode_unavailable').filter((one) => !waitsForDatabase(one, outages));
   return episodesOfCause(timeline, all, (one) => subjectOf(one, all), endOf)
     .filter((episode) => !isOneLateCall(signals, episode))
-    .map((episode) => hypothesisOf(timeline, episode));
+    .map((episode) => hypothesisOf(signals, episode));
 };
 
 /** Whether only a single call was late, such as the first call, which waits for the launch. */
@@ -141,13 +144,28 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
   return successEnd(timeline, errors, lastEnd(times)?.at ?? null, quietMs);
 }
 
-function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypothesis {
+/** Why the peer could not connect to the service. A launch may report only its timeout, while gRPC logs the reason of each attempt. */
+function innerReason(signals: Signals, error: ReportedCause): Cause | undefined {
+  const address = error.cause?.values['address'];
+  return between(address === undefined ? [] : loggedLines(signals), error.at - IN_A_ROW_MS, error.report.at)
+    .filter(
+      ({ report }) =>
+        report.node === peerOf(error) && report.says.has('dial_failed') && report.message.includes(`"${address}"`),
+    )
+    .flatMap(({ report }) => causeOf(report.message) ?? [])
+    .findLast(({ isAmbiguous }) => !isAmbiguous);
+}
+
+function hypothesisOf(signals: Signals, episode: Episode<ReportedCause>): Hypothesis {
+  const { timeline } = signals;
   const { errors, to } = episode;
   const chaincode = chaincodeOf(errors);
-  const { cause } = clearestOf(errors);
+  const clearest = clearestOf(errors);
+  const { cause } = clearest;
+  const inner = innerReason(signals, clearest);
   // Also explain the last error if it differs: after a crash, a refused connection or a failed start needs another remedy.
   const last = errors.findLast((one) => one.cause?.isAmbiguous === false);
-  const later = last?.cause?.id === cause?.id ? undefined : last;
+  const later = [cause?.id, errors[0]!.cause?.id].includes(last?.cause?.id) ? undefined : last;
   const peers = uniqueIds(errors.map(peerOf));
   const isNamed = chaincode !== null && chaincode !== '_lifecycle';
   const from = errors[0]!.at;
@@ -168,7 +186,8 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
     ...(isUncalled && to !== null && !hasStarted && { to: errors.at(-1)!.at }),
     ...(isUncalled && to === null && { wouldTell: TEXTS.untried() }),
     element: { chaincode, nodes: peers },
-    nodes: isLocal ? peers : [],
+    ...(isLocal && { nodes: peers }),
+    ...(inner && { cause: paragraph(TEXTS.place({ nodes: nodeList(peers) }), inner.cause) }),
     title: isNamed ? (to === null ? TEXTS.down : TEXTS.wasDown)({ chaincode }) : (cause?.title ?? TEXTS.some()),
     details: [
       later ? TEXTS.latest({ cause: later.cause!.title }) : null,
@@ -176,7 +195,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
       TEXTS.place({ nodes: nodeList(peers) }),
     ],
     remedy: paragraph(
-      cause?.remedy ?? TEXTS.remedy(),
+      (inner ?? cause)?.remedy ?? TEXTS.remedy(),
       later?.cause?.remedy ?? null,
       addresses.size > 1 && peers.length > 1 ? TEXTS.ownAddresses() : null,
     ),

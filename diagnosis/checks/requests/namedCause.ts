@@ -13,6 +13,10 @@ import {
   quietEnd,
 } from './episodes.ts';
 import type { ReportedCause } from './reportedCauses.ts';
+import { isSpecific } from '../../causes/findCause.ts';
+import { locateFailure } from '../../harm/locate.ts';
+import { onlyFailing } from '../../harm/place.ts';
+import { sum } from '../../harm/statistics.ts';
 
 /** Texts shared by the checks whose errors state their own cause. */
 
@@ -73,14 +77,42 @@ export function refusalEnd(timeline: Timeline, errors: Errors, overdueMs: number
   return quietEnd(timeline, report, Math.max(overdueMs, isEachSeen ? CLIENT_QUIET_MS : NODE_QUIET_MS));
 }
 
-/** The most informative error. */
-export const clearestOf = (errors: Errors): ReportedCause =>
-  errors.find(({ cause }) => cause?.isAmbiguous === false) ?? errors.find(({ cause }) => cause !== null) ?? errors[0]!;
+/** The reason that held longest. A later failed connection or timeout is only a consequence of the first reason. */
+export function clearestOf(errors: Errors): ReportedCause {
+  const reasons = errors
+    .filter(({ cause }) => cause?.isAmbiguous === false)
+    .toSorted((a, b) => a.report.at - b.report.at)
+    .map((error, n, all) => ({ error, ms: (all[n + 1] ?? error).report.at - error.report.at }));
+  const [longest] = [...Map.groupBy(reasons, ({ error }) => error.cause!.id).values()]
+    .map((alike) => ({ error: alike[0]!.error, ms: sum(alike.map(({ ms }) => ms)) }))
+    .filter(
+      ({ error: { report, cause }, ms }, n) =>
+        n === 0 ||
+        (ms > IN_A_ROW_MS && isSpecific(cause!) && !report.says.has('not_connected') && !report.says.has('timed_out')),
+    )
+    .toSorted((a, b) => b.ms - a.ms);
+  return longest?.error ?? errors.find(({ cause }) => cause !== null) ?? errors[0]!;
+}
+
+/** The peers at which alone the calls failed. An ambiguous error or a refused caller says nothing against the peer. */
+function originOf(timeline: Timeline, errors: Errors): readonly string[] {
+  const calls = errors.filter(({ transaction }) => transaction?.isSampled);
+  const peers = uniqueIds(calls.flatMap(({ transaction }) => locateFailure(timeline, transaction!).nodes));
+  const isOfPeers =
+    calls.length > 1 && peers.length > 0 && calls.every(({ cause, report }) => !cause!.isAmbiguous && !report.refused);
+  return isOfPeers
+    ? onlyFailing(
+        timeline,
+        peers,
+        calls.map(({ report }) => report),
+      )
+    : [];
+}
 
 export const chaincodeOf = (errors: Errors): string | null =>
   errors.find(({ chaincode }) => chaincode !== null)?.chaincode ?? null;
 
-export interface Particulars extends Partial<Omit<Hypothesis, 'cause' | 'fit'>> {
+export interface Particulars extends Partial<Omit<Hypothesis, 'fit'>> {
   /** Sentences that follow the catalogue's explanation, the most important first. Those that do not fit become evidence. */
   readonly details?: readonly (Text | null)[];
   /** Matches the transactions of the same period whose errors do not name the cause. */
@@ -105,7 +137,7 @@ export function namedCause(
     area: reporters.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
     severity: 'error',
     channel: channels.length === 1 ? channels[0]! : null,
-    nodes: [],
+    nodes: originOf(timeline, errors),
     affectedNodes: reporters,
     subject,
     from,

@@ -5,7 +5,7 @@ import { isChaincodeText, isHearsay, isSpecific } from '../../causes/findCause.t
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { reportOfCall } from '../../signals/loggedLines.ts';
 import { causeOf } from '../../signals/causeOf.ts';
-import type { Report } from '../../signals/reports.ts';
+import { isUntraced, type Report } from '../../signals/reports.ts';
 import { between, byTime } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { IncidentKind } from '../../incidents/kinds.ts';
@@ -62,7 +62,7 @@ function allCauses({ timeline, transactions }: Signals): ReportedCause[] {
   const ofNodes = timeline.reports.flatMap((report): ReportedCause[] => {
     const cause = report.isEnd || OF_OUTAGES.has(report.kind) ? null : causeOf(report.message, report.release);
     const kind = kindOf(cause) ?? BY_EVENT[report.kind] ?? 'repeated_error';
-    if (report.isEnd || isExit(timeline, report) || isOfDeployment(timeline, report)) {
+    if (report.isEnd || isUntraced(report) || isExit(timeline, report) || isOfDeployment(timeline, report)) {
       return [];
     }
     if (cause !== null && isHearsay(report.message, cause)) {

@@ -18,6 +18,10 @@ import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
 import { NOTICE_MS, STARTUP_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.setting', {
+  retry: [
+    'Check whether the call still fails while all peers are reachable.',
+    '请检查所有节点均可达时该调用是否仍然失败。',
+  ],
   called: ['It concerns the chaincode {chaincode}.', '涉及链码 {chaincode}。'],
 });
 
@@ -41,20 +45,28 @@ function particularsOf(timeline: Timeline, errors: Errors): Particulars {
   if (!isOfChaincode(errors)) {
     return {};
   }
-  const { at, report } = errors[0]!;
+  const { at, report, kind, transaction } = errors[0]!;
   const change = between(changesOf(timeline), at - MINUTE, report.at).findLast(
     (one) =>
       (isNamedIn(one, report.message) || one.chaincode === chaincodeOf(errors)) &&
       errors.every((error) => error.report.channel === one.channel),
   );
-  if (errors.some(({ transaction }) => transaction?.submission != null)) {
+  if (errors.some((one) => one.transaction?.submission != null)) {
     return { area: 'ordering', details: [change?.text ?? null] };
   }
   const [chaincode, ...others] = uniqueIds(errors.map((one) => one.chaincode));
   if (chaincode === undefined || others.length > 0) {
     return { area: 'chaincode' };
   }
-  return { area: 'chaincode', element: { chaincode }, details: [change?.text ?? TEXTS.called({ chaincode })] };
+  const isSingle = errors.length === 1 && transaction !== null;
+  const isUnproved = change === undefined && (isSingle || report.says.has('too_few_collection_peers'));
+  const details = [change?.text ?? TEXTS.called({ chaincode })];
+  return {
+    area: 'chaincode',
+    element: { chaincode },
+    details,
+    ...(isUnproved && kind === 'misconfiguration' && { wouldTell: TEXTS.retry() }),
+  };
 }
 
 const isOfChaincode = (errors: Errors): boolean => errors[0]!.kind !== 'clock_skew' && chaincodeOf(errors) !== null;
@@ -110,6 +122,10 @@ function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): b
   const start = lastUntil(timeline.node(report.node).starts, at)?.at ?? -Infinity;
   return (
     (at - start < STARTUP_MS && isOfMissingPeers(error) && hasNoAnchors !== true) ||
+    (!lacksEndorsers(error) &&
+      between(timeline.reports, at - MINUTE, report.at).some(
+        (one) => one.node === (report.other ?? report.node) && one.says.has('member_expired'),
+      )) ||
     outages.some(
       (outage) => timeline.names.kindOf(outage.node) === 'peer' && isWithin(at, outage, 5 * SECOND, NOTICE_MS),
     )

@@ -16,10 +16,11 @@ import {
   type TransactionDetails,
   type TroubledTransaction,
 } from '../../signals/troubledTransaction.ts';
+import { MIN_STREAK } from '../../harm/findHarms.ts';
 
 /** If there are more transactions, the latest are kept. */
 export const MAX_TRANSACTIONS = 100_000;
-/** A faster call is never slow. The margin excludes calls that only waited for the default batch timeout. */
+/** A faster call is slow only in sparse traffic. The margin excludes calls that only waited for the default batch timeout. */
 const MAYBE_SLOW_US = 1.25 * FELT_MS * 1000;
 /** The records of this many transactions are read at once. After that, only a few are read each second. */
 const READ_BURST = 3000;
@@ -125,7 +126,10 @@ export class TroubledTransactions {
     for (const id of [key, shortIdOf(summary)]) {
       this.#remove(id, isReplaced);
     }
-    if (!Number.isNaN(at) && (isTroubled(summary) || (summary.durationUs ?? 0) >= MAYBE_SLOW_US)) {
+    const us = summary.durationUs ?? 0;
+    const isLate = () =>
+      us - (summary.stages.order ?? 0) > 1000 * SECOND && this.traffic.countAround(summary, at, at) <= MIN_STREAK;
+    if (!Number.isNaN(at) && (isTroubled(summary) || us >= MAYBE_SLOW_US || isLate())) {
       const alike = [Math.floor(at / GROUP_MS), channel, state, code, chaincode, summary.function];
       const group = [...alike, ...findings.map((one) => one.code)].join();
       this.#entries.set(key, [...(this.#entries.get(key) ?? []), { at, summary, group }]);

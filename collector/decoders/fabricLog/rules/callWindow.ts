@@ -14,7 +14,7 @@ export function startOfCall(entry: Entry, end: number): number | undefined {
 }
 
 /** Parses a duration in the JSON format (seconds) or the console format (`1m2.5s`). */
-function millisecondsOf(text: string | undefined): number | undefined {
+export function millisecondsOf(text: string | undefined): number | undefined {
   if (text === undefined) {
     return undefined;
   }
