@@ -15,6 +15,10 @@ describe('the catalogue of causes', () => {
     expect(new Set(ENTRIES.map(([id]) => id)).size).toBe(ENTRIES.length);
   });
 
+  it('states each cause in at most three sentences', () => {
+    expect(ENTRIES.filter(([, { cause }]) => cause[0].split('. ').length > 3).map(([id]) => id)).toEqual([]);
+  });
+
   it('uses only placeholders that every pattern of the entry captures, in both languages', () => {
     for (const [id, { patterns, title, cause, remedy, details = [] }] of ENTRIES) {
       const uses = [

@@ -25,9 +25,19 @@ const call = (second: number, message: string) => ({
 });
 
 /** The incident is at node `a` on channel `c`, from second 1000 to 1100. */
-function ask(reports: readonly object[], { start = 0, calls = [] as readonly object[] } = {}) {
+function ask(
+  reports: readonly object[],
+  { start = 0, sibling = [] as readonly object[], calls = [] as readonly object[] } = {},
+) {
   const starts = [{ at: start * 1000 }];
-  const timeline = { reports, node: () => ({ starts, life: starts }), evidence: { network: { factsAt: () => [] } } };
+  const timeline = {
+    reports,
+    nodes: [{ starts: sibling }],
+    names: { kindOf: () => 'peer' },
+    channels: [],
+    node: () => ({ starts, life: starts }),
+    evidence: { network: { factsAt: () => [] } },
+  };
   const scene = {
     from: 1_000_000,
     to: 1_100_000,
@@ -43,7 +53,10 @@ const steady = Array.from({ length: 10 }, (_, n) => line(400 + 60 * n));
 
 test.for([
   ['a new unknown message at the place', [line(1000)], [51]],
-  ['a reason', [line(1000, 'no space left on device')], [60]],
+  ['a reason', [line(1000, 'no space left on device')], [84]],
+  ['a pure wrapper', [line(1000, 'failed, see attached details for more info')], []],
+  ['a signal', [line(1000, ODD, { kind: 'stopped' })], []],
+  ['a later fault elsewhere', [line(1061, ODD, { node: 'b' })], []],
   ['an ambiguous effect', [line(1000, 'no Raft leader')], [42]],
   ['a wrapper', [line(1000, 'context deadline exceeded')], [33]],
   ['a routine message', [line(1000, 'MVCC_READ_CONFLICT')], []],
@@ -72,12 +85,12 @@ test.for([
 test('discounts the messages of a start, unless the node exits with them', () => {
   expect(scores([line(1000)], { start: 991 })).toEqual([33]);
   expect(scores([line(1000)], { start: 990 })).toEqual([51]);
-  expect(scores([line(1000, ODD, { kind: 'panic' })], { start: 991 })).toEqual([51]);
+  expect(scores([line(1000, ODD, { kind: 'panic' })], { start: 991 })).toEqual([84]);
 });
 
 test('ranks the error of the harmed calls highest, even if it is routine', () => {
   const calls = [1000, 1001].map((second) => call(second, 'MVCC_READ_CONFLICT'));
-  expect([scores([], { calls }), scores([], { calls: calls.slice(1) })]).toEqual([[90], [75]]);
+  expect([scores([], { calls }), scores([], { calls: calls.slice(1) })]).toEqual([[90], [84]]);
 });
 
 test('gives the count, the past, the explanation and a suspicion', () => {
@@ -93,4 +106,16 @@ test('gives the count, the past, the explanation and a suspicion', () => {
 test('suspects nothing from a wrapper, and says nothing about a past that was not logged', () => {
   expect(ask([line(1000, 'context deadline exceeded')])[0]!.suspicion).toBeUndefined();
   expect(render(ask([line(1000)], { start: 941 })[0]!.text).en).toBe(`a logged “${ODD}”.`);
+});
+
+test('treats a warning of a start as new, unless an earlier start logged it too', () => {
+  const starts = { start: 985, sibling: [{ at: 0 }] };
+  expect([scores([line(986)], starts), scores([line(1, ODD, { node: 'b' }), line(986)], starts)]).toEqual([[51], [33]]);
+});
+
+test('quotes an unknown error of the place as a suspicion, and suspects no consequence elsewhere', () => {
+  const { title, cause } = ask([line(1000)])[0]!.suspicion!;
+  expect([title, render(cause!).en]).toEqual([undefined, `a reported: “${ODD}”.`]);
+  const others = [ODD, 'no Raft leader'].map((message) => line(1000, message, { node: 'b' }));
+  expect(ask(others).map(({ suspicion }) => suspicion)).toEqual([undefined, undefined]);
 });

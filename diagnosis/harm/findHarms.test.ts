@@ -8,6 +8,7 @@ const CALLS: Readonly<Record<string, TraceSummary>> = {
   q: summaryOf(20, { state: 'query' }),
   S: summaryOf(4000),
   s: summaryOf(2800),
+  Q: summaryOf(1100, { state: 'query' }),
   T: summaryOf(10_000),
   F: summaryOf(20, { state: 'rejected' }),
   L: summaryOf(20, { state: 'lost' }),
@@ -32,6 +33,7 @@ test.for([
   ['..........SqSSS', '4 slow'],
   ['.....FSSL', '2 slow'],
   ['.....SSSSSSSSSSSS', '12 slow'],
+  ['qqqqqQQQQ', '4 slow'],
   ['.....SSS', ''],
   ['.....SS.SS', ''],
   ['...SSSS', ''],
@@ -65,4 +67,12 @@ test.for([
   [`LLLL${'.'.repeat(26)}LLLL`, '4 lost,4 lost'],
 ] as const)('finds in the calls %s, a second apart: "%s"', ([letters, words]) => {
   expect(wordsOf(`${'.'.repeat(200)}${letters}${'.'.repeat(10)}`, 1)).toBe(words);
+});
+
+test('separates sparse faults that have healthy calls between them', () => {
+  expect(wordsOf(`${'.'.repeat(60)}TTTT......TTTT`, 15)).toBe('4 slow,4 slow');
+});
+
+test('ignores a delay of a second in dense traffic', () => {
+  expect(wordsOf(`${'q'.repeat(100)}${'Q'.repeat(20)}`, 1)).toBe('');
 });

@@ -125,12 +125,18 @@ function overtakenGateways(timeline: Timeline, located: readonly Located[], unha
     : [];
 }
 
-/** The gateway that reached no orderer, while the ordering service worked for others. */
+/** The gateway whose calls of other nodes failed or timed out, while the calls of other gateways worked. */
 function refusedGateways(located: readonly Located[], unharmed: readonly Call[]): string[] {
-  const isOrdering = unharmed.filter(({ summary }) => summary.state === 'valid').length >= located.length / 2;
   const all = located.map(({ transaction }) => transaction).filter(({ isSampled }) => isSampled);
+  const gateways = commonValues(all, ({ gateway }) => [gateway], 0.9);
+  const isOfOrderers = located[0]!.stage === 'order';
+  const others = unharmed.filter(
+    ({ summary }) => summary.state === 'valid' && (isOfOrderers || !summary.endorsers.includes(gateways[0]!)),
+  );
   const isUnreached = shareOf(all, ({ errors }) => errors.some(({ failure }) => failure !== null)) >= NEARLY_ALL;
-  return isOrdering && isUnreached ? commonValues(all, ({ gateway }) => [gateway], 0.9) : [];
+  return others.length >= located.length / 2 && isUnreached && (isOfOrderers || all.length > MIN_COMPARED)
+    ? gateways
+    : [];
 }
 
 /** The share of the transactions that an orderer accepted without delay, which rules out the link to it. */
@@ -174,17 +180,14 @@ const lacksComparison = (located: readonly Located[], shared: readonly string[],
     ({ stage, transaction: { summary } }) => stage === 'endorse' && summary.endorsers.every((id) => peers.includes(id)),
   ) > 0.5;
 
-/** The peer that is at one end of nearly all failed calls between peers, as the caller. Calls to it failed too, or only its calls timed out. */
-function commonEnd(located: readonly Located[], unharmed: readonly Call[]): string[] {
+/** The peer that is at one end of nearly all failed calls between peers, both as the caller and as the endorser. */
+function commonEnd(located: readonly Located[]): string[] {
   const links = located.map(({ transaction }) =>
     transaction.errors.filter(({ by, called }) => called && called !== by),
   );
   const ends = commonValues(links, (all) => all.flatMap(({ by, called }) => [by, called]));
   const isAt = (end: 'by' | 'called') => links.flat().some((one) => one[end] === ends[0]);
-  const others = unharmed.filter(({ summary }) => summary.state === 'valid' && !summary.endorsers.includes(ends[0]!));
-  const isAlone =
-    Math.min(links.length, others.length) > MIN_COMPARED && links.flat().every(({ says }) => says.has('timed_out'));
-  return ends.length === 1 && isAt('by') && (isAt('called') || isAlone) ? ends : [];
+  return ends.length === 1 && isAt('by') && isAt('called') ? ends : [];
 }
 
 /** The organisation whose calls both its own and other peers refused, while only other clients' transactions succeeded. */
@@ -203,7 +206,9 @@ function gatewaysAtFault(timeline: Timeline, located: readonly Located[], unharm
   if (stage === 'order') {
     return ms === 0 ? refusedGateways(located, unharmed) : overtakenGateways(timeline, located, unharmed);
   }
-  return stage === 'endorse' ? [...new Set([...outpacedGateways(located), ...commonEnd(located, unharmed)])] : [];
+  return stage === 'endorse'
+    ? [...new Set([...outpacedGateways(located), ...commonEnd(located), ...refusedGateways(located, unharmed)])]
+    : [];
 }
 
 /** Locates a harm by what distinguishes the harmed transactions from the other transactions of the same period. */

@@ -5,18 +5,26 @@ import { english } from '#trace/texts/render.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
 import { untracedHarms } from './untracedCalls.ts';
+import { readMessage } from '../signals/readMessage.ts';
 
 const TIMELINE = timelineOf(times(600, (second) => callOf(second * 1000, summaryOf(500))));
 const report = (second: number, count: number, fields: Partial<Report> = {}): Report =>
-  stub({ at: second * 1000, count, node: P01.id, kind: 'call_failed', message: 'Evaluate failed', ...fields });
+  stub({
+    ...readMessage(fields.message ?? 'Evaluate failed'),
+    at: second * 1000,
+    count,
+    node: P01.id,
+    kind: 'call_failed',
+    ...fields,
+  });
 const harmsOf = (reports: readonly Report[], ...stated: Hypothesis[]) =>
-  untracedHarms(Object.assign(TIMELINE, { reports }), stated);
+  untracedHarms(stub({ timeline: Object.assign(TIMELINE, { reports }), transactions: [] }), stated);
 const FOUR = [report(100, 1), report(110, 4)];
 
 test('reports four failed calls of one gateway that have no trace', () => {
   const harms = harmsOf(FOUR);
   expect(harms).toMatchObject([{ kind: 'transactions_failing', nodes: [P01.id], from: 100_000, to: 110_000 }]);
-  expect(english(harms[0]!.cause)).toContain('at least 4 failed');
+  expect(english(harms[0]!.cause)).toContain('“Evaluate failed”. At least 4 calls');
 });
 
 test('blames no gateway for slow calls through several, and keeps the incident open while they recur', () => {
@@ -40,5 +48,38 @@ test.for([
   ['error', 29, 1],
   ['warning', 110, 1],
 ] as const)('beside an incident of severity %s that ended at second %i, reports %i', ([severity, end, count]) => {
-  expect(harmsOf(FOUR, stub({ severity, from: 0, to: end * 1000 }))).toHaveLength(count);
+  expect(harmsOf(FOUR, stub({ severity, nodes: [], from: 0, to: end * 1000 }))).toHaveLength(count);
+});
+
+const four = (second: number, fields: Partial<Report>) => [report(second, 1, fields), report(second + 10, 4, fields)];
+
+test('is masked neither by a fault that ended before the calls, nor by an old one elsewhere', () => {
+  const quick = four(300, { message: 'CommitStatus returned Canceled after 300 ms' });
+  const faults = [
+    { from: 250_000, to: 290_000 },
+    { from: 250_000, to: 289_000 },
+    { from: 0, to: null },
+    { from: 0, to: null, nodes: [P01.id] },
+  ];
+  expect(faults.map((one) => harmsOf(quick, stub({ severity: 'error', nodes: [], ...one })).length)).toEqual([
+    0, 1, 1, 0,
+  ]);
+});
+
+test('notices a new error beside a steady one', () => {
+  const denied = four(300, {
+    kind: 'request_refused',
+    message: '[channel: c] Client 10.0.0.1:1 is not authorized: no',
+  });
+  expect(harmsOf([...times(30, (n) => report(10 * n, n + 1)), ...denied])).toMatchObject([{ from: 300_000 }]);
+});
+
+test.for([
+  [300, 1],
+  [400, 0],
+] as const)('for failed handshakes from second 300 and calls until second %i, reports %i', ([end, count]) => {
+  const calls = times(end, (n) => callOf(n * 1000, summaryOf(20, { state: 'query', endorsers: [P01.id] })));
+  const reports = four(300, { kind: 'handshake_failed', message: 'tls: bad record (called from 10.0.0.1:1)' });
+  const timeline = Object.assign(timelineOf(calls), { reports });
+  expect(untracedHarms(stub({ timeline, transactions: [] }), [])).toHaveLength(count);
 });

@@ -22,6 +22,7 @@ import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
 import type { Cause } from '../../causes/cause.ts';
 import { causeOf } from '../../signals/causeOf.ts';
 import { loggedLines } from '../../signals/loggedLines.ts';
+import { onlyFailing } from '../../harm/place.ts';
 
 const TEXTS = defineTexts('incident.chaincode', {
   down: ['The chaincode {chaincode} is unavailable', '链码 {chaincode} 不可用'],
@@ -186,7 +187,13 @@ function hypothesisOf(signals: Signals, episode: Episode<ReportedCause>): Hypoth
     ...(isUncalled && to !== null && !hasStarted && { to: errors.at(-1)!.at }),
     ...(isUncalled && to === null && { wouldTell: TEXTS.untried() }),
     element: { chaincode, nodes: peers },
-    ...(isLocal && { nodes: peers }),
+    nodes: isLocal
+      ? peers
+      : onlyFailing(
+          timeline,
+          peers,
+          errors.map(({ report }) => report),
+        ),
     ...(inner && { cause: paragraph(TEXTS.place({ nodes: nodeList(peers) }), inner.cause) }),
     title: isNamed ? (to === null ? TEXTS.down : TEXTS.wasDown)({ chaincode }) : (cause?.title ?? TEXTS.some()),
     details: [

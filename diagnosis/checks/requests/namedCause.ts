@@ -94,12 +94,14 @@ export function clearestOf(errors: Errors): ReportedCause {
   return longest?.error ?? errors.find(({ cause }) => cause !== null) ?? errors[0]!;
 }
 
-/** The peers at which alone the calls failed. An ambiguous error or a refused caller says nothing against the peer. */
+/** The only peer at which calls failed. An error that its siblings return too, an ambiguous one or a refused caller says nothing about it. */
 function originOf(timeline: Timeline, errors: Errors): readonly string[] {
   const calls = errors.filter(({ transaction }) => transaction?.isSampled);
   const peers = uniqueIds(calls.flatMap(({ transaction }) => locateFailure(timeline, transaction!).nodes));
   const isOfPeers =
-    calls.length > 1 && peers.length > 0 && calls.every(({ cause, report }) => !cause!.isAmbiguous && !report.refused);
+    calls.length > 1 &&
+    peers.length === 1 &&
+    calls.every(({ cause, report }) => !cause!.isAmbiguous && !report.refused);
   return isOfPeers
     ? onlyFailing(
         timeline,

@@ -202,7 +202,7 @@ function ended(method: string, from: number, to: number, code: string): Line {
   return [to, logger, message, { ...fields, 'grpc.code': code }];
 }
 
-it('counts the failed and slow calls that match no proposal, except for errors caused by the request', () => {
+it('counts the failed and slow calls that match no proposal, unless the client left', () => {
   const events = decode([
     ...[60_000, 60_001, 60_002].map((to) => ended('CommitStatus', 0, to, 'DeadlineExceeded')),
     ended('CommitStatus', 0, 9000, 'OK'),
@@ -213,8 +213,27 @@ it('counts the failed and slow calls that match no proposal, except for errors c
     ended('Endorse', 7000, 7010, 'Unavailable'),
   ]).filter(({ event }) => event !== undefined);
   expect(events.map(({ event, error, duplicates }) => [event, error, duplicates])).toEqual([
+    ['call_failed', 'Evaluate returned Unknown after 20 ms: some error', 0],
     ['call_slow', 'Endorse took at least 5 s', 0],
-    ['call_failed', 'CommitStatus returned DeadlineExceeded', 0],
-    ['call_failed', 'CommitStatus returned DeadlineExceeded', 2],
+    ['call_failed', 'CommitStatus returned DeadlineExceeded after 60000 ms: some error', 0],
+    ['call_failed', 'CommitStatus returned DeadlineExceeded after 60002 ms: some error', 2],
   ]);
+});
+
+it.for([
+  ['unary', 'CommitStatus', 'Canceled', 'context canceled', 1],
+  ['unary', 'Submit', 'NotFound', 'no such channel', 1],
+  ['unary', 'Evaluate', 'Unknown', 'chaincode response 500, secret', 0],
+  ['streaming', 'ChaincodeEvents', 'PermissionDenied', 'access denied', 1],
+  ['streaming', 'ChaincodeEvents', 'Unknown', 'context canceled', 0],
+] as const)('counts an overdue %s call of %s with %s and "%s" %i times', ([type, method, code, error, count]) => {
+  const fields = {
+    'grpc.service': 'gateway.Gateway',
+    'grpc.method': method,
+    'grpc.request_deadline': '2000-01-01T00:00:00Z',
+    error,
+    'grpc.code': code,
+  };
+  const records = decode([[10, 'comm.grpc.server', `${type} call completed`, fields]]);
+  expect(records.filter(({ event }) => event === 'call_failed')).toHaveLength(count);
 });
