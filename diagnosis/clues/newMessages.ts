@@ -104,14 +104,7 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
   const match = 0.35 + 0.25 * placeShare + 0.3 * Math.max(share, directness);
   const isElsewhere = scene.place.nodes.length > 0 && !scene.place.nodes.some((id) => nodes.includes(id));
   const isUnknownReason = weight >= UNKNOWN_WEIGHT && (share >= 0.5 || isOwn);
-  const origin =
-    isUntraced(report) && weight === 1
-      ? onlyFailing(
-          timeline,
-          nodes,
-          lines.map((one) => one.report),
-        )
-      : [];
+  const origin = isUntraced(report) && weight === 1 ? onlyFailing(timeline, nodes, lines) : [];
   const values = { nodes: nodeList(nodes), quote: { quote: report.message, by: report.node } };
   const time = durationValue(pastMs);
   const usual = past.length === 0 ? TEXTS.new({ time }) : TEXTS.usual({ time, count: totalOf(past) });

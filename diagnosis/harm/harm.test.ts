@@ -182,7 +182,7 @@ test('reports only a warning for slow calls of a function that has no baseline, 
 
 test('detects and locates a crashed peer without any check', async () => {
   const { records } = new Scenario().blocks(0, 4).report(10, P02, 'panic', 'panic: runtime error');
-  expect(await withChecks([], records)).toMatchObject([{ certainty: 'unknown', place: { nodes: [P02.id] } }]);
+  expect(await withChecks([], records)).toMatchObject([{ certainty: 'suspected', place: { nodes: [P02.id] } }]);
 });
 
 test('marks an open incident as having uncounted harm if its clients make fewer calls', async () => {

@@ -150,19 +150,19 @@ const collectedNodes = ({ nodes }: Timeline): string[] =>
 export function onlyFailing(
   timeline: Timeline,
   peers: readonly string[],
-  errors: readonly Report[],
+  errors: readonly { report: Report }[],
 ): readonly string[] {
-  const { at, channel: named } = errors[0]!;
+  const { at, channel: named } = errors[0]!.report;
   const siblings = collectedNodes(timeline).filter((id) => !peers.includes(id));
   const worksOn = (channel: string) =>
     timeline.evidence.traffic
-      .calls({ channel, chaincode: null }, at, Math.min(errors.at(-1)!.at, at + MINUTE))
+      .calls({ channel, chaincode: null }, at, Math.min(errors.at(-1)!.report.at, at + MINUTE))
       .some(
         ({ summary }) => outcomeOf(summary, null) === null && summary.endorsers.some((id) => siblings.includes(id)),
       );
   const isOfOne = new Set(peers.map(mspIdOf)).size === 1 && peers.every((id) => timeline.names.kindOf(id) === 'peer');
   // A gateway asks another organisation only after its own.
-  const isRemote = errors.some(({ node }) => mspIdOf(node) !== mspIdOf(peers[0]!));
+  const isRemote = errors.some(({ report }) => mspIdOf(report.node) !== mspIdOf(peers[0]!));
   return isOfOne && (isRemote || (named === null ? timeline.channels : [named]).some(worksOn)) ? peers : [];
 }
 

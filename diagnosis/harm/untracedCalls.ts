@@ -43,9 +43,10 @@ function withoutExplained(run: Lines, stated: readonly Hypothesis[]): Lines {
         one.severity === 'critical' ||
         one.nodes.concat(one.affectedNodes ?? []).includes(node)),
   );
-  return run.filter(
-    (line) => !faults.some((one) => isWithin(line.at, one, SLOT_MS, one.ifHarmless ? tookMs : MINUTE + SLOT_MS)),
-  );
+  // A brief restart must not hide the failures that it begins or ends.
+  const masks = (one: Hypothesis, time: number) =>
+    one.ifHarmless ? isWithin(time, one, 0, tookMs) : isWithin(time, one, SLOT_MS, MINUTE + SLOT_MS);
+  return run.filter((line) => !faults.some((one) => masks(one, line.at)));
 }
 
 /** Whether the calls of a gateway's own clients have stopped. A port scanner also fails handshakes, but stops no calls. */
@@ -90,7 +91,7 @@ export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): 
     const gateways = uniqueIds(reports.map(({ node }) => node));
     const isSlow = reports.every(({ kind }) => kind === 'call_slow');
     const [typical] = commonValues(run, ({ template }) => [template], 0);
-    return faultOf(timeline, gateways.length === 1 ? gateways : onlyFailing(timeline, gateways, reports), {
+    return faultOf(timeline, gateways.length === 1 ? gateways : onlyFailing(timeline, gateways, run), {
       kind: isSlow ? 'transactions_slow' : 'transactions_failing',
       from,
       to: timeline.at - lastAt > QUIET_MS ? lastAt : null,

@@ -50,6 +50,8 @@ export function countLine(state: FabricState, sort: string, line: Line, isMilest
 
 /** Counts a warning or an error about a problem that has its own records. Its words may differ from theirs, and give the reason. */
 export function countSilently(state: FabricState, line: Line, isTold = false): TraceRecord | undefined {
-  const { record, isDue } = countLine(state, COUNTED, line, (count) => isTold || Math.log2(count) % 2 === 0);
+  // Clients repeat a failed handshake ever more rarely, so its first few lines must show how long it lasts.
+  const step = line.entry.logger === 'core.comm' ? 1 : 2;
+  const { record, isDue } = countLine(state, COUNTED, line, (count) => isTold || Math.log2(count) % step === 0);
   return isDue ? record : undefined;
 }

@@ -187,13 +187,7 @@ function hypothesisOf(signals: Signals, episode: Episode<ReportedCause>): Hypoth
     ...(isUncalled && to !== null && !hasStarted && { to: errors.at(-1)!.at }),
     ...(isUncalled && to === null && { wouldTell: TEXTS.untried() }),
     element: { chaincode, nodes: peers },
-    nodes: isLocal
-      ? peers
-      : onlyFailing(
-          timeline,
-          peers,
-          errors.map(({ report }) => report),
-        ),
+    nodes: isLocal ? peers : onlyFailing(timeline, peers, errors),
     ...(inner && { cause: paragraph(TEXTS.place({ nodes: nodeList(peers) }), inner.cause) }),
     title: isNamed ? (to === null ? TEXTS.down : TEXTS.wasDown)({ chaincode }) : (cause?.title ?? TEXTS.some()),
     details: [

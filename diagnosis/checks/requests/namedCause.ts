@@ -102,13 +102,7 @@ function originOf(timeline: Timeline, errors: Errors): readonly string[] {
     calls.length > 1 &&
     peers.length === 1 &&
     calls.every(({ cause, report }) => !cause!.isAmbiguous && !report.refused);
-  return isOfPeers
-    ? onlyFailing(
-        timeline,
-        peers,
-        calls.map(({ report }) => report),
-      )
-    : [];
+  return isOfPeers ? onlyFailing(timeline, peers, calls) : [];
 }
 
 export const chaincodeOf = (errors: Errors): string | null =>

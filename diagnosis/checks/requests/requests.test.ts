@@ -151,7 +151,7 @@ test('ends the incident of a chaincode that is down in one organisation only whe
   expect(await found(all.next(OF_ORG1).commit(), 'chaincode_unavailable')).toMatchObject([{ to: 60 }]);
 });
 
-test('reports the current error of a crashed chaincode, and does not count application errors as its impact', async () => {
+test('reports the lasting error of a crashed chaincode, and does not count application errors as its impact', async () => {
   const errors = new Map([
     [60, 'failed to execute transaction 5e0cf7bd: error sending: chaincode stream terminated'],
     [70, 'chaincode response 500, the asset asset7 does not exist'],
@@ -165,9 +165,7 @@ test('reports the current error of a crashed chaincode, and does not count appli
   }
   const { incidents } = await incidentsOf(records);
   expect(incidents).toMatchObject([{ kind: 'chaincode_unavailable', transactions: { rejected: 31 } }]);
-  expect(render(incidents[0]!.cause).en).toMatch(
-    /connection to the chaincode ended.*The latest error: .*exited before it registered/,
-  );
+  expect(render(incidents[0]!.cause).en).toMatch(/^The chaincode’s process exited with status 1/);
 });
 
 test('names the client whose certificate has expired', async () => {

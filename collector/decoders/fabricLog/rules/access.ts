@@ -37,11 +37,12 @@ const FAILED_EVENTS = /(?:gateway\.Gateway|protos\.Deliver)\b.{0,1000}\berror\b/
 function settles(line: string, at: number, state: FabricState): boolean {
   const key = line.indexOf(METHOD, at);
   const method = key === -1 ? undefined : valueAt(line, key + METHOD.length);
+  if (method === 'Submit') {
+    return state.submits.length > 0;
+  }
   // The trace already shows how long a successful CommitStatus call waited.
-  if (method === 'CommitStatus' || method === 'Submit') {
-    return (
-      (method === 'Submit' && state.submits.length > 0) || valueAt(line, line.indexOf(CODE, key) + CODE.length) !== 'OK'
-    );
+  if (method === 'CommitStatus') {
+    return valueAt(line, line.indexOf(CODE, key) + CODE.length) !== 'OK';
   }
   const isAnyOpen = state.open.length + state.mismatches.length + state.unpaired.length + state.slowRuns.length > 0;
   return method === 'Evaluate' || method === 'Endorse' || (isAnyOpen && method === 'ProcessProposal');
@@ -75,7 +76,7 @@ function settle(entry: Entry, state: FabricState): TraceRecord[] {
   if (error?.startsWith('too many requests for ') === true) {
     return [];
   }
-  if (method === 'CommitStatus' || (method === 'Submit' && state.submits.length === 0)) {
+  if (method === 'CommitStatus') {
     return error === undefined ? [] : untracedCall(entry, state);
   }
   const refusal = error === undefined ? undefined : reasonOf(error);

@@ -222,7 +222,7 @@ it('counts the failed and slow calls that match no proposal, unless the client l
 
 it.for([
   ['unary', 'CommitStatus', 'Canceled', 'context canceled', 1],
-  ['unary', 'Submit', 'NotFound', 'no such channel', 1],
+  ['unary', 'CommitStatus', 'NotFound', 'no such channel', 1],
   ['unary', 'Evaluate', 'Unknown', 'chaincode response 500, secret', 0],
   ['streaming', 'ChaincodeEvents', 'PermissionDenied', 'access denied', 1],
   ['streaming', 'ChaincodeEvents', 'Unknown', 'context canceled', 0],

@@ -45,6 +45,7 @@ describe('a refused call that only the access log shows', () => {
   ])('records a refused call of the gateway: %s', (reason) => {
     expect(ftlOf(ended('Endorse', `rpc error: code = Unavailable desc = ${reason}`))).toMatchObject([
       { event: 'request_refused', error: `${reason} (called from 1.1.1.1:1)` },
+      { event: 'call_failed', error: `Endorse returned Unknown after 0 ms: ${reason}` },
     ]);
   });
 

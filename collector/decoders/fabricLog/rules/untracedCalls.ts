@@ -25,7 +25,7 @@ export function untracedCall(entry: Entry, state: FabricState): TraceRecord[] {
   const isFelt = entry.message.startsWith('streaming')
     ? hasFailed && !CLIENT_LEFT.test(error)
     : hasFailed || ms >= SLOW_MS;
-  if (method === 'ProcessProposal' || !isFelt) {
+  if (!method || method === 'ProcessProposal' || !isFelt) {
     return [];
   }
   const failure = errorOf(`${method} returned ${code} after ${ms} ms${hasFailed ? `: ${error}` : ''}`);
