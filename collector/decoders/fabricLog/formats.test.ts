@@ -66,10 +66,14 @@ describe('a console format that leaves something out', () => {
         return short.replace('ISO', `${line.slice(0, 10)}T${line.slice(11, 23)}Z`);
       });
       const strip = (from: readonly string[]) =>
-        // Without the level, a warning is only known by its rule.
+        // Without the level, a warning is only known by its rule, and is not counted.
         decodeFabric(from, node)
           .records.filter(({ ftl }) => ftl.event !== 'unrecognised')
-          .map(({ 'log.level': _level, ...record }) => record);
+          .map(({ 'log.level': _level, ftl: { duplicates, ...ftl }, ...record }) => [
+            record,
+            ftl,
+            ftl.event ?? duplicates,
+          ]);
       expect(strip(changed)).toEqual(strip(printed));
     }
   });
