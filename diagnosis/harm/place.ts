@@ -153,13 +153,11 @@ export function onlyFailing(
   errors: readonly { report: Report }[],
 ): readonly string[] {
   const { at, channel: named } = errors[0]!.report;
-  const siblings = collectedNodes(timeline).filter((id) => !peers.includes(id));
+  const siblings = new Set(collectedNodes(timeline).filter((id) => !peers.includes(id)));
   const worksOn = (channel: string) =>
     timeline.evidence.traffic
       .calls({ channel, chaincode: null }, at, Math.min(errors.at(-1)!.report.at, at + MINUTE))
-      .some(
-        ({ summary }) => outcomeOf(summary, null) === null && summary.endorsers.some((id) => siblings.includes(id)),
-      );
+      .some(({ summary }) => outcomeOf(summary, null) === null && summary.endorsers.some((id) => siblings.has(id)));
   const isOfOne = new Set(peers.map(mspIdOf)).size === 1 && peers.every((id) => timeline.names.kindOf(id) === 'peer');
   // A gateway asks another organisation only after its own.
   const isRemote = errors.some(({ report }) => mspIdOf(report.node) !== mspIdOf(peers[0]!));
