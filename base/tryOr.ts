@@ -6,3 +6,15 @@ export function tryOr<T, Fallback>(compute: () => T, fallback: Fallback): T | Fa
     return fallback;
   }
 }
+
+/** Like `tryOr`, but only for one class of errors. All others are thrown. */
+export function catching<T, F>(expected: new (...args: never[]) => Error, compute: () => T, fallback: F): T | F {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof expected) {
+      return fallback;
+    }
+    throw error;
+  }
+}

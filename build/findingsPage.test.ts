@@ -5,9 +5,9 @@ import { RULES } from '#trace/findings/catalogue.ts';
 import { FINDINGS } from '#trace/findings/kinds.ts';
 import { findingsPage } from './findingsPage.ts';
 import { CLOCK_SKEW_US, CLOCK_SKEW_WARNING_US } from '#trace/findings/clockSkew.ts';
-import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/codes.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { SLOW_STAGE_US } from '#trace/findings/slowStage.ts';
+import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/kinds.ts';
 
 const committedPage = (): string => readFileSync(new URL('../docs/reference/findings.md', import.meta.url), 'utf8');
 
@@ -32,6 +32,6 @@ test('links each finding code to its section, and quotes the current thresholds'
 test('registers a rule under each finding code', () => {
   expect(Object.keys(FINDINGS)).toEqual([...FINDING_CODES]);
   for (const code of FINDING_CODES) {
-    expect(RULES[code].code).toBe(code);
+    expect(RULES[code].name.replaceAll(/[A-Z]/g, '_$&').toLowerCase()).toBe(code);
   }
 });

@@ -3,6 +3,7 @@ import { identityId, type PartialIdentity } from '#trace/record/identity.ts';
 import { ECS_VERSION, RECORD_VERSION, type StoredRecord } from '#trace/record/record.ts';
 import { CollectorError } from './errors.ts';
 import { contentId } from './pipeline/recordId.ts';
+import { listFaults } from './listFaults.ts';
 
 /** A configured node. Only needed if its log does not contain its name. */
 export const NodeEntry = z.strictObject({
@@ -26,13 +27,7 @@ const NodesFile = z.array(NodeEntry);
 export function parseNodes(content: unknown): NodeEntry[] {
   const parsed = NodesFile.safeParse(content ?? []);
   if (!parsed.success) {
-    const faults = parsed.error.issues.map((issue) => {
-      const [index, ...rest] = issue.path;
-      const where =
-        typeof index === 'number' ? `entry ${index + 1}${rest.length > 0 ? `, ${rest.join('.')}` : ''}` : 'the file';
-      return `${where}: ${issue.message}`;
-    });
-    throw new CollectorError('bad_nodes_file', `nodes file: ${faults.join('; ')}`);
+    throw new CollectorError('bad_nodes_file', `nodes file: ${listFaults(parsed.error, 'the file')}`);
   }
   const seen = new Set<string>();
   for (const node of parsed.data) {

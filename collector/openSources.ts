@@ -1,4 +1,4 @@
-import { BEATS_DEFAULTS, type BeatsListen, type BeatsOptions } from './beats/beatsOptions.ts';
+import { BEATS_DEFAULTS, type BeatsOptions } from './beats/beatsOptions.ts';
 import { CONTAINER_KEY_PREFIX, LEDGER_KEY_PREFIX } from './containers/containerContext.ts';
 import type { Platform } from './containers/platform.ts';
 import type { CollectorContext } from './context.ts';
@@ -12,6 +12,7 @@ import type { Source } from './source.ts';
 import { BLOCK_KEY_PREFIX, BlockFiles } from './sources/blockFiles.ts';
 import { FILE_TAIL_DEFAULTS, FileTail, TAIL_KEY_PREFIX } from './sources/fileTail.ts';
 import { StdinSource } from './sources/stdin.ts';
+import type { InputListen } from './inputServer.ts';
 
 export interface CollectorOptions extends ProfileOptions, CommonOptions {
   /** Log files to follow: paths, folders, globs; `-` is standard input. */
@@ -31,7 +32,7 @@ export interface CollectorOptions extends ProfileOptions, CommonOptions {
   /** Whether Secrets of Kubernetes may be read. */
   readonly useSecrets?: boolean;
   /** The input for Filebeat and Logstash. */
-  readonly beats?: BeatsListen & Partial<BeatsOptions>;
+  readonly beats?: InputListen & Partial<BeatsOptions>;
   /** The input for spans of OpenTelemetry. */
   readonly otlp?: Pick<OtlpOptions, 'listen'> & Partial<OtlpOptions>;
   /** Interval between checks of a followed file and of the inbox in milliseconds (250). */

@@ -255,36 +255,25 @@ function portRequest(configured: number | undefined, usual: number): PortRequest
 function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
   const { organizations, channels, chaincodes } = layout;
   const nodes = organizations.flatMap(({ peers, orderers }) => [...peers, ...orderers]);
-  // Files are named after organisations, and some file systems are not case-sensitive.
-  once(
-    'organizations',
-    organizations.map(({ name }) => name.toLowerCase()),
-  );
-  once(
-    'organizations (domain)',
-    organizations.map(({ domain }) => domain),
-  );
-  once(
-    'organizations (mspId)',
-    organizations.map(({ mspId }) => mspId),
-  );
-  once(
-    'organizations (nodes)',
-    nodes.map(({ host }) => host),
-  );
-  once(
-    'channels',
-    channels.map(({ name }) => name),
-  );
-  once(
-    'chaincodes',
-    chaincodes.map(({ name }) => name),
-  );
-  once(
-    'couchDB (databasePrefix)',
-    organizations.flatMap(({ peers }) => peers.flatMap(({ couchDB }) => couchDB?.databasePrefix ?? [])),
-  );
-  once('ports', fixedPorts(layout).map(String));
+  const unique = {
+    // Files are named after organisations, and some file systems are not case-sensitive.
+    organizations: organizations.map(({ name }) => name.toLowerCase()),
+    'organizations (domain)': organizations.map(({ domain }) => domain),
+    'organizations (mspId)': organizations.map(({ mspId }) => mspId),
+    'organizations (nodes)': nodes.map(({ host }) => host),
+    channels: channels.map(({ name }) => name),
+    chaincodes: chaincodes.map(({ name }) => name),
+    'couchDB (databasePrefix)': organizations.flatMap(({ peers }) =>
+      peers.flatMap(({ couchDB }) => couchDB?.databasePrefix ?? []),
+    ),
+    ports: fixedPorts(layout).map(String),
+  };
+  for (const [place, names] of Object.entries(unique)) {
+    const twice = names.find((name, index) => names.indexOf(name) !== index);
+    if (twice !== undefined) {
+      refuse(place, `${twice} is used twice`);
+    }
+  }
   if (!organizations.some(({ orderers }) => orderers.length > 0)) {
     refuse('organizations', 'at least one organisation must have orderers');
   }
@@ -372,13 +361,6 @@ export function layoutInput({ gossip, organizations, removedOrderers, channels, 
 function withoutHost<T extends { readonly host: string }>(node: T): Omit<T, 'host'> {
   const { host: _host, ...rest } = node;
   return rest;
-}
-
-function once(place: string, names: readonly string[]): void {
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) {
-    refuse(place, `${twice} is used twice`);
-  }
 }
 
 function refuse(place: string, detail: string): never {

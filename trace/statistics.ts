@@ -1,7 +1,9 @@
-import type { FindingCode } from './findings/codes.ts';
+import { z } from 'zod';
+import type { Frozen } from '#base/frozen.ts';
+import { FINDING_CODES } from './findings/codes.ts';
 import type { View } from './search/view.ts';
-import type { TxState } from './states.ts';
-import type { Finding } from './trace.ts';
+import { TX_STATES } from './states.ts';
+import { SEVERITIES } from './trace.ts';
 
 export interface StatisticsQuery {
   readonly from?: string;
@@ -34,87 +36,67 @@ export type Breakdown = (typeof BREAKDOWNS)[number];
 /** Each part of a breakdown contains at most this many groups. The groups with the most transactions are kept. */
 export const MAX_GROUPS = 200;
 
-export interface Percentiles {
-  readonly count: number;
-  readonly p50: number | null;
-  readonly p95: number | null;
-  readonly p99: number | null;
-  /** Absent if the percentiles are exact. At 0.01, `p95` lies between the true p94 and p96, with 95 % confidence. */
-  readonly rankError?: number;
-}
+export const Percentiles = z.object({
+  count: z.int(),
+  p50: z.number().nullable(),
+  p95: z.number().nullable(),
+  p99: z.number().nullable(),
+  rankError: z
+    .number()
+    .describe('Absent if exact. At 0.01, `p95` lies between the true p94 and p96, with 95 % confidence')
+    .optional(),
+});
+export type Percentiles = Frozen<z.infer<typeof Percentiles>>;
 
 /** Number of traces by state. States without traces are absent. */
-export type StateCounts = Readonly<Partial<Record<TxState, number>>>;
+const StateCounts = z.partialRecord(z.enum(TX_STATES), z.int());
+export type StateCounts = Frozen<z.infer<typeof StateCounts>>;
 
-export interface Statistics {
-  readonly from: string | null;
-  readonly to: string | null;
-  readonly bucketUs: number;
-  /** Traces started per bucket by outcome (`NONE`: not committed). */
-  readonly throughput: readonly {
-    readonly at: string;
-    readonly outcomes: Readonly<Record<string, number>>;
-    readonly states: StateCounts;
-  }[];
-  readonly outcomes: Readonly<Record<string, number>>;
-  readonly states: StateCounts;
-  /** Microseconds, of the transactions in `TIMED_STATES`. */
-  readonly latency: Readonly<Record<'endorse' | 'order' | 'deliver' | 'commit' | 'total', Percentiles>>;
-  readonly findings: readonly { readonly code: FindingCode; readonly severity: string; readonly count: number }[];
-  /** Calls between nodes. */
-  readonly edges: readonly {
-    readonly point: string;
-    readonly from: string;
-    readonly to: string;
-    readonly count: number;
-    readonly errors: number;
-    readonly medianUs: number | null;
-    /** The rank error of the median, as in `Percentiles`. */
-    readonly rankError?: number;
-  }[];
-  /** Transactions that retention has deleted. Each counts at the start of its hour, and has no durations or calls. Absent if there are none. */
-  readonly expired?: { readonly transactions: number; readonly from: string; readonly to: string };
-  /** Contains the parts that the query names, and is absent if it names none. Most transactions first. */
-  readonly breakdown?: {
-    readonly function?: readonly FunctionFigures[];
-    readonly organization?: readonly OrganizationFigures[];
-    readonly node?: readonly NodeFigures[];
-    readonly finding?: readonly FindingFigures[];
-  };
-}
+const Latency = z.object({
+  endorse: Percentiles,
+  order: Percentiles,
+  deliver: Percentiles,
+  commit: Percentiles,
+  total: Percentiles,
+});
 
 /** Transactions that have something in common. */
-export interface GroupFigures {
-  readonly count: number;
-  /** The valid and failed transactions. Unknown outcomes are left out, because they may be queries that were never submitted. */
-  readonly submitted: number;
+const GroupFigures = z.object({
+  count: z.int(),
+  submitted: z.int().describe('Valid or failed, so without queries and unknown outcomes'),
   /** Invalid, rejected or lost. */
-  readonly failed: number;
-  readonly states: StateCounts;
-  readonly latency: Statistics['latency'];
-}
+  failed: z.int(),
+  states: StateCounts,
+  latency: Latency,
+});
+export type GroupFigures = Frozen<z.infer<typeof GroupFigures>>;
 
-export interface FunctionFigures extends GroupFigures {
+const FunctionFigures = GroupFigures.extend({
   /** Null if unknown. */
-  readonly chaincode: string | null;
-  readonly function: string | null;
-  /** Contains transactions whose function the user may not see. */
-  readonly hidden?: readonly 'function'[];
-}
+  chaincode: z.string().nullable(),
+  function: z.string().nullable(),
+  hidden: z
+    .array(z.literal('function'))
+    .describe('Present if these are transactions whose function the user may not see')
+    .optional(),
+});
+export type FunctionFigures = Frozen<z.infer<typeof FunctionFigures>>;
 
-export interface OrganizationFigures extends GroupFigures {
+const OrganizationFigures = GroupFigures.extend({
   /** The creator's MSP ID; null if unknown. */
-  readonly msp: string | null;
-}
+  msp: z.string().nullable(),
+});
+export type OrganizationFigures = Frozen<z.infer<typeof OrganizationFigures>>;
 
 /** Calls to a node from known callers, as in `edges`. */
-export interface NodeFigures {
-  readonly node: string;
+const NodeFigures = z.object({
+  node: z.string(),
   /** The proposals that the peer was asked to endorse. `errors` counts the failed proposals. */
-  readonly endorse: Percentiles & { readonly errors: number };
+  endorse: Percentiles.extend({ errors: z.int() }),
   /** Transactions in blocks that the peer committed. */
-  readonly commit: Percentiles;
-}
+  commit: Percentiles,
+});
+export type NodeFigures = Frozen<z.infer<typeof NodeFigures>>;
 
 /** How often something occurs in transactions. Times are the start times of transactions; null if they are unknown. */
 export interface ActivityFigures {
@@ -131,14 +113,59 @@ export interface Activity {
 }
 
 /** Transactions with one kind of finding. */
-export interface FindingFigures {
-  readonly code: FindingCode;
-  readonly severity: Finding['severity'];
-  readonly count: number;
+export const FindingFigures = z.object({
+  code: z.enum(FINDING_CODES),
+  severity: z.enum(SEVERITIES),
+  count: z.int(),
   /** Transactions by start time, in the buckets of `throughput`. Buckets without any are absent. */
-  readonly times: readonly { readonly at: string; readonly count: number }[];
+  times: z.array(z.object({ at: z.string(), count: z.int() })),
   /** MSP IDs of the creators; null if unknown. Most transactions first. */
-  readonly organizations: readonly { readonly msp: string | null; readonly count: number }[];
+  organizations: z.array(z.object({ msp: z.string().nullable(), count: z.int() })),
   /** The nodes whose behaviour the findings report (`Finding.identities`). Most transactions first. */
-  readonly identities: readonly { readonly id: string; readonly count: number }[];
-}
+  identities: z.array(z.object({ id: z.string(), count: z.int() })),
+});
+export type FindingFigures = Frozen<z.infer<typeof FindingFigures>>;
+
+export const BreakdownFigures = z.object({
+  function: z.array(FunctionFigures).optional(),
+  organization: z.array(OrganizationFigures).optional(),
+  node: z.array(NodeFigures).optional(),
+  finding: z.array(FindingFigures).optional(),
+});
+
+export const Statistics = z.object({
+  from: z.string().nullable(),
+  to: z.string().nullable(),
+  bucketUs: z.number(),
+  /** Traces started per bucket by outcome (`NONE`: not committed). */
+  throughput: z.array(z.object({ at: z.string(), outcomes: z.record(z.string(), z.int()), states: StateCounts })),
+  outcomes: z.record(z.string(), z.int()),
+  states: StateCounts,
+  /** Microseconds, of the transactions in `TIMED_STATES`. */
+  latency: Latency,
+  findings: z.array(z.object({ code: z.enum(FINDING_CODES), severity: z.enum(SEVERITIES), count: z.int() })),
+  /** Calls between nodes. */
+  edges: z.array(
+    z.object({
+      point: z.string(),
+      from: z.string(),
+      to: z.string(),
+      count: z.int(),
+      errors: z.int(),
+      medianUs: z.number().nullable(),
+      rankError: z
+        .number()
+        .describe('Absent if exact. At 0.01, the median lies between the true p49 and p51, with 95 % confidence')
+        .optional(),
+    }),
+  ),
+  expired: z
+    .object({ transactions: z.int(), from: z.string(), to: z.string() })
+    .describe(
+      'Deleted transactions that `sumsRetention` still counts, each at the start of its hour. Durations, `edges`, nodes and stages do not include them',
+    )
+    .optional(),
+  /** Contains the parts that the query names, and is absent if it names none. Most transactions first. */
+  breakdown: BreakdownFigures.optional(),
+});
+export type Statistics = Frozen<z.infer<typeof Statistics>>;

@@ -15,9 +15,10 @@ import { type DeliverTarget, parseTargets } from '#collector/deliver/targets.ts'
 import type { HistoryOptions } from '#collector/history/historyOptions.ts';
 import type { CollectorOptions } from '#collector/openSources.ts';
 import { type CommonOptions, pick } from '#collector/options.ts';
-import { type OtlpListen, parseOtlpAddress } from '#collector/otlp/otlpOptions.ts';
+import { parseOtlpAddress } from '#collector/otlp/otlpOptions.ts';
 import type { ProfileOptions } from '#collector/profile/readProfile.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import type { InputListen } from '#collector/inputServer.ts';
 import { storeFolder } from '../store/configuredStore.ts';
 import { keepsLines, linesPath } from '../store/rawLogs.ts';
 import type { CollectorPlan } from './collectorRun.ts';
@@ -121,7 +122,7 @@ export function otlpListen(options: CollectorSettings): Pick<CollectorOptions, '
     return {};
   }
   const tls = readOtlpFiles(options);
-  const listen = options.otlp.map((text): OtlpListen => {
+  const listen = options.otlp.map((text): InputListen => {
     const { host, port, scheme } = parseOtlpAddress(text);
     if (scheme === 'http' || (scheme === null && tls === null && isLoopback(host))) {
       return { host, port, tls: null };

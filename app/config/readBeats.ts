@@ -1,19 +1,13 @@
+import type { InputTls } from '#collector/inputServer.ts';
 import { ConfigError } from './loadOptions.ts';
 import { flagName, type CollectorSettings } from './options.ts';
 import { readPem } from './readPem.ts';
-
-/** Certificates and key for the Beats input, in PEM. */
-export interface BeatsFiles {
-  readonly cert: string;
-  readonly key: string;
-  readonly clientCa?: string;
-}
 
 /**
  * Reads the server certificate and key, and the CA certificates for client certificates if senders need them.
  * @throws ConfigError if a file is not set or cannot be read
  */
-export function readBeatsFiles(options: CollectorSettings): BeatsFiles {
+export function readBeatsFiles(options: CollectorSettings): InputTls {
   const { beatsCertificate, beatsKey, beatsClientCa } = options;
   if (beatsCertificate === '' || beatsKey === '') {
     throw new ConfigError(

@@ -1,22 +1,14 @@
+import type { ElasticsearchAccess } from '#store/elasticsearch/connection.ts';
 import { ConfigError } from './loadOptions.ts';
 import { environmentName, flagName, type StoreSettings } from './options.ts';
 import { readOptionFile } from './readOptionFile.ts';
 import { readSecret } from './readSecret.ts';
 
-/** Credentials for an Elasticsearch cluster. */
-export interface ElasticsearchCredentials {
-  readonly apiKey?: string;
-  readonly user?: string;
-  readonly password?: string;
-  /** PEM text. */
-  readonly ca?: string;
-}
-
 /**
  * Returns the configured credentials and CA certificates.
  * @throws ConfigError if a file cannot be read or the options contradict each other; the message never contains a secret
  */
-export function readElasticsearch(options: StoreSettings): ElasticsearchCredentials {
+export function readElasticsearch(options: StoreSettings): ElasticsearchAccess {
   const apiKey = readSecret(options, 'elasticsearchApiKey');
   const password = readSecret(options, 'elasticsearchPassword');
   const user = options.elasticsearchUser;

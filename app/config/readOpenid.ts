@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import type { z } from 'zod';
 import type { OpenIdProvider } from '#base/settings/openIdProvider.ts';
 import { ConfigError } from './loadOptions.ts';
 import { durationMs } from '#base/settings/durations.ts';
@@ -26,7 +27,7 @@ export function readOpenid(
     throw new ConfigError(`${where}: the name \`${repeated}\` appears twice.`);
   }
   const folder = folderOf(list);
-  return providers.map(({ session, endProviderSession, clientSecretFile, clientSecretEnvironment, ...one }) => ({
+  return providers.map(({ session, endProviderSession, ...one }) => ({
     name: one.name,
     issuer: one.issuer,
     clientId: one.clientId,
@@ -34,30 +35,16 @@ export function readOpenid(
     scopes: one.scopes,
     title: one.title ?? one.name,
     nameClaim: one.nameClaim ?? null,
-    clientSecret: secretOf(
-      { clientSecretFile, clientSecretEnvironment },
-      { where: `${where}: ${one.name}`, folder, environment },
-    ),
+    clientSecret: secretOf(one, { where: `${where}: ${one.name}`, folder, environment }),
     rights: one.rights.map(
-      ({
-        claim = null,
-        value = null,
-        role,
-        organizations = null,
-        channels = null,
-        networks = null,
-        contents,
-        rawLogs,
-      }) => ({
+      ({ claim = null, value = null, organizations = null, channels = null, networks = null, ...rule }) => ({
+        ...rule,
         claim,
         value,
-        role,
         organizations,
         channels,
         // As in `ftl user add --networks`, `-` is the unnamed network.
         networks: Array.isArray(networks) ? networks.map((name) => (name === '-' ? null : name)) : networks,
-        contents,
-        rawLogs,
       }),
     ),
     assumesVerified: one.assumeVerified,
@@ -74,10 +61,7 @@ interface Source {
 }
 
 function secretOf(
-  {
-    clientSecretFile,
-    clientSecretEnvironment,
-  }: { readonly clientSecretFile: string | undefined; readonly clientSecretEnvironment: string | undefined },
+  { clientSecretFile, clientSecretEnvironment }: Partial<z.output<typeof OpenIdEntry>>,
   { where, folder, environment }: Source,
 ): string | null {
   if (clientSecretEnvironment !== undefined) {

@@ -1,14 +1,8 @@
+import type { InputTls } from '#collector/inputServer.ts';
 import { ConfigError } from './loadOptions.ts';
 import { flagName, type CollectorSettings } from './options.ts';
 import { readPem } from './readPem.ts';
 import { readSecret } from './readSecret.ts';
-
-/** Certificates and key for the OTLP input, in PEM. */
-export interface OtlpFiles {
-  readonly cert: string;
-  readonly key: string;
-  readonly clientCa?: string;
-}
 
 /** Shorter tokens can be guessed. */
 const SHORTEST_TOKEN = 16;
@@ -18,7 +12,7 @@ const SHORTEST_TOKEN = 16;
  * certificate is configured.
  * @throws ConfigError if a file cannot be read or one of them is missing
  */
-export function readOtlpFiles({ otlpCertificate, otlpKey, otlpClientCa }: CollectorSettings): OtlpFiles | null {
+export function readOtlpFiles({ otlpCertificate, otlpKey, otlpClientCa }: CollectorSettings): InputTls | null {
   if (otlpCertificate === '' && otlpKey === '' && otlpClientCa === '') {
     return null;
   }

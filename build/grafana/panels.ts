@@ -55,7 +55,8 @@ export interface DashboardSpec {
   readonly about: string;
   /** In addition to the data source and FTL's URL. `api` is the data source of tables. */
   readonly variables: readonly ('node' | 'orderer' | 'channel' | 'chaincode' | 'transaction' | 'api')[];
-  readonly rows: readonly { readonly title: string; readonly panels: readonly (PanelSpec | TableSpec)[] }[];
+  /** The panels by the title of their row. */
+  readonly rows: Readonly<Record<string, readonly (PanelSpec | TableSpec)[]>>;
 }
 
 const DATASOURCE = { type: 'prometheus', uid: '${datasource}' };
@@ -126,9 +127,9 @@ export function dashboardOf(spec: DashboardSpec): object {
     );
   }
   let id = 0;
-  for (const row of spec.rows) {
-    builder.withRow(new RowBuilder(row.title).id(++id));
-    for (const panel of row.panels) {
+  for (const [title, panels] of Object.entries(spec.rows)) {
+    builder.withRow(new RowBuilder(title).id(++id));
+    for (const panel of panels) {
       builder.withPanel(panelOf(panel, ++id));
     }
   }
@@ -254,5 +255,13 @@ export function processPanels(selector: string): readonly PanelSpec[] {
       queries: [[`process_resident_memory_bytes${selector}`, '{{node}}']],
       unit: 'bytes',
     },
+  ];
+}
+
+/** A link to the transactions of a line's channel, with a search filter that takes its value from a label. */
+export function transactionsWith(filter: string, label: string): readonly [string, string] {
+  return [
+    'These transactions in FTL',
+    `/?q=channel:\${__field.labels.channel}%20${filter}:\${__field.labels.${label}}`,
   ];
 }

@@ -1,58 +1,31 @@
 import { CollectorError } from '../errors.ts';
 import type { LumberjackVersion } from './frames.ts';
+import type { InputListen } from '../inputServer.ts';
 
-/** TLS settings in PEM. */
-export interface BeatsTls {
-  readonly cert: string;
-  readonly key: string;
-  /** CA certificates. If set, senders need a client certificate from one of these CAs. */
-  readonly clientCa?: string;
-}
-
-export interface BeatsListen {
-  readonly host: string;
-  /** 0 selects a free port. */
-  readonly port: number;
-  /** Null for plain text, which must be configured explicitly. */
-  readonly tls: BeatsTls | null;
-}
-
-export interface BeatsOptions extends BeatsListen {
+export const BEATS_DEFAULTS = {
   /** Accepted protocol versions (default: 1 and 2). Version 1 is used by Logstash's lumberjack output. */
-  readonly versions: readonly LumberjackVersion[];
+  versions: [1, 2] as readonly LumberjackVersion[],
   /** Maximum number of events per window (65,536). */
-  readonly maxWindow: number;
-  /** Maximum size of an event in bytes (32 MiB), which fits the longest line with its fields. */
-  readonly maxEventBytes: number;
-  /** Maximum size of a compressed frame (256 MiB) and of its content (2 GiB). Neither is held in memory completely. */
-  readonly maxCompressedBytes: number;
-  readonly maxInflatedBytes: number;
-  /** Maximum size of events per connection that wait for the store (16 MiB). Above it, reading pauses. */
-  readonly maxWaitingBytes: number;
-  /** Maximum total size of incomplete events (256 MiB). Above it, connections with a long event are closed. */
-  readonly maxHeldBytes: number;
-  readonly maxConnections: number;
-  /** Interval of keep-alives to a waiting sender in milliseconds (5,000). */
-  readonly keepAliveMs: number;
-  /** Time without data after which an idle connection is closed, in milliseconds (5 minutes). */
-  readonly idleMs: number;
-  /** Minimum time that lines wait for earlier lines on another connection, in milliseconds (250). */
-  readonly orderMs: number;
-}
-
-export const BEATS_DEFAULTS: Omit<BeatsOptions, keyof BeatsListen> = {
-  versions: [1, 2],
   maxWindow: 65_536,
+  /** Maximum size of an event in bytes (32 MiB), which fits the longest line with its fields. */
   maxEventBytes: 32 * 1024 * 1024,
+  /** Maximum size of a compressed frame (256 MiB) and of its content (2 GiB). Neither is held in memory completely. */
   maxCompressedBytes: 256 * 1024 * 1024,
   maxInflatedBytes: 2 * 1024 * 1024 * 1024,
+  /** Maximum size of events per connection that wait for the store (16 MiB). Above it, reading pauses. */
   maxWaitingBytes: 16 * 1024 * 1024,
+  /** Maximum total size of incomplete events (256 MiB). Above it, connections with a long event are closed. */
   maxHeldBytes: 256 * 1024 * 1024,
   maxConnections: 1000,
+  /** Interval of keep-alives to a waiting sender in milliseconds (5,000). */
   keepAliveMs: 5000,
+  /** Time without data after which an idle connection is closed, in milliseconds (5 minutes). */
   idleMs: 300_000,
+  /** Minimum time that lines wait for earlier lines on another connection, in milliseconds (250). */
   orderMs: 250,
 };
+
+export type BeatsOptions = InputListen & Readonly<typeof BEATS_DEFAULTS>;
 
 export interface BeatsAddress {
   readonly host: string;

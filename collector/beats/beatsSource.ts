@@ -15,6 +15,7 @@ import { RejectionLog } from '../rejectionLog.ts';
 import type { Source } from '../source.ts';
 import { type BeatsMetrics, createBeatsMetrics } from './metrics.ts';
 import { Peer } from './peer.ts';
+import { tlsOptionsOf } from '../inputServer.ts';
 
 export interface BeatsSourceModules {
   readonly pipeline: RecordPipeline;
@@ -35,8 +36,6 @@ export interface BeatsStatus {
   /** The number of received events that are not acknowledged yet. */
   readonly waiting: number;
 }
-
-const HANDSHAKE_MS = 20_000;
 
 /** The Beats input: receives logs from Filebeat and Logstash over the lumberjack protocol. See docs/operate/several-machines.md. */
 export class BeatsSource implements Source {
@@ -140,17 +139,7 @@ export class BeatsSource implements Source {
       return createTcpServer({ allowHalfOpen: true }, (socket) => this.#accept(socket));
     }
     try {
-      const server = createTlsServer(
-        {
-          cert: tls.cert,
-          key: tls.key,
-          ...(tls.clientCa === undefined ? {} : { ca: tls.clientCa, requestCert: true, rejectUnauthorized: true }),
-          minVersion: 'TLSv1.2',
-          handshakeTimeout: HANDSHAKE_MS,
-          allowHalfOpen: true,
-        },
-        (socket) => this.#accept(socket),
-      );
+      const server = createTlsServer({ ...tlsOptionsOf(tls), allowHalfOpen: true }, (socket) => this.#accept(socket));
       server.on('tlsClientError', (error, socket) => {
         this.#refuse('tls', explainTls(error, tls.clientCa !== undefined), socket.remoteAddress);
         socket.destroy();

@@ -1,6 +1,7 @@
 import { CodedError } from '#base/codedError.ts';
 import { textOfError } from '#base/errorText.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import { catching } from '#base/tryOr.ts';
 import { codeOf } from '../errors.ts';
 
 /**
@@ -27,14 +28,7 @@ export class BlockError extends CodedError<BlockErrorCode> {
 
 /** Decodes a block that is read out of order. An invalid block becomes a dead letter only when it is later read in order. */
 export function recordsOrNone(decode: () => StoredRecord[]): StoredRecord[] {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof BlockError) {
-      return [];
-    }
-    throw error;
-  }
+  return catching(BlockError, decode, []);
 }
 
 /** Converts an error of the file system or of decompression. */

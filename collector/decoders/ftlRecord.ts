@@ -171,183 +171,126 @@ function lift(top: Record<string, unknown>, group: unknown, path: string, names:
  * (configuration, definitions, read-write sets). It is exported for a property test, which ensures that both agree.
  */
 export function isPlainRecord(record: Record<string, unknown>): record is TraceRecord {
-  for (const key in record) {
-    const value = record[key];
-    switch (key) {
-      case '@timestamp':
-        if (!isTimestamp(value)) {
-          return false;
-        }
-        break;
-      case 'log.level':
-      case 'log.logger':
-      case 'message':
-      case 'ecs.version':
-      case 'service.node.name':
-        if (typeof value !== 'string') {
-          return false;
-        }
-        break;
-      case 'service.type':
-        if (value !== 'fabric-peer' && value !== 'fabric-orderer') {
-          return false;
-        }
-        break;
-      case 'trace.id':
-        if (!isHex(value, 32)) {
-          return false;
-        }
-        break;
-      case 'ftl':
-        if (!isObject(value) || !isPlainFtl(value)) {
-          return false;
-        }
-        break;
-      default:
-    }
-  }
-  return record['@timestamp'] !== undefined && record['ftl'] !== undefined;
+  return everyField(record, isRecordField) && record['@timestamp'] !== undefined && record['ftl'] !== undefined;
 }
 
-function isPlainFtl(ftl: Record<string, unknown>): boolean {
-  for (const key in ftl) {
-    const value = ftl[key];
-    switch (key) {
-      case 'version':
-        if (value !== RECORD_VERSION) {
-          return false;
-        }
-        break;
-      case 'point':
-        if (typeof value !== 'string' || !Object.hasOwn(POINTS, value)) {
-          return false;
-        }
-        break;
-      case 'tx_id':
-        if (typeof value !== 'string' || value.length < 1 || value.length > 256) {
-          return false;
-        }
-        break;
-      case 'tx_id_prefix':
-        if (typeof value !== 'string' || !/^.{4,63}$/su.test(value)) {
-          return false;
-        }
-        break;
-      case 'channel':
-      case 'tx_type':
-      case 'code':
-      case 'error':
-      case 'chaincode':
-      case 'function':
-      case 'stage':
-      case 'node_version':
-      case 'commit_hash':
-      case 'chain':
-        if (typeof value !== 'string') {
-          return false;
-        }
-        break;
-      case 'tx_index':
-      case 'tx_count':
-      case 'tx_bytes':
-      case 'seq':
-        if (!isCount(value)) {
-          return false;
-        }
-        break;
-      case 'status':
-        if (!Number.isSafeInteger(value)) {
-          return false;
-        }
-        break;
-      case 'duration_us':
-        if (!Number.isFinite(value) || (value as number) < 0) {
-          return false;
-        }
-        break;
-      case 'client_time':
-        if (!isTimestamp(value)) {
-          return false;
-        }
-        break;
-      case 'source':
-        if (value !== 'record' && value !== 'log' && value !== 'block') {
-          return false;
-        }
-        break;
-      case 'sender':
-      case 'receiver':
-      case 'creator':
-        if (!isIdentity(value)) {
-          return false;
-        }
-        break;
-      case 'endorsers':
-      case 'signers':
-        if (!Array.isArray(value) || !value.every(isIdentity)) {
-          return false;
-        }
-        break;
-      case 'block':
-        if (!isBlock(value)) {
-          return false;
-        }
-        break;
-      case 'txs':
-        if (!Array.isArray(value) || !value.every(isTx)) {
-          return false;
-        }
-        break;
-      case 'consensus':
-        if (!isObject(value) || !isOptionalInt(value['node']) || !isOptionalInt(value['leader'])) {
-          return false;
-        }
-        break;
-      case 'rw_sets':
-      case 'contents':
-      case 'config':
-      case 'definition':
-      case 'settings':
-      case 'refused_certificate':
-      case 'misbehaviour':
-      case 'container':
-      case 'check':
-      case 'unchecked':
-        return false;
-      default:
-    }
-  }
-  return ftl['version'] !== undefined && ftl['point'] !== undefined;
-}
-
-function isIdentity(value: unknown): boolean {
-  if (!isObject(value)) {
-    return false;
-  }
-  for (const key in value) {
-    const part = value[key];
-    switch (key) {
-      case 'kind':
-        if (part !== 'client' && part !== 'peer' && part !== 'orderer' && part !== 'chaincode') {
-          return false;
-        }
-        break;
-      case 'id':
-      case 'msp':
-      case 'name':
-      case 'address':
-      case 'fingerprint':
-      case 'pki_id':
-      case 'idemix_role':
-      case 'idemix_unit':
-        if (typeof part !== 'string') {
-          return false;
-        }
-        break;
-      default:
+function everyField(object: Record<string, unknown>, isValid: (key: string, value: unknown) => boolean): boolean {
+  for (const key in object) {
+    if (!isValid(key, object[key])) {
+      return false;
     }
   }
   return true;
+}
+
+function isRecordField(key: string, value: unknown): boolean {
+  switch (key) {
+    case '@timestamp':
+      return isTimestamp(value);
+    case 'log.level':
+    case 'log.logger':
+    case 'message':
+    case 'ecs.version':
+    case 'service.node.name':
+      return typeof value === 'string';
+    case 'service.type':
+      return value === 'fabric-peer' || value === 'fabric-orderer';
+    case 'trace.id':
+      return isHex(value, 32);
+    case 'ftl':
+      return isObject(value) && isPlainFtl(value);
+    default:
+      return true;
+  }
+}
+
+function isPlainFtl(ftl: Record<string, unknown>): boolean {
+  return everyField(ftl, isFtlField) && ftl['version'] !== undefined && ftl['point'] !== undefined;
+}
+
+function isFtlField(key: string, value: unknown): boolean {
+  switch (key) {
+    case 'version':
+      return value === RECORD_VERSION;
+    case 'point':
+      return typeof value === 'string' && Object.hasOwn(POINTS, value);
+    case 'tx_id':
+      return typeof value === 'string' && value.length >= 1 && value.length <= 256;
+    case 'tx_id_prefix':
+      return typeof value === 'string' && /^.{4,63}$/su.test(value);
+    case 'channel':
+    case 'tx_type':
+    case 'code':
+    case 'error':
+    case 'chaincode':
+    case 'function':
+    case 'stage':
+    case 'node_version':
+    case 'commit_hash':
+    case 'chain':
+      return typeof value === 'string';
+    case 'tx_index':
+    case 'tx_count':
+    case 'tx_bytes':
+    case 'seq':
+      return isCount(value);
+    case 'status':
+      return Number.isSafeInteger(value);
+    case 'duration_us':
+      return Number.isFinite(value) && (value as number) >= 0;
+    case 'client_time':
+      return isTimestamp(value);
+    case 'source':
+      return value === 'record' || value === 'log' || value === 'block';
+    case 'sender':
+    case 'receiver':
+    case 'creator':
+      return isIdentity(value);
+    case 'endorsers':
+    case 'signers':
+      return Array.isArray(value) && value.every(isIdentity);
+    case 'block':
+      return isBlock(value);
+    case 'txs':
+      return Array.isArray(value) && value.every(isTx);
+    case 'consensus':
+      return isObject(value) && isOptionalInt(value['node']) && isOptionalInt(value['leader']);
+    case 'rw_sets':
+    case 'contents':
+    case 'config':
+    case 'definition':
+    case 'settings':
+    case 'refused_certificate':
+    case 'misbehaviour':
+    case 'container':
+    case 'check':
+    case 'unchecked':
+      return false;
+    default:
+      return true;
+  }
+}
+
+function isIdentity(value: unknown): boolean {
+  return isObject(value) && everyField(value, isIdentityField);
+}
+
+function isIdentityField(key: string, value: unknown): boolean {
+  switch (key) {
+    case 'kind':
+      return value === 'client' || value === 'peer' || value === 'orderer' || value === 'chaincode';
+    case 'id':
+    case 'msp':
+    case 'name':
+    case 'address':
+    case 'fingerprint':
+    case 'pki_id':
+    case 'idemix_role':
+    case 'idemix_unit':
+      return typeof value === 'string';
+    default:
+      return true;
+  }
 }
 
 function isBlock(value: unknown): boolean {

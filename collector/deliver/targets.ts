@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { DeliverTarget as ListedTarget } from '#base/settings/deliverTarget.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { CollectorError } from '../errors.ts';
+import { listFaults } from '../listFaults.ts';
 
 /** The path of a PEM file, or the PEM itself. */
 export type Material = string | Uint8Array;
@@ -62,13 +63,7 @@ const Targets = z.array(ListedTarget);
 export function parseTargets(content: unknown, folder: string): ListedTarget[] {
   const parsed = Targets.safeParse(content ?? []);
   if (!parsed.success) {
-    const faults = parsed.error.issues.map((issue) => {
-      const [index, ...rest] = issue.path;
-      const where =
-        typeof index === 'number' ? `entry ${index + 1}${rest.length > 0 ? `, ${rest.join('.')}` : ''}` : 'the list';
-      return `${where}: ${issue.message}`;
-    });
-    throw new CollectorError('bad_deliver_list', `deliver: ${faults.join('; ')}`);
+    throw new CollectorError('bad_deliver_list', `deliver: ${listFaults(parsed.error, 'the list')}`);
   }
   const seen = new Set<string>();
   const targets = parsed.data.map((target) => absolute(target, folder));

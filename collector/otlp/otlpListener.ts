@@ -6,7 +6,7 @@ import { textOfError } from '#base/errorText.ts';
 import { CollectorError } from '../errors.ts';
 import type { AnyRequest, AnyResponse } from './exchange.ts';
 import { separateHttp2 } from './firstBytes.ts';
-import type { OtlpListen, OtlpTls } from './otlpOptions.ts';
+import { type InputListen, type InputTls, tlsOptionsOf } from '../inputServer.ts';
 
 export interface OtlpListenerOptions {
   readonly maxConnections: number;
@@ -18,7 +18,6 @@ export interface OtlpListenerModules {
   readonly onRefused: (reason: string, why: string, peer?: string) => void;
 }
 
-const HANDSHAKE_MS = 20_000;
 const HEADERS_MS = 20_000;
 /** The idle timeout is far above the five seconds between an SDK's requests, so that no SDK uses a connection that is being closed. */
 const IDLE_MS = 5 * 60_000;
@@ -29,7 +28,7 @@ const WINDOW_BYTES = 1024 * 1024;
 
 /** One port for OTLP/HTTP and OTLP/gRPC, so that applications can use either protocol with the same address. */
 export class OtlpListener {
-  readonly #listen: OtlpListen;
+  readonly #listen: InputListen;
   readonly #modules: OtlpListenerModules;
   readonly #http1: Server;
   readonly #http2: Http2Server;
@@ -38,7 +37,7 @@ export class OtlpListener {
   #closed: Promise<void> | undefined;
 
   /** @throws CollectorError `otlp_listen` if the certificate or key is invalid */
-  constructor(listen: OtlpListen, options: OtlpListenerOptions, modules: OtlpListenerModules) {
+  constructor(listen: InputListen, options: OtlpListenerOptions, modules: OtlpListenerModules) {
     this.#listen = listen;
     this.#modules = modules;
     this.#http2 = this.#createHttp2();
@@ -127,19 +126,11 @@ export class OtlpListener {
     return server;
   }
 
-  #createTls({ cert, key, clientCa }: OtlpTls, timeouts: object): Server {
+  #createTls(tls: InputTls, timeouts: object): Server {
     try {
-      const server = createTlsServer({
-        ...timeouts,
-        cert,
-        key,
-        ...(clientCa === undefined ? {} : { ca: clientCa, requestCert: true, rejectUnauthorized: true }),
-        minVersion: 'TLSv1.2',
-        handshakeTimeout: HANDSHAKE_MS,
-        ALPNProtocols: ['h2', 'http/1.1'],
-      });
+      const server = createTlsServer({ ...timeouts, ...tlsOptionsOf(tls), ALPNProtocols: ['h2', 'http/1.1'] });
       server.on('tlsClientError', (error, socket) => {
-        this.#modules.onRefused('tls', explainTls(error, clientCa !== undefined), socket.remoteAddress);
+        this.#modules.onRefused('tls', explainTls(error, tls.clientCa !== undefined), socket.remoteAddress);
         socket.destroy();
       });
       return server;

@@ -1,64 +1,37 @@
 import { isLoopback } from '#base/address.ts';
 import { CollectorError } from '../errors.ts';
+import type { InputListen } from '../inputServer.ts';
 
-/** TLS settings in PEM. */
-export interface OtlpTls {
-  readonly cert: string;
-  readonly key: string;
-  /** CA certificates. If set, senders need a client certificate from one of these CAs. */
-  readonly clientCa?: string;
-}
-
-export interface OtlpListen {
-  readonly host: string;
-  /** 0 selects a free port. */
-  readonly port: number;
-  /** Null for plain text. */
-  readonly tls: OtlpTls | null;
-}
-
-export interface OtlpOptions {
-  /** Each address takes OTLP/HTTP and OTLP/gRPC. */
-  readonly listen: readonly OtlpListen[];
+export const OTLP_DEFAULTS = {
   /** Senders must send `Authorization: Bearer TOKEN`. Null: they need no token. */
-  readonly token: string | null;
+  token: null as string | null,
   /** The token that senders of nodes' logs need. It also allows spans. If it is null, `isLocalOnly` decides. */
-  readonly logsToken: string | null;
+  logsToken: null as string | null,
   /** Origins of pages whose browsers may send spans; `*` for all. */
-  readonly allowedOrigins: readonly string[];
+  allowedOrigins: [] as readonly string[],
   /** Names of attributes that are not stored. `*` matches any characters. */
-  readonly omittedAttributes: readonly string[];
+  omittedAttributes: [] as readonly string[],
   /** Maximum size of a request in bytes, before and after decompression (16 MiB). */
-  readonly maxRequestBytes: number;
-  /** Maximum number of spans in a request (20,000). */
-  readonly maxSpans: number;
-  /** Maximum number of attributes, of events and of links of a span (128). */
-  readonly maxCount: number;
-  /** Maximum length of a name or attribute (4,096 characters). */
-  readonly maxLength: number;
-  /** Maximum total size of requests that wait for the store (64 MiB). Above it, senders have to retry. */
-  readonly maxHeldBytes: number;
-  readonly maxConnections: number;
-  /** Time for the body of a request to arrive, in milliseconds (60,000). */
-  readonly bodyMs: number;
-  /** Time after which a sender has to repeat a request that is not stored, in milliseconds (8,000). SDKs wait 10 seconds. */
-  readonly answerMs: number;
-}
-
-export const OTLP_DEFAULTS: Omit<OtlpOptions, 'listen'> = {
-  token: null,
-  logsToken: null,
-  allowedOrigins: [],
-  omittedAttributes: [],
   maxRequestBytes: 16 * 1024 * 1024,
+  /** Maximum number of spans in a request (20,000). */
   maxSpans: 20_000,
+  /** Maximum number of attributes, of events and of links of a span (128). */
   maxCount: 128,
+  /** Maximum length of a name or attribute (4,096 characters). */
   maxLength: 4096,
+  /** Maximum total size of requests that wait for the store (64 MiB). Above it, senders have to retry. */
   maxHeldBytes: 64 * 1024 * 1024,
   maxConnections: 1000,
+  /** Time for the body of a request to arrive, in milliseconds (60,000). */
   bodyMs: 60_000,
+  /** Time after which a sender has to repeat a request that is not stored, in milliseconds (8,000). SDKs wait 10 seconds. */
   answerMs: 8000,
 };
+
+export interface OtlpOptions extends Readonly<typeof OTLP_DEFAULTS> {
+  /** Each address takes OTLP/HTTP and OTLP/gRPC. */
+  readonly listen: readonly InputListen[];
+}
 
 /** Whether only programs of this machine are meant to send. They need no token for logs unless one is set. */
 export const isLocalOnly = ({ listen, allowedOrigins }: Pick<OtlpOptions, 'listen' | 'allowedOrigins'>): boolean =>

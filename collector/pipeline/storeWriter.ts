@@ -19,19 +19,15 @@ import { storeFailure } from './storeFailure.ts';
 export type RecordStore = Pick<TraceStore, 'append' | 'refresh' | 'checkpoints'> &
   Partial<Pick<TraceStore, 'backlog' | 'contents'>>;
 
-export interface WriterOptions {
+export const WRITER_DEFAULTS = {
   /** Delay before the first retry in milliseconds (100). It doubles up to `maxBackoffMs` (10,000). */
-  readonly backoffMs: number;
-  readonly maxBackoffMs: number;
-  /** Time after which the writer gives up on a failing store, in milliseconds (default: never). */
-  readonly giveUpMs: number;
-}
-
-export const WRITER_DEFAULTS: WriterOptions = {
   backoffMs: 100,
   maxBackoffMs: 10_000,
+  /** Time after which the writer gives up on a failing store, in milliseconds (default: never). */
   giveUpMs: Infinity,
 };
+
+export type WriterOptions = Readonly<typeof WRITER_DEFAULTS>;
 
 const RETRYING = 'failed to write batch, retrying';
 

@@ -15,8 +15,8 @@ export const UNCHECKED_REASONS = {
 } as const;
 export type UncheckedReason = keyof typeof UNCHECKED_REASONS;
 
-const Example = z.object({ channel: z.string(), txId: z.string() });
-const Called = z.object({ chaincode: z.string().nullable(), function: z.string().nullable() });
+export const Example = z.object({ channel: z.string(), txId: z.string() });
+export const Called = z.object({ chaincode: z.string().nullable(), function: z.string().nullable() });
 
 export const BatchOutcome = z.object({
   timeoutUs: z.int().describe('`BatchTimeout`'),

@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { keyPrefix } from '#trace/keys/keyParts.ts';
 import type { KeyInChannel } from '#trace/keys/keySet.ts';
 import type { TraceSummary } from '#trace/trace.ts';
+import { getOrMake } from '#base/getOrMake.ts';
+import { Called, Example } from './advice.ts';
 
 export const CONFLICT_CODES = ['MVCC_READ_CONFLICT', 'PHANTOM_READ_CONFLICT'] as const;
 /** Each list has at most this many entries. The entries with the most conflicts are kept. */
@@ -29,9 +31,8 @@ const Counts = z.object({
     .describe(
       'The failed transactions that lost to a transaction of an earlier block. For the rest, the block is unknown',
     ),
-  example: z.object({ channel: z.string(), txId: z.string() }).describe('The newest failed transaction'),
+  example: Example.describe('The newest failed transaction'),
 });
-const Called = z.object({ chaincode: z.string().nullable(), function: z.string().nullable() });
 const Place = z.object({ channel: z.string(), namespace: z.string() });
 
 export const ConflictAnalysis = z.object({
@@ -106,9 +107,7 @@ function grouped<Name extends object>(
     for (const [id, own] of Map.groupBy(writes, (write) => JSON.stringify(nameOf(loser, write)))) {
       const name = nameOf(loser, own[0]!);
       if (name !== null) {
-        const group = groups.get(id) ?? { name, members: [] };
-        group.members.push({ loser, writes: own });
-        groups.set(id, group);
+        getOrMake(groups, id, () => ({ name, members: [] })).members.push({ loser, writes: own });
       }
     }
   }

@@ -20,7 +20,7 @@ export function slowEndorsers(traces: readonly Endorsed[]): AdviceResult<'slow_e
   if (byNode.length === 0) {
     return comparisons.length === 0 && traces.length >= MIN_COMPARED ? 'no_times' : 'too_few';
   }
-  return byNode.flatMap(([node, own]): AdviceOf<'slow_endorser'>[] => {
+  return byNode.flatMap(([node, own]): AdviceOf<'slow_endorser'> | [] => {
     const slowest = own.filter(({ ownUs, othersUs }) => ownUs > othersUs);
     const medianUs = roundedMedian(own.map((one) => one.ownUs));
     const othersUs = roundedMedian(own.map((one) => one.othersUs));
@@ -30,18 +30,16 @@ export function slowEndorsers(traces: readonly Endorsed[]): AdviceResult<'slow_e
     }
     const savedUs = mean(own.map((one) => Math.max(0, one.ownUs - one.othersUs)))!;
     const { example } = slowest[0]!;
-    return [
-      {
-        kind: 'slow_endorser',
-        node,
-        compared: own.length,
-        slowest: slowest.length,
-        medianUs,
-        othersUs,
-        savedUs,
-        example,
-      },
-    ];
+    return {
+      kind: 'slow_endorser',
+      node,
+      compared: own.length,
+      slowest: slowest.length,
+      medianUs,
+      othersUs,
+      savedUs,
+      example,
+    };
   });
 }
 

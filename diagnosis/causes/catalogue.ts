@@ -22,28 +22,30 @@ import { STARTUP } from './subjects/startup.ts';
 import { TLS } from './subjects/tls.ts';
 import { VALIDATION } from './subjects/validation.ts';
 
-/** The catalogue of causes. */
-export const SUBJECTS: readonly Subject[] = [
-  STARTUP,
-  LEDGER,
-  COUCHDB,
-  CHAINCODE,
-  LIFECYCLE,
-  ENDORSEMENT,
-  ORDERING,
-  OWN_ORDERER,
-  KAFKA,
-  CHANNELS,
-  VALIDATION,
-  PRIVATE_DATA,
-  ROLES,
-  IDENTITIES,
-  FABRIC_CA,
-  CLIENTS,
-  OLDER_SDKS,
-  CALIPER,
-  OLD_RELEASES,
-  DEFECTS,
-  TLS,
-  CONNECTIONS,
-];
+/** The catalogue of causes, by the headings of the reference page. */
+export const SUBJECTS: Readonly<Record<string, Subject>> = {
+  'Start of a node or command': STARTUP,
+  Ledger: LEDGER,
+  CouchDB: COUCHDB,
+  'Building and running chaincode': CHAINCODE,
+  'Chaincode lifecycle': LIFECYCLE,
+  'Endorsement, gateway and discovery': ENDORSEMENT,
+  'Ordering service': ORDERING,
+  'FTL’s orderer': OWN_ORDERER,
+  'Ordering on Kafka': KAFKA,
+  'Channel configuration and osnadmin': CHANNELS,
+  Validation: VALIDATION,
+  'Private data and gossip': PRIVATE_DATA,
+  'Committer and endorsers': ROLES,
+  'Identities and access': IDENTITIES,
+  'Fabric CA': FABRIC_CA,
+  'The peer command and the SDKs': CLIENTS,
+  'The older SDKs for Go, Node.js, Java and Python': OLDER_SDKS,
+  Caliper: CALIPER,
+  'Fabric 1.4 to 2.1, and the old chaincode lifecycle': OLD_RELEASES,
+  'Known defects of Fabric': DEFECTS,
+  TLS: TLS,
+  'Connections and limits': CONNECTIONS,
+};
+
+export const CAUSE_ENTRIES = Object.values(SUBJECTS).flatMap((subject) => Object.entries(subject));

@@ -50,7 +50,4 @@ export interface CauseEntry {
 }
 
 /** The entries of one file, by ID. */
-export interface Subject {
-  readonly heading: string;
-  readonly entries: Readonly<Record<string, CauseEntry>>;
-}
+export type Subject = Readonly<Record<string, CauseEntry>>;

@@ -82,8 +82,7 @@ function inLog(entries: readonly LogEntry[]): FoundErrors {
  */
 function reasonFirst(errors: readonly FoundError[], lastLines: readonly (string | null)[]): readonly FoundError[] {
   const reason = errors.find(
-    ({ cause, line }) =>
-      !isVague(cause) && (cause.incident !== null || cause.id in TLS.entries || lastLines.includes(line)),
+    ({ cause, line }) => !isVague(cause) && (cause.incident !== null || cause.id in TLS || lastLines.includes(line)),
   );
   return errors[0] === undefined || reason === undefined || !isVague(errors[0].cause)
     ? errors

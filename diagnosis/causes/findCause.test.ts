@@ -1,26 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { render } from '#trace/texts/render.ts';
-import { SUBJECTS } from './catalogue.ts';
+import { CAUSE_ENTRIES } from './catalogue.ts';
 import { findCause } from './findCause.ts';
 import { CAUSES_OF_REQUESTS } from './requestText.ts';
 
-const ENTRIES = SUBJECTS.flatMap(({ entries }) => Object.entries(entries));
 const vector = (path: string) => readFileSync(`test/vectors/broken-networks/${path}`, 'utf8');
 const namesIn = (words: string) => new Set(words.match(/\{\w+\}/g));
 
 describe('the catalogue of causes', () => {
   it('finds each entry from its example message', () => {
-    expect(ENTRIES.map(([, { example }]) => findCause(example)?.id)).toEqual(ENTRIES.map(([id]) => id));
-    expect(new Set(ENTRIES.map(([id]) => id)).size).toBe(ENTRIES.length);
+    expect(CAUSE_ENTRIES.map(([, { example }]) => findCause(example)?.id)).toEqual(CAUSE_ENTRIES.map(([id]) => id));
+    expect(new Set(CAUSE_ENTRIES.map(([id]) => id)).size).toBe(CAUSE_ENTRIES.length);
   });
 
   it('states each cause in at most three sentences', () => {
-    expect(ENTRIES.filter(([, { cause }]) => cause[0].split('. ').length > 3).map(([id]) => id)).toEqual([]);
+    expect(CAUSE_ENTRIES.filter(([, { cause }]) => cause[0].split('. ').length > 3).map(([id]) => id)).toEqual([]);
   });
 
   it('uses only placeholders that every pattern of the entry captures, in both languages', () => {
-    for (const [id, { patterns, title, cause, remedy, details = [] }] of ENTRIES) {
+    for (const [id, { patterns, title, cause, remedy, details = [] }] of CAUSE_ENTRIES) {
       const uses = [
         ...[title, cause, remedy].map((words) => ({ words, from: patterns })),
         ...details.map(([pattern, ...words]) => ({ words, from: [pattern] })),
@@ -122,7 +121,7 @@ it.each(['proposal client identity expired', 'Error Code: 20 - Authentication fa
 );
 
 it('lists only causes from the catalogue for messages that quote a request', () => {
-  expect(ENTRIES.map(([id]) => id)).toEqual(expect.arrayContaining([...CAUSES_OF_REQUESTS]));
+  expect(CAUSE_ENTRIES.map(([id]) => id)).toEqual(expect.arrayContaining([...CAUSES_OF_REQUESTS]));
 });
 
 it.each([
@@ -135,7 +134,7 @@ it.each([
   'chaincode response 500, Requested function % not found.',
   'chaincode response 500, asset % does not exist',
 ])('blames no node when a client puts any example message into “%s”', (message) => {
-  const kinds = ENTRIES.filter(([, { incident }]) => incident !== undefined).map(
+  const kinds = CAUSE_ENTRIES.filter(([, { incident }]) => incident !== undefined).map(
     ([, { example }]) => findCause(message.replaceAll('%', () => example))?.incident ?? null,
   );
   expect(kinds.filter((kind) => ![null, 'chaincode_unavailable', 'misconfiguration'].includes(kind))).toEqual([]);
@@ -144,7 +143,7 @@ it.each([
 it('demands a backup before each remedy that destroys data', () => {
   const destroys =
     /-dbs|node (?:reset|rollback|unjoin)|channel remove|remove the (?:system )?channel|empty (?:ledger|folders|CouchDB)|delete (?:the|old)/i;
-  const remedies = ENTRIES.map(([, { example }]) => render(findCause(example)!.remedy).en).filter((one) =>
+  const remedies = CAUSE_ENTRIES.map(([, { example }]) => render(findCause(example)!.remedy).en).filter((one) =>
     destroys.test(one),
   );
   expect(remedies.length).toBeGreaterThan(15);

@@ -1,6 +1,6 @@
 import { defineTexts, paragraph, type Template } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { SUBJECTS } from './catalogue.ts';
+import { CAUSE_ENTRIES } from './catalogue.ts';
 import type { Cause } from './cause.ts';
 import { type CauseEntry, RANKS } from './entry.ts';
 import { plainMessage } from './plainMessage.ts';
@@ -81,9 +81,7 @@ function compile(id: string, entry: CauseEntry) {
 type Compiled = ReturnType<typeof compile>;
 
 /** The highest rank first. */
-const ENTRIES = SUBJECTS.flatMap(({ entries }) => Object.entries(entries))
-  .map(([id, entry]) => compile(id, entry))
-  .toSorted((a, b) => b.rank - a.rank);
+const ENTRIES = CAUSE_ENTRIES.map(([id, entry]) => compile(id, entry)).toSorted((a, b) => b.rank - a.rank);
 
 const CHAINCODE_ERROR = ENTRIES.find(({ id }) => id === 'chaincode_error') as Compiled;
 /** An error that the peer returned to a chaincode, and that the chaincode passed on. */
@@ -91,8 +89,8 @@ export const PEER_ERROR = /[A-Z] failed: transaction ID: /;
 
 /** The causes of errors that a peer can return to a chaincode's call. */
 const PASSED_ON: ReadonlySet<string> = new Set([
-  ...[CHAINCODE, COUCHDB, ENDORSEMENT, LIFECYCLE, PRIVATE_DATA].flatMap(({ entries }) => Object.keys(entries)),
-  ...SUBJECTS.flatMap(({ entries }) => Object.keys(entries).filter((id) => PEER_ERROR.test(entries[id]!.example))),
+  ...[CHAINCODE, COUCHDB, ENDORSEMENT, LIFECYCLE, PRIVATE_DATA].flatMap((subject) => Object.keys(subject)),
+  ...CAUSE_ENTRIES.filter(([, { example }]) => PEER_ERROR.test(example)).map(([id]) => id),
 ]);
 
 export const isChaincodeText = (text: string): boolean => matchOf(CHAINCODE_ERROR, text) !== null;

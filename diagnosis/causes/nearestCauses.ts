@@ -1,4 +1,4 @@
-import { SUBJECTS } from './catalogue.ts';
+import { CAUSE_ENTRIES } from './catalogue.ts';
 import type { Cause } from './cause.ts';
 import { causeInGeneral } from './findCause.ts';
 import { plainMessage } from './plainMessage.ts';
@@ -30,7 +30,7 @@ function stemsOf(text: string): ReadonlySet<string> {
 let index: ReturnType<typeof buildIndex> | undefined;
 
 function buildIndex() {
-  const entries = SUBJECTS.flatMap((subject) => Object.entries(subject.entries))
+  const entries = CAUSE_ENTRIES
     // Leave these entries out, because similar wording is not enough to advise deleting data or to blame a release.
     .filter(([, { destroysData, defect }]) => destroysData === undefined && defect === undefined)
     .map(([id, { example, title, patterns }]) => ({

@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { render } from '#trace/texts/render.ts';
-import { SUBJECTS } from './catalogue.ts';
+import { CAUSE_ENTRIES } from './catalogue.ts';
 import { explainText } from './explanation.ts';
 import { findCause } from './findCause.ts';
 import { isAffected } from './releases.ts';
 
-const ENTRIES = SUBJECTS.flatMap(({ entries }) => Object.entries(entries));
 const WAL = readFileSync('test/vectors/reported-faults/wal-entry-limit/error.txt', 'utf8');
 
 it.each([
@@ -20,7 +19,9 @@ it.each([
 });
 
 it('rules out each defect for the releases that fix it', () => {
-  const defects = ENTRIES.flatMap(([, { defect = [], possibleDefects = [] }]) => [defect, possibleDefects].flat());
+  const defects = CAUSE_ENTRIES.flatMap(([, { defect = [], possibleDefects = [] }]) =>
+    [defect, possibleDefects].flat(),
+  );
   expect(new Set(defects.flatMap((one) => one.fixedIn.map((release) => isAffected(one, release))))).toEqual(
     new Set([false]),
   );

@@ -34,20 +34,18 @@ export function sharedAddresses(nodes: readonly NodeSummary[]): NetworkFinding[]
       .map((use) => use.lastSeenAt)
       .toSorted()
       .at(-2) as string;
-    return [
-      {
-        id: networkFindingId('address_shared', address, ...ids),
-        code: 'address_shared' as const,
-        severity: isLocal(address) ? ('info' as const) : ('warning' as const),
-        text: paragraph(TEXTS.shared({ nodes: listOf(ids), address })),
-        subject: address,
-        identities: ids,
-        organizations: [...new Set(together.flatMap(({ node }) => node.msp ?? []))].toSorted(),
-        firstSeenAt,
-        lastSeenAt,
-        search: null,
-      },
-    ];
+    return {
+      id: networkFindingId('address_shared', address, ...ids),
+      code: 'address_shared' as const,
+      severity: isLocal(address) ? ('info' as const) : ('warning' as const),
+      text: paragraph(TEXTS.shared({ nodes: listOf(ids), address })),
+      subject: address,
+      identities: ids,
+      organizations: [...new Set(together.flatMap(({ node }) => node.msp ?? []))].toSorted(),
+      firstSeenAt,
+      lastSeenAt,
+      search: null,
+    };
   });
 }
 

@@ -5,7 +5,7 @@ import type { Severity } from '#trace/findings/rule.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { dayOf, type NetworkFinding, networkFindingId } from './networkFinding.ts';
+import { dayOf, type NetworkFinding, networkFindingId, ownerValue } from './networkFinding.ts';
 import { RENEWAL_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('certificateChanged', {
@@ -62,10 +62,8 @@ function changesOf(certificates: readonly Certificate[]): NetworkFinding[] {
     changes.push({ severity: severityOf(previous, next), previous, next });
     previous = next.notBefore < previous.notBefore ? previous : next;
   }
-  const [renewals, others] = [
-    changes.filter(({ severity }) => severity === 'info'),
-    changes.filter(({ severity }) => severity !== 'info'),
-  ];
+  const renewals = changes.filter(({ severity }) => severity === 'info');
+  const others = changes.filter(({ severity }) => severity !== 'info');
   const last = renewals.at(-1);
   return [...others.map((change) => findingOf(change, 1)), ...(last ? [findingOf(last, renewals.length)] : [])];
 }
@@ -97,12 +95,7 @@ function findingOf({ severity, previous, next }: Change, times: number): Network
       TEXTS.changed({
         day: dayOf(seenAt),
         certificate: nameOfChange(next.notBefore < previous.notBefore, use === 'tls'),
-        owner:
-          role === 'ca'
-            ? TEXTS.ca({ name: name ?? next.subject, msp })
-            : role === 'peer' || role === 'orderer'
-              ? { node: id }
-              : { client: id },
+        owner: role === 'ca' ? TEXTS.ca({ name: name ?? next.subject, msp }) : ownerValue(role, id),
       }),
       issuerSentence(previous, next),
       ...(validDaysAfter(previous, next) > 0 ? [TEXTS.previousValid({ day: dayOf(previous.notAfter) })] : []),

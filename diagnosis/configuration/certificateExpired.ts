@@ -1,6 +1,6 @@
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { dayOf, type NetworkFinding, networkFindingId } from './networkFinding.ts';
+import { dayOf, type NetworkFinding, networkFindingId, ownerValue } from './networkFinding.ts';
 
 const TEXTS = defineTexts('certificateExpired', {
   inUse: [
@@ -20,26 +20,20 @@ export function expiredCertificatesInUse(certificates: readonly Certificate[]): 
     if (Date.parse(lastUsedAt) <= Date.parse(notAfter)) {
       return [];
     }
-    return [
-      {
-        id: networkFindingId('certificate_expired', msp, fingerprint),
-        code: 'certificate_expired' as const,
-        severity: 'warning' as const,
-        text: paragraph(
-          TEXTS.inUse({
-            owner: role === 'peer' || role === 'orderer' ? { node: identity } : { client: identity },
-            expiry: dayOf(notAfter),
-            lastUse: dayOf(lastUsedAt),
-          }),
-          TEXTS.noNewer(),
-        ),
-        subject: identity,
-        identities: [identity],
-        organizations: [msp],
-        firstSeenAt: notAfter,
-        lastSeenAt: lastUsedAt,
-        search: { participant: identity, from: notAfter },
-      },
-    ];
+    return {
+      id: networkFindingId('certificate_expired', msp, fingerprint),
+      code: 'certificate_expired' as const,
+      severity: 'warning' as const,
+      text: paragraph(
+        TEXTS.inUse({ owner: ownerValue(role, identity), expiry: dayOf(notAfter), lastUse: dayOf(lastUsedAt) }),
+        TEXTS.noNewer(),
+      ),
+      subject: identity,
+      identities: [identity],
+      organizations: [msp],
+      firstSeenAt: notAfter,
+      lastSeenAt: lastUsedAt,
+      search: { participant: identity, from: notAfter },
+    };
   });
 }

@@ -19,26 +19,21 @@ export function reportedCertificates(nodes: readonly NodeSummary[]): NetworkFind
         !ended &&
         (other !== null || starts.every((start) => start <= to)),
     );
-    return [...Map.groupBy(reports, ({ other }) => other)].flatMap(([other, own]): NetworkFinding[] => {
-      const latest = own.toSorted((a, b) => (a.to < b.to ? -1 : 1)).at(-1);
-      if (latest === undefined) {
-        return [];
-      }
+    return [...Map.groupBy(reports, ({ other }) => other)].map(([other, own]): NetworkFinding => {
+      const latest = own.toSorted((a, b) => (a.to < b.to ? -1 : 1)).at(-1)!;
       const values = { node: { node: id }, day: dayOf(latest.to), message: { quote: latest.message, by: id } };
-      return [
-        {
-          id: networkFindingId('certificate_reported', id, other ?? ''),
-          code: 'certificate_reported',
-          severity: 'warning',
-          text: paragraph(other === null ? TEXTS.own(values) : TEXTS.withOther({ ...values, other: { node: other } })),
-          subject: other ?? id,
-          identities: [id],
-          organizations: msp === null ? [] : [msp],
-          firstSeenAt: own.map(({ from }) => from).toSorted()[0] ?? null,
-          lastSeenAt: latest.to,
-          search: null,
-        },
-      ];
+      return {
+        id: networkFindingId('certificate_reported', id, other ?? ''),
+        code: 'certificate_reported',
+        severity: 'warning',
+        text: paragraph(other === null ? TEXTS.own(values) : TEXTS.withOther({ ...values, other: { node: other } })),
+        subject: other ?? id,
+        identities: [id],
+        organizations: msp === null ? [] : [msp],
+        firstSeenAt: own.map(({ from }) => from).toSorted()[0] ?? null,
+        lastSeenAt: latest.to,
+        search: null,
+      };
     });
   });
 }

@@ -4,8 +4,8 @@ import type { ChannelHistory, NodeSummary } from '#trace/topology/summaries.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { FromBlock } from '#trace/topology/summaries.ts';
-import type { NetworkFindingCode } from './codes.ts';
 import { type NetworkFinding, networkFindingId } from './networkFinding.ts';
+import type { NetworkFindingCode } from './kinds.ts';
 
 const TEXTS = defineTexts('configCheck', {
   basis: [

@@ -1,5 +1,4 @@
 import type { FindingKind } from '#trace/findings/kinds.ts';
-import type { NetworkFindingCode } from './codes.ts';
 
 /** Certificates are usually renewed during the last months of their validity. */
 export const RENEWAL_DAYS = 90;
@@ -12,7 +11,7 @@ const REGISTER = {
 };
 
 /** What each code means. The rules are in other files, so that the page can load this table without them. */
-export const NETWORK_FINDINGS: Readonly<Record<NetworkFindingCode, FindingKind>> = {
+export const NETWORK_FINDINGS = {
   certificate_changed: {
     severity: 'info',
     title: ['A certificate changed', '证书已更改'],
@@ -149,4 +148,8 @@ export const NETWORK_FINDINGS: Readonly<Record<NetworkFindingCode, FindingKind>>
       '排序节点拒绝了一个更新，因为它不满足某个元素的修改策略。Fabric 的排序节点在日志中记录有多少组织已签名。FTL 自己的排序节点还会记录缺少哪些组织。收集到该通道更晚的配置后，此问题即结束。',
     ],
   },
-};
+} satisfies Record<string, FindingKind>;
+
+/** Stable codes of findings about the network itself. The codes of findings about one transaction are in trace/findings/codes.ts. */
+export type NetworkFindingCode = keyof typeof NETWORK_FINDINGS;
+export const NETWORK_FINDING_CODES = Object.keys(NETWORK_FINDINGS) as NetworkFindingCode[];

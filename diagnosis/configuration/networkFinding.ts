@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { Severity } from '#trace/findings/rule.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { NetworkFindingCode } from './codes.ts';
+import type { NetworkFindingCode } from './kinds.ts';
 
 /** A notable fact about the network that does not concern just one transaction. */
 export interface NetworkFinding {
@@ -29,3 +29,6 @@ export function networkFindingId(code: NetworkFindingCode, ...parts: readonly st
 }
 
 export const dayOf = (iso: string) => iso.slice(0, 10);
+
+export const ownerValue = (role: string, id: string) =>
+  role === 'peer' || role === 'orderer' ? { node: id } : { client: id };

@@ -14,6 +14,8 @@ const LOOKED_AT = 5;
 /** A peer that lacks a block for longer than this, and shows no sign of life, has stopped or is no longer collected. */
 const STOPPED_AFTER_US = 60e6;
 
+const UNKNOWN_PROGRESS = { progress: 'unknown', blocksBehind: 0, lacksSince: null } as const;
+
 export type LedgerStore = Pick<TraceReader, 'block' | 'channels' | 'nodes' | 'trace' | 'traces'>;
 
 /** Compares the ledgers of all channels. Reads only a few blocks, because a commit hash covers all earlier blocks. */
@@ -27,9 +29,7 @@ export async function compareLedgers(
   for (const one of channels) {
     if (one.height > 0 && (channel === undefined || one.channel === channel)) {
       const height = await orderedHeight(store, one.channel, one.height);
-      compared.push(
-        await new ChannelLedgers(store, { channel: one.channel, height }, nodes, nowMillis * 1000).compare(),
-      );
+      compared.push(await new ChannelLedgers(store, one.channel, height, nodes, nowMillis * 1000).compare());
     }
   }
   return compared;
@@ -57,12 +57,7 @@ class ChannelLedgers {
   /** For each block, its commit hashes by peer. */
   readonly #hashes = new Map<number, ReadonlyMap<string, string>>();
 
-  constructor(
-    store: LedgerStore,
-    { channel, height }: { readonly channel: string; readonly height: number },
-    nodes: readonly NodeSummary[],
-    nowUs: number,
-  ) {
+  constructor(store: LedgerStore, channel: string, height: number, nodes: readonly NodeSummary[], nowUs: number) {
     this.#store = store;
     this.#channel = channel;
     this.#height = height;
@@ -98,16 +93,7 @@ class ChannelLedgers {
       }
     }
     for (const id of await this.#unobserved(known)) {
-      const reason = 'commits_not_collected';
-      peers.push({
-        id,
-        lastBlock: null,
-        ledger: 'unknown',
-        reason,
-        progress: 'unknown',
-        blocksBehind: 0,
-        lacksSince: null,
-      });
+      peers.push({ id, lastBlock: null, ledger: 'unknown', reason: 'commits_not_collected', ...UNKNOWN_PROGRESS });
     }
     return {
       channel: this.#channel,

@@ -44,14 +44,11 @@ function sidesOf({ hashes, commits }: BlockSummary): LedgerConflict['sides'] {
     commits.filter(({ commitHash }) => commitHash !== null),
     ({ commitHash }) => commitHash ?? '',
   );
-  return [
-    ...(hashes.length > 1 ? hashes.map(({ hash, nodes }) => ({ kind: 'block' as const, hash, nodes })) : []),
-    ...(byCommitHash.size > 1
-      ? [...byCommitHash].map(([hash, own]) => ({
-          kind: 'commit' as const,
-          hash,
-          nodes: own.map(({ peer }) => peer).toSorted(),
-        }))
-      : []),
-  ];
+  const ofBlocks = hashes.map(({ hash, nodes }) => ({ kind: 'block' as const, hash, nodes }));
+  const ofCommits = [...byCommitHash].map(([hash, own]) => ({
+    kind: 'commit' as const,
+    hash,
+    nodes: own.map(({ peer }) => peer).toSorted(),
+  }));
+  return [ofBlocks, ofCommits].filter((sides) => sides.length > 1).flat();
 }

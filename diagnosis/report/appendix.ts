@@ -27,13 +27,9 @@ const wholeLists: Part = (report) => {
 };
 
 const integrity: Part = (report, appendix) => {
-  const { say, span } = wordingOf(report);
+  const { say, span, columns } = wordingOf(report);
   const hashes = table(
-    [
-      [say('block'), 22],
-      [say('hash'), 38],
-      [say('recordedBy'), 40],
-    ],
+    columns({ block: 22, hash: 38, recordedBy: 40 }),
     appendix.hashes.map(({ channel, block, kind, hash, nodes }) => [
       `${channel} ${block}`,
       [say(`${kind}Hash`), code(hash)],
@@ -41,28 +37,21 @@ const integrity: Part = (report, appendix) => {
     ]),
   );
   const gaps = table(
-    [
-      [say('name'), 40],
-      [say('reason'), 15],
-      [say('when'), 45],
-    ],
+    columns({ name: 40, reason: 15, when: 45 }),
     report.recordGaps.map((gap) => [gap.node, say(gap.isMissing ? 'missing' : 'altered'), span(gap)]),
   );
   return [part(report, say('hashes'), hashes), part(report, say('recordGaps'), gaps), tag('p.note', say('protection'))];
 };
 
 const findings: Part = (report, appendix) => {
-  const { say } = wordingOf(report);
-  const [severity, transactions] = [
-    [say('severity'), 18],
-    [say('transactions'), 22, 'number'],
-  ] as const;
+  const { say, columns } = wordingOf(report);
+  const transactions = columns({ transactions: 22 }, 'number');
   const codes = table(
-    [[say('name'), 78], transactions],
+    [...columns({ name: 78 }), ...transactions],
     appendix.codes.map((one) => [one.code, formatCount(one.count)]),
   );
   const ofTransactions = table(
-    [[say('name'), 60], severity, transactions],
+    [...columns({ name: 60, severity: 18 }), ...transactions],
     appendix.findings.map((one) => [
       [one.title, ' ', tag('code', one.code)],
       say(one.severity),
@@ -70,11 +59,11 @@ const findings: Part = (report, appendix) => {
     ]),
   );
   const ofNetwork = table(
-    [[say('reason'), 82], severity],
+    columns({ reason: 82, severity: 18 }),
     appendix.networkFindings.map((one) => [one.message, say(one.severity)]),
   );
   const ofRules = table(
-    [[say('name'), 50], severity, [say('total'), 16, 'number'], [say('unacknowledged'), 16, 'number']],
+    [...columns({ name: 50, severity: 18 }), ...columns({ total: 16, unacknowledged: 16 }, 'number')],
     appendix.rules.map((one) => [
       [one.name, one.isPartial && tag('div.note', say('partial'))],
       say(one.severity),
@@ -91,7 +80,7 @@ const findings: Part = (report, appendix) => {
 };
 
 const certificates: Part = (report, appendix) => {
-  const { say, time } = wordingOf(report);
+  const { say, time, columns } = wordingOf(report);
   const day = (iso: string) => time(iso).slice(0, 10);
   const rows = appendix.certificates.map((one) => [
     [`${one.msp} · ${one.role} · ${one.subject}`, tag('div.note', one.issuer)],
@@ -101,19 +90,12 @@ const certificates: Part = (report, appendix) => {
       one.revokedAt !== null && tag('div.bad', say('revoked', { time: day(one.revokedAt) })),
     ],
   ]);
-  const list = table(
-    [
-      [say('subject'), 50],
-      [say('serial'), 35],
-      [say('validity'), 15],
-    ],
-    rows,
-  );
+  const list = table(columns({ subject: 50, serial: 35, validity: 15 }), rows);
   return part(report, say('certificates'), list, appendix.omittedCertificates);
 };
 
 const failures: Part = (report, appendix) => {
-  const { say, time } = wordingOf(report);
+  const { say, time, columns } = wordingOf(report);
   const rows = appendix.failures.map(({ channel, txId, startedAt, called, creator, state, reasons }) => {
     const href = `/trace/${encodeURIComponent(channel || '-')}/${encodeURIComponent(txId)}`;
     return [
@@ -122,14 +104,7 @@ const failures: Part = (report, appendix) => {
       [say(state), ...reasons].join(' · '),
     ];
   });
-  const list = table(
-    [
-      [say('when'), 22],
-      [say('transaction'), 40],
-      [say('reason'), 38],
-    ],
-    rows,
-  );
+  const list = table(columns({ when: 22, transaction: 40, reason: 38 }), rows);
   return part(report, say('failures'), list, countOf('failed', report.period.states) - rows.length);
 };
 

@@ -62,15 +62,9 @@ export function comparisonTable(report: PeriodReport): Content {
 }
 
 export function organizationTable(report: PeriodReport, organizations: PeriodReport['organizations']): Content {
-  const { say } = wordingOf(report);
+  const { say, columns } = wordingOf(report);
   return table(
-    [
-      [say('startedBy'), 25],
-      [say('decided'), 22, 'number'],
-      [say('failed'), 21, 'number'],
-      [say('p95'), 16, 'number'],
-      [say('ownIncidents'), 16, 'number'],
-    ],
+    [...columns({ startedBy: 25 }), ...columns({ decided: 22, failed: 21, p95: 16, ownIncidents: 16 }, 'number')],
     organizations.map((one) => {
       const { count, failed, latency } = cellsOf(report, report.period, one);
       const isUnknown = one.msp === null || (one.incidents === 0 && report.period.availability.percent === null);

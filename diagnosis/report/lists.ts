@@ -26,7 +26,7 @@ export const organizationList: List = (report, isWhole) => {
 };
 
 export const ledgerList: List = (report, isWhole) => {
-  const { say } = wordingOf(report);
+  const { say, columns } = wordingOf(report);
   const { rows, rest } = shortened(report, 'ledgers', isWhole);
   const cells = rows.map(({ channel, state, block, height, peers }) => {
     const same = peers.filter(({ ledger }) => ledger === 'same').length;
@@ -42,16 +42,7 @@ export const ledgerList: List = (report, isWhole) => {
     );
     return [lines(1, channel), [results[state], isWhole && ofPeers]];
   });
-  return [
-    table(
-      [
-        [say('channel'), 25],
-        [say('comparison'), 75],
-      ],
-      cells,
-    ) || tag('p', say('none')),
-    rest,
-  ];
+  return [table(columns({ channel: 25, comparison: 75 }), cells) || tag('p', say('none')), rest];
 };
 
 function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): string {
@@ -66,7 +57,7 @@ function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): str
 }
 
 export const incidentList: List = (report, isWhole) => {
-  const { say, time, duration } = wordingOf(report);
+  const { say, time, duration, columns } = wordingOf(report);
   const { rows } = shortened(report, 'incidents', isWhole);
   const rest = report.incidents.slice(rows.length);
   const cells = rows.map((incident) => {
@@ -82,20 +73,14 @@ export const incidentList: List = (report, isWhole) => {
     ];
   });
   return [
-    table(
-      [
-        [say('when'), 22],
-        [say('incident'), isWhole ? 56 : 43],
-        [say('cost'), isWhole ? 22 : 35],
-      ],
-      cells,
-    ) || tag('p', say('noIncidents')),
+    table(columns({ when: 22, incident: isWhole ? 56 : 43, cost: isWhole ? 22 : 35 }), cells) ||
+      tag('p', say('noIncidents')),
     rest.length > 0 && tag('p.note', say('moreIncidents', { count: rest.length, cost: costOf(report, rest) })),
   ];
 };
 
 export const changeList: List = (report, isWhole) => {
-  const { say, time } = wordingOf(report);
+  const { say, time, columns } = wordingOf(report);
   const { rows, rest } = shortened(report, 'changes', isWhole);
   const cells = rows.map(({ at, channel, block, message, isWeakening, author, signers }) => {
     const who = { block, author: author ?? say('unknown'), signers: signers.join(', ') || say('unknown') };
@@ -106,21 +91,14 @@ export const changeList: List = (report, isWhole) => {
     ];
   });
   return [
-    table(
-      [
-        [say('when'), 22],
-        [say('change'), 62],
-        [say('channel'), 16],
-      ],
-      cells,
-    ) || tag('p', say('noChanges')),
+    table(columns({ when: 22, change: 62, channel: 16 }), cells) || tag('p', say('noChanges')),
     rest,
     report.omittedUpdates > 0 && tag('p.note', say('omitted', { count: report.omittedUpdates })),
   ];
 };
 
 export const unseenList: List = (report, isWhole) => {
-  const { say, span, duration } = wordingOf(report);
+  const { say, span, duration, columns } = wordingOf(report);
   const { nodesWithoutLogs: nodes, channelsWithoutBlocks: channels } = report;
   const cells = report.unseen.map(({ reason, ms, count, longest }) => {
     const rest = count > longest.length && say('andShorter', { count: count - longest.length });
@@ -134,14 +112,7 @@ export const unseenList: List = (report, isWhole) => {
     report.hasFailedChecks && say('failedChecks'),
   ];
   return [
-    table(
-      [
-        [say('length'), 17],
-        [say('reason'), 38],
-        [say('when'), 45],
-      ],
-      cells,
-    ),
+    table(columns({ length: 17, reason: 38, when: 45 }), cells),
     notes.map((note) => note && tag('p.lines1', note)),
   ];
 };

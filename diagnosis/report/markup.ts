@@ -32,7 +32,7 @@ export const section = (title: string, ...content: Content[]): Tag => tag('secti
 /** Limits the content to this many lines in print, which bounds the number of pages. */
 export const lines = (count: 1 | 2, content: Content): Tag => tag(`div.lines${count}`, content);
 
-export type Column = readonly [heading: string, percent: number, kind?: 'number'];
+export type Column = readonly [heading: string, percent: number, kind?: 'number' | undefined];
 
 /** Returns nothing if there are no rows. */
 export function table(columns: readonly Column[], rows: readonly (readonly Content[])[]): Tag | false {

@@ -4,6 +4,7 @@ import type { Text } from '#trace/texts/text.ts';
 import { isUnit, isWholeDays, localTime, periodOf } from './period.ts';
 import type { PeriodReport } from './periodReport.ts';
 import { TEXTS } from './texts.ts';
+import type { Column } from './markup.ts';
 
 type Span = Parameters<typeof periodOf>[0];
 type Say = <Name extends keyof typeof TEXTS>(name: Name, ...values: Parameters<(typeof TEXTS)[Name]>) => string;
@@ -46,7 +47,11 @@ export function wordingOf({ language, timeZone }: PeriodReport) {
     return say('fromTo', { from: time(iso.from), to: time(iso.to).replace(`${first} `, '') });
   }
 
-  return { say, time, duration, span };
+  /** The columns of a table, from their widths in percent by the name of the heading. */
+  const columns = (widths: Partial<Record<keyof typeof TEXTS, number>>, kind?: 'number') =>
+    Object.entries(widths).map(([name, percent]): Column => [say(name as keyof typeof TEXTS), percent, kind]);
+
+  return { say, time, duration, span, columns };
 }
 
 /** The file name of a report, without an extension. */

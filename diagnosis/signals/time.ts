@@ -32,19 +32,8 @@ export const laterEnd = (a: number | null, b: number | null): number | null =>
 export const endOfAll = (periods: readonly Period[]): number | null => periods.map(({ to }) => to).reduce(laterEnd);
 
 /** The index of the first item after a time, in a list sorted by time. */
-export function indexAfter(items: readonly { readonly at: number }[], at: number): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (items[middle]!.at <= at) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
-}
+export const indexAfter = (items: readonly { readonly at: number }[], at: number): number =>
+  countUntil(items, (item) => item.at <= at);
 
 /** @param facts sorted by time */
 export const countFactsUntil = (facts: readonly StoredRecord[], at: number): number =>

@@ -3,6 +3,7 @@ import type { IncidentSource } from '../incidents/shownIncidents.ts';
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceSummary } from '#trace/trace.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { Call, ProposalCounts, VerdictEvidence } from './evidence.ts';
 import { AFTERMATH_MS } from './unrecognizedErrors.ts';
 
@@ -60,12 +61,11 @@ export async function readProposals(
     for (const [chaincode, own] of Map.groupBy(ofPeer, (one) => one.chaincode)) {
       // Use the totals of a peer with few calls since its start. They cover only the latest calls, which may predate the scraping.
       const isWhole = ends.length === 0 && own.reduce((sum, { total }) => sum + total, 0) <= LOOKED_AT;
-      const sums = byChaincode.get(chaincode) ?? { failed: 0, total: 0 };
+      const sums = getOrMake(byChaincode, chaincode, () => ({ failed: 0, total: 0 }));
       for (const { isEndorsed, total, recent } of own) {
         sums.total += isWhole ? total : recent;
         sums.failed += isEndorsed ? 0 : isWhole ? total : recent;
       }
-      byChaincode.set(chaincode, sums);
     }
   }
   return counts.size === 0 ? null : { byChaincode, since, isOfAllPeers: peers.every(({ id }) => counts.has(id)) };

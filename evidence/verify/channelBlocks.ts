@@ -9,6 +9,7 @@ import { dialectOf, FABRIC_X_REFUSED, likelyDialectOf, SM3_NOT_CHECKED } from '#
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
+import { catching } from '#base/tryOr.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { LIMITS, type Part } from '../format.ts';
 import { type Configuration, type Signer, signerOf } from './authorities.ts';
@@ -245,26 +246,12 @@ export class ChannelBlocks {
 }
 
 function isConfigEnvelope(envelope: EnvelopeView): boolean {
-  try {
-    return envelope.bytes.length > 0 && envelope.channelHeader.typeName === 'CONFIG';
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => envelope.bytes.length > 0 && envelope.channelHeader.typeName === 'CONFIG', false);
 }
 
 /** Null if the block does not say, or if its metadata cannot be decoded, which the check of its signatures reports. */
 function lastConfigOf(block: BlockView): number | null {
-  try {
-    return block.lastConfig;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
+  return catching(ProtoError, () => block.lastConfig, null);
 }
 
 /** The role is read from the certificate, which the CA signed, and not from the configuration, which the exporter may have written. */

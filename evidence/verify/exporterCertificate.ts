@@ -6,6 +6,7 @@ import { CertificatePool, findChains } from '#fabric/msp/certificateChain.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
+import { catching } from '#base/tryOr.ts';
 import { type RestOn, type Signer, signerOf } from './authorities.ts';
 import type { Trust } from './trust.ts';
 
@@ -56,14 +57,11 @@ export function exporterAuthority(
 
 /** Returns the configuration of a trusted block, or an empty list if FTL does not support it. */
 function trustedConfigurationIn(block: BlockView): VouchingConfiguration[] {
-  try {
-    return [{ bundle: ChannelBundle.fromBlock(block, { skipsIdemix: true }), restOn: () => {} }];
-  } catch (error) {
-    if (error instanceof ChannelError) {
-      return [];
-    }
-    throw error;
-  }
+  return catching(
+    ChannelError,
+    () => [{ bundle: ChannelBundle.fromBlock(block, { skipsIdemix: true }), restOn: () => {} }],
+    [],
+  );
 }
 
 function signerIn(pem: string, bundle: ChannelBundle, trust: Trust): Signer | 'revoked' | null {

@@ -1,6 +1,7 @@
 import { type Dialect, txIdIn } from '#fabric/protos/blockDialect.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
+import { catching } from '#base/tryOr.ts';
 
 /**
  * Whether an envelope is the transaction with this ID, and does not only claim the ID. Any member can get an envelope with another's ID
@@ -19,12 +20,5 @@ export function ownsId(envelope: EnvelopeView, txId: string, isAccepted: boolean
 const claimedId = (envelope: EnvelopeView): string | null => decoded(() => envelope.channelHeader.txId);
 
 function decoded(read: () => string | null): string | null {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
+  return catching(ProtoError, read, null);
 }

@@ -10,6 +10,7 @@ import { validationCodeName } from '#fabric/protos/enumNames.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import type { AnonymousMember } from '#trace/record/identity.ts';
+import { catching } from '#base/tryOr.ts';
 import { LIMITS } from '../format.ts';
 import { type Configuration, type Signer, signerOf } from './authorities.ts';
 import type { Trust } from './trust.ts';
@@ -93,18 +94,14 @@ function validEndorsers(endorsers: CheckedEndorsers | null) {
 
 /** Whether the validation result depends on a signature under an Idemix MSP. */
 function hasAnonymousCreator(envelope: EnvelopeView, { channelId, mspManager }: ChannelBundle): boolean {
-  try {
-    return (
+  return catching(
+    ProtoError,
+    () =>
       mspManager.idemixMspIds.includes(envelope.creator?.mspId ?? '') &&
       checkHeaders(envelope).code === Code.VALID &&
-      envelope.channelHeader.channel === channelId
-    );
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+      envelope.channelHeader.channel === channelId,
+    false,
+  );
 }
 
 async function checkAnonymous(envelope: EnvelopeView, bundle: ChannelBundle, trust: Trust) {

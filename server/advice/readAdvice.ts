@@ -24,7 +24,7 @@ import { slowEndorsers } from '#diagnosis/advice/slowEndorser.ts';
 import { submittedQueries } from '#diagnosis/advice/submittedQueries.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { ContentsAccess } from '../contents/contentsAccess.ts';
-import { mapTraces } from './scope.ts';
+import { mapTraces, newestTraces } from './scope.ts';
 
 export const MAX_TRANSACTIONS = 10_000;
 /** Trace summaries lack the duration of each endorser, so up to this many full traces are assembled. */
@@ -106,24 +106,16 @@ async function withKindOfValue(
 }
 
 async function slowEndorsersOf(store: UserStore, scope: TraceConditions): Promise<AdviceResult<'slow_endorser'>> {
-  const { items } = await store.traces({
-    ...scope,
-    not: { state: ['query', 'rejected', 'in_progress'] },
-    sort: 'startedAt',
-    order: 'desc',
-    limit: MAX_ENDORSED,
-  });
+  const items = await newestTraces(
+    store,
+    { ...scope, not: { state: ['query', 'rejected', 'in_progress'] } },
+    MAX_ENDORSED,
+  );
   return slowEndorsers(await mapTraces(store, items, ({ channel, txId, edges }) => ({ channel, txId, edges })));
 }
 
 async function withoutIndex(store: UserStore, scope: TraceConditions): Promise<QueryingTrace[]> {
-  const { items } = await store.traces({
-    ...scope,
-    finding: 'unindexed_query',
-    sort: 'startedAt',
-    order: 'desc',
-    limit: MAX_ENDORSED,
-  });
+  const items = await newestTraces(store, { ...scope, finding: 'unindexed_query' }, MAX_ENDORSED);
   return mapTraces(store, items, ({ channel, txId, startedAt, richQueries }) => ({
     channel,
     txId,

@@ -6,7 +6,7 @@ import { hiddenWriteIn } from '#trace/findings/readConflict.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
-import { mapTraces } from './scope.ts';
+import { mapTraces, newestTraces } from './scope.ts';
 
 /** Each conflict requires assembling a trace. */
 export const MAX_CONFLICTS = 500;
@@ -17,13 +17,7 @@ interface Write extends Omit<WinningWrite, 'by'> {
 
 /** Returns the newest conflicts with the writes that caused them, as shown on each trace's page. */
 export async function readConflicts(store: UserStore, scope: TraceConditions): Promise<Conflict[]> {
-  const { items } = await store.traces({
-    ...scope,
-    code: CONFLICT_CODES,
-    sort: 'startedAt',
-    order: 'desc',
-    limit: MAX_CONFLICTS,
-  });
+  const items = await newestTraces(store, { ...scope, code: CONFLICT_CODES }, MAX_CONFLICTS);
   const found = await mapTraces(store, items, async (trace) => {
     const { channel, txId, chaincode } = trace;
     return { loser: { channel, txId, chaincode, function: trace.function }, writes: await writesOf(store, trace) };

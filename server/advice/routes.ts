@@ -27,7 +27,6 @@ export const getConflicts = jsonOperation({
   description: `Analyses the newest ${MAX_CONFLICTS} transactions with the code MVCC_READ_CONFLICT or PHANTOM_READ_CONFLICT. Each list has the ${MAX_GROUPS} entries with the most conflicts. A transaction that lost on several keys counts for each. ${OWN_ONLY}`,
   query: ScopeQuery,
   answer: { name: 'Conflicts', schema: Conflicts, description: 'The conflicts', example: CONFLICTS_EXAMPLE },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel&from=2026-11-21T00:20:00Z',
   async handle({ query }, { store }) {
     const scope = scopeOf(store, query);
@@ -58,7 +57,6 @@ export const listAdvice = jsonOperation({
   description: `Computed from the newest ${MAX_TRANSACTIONS} transactions, and for endorsers from the newest ${MAX_ENDORSED}. Durations in microseconds. A prediction assumes that clients send the same transactions at the same times, and that the nodes keep their speed. ${OWN_ONLY}`,
   query: ScopeQuery,
   answer: { name: 'AdviceList', schema: AdviceList, description: 'The advice', example: ADVICE_EXAMPLE },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel&from=2026-11-21T00:20:00Z',
   async handle({ query }, { store, contents }: RequestContext & ContentsContext) {
     const report = await readAdvice(store, contents, scopeOf(store, query));

@@ -20,6 +20,9 @@ export function scopeOf(store: UserStore, { from, to, channel }: z.output<typeof
   return given({ from: from && asUtc(from), to: to && asUtc(to), channel, startedBy });
 }
 
+export const newestTraces = async (store: UserStore, conditions: TraceConditions, limit: number) =>
+  (await store.traces({ ...conditions, sort: 'startedAt', order: 'desc', limit })).items;
+
 const AT_ONCE = 16;
 
 /** Assembles traces a few at a time, and lets other requests run in between. Traces that retention has just deleted are left out. */

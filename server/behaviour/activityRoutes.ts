@@ -19,7 +19,6 @@ export const getActivity = jsonOperation({
   description: `Counts the newest ${MAX_TRANSACTIONS.toLocaleString('en')} transactions that it started in the time range. \`counterparts\` are the other clients that wrote values that its newest ${MAX_FOLLOWED} valid transactions read, or that read values that these transactions wrote.`,
   query: ActivityQuery,
   answer: { name: 'Activity', schema: Activity, description: 'The activity', example: ACTIVITY_EXAMPLE },
-  problems: ['invalid_request'],
   exampleQuery: 'organization=Org1MSP',
   async handle({ query: { identity, organization, from, to } }, { store }) {
     const search: TraceQuery = given({

@@ -23,7 +23,6 @@ export const listUnusual = jsonOperation({
     'Each observation includes the figures that it is based on. Unusual does not mean wrong. `from` and `to` select observations, and do not shorten the history that they are compared with. Observations of the kind `value` need the right to see contents. Repeat the request until `isComplete` is true.',
   query: UnusualQuery,
   answer: { name: 'UnusualList', schema: UnusualList, description: 'The observations', example: UNUSUAL_EXAMPLE },
-  problems: ['invalid_request'],
   exampleQuery: 'organization=Org1MSP',
   async handle({ query }, { store, contents }: RequestContext & ContentsContext) {
     const { identity, organization, limit = 100 } = query;

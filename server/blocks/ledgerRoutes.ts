@@ -1,36 +1,10 @@
 import { z } from 'zod';
-import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
-import { LEDGER_STATES, PEER_LEDGERS, PROGRESS, UNKNOWN_REASONS } from '#diagnosis/ledgers/ledgerComparison.ts';
+import { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
 import { jsonOperation } from '../http/operation.ts';
 
-const LedgerConflict = z.object({
-  block: z.int(),
-  at: z.string().nullable(),
-  finding: z.enum(FINDING_CODES).nullable(),
-  txId: z.string().nullable(),
-  severalNetworks: z.boolean(),
-  sides: z.array(z.object({ kind: z.enum(['block', 'commit']), hash: z.string(), nodes: z.array(z.string()) })),
-});
-const LedgerPeer = z.object({
-  id: z.string(),
-  lastBlock: z.int().nullable(),
-  ledger: z.enum(PEER_LEDGERS),
-  reason: z.enum(UNKNOWN_REASONS).nullable(),
-  progress: z.enum(PROGRESS),
-  blocksBehind: z.int().describe('Number of blocks that it lacks; 0 unless it is `behind`'),
-  lacksSince: z.string().nullable(),
-});
-const LedgerComparison = z.object({
-  channel: z.string(),
-  height: z.int(),
-  state: z.enum(LEDGER_STATES),
-  upTo: z.object({ number: z.int(), at: z.string() }).nullable(),
-  conflict: LedgerConflict.nullable(),
-  peers: z.array(LedgerPeer),
-});
 export const LedgerList = z.object({ items: z.array(LedgerComparison), ...NAME_NOTICES });
 const LedgerListQuery = z.strictObject({ channel: z.string().max(249).optional(), ...STRICT });
 
@@ -70,7 +44,6 @@ export const listLedgers = jsonOperation({
       ],
     },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel',
   async handle({ query }, { store }) {
     const items = await compareLedgers(store, query.channel);

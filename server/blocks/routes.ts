@@ -1,10 +1,11 @@
 import { cursorBelow } from '#store/core/pages.ts';
+import { BlockDetails } from '#trace/block.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { BLOCK_DETAILS_EXAMPLE, BLOCK_EXAMPLE } from './examples.ts';
 import { given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { jsonOperation } from '../http/operation.ts';
-import { BlockDetails, BlockList, BlockListQuery, BlockParams } from './schemas.ts';
+import { BlockList, BlockListQuery, BlockParams } from './schemas.ts';
 
 export const listBlocks = jsonOperation({
   id: 'listBlocks',
@@ -20,7 +21,6 @@ export const listBlocks = jsonOperation({
     description: 'A page of blocks',
     example: { items: [BLOCK_EXAMPLE], next: null },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel&limit=10',
   async handle({ query }, { store }) {
     const {
@@ -42,7 +42,7 @@ export const getBlock = jsonOperation({
   description: 'Durations in microseconds. A field is null if the collected records do not show it.',
   params: BlockParams,
   answer: { name: 'BlockDetails', schema: BlockDetails, description: 'The block', example: BLOCK_DETAILS_EXAMPLE },
-  problems: ['invalid_request', 'block_not_found'],
+  problems: ['block_not_found'],
   exampleParams: { channel: 'mychannel', number: '4' },
   async handle({ params }, { store }) {
     const block = await store.block(params.channel, params.number);

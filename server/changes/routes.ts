@@ -64,7 +64,7 @@ export const listChanges = jsonOperation({
       channelsWithoutBlocks: [],
     },
   },
-  problems: ['invalid_request', 'channel_not_found'],
+  problems: ['channel_not_found'],
   async handle({ query }, { store }) {
     return { body: await readChanges(store, query) };
   },

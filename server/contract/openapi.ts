@@ -3,11 +3,11 @@ import { Identity } from '#trace/record/identity.ts';
 import { ReadWriteSummary } from '#trace/record/record.ts';
 import { Commit, Edge, Finding, PolicyResult, Stages } from '#trace/trace.ts';
 import { PROBLEMS } from '#trace/apiProblems.ts';
+import { ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
+import { BlockOverview } from '#trace/block.ts';
 import { PROBLEM_TYPE, type ProblemCode, problemDocument, ApiProblem } from '../http/problems.ts';
 import { Incident, IncidentSummary } from '../incidents/schemas.ts';
 import { methodOf, type Operation } from '../http/operation.ts';
-import { Block } from '../blocks/schemas.ts';
-import { Channel, Leader, Node } from '../topology/schemas.ts';
 import { LiveBlock, LiveGap } from '../live/schemas.ts';
 import { Problem } from '../http/schemas.ts';
 import { TraceSummary } from '../traces/schemas.ts';
@@ -89,10 +89,10 @@ const SHARED = {
   PolicyVerdict: PolicyResult,
   Finding,
   ReadWriteSummary,
-  Block,
-  Node,
-  Channel,
-  Leader,
+  Block: BlockOverview,
+  Node: NodeSummary,
+  Channel: ChannelSummary,
+  Leader: LeaderTerm,
   LiveBlock,
   LiveGap,
   Problem,
@@ -262,7 +262,8 @@ function responses(operation: Operation): OpenApiOperation['responses'] {
   const result: Record<string, { description: string; content: Record<string, Json> }> = {
     200: { description: operation.answer.description, content: success },
   };
-  for (const code of operation.problems) {
+  const ofBody = 'body' in operation ? (['body_too_large', 'body_not_json'] as const) : [];
+  for (const code of ['invalid_request' as const, ...(operation.problems ?? []), ...ofBody]) {
     addProblem(result, code, true);
   }
   for (const code of ANYWHERE) {

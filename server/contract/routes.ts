@@ -25,7 +25,6 @@ export function contractOperations(operations: () => readonly Operation[]): read
         description: 'OpenAPI 3.1',
         example: { openapi: '3.1.1' },
       },
-      problems: ['invalid_request'],
       async handle(_input, { options }: ServerContext) {
         return { body: { ...documentOf(basePathOf(options.publicUrl)) }, cache: 'revalidate' };
       },
@@ -38,7 +37,6 @@ export function contractOperations(operations: () => readonly Operation[]): read
       isPublic: true,
       summary: 'This document as an HTML page',
       answer: { mediaType: 'text/html', description: 'The page' },
-      problems: ['invalid_request'],
       async handle({ request }, { options }: ServerContext, response) {
         sendRevalidated(request, response.type('html'), pageOf(basePathOf(options.publicUrl)));
       },

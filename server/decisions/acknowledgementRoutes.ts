@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { UserStore } from '#store/traceStore.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Frozen } from '#base/frozen.ts';
 import {
   ACKNOWLEDGEMENT,
   ACKNOWLEDGEMENTS,
@@ -14,7 +15,7 @@ import { FindingSubject, textOfSubject } from '../journal/subjects.ts';
 import { requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { asUtc } from '../http/given.ts';
-import { type Frozen, jsonOperation } from '../http/operation.ts';
+import { jsonOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('acknowledgements', {
   recordDecisions: ['record decisions', '记录决定'],
@@ -85,7 +86,6 @@ export const listAcknowledgements = jsonOperation({
     description: 'The acknowledgements',
     example: { decider: { mayDecide: true, name: null }, items: [EXAMPLE] },
   },
-  problems: ['invalid_request'],
   async handle({ query: { txId }, principal }, { journal, rules }: DecisionContext) {
     const isShown = await rules.shownSubjects(principal);
     const all = [...(await journal.state(ACKNOWLEDGEMENTS)).values()].filter(
@@ -116,15 +116,12 @@ export const addAcknowledgement = jsonOperation({
     example: EXAMPLE,
   },
   problems: [
-    'invalid_request',
     'forbidden',
     'trace_not_found',
     'finding_not_found',
     'incident_not_found',
     'decided_meanwhile',
     'nothing_acknowledged',
-    'body_too_large',
-    'body_not_json',
     'decision_not_saved',
   ],
   async handle({ body, principal, request }, context: DecisionContext) {

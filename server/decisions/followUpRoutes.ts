@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Frozen } from '#base/frozen.ts';
 import { By, Decider, DecidedBy, deciderOf, Note, requireSeen, Seen } from '../journal/decisionSchemas.ts';
 import { type DecisionContext, requireShown, requireSubject } from './existingSubject.ts';
 import {
@@ -13,7 +14,8 @@ import {
 } from '../journal/followUps.ts';
 import { Subject, textOfSubject } from '../journal/subjects.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
-import { type Frozen, jsonOperation, rawOperation } from '../http/operation.ts';
+import { jsonOperation, rawOperation } from '../http/operation.ts';
+import { asDownload } from '../http/sendExport.ts';
 
 const TEXTS = defineTexts('followUps', {
   recordDecisions: ['record decisions', '记录决定'],
@@ -65,7 +67,6 @@ export const listFollowUps = jsonOperation({
     description: 'The follow-up list',
     example: { decider: { mayDecide: true, name: null }, items: [EXAMPLE] },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'state=open,in_progress',
   async handle({ query: { state }, principal }, context: DecisionContext) {
     return { body: { decider: deciderOf(principal), items: await listedFollowUps(context, principal, state) } };
@@ -86,15 +87,12 @@ export const addFollowUp = jsonOperation({
   },
   answer: { name: 'FollowUp', schema: FollowUp, description: 'The subject with its history', example: EXAMPLE },
   problems: [
-    'invalid_request',
     'forbidden',
     'trace_not_found',
     'node_not_found',
     'finding_not_found',
     'incident_not_found',
     'decided_meanwhile',
-    'body_too_large',
-    'body_not_json',
     'decision_not_saved',
   ],
   async handle({ body, principal, request }, context: DecisionContext) {
@@ -148,16 +146,11 @@ export const exportFollowUps = rawOperation({
     'For spreadsheets: UTF-8 with a byte order mark, commas, times in UTC. Text that a spreadsheet would read as a formula is prefixed with an apostrophe.',
   query: FollowUpQuery,
   answer: { mediaType: 'text/csv', description: 'The follow-up list', example: HEADING.trimStart() + linesOf(EXAMPLE) },
-  problems: ['invalid_request'],
   exampleQuery: 'state=open,in_progress',
   async handle({ query: { state }, principal }, context: DecisionContext, response) {
     const items = await listedFollowUps(context, principal, state);
     const time = new Date().toISOString().replaceAll(/\.\d+|[-:]/g, '');
-    response
-      .status(200)
-      .attachment(`follow-up-${time}.csv`)
-      .set({ 'Content-Type': 'text/csv; charset=utf-8', 'Cache-Control': 'no-store' })
-      .send(HEADING + items.map(linesOf).join(''));
+    asDownload(response, `follow-up-${time}.csv`, 'text/csv').send(HEADING + items.map(linesOf).join(''));
   },
 });
 

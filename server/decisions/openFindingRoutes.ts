@@ -73,7 +73,6 @@ export const listOpenFindings = jsonOperation({
     description: 'The findings',
     example: { items: [EXAMPLE] },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'from=2026-11-21T00:20:00Z',
   async handle({ query: { from, to, channel, strict, explain } }, context: JournalContext) {
     const range = given({ channel, from: from && asUtc(from), to: to && asUtc(to) });

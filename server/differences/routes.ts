@@ -56,7 +56,7 @@ export const getLatencyMap = jsonOperation({
       read: 23,
     },
   },
-  problems: ['invalid_request', 'forbidden', 'incident_not_found'],
+  problems: ['forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel',
   async handle({ query: { estimate, ...query } }, context: Context) {
     const { store, contents } = context;
@@ -112,7 +112,7 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
       blocks: [],
     },
   },
-  problems: ['invalid_request', 'forbidden', 'incident_not_found'],
+  problems: ['forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&slowest=5',
   async handle({ query: { estimate, ...query } }, context: Context) {
     const { store, contents } = context;

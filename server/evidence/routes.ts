@@ -72,7 +72,6 @@ const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true
   );
 
 const PROBLEMS = [
-  'invalid_request',
   'forbidden',
   'trace_not_found',
   'ambiguous_trace',

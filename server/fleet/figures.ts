@@ -6,8 +6,8 @@ import { LEDGER_STATES, type LedgerComparison } from '#diagnosis/ledgers/ledgerC
 import type { UserStore } from '#store/traceStore.ts';
 import { Completeness } from '#trace/history/completeness.ts';
 import { Translations } from '#trace/trace.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type { ApiContext } from '../context.ts';
-import type { Frozen } from '../http/operation.ts';
 import { readStatus } from '../incidents/describeVerdict.ts';
 import { activeAlerts } from '../monitoring/alerts/activeAlerts.ts';
 import { networkFindings } from '../register/networkFindings.ts';

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Frozen } from '#base/frozen.ts';
 import { checkHealth } from '../health/health.ts';
-import type { Frozen } from '../http/operation.ts';
 import type { Health } from '../health/schemas.ts';
 import { warningOf } from '../http/warnings.ts';
 import type { NetworkList, ServedNetwork } from './servedNetworks.ts';

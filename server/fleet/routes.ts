@@ -5,11 +5,13 @@ import { Translations } from '#trace/trace.ts';
 import { joined, SEMICOLON, verbatim } from '#trace/texts/phrases.ts';
 import { english, translationsOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Frozen } from '#base/frozen.ts';
+import type { Text } from '#trace/texts/text.ts';
 import { NetworkFigures, RANGES, type RangeName } from './figures.ts';
 import { findInNetwork } from './findInNetwork.ts';
 import { addressOf, type FleetContext, type ServedNetwork, STARTING } from './servedNetworks.ts';
 import { checkHealth } from '../health/health.ts';
-import { type Frozen, jsonOperation } from '../http/operation.ts';
+import { jsonOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('networks', {
   check: ['{component}: {reason}', '{component}：{reason}'],
@@ -89,12 +91,13 @@ export const listNetworks = jsonOperation({
       ],
     },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'range=1h',
   async handle({ query: { range } }, { networks }: FleetContext) {
     return { body: { items: await Promise.all(networks.all.map((network) => describe(network, range))) } };
   },
 });
+
+const problemOf = (text: Text) => ({ problem: english(text), problemTranslations: translationsOf(text) });
 
 async function describe(
   network: ServedNetwork,
@@ -104,13 +107,7 @@ async function describe(
   if (api === null) {
     return problem === null
       ? { ...nameOf(network), state: 'starting', problem, figures: null }
-      : {
-          ...nameOf(network),
-          state: 'failed',
-          problem: english(problem),
-          problemTranslations: translationsOf(problem),
-          figures: null,
-        };
+      : { ...nameOf(network), state: 'failed', ...problemOf(problem), figures: null };
   }
   const [{ status, failed_checks: failed = [] }, figures] = await Promise.all([
     checkHealth(api.context),
@@ -126,13 +123,7 @@ async function describe(
     }),
   );
   const trouble = verbatim(joined(reasons, SEMICOLON));
-  return {
-    ...nameOf(network),
-    state: 'unhealthy',
-    problem: english(trouble),
-    problemTranslations: translationsOf(trouble),
-    figures,
-  };
+  return { ...nameOf(network), state: 'unhealthy', ...problemOf(trouble), figures };
 }
 
 /** Milliseconds after which the response leaves out a slow network. */
@@ -165,7 +156,6 @@ export const searchNetworks = jsonOperation({
       unanswered: [],
     },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'text=Org1MSP',
   async handle({ query: { text } }, { networks, logger }: FleetContext) {
     const answers = await Promise.all(networks.all.map((network) => search(network, text, logger)));

@@ -8,8 +8,9 @@ import { isLimited } from '#trace/reader.ts';
 import { english, translationsOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type { ServerLimits } from '../http/limits.ts';
-import type { Frozen, RequestContext } from '../http/operation.ts';
+import type { RequestContext } from '../http/operation.ts';
 import type { SettingNotice, Warning } from '../http/warnings.ts';
 import type { Health } from './schemas.ts';
 

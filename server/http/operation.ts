@@ -2,6 +2,7 @@ import type { Request, Response } from 'express';
 import type { Logger } from 'pino';
 import { z } from 'zod';
 import type { UserStore } from '#store/traceStore.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type { Principal } from './principal.ts';
 import type { ProblemCode } from './problems.ts';
 
@@ -11,13 +12,6 @@ export interface RequestContext {
   readonly store: UserStore;
   readonly logger: Logger;
 }
-
-/** `T` with all fields read-only, like the store's results. */
-export type Frozen<T> = T extends readonly (infer E)[]
-  ? readonly Frozen<E>[]
-  : T extends object
-    ? { readonly [K in keyof T]: Frozen<T[K]> }
-    : T;
 
 export interface Reply<T> {
   readonly body: Frozen<T>;
@@ -52,7 +46,8 @@ interface Described {
   readonly tag: 'incidents' | 'traces' | 'network' | 'decisions' | 'monitoring' | 'live' | 'access' | 'service';
   readonly summary: string;
   readonly description?: string;
-  readonly problems: readonly ProblemCode[];
+  /** In addition to the problems of invalid input, and to those that any operation can return. */
+  readonly problems?: readonly ProblemCode[];
   /** `server`: the operation covers the whole server, so it exists once and gets no store. Otherwise it exists for each network. */
   readonly scope?: 'server';
   /** The handler gets all networks unfiltered, and must itself limit what it returns to users with limited visibility. */

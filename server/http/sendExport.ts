@@ -17,10 +17,7 @@ type Parts = Iterable<string> | AsyncIterable<string>;
 
 /** Streams a text file as a download. The parts are not read for a HEAD request. */
 export async function sendExport(response: Response, fileName: string, mediaType: string, parts: Parts): Promise<void> {
-  response
-    .status(200)
-    .attachment(fileName)
-    .set({ 'Content-Type': `${mediaType}; charset=utf-8`, 'Cache-Control': 'no-store' });
+  asDownload(response, fileName, mediaType);
   const content = Readable.from(response.req.method === 'HEAD' ? [] : parts);
   await pipeline(content, response).catch((error: NodeJS.ErrnoException) => {
     // A premature close is not an error, because it only means that the client has cancelled the download.
@@ -29,3 +26,9 @@ export async function sendExport(response: Response, fileName: string, mediaType
     }
   });
 }
+
+export const asDownload = (response: Response, fileName: string, mediaType: string): Response =>
+  response
+    .status(200)
+    .attachment(fileName)
+    .set({ 'Content-Type': `${mediaType}; charset=utf-8`, 'Cache-Control': 'no-store' });

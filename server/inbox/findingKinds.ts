@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import { gravestFirst } from '#trace/severities.ts';
+import type { Frozen } from '#base/frozen.ts';
+import type { FindingFigures } from '#trace/statistics.ts';
 import type { OpenFinding } from '../decisions/openFindingRoutes.ts';
-import type { Frozen } from '../http/operation.ts';
-import type { FindingFigures } from '../statistics/schemas.ts';
 import type { FindingKind } from './schemas.ts';
 
 export type Figures = readonly Frozen<z.infer<typeof FindingFigures>>[];

@@ -22,7 +22,6 @@ export const getInbox = jsonOperation({
     description: 'The inbox',
     example: { at: STATUS_EXAMPLE.at, isLive: true, items: [ITEM], endedCount: 0, problem: null },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'view=needed',
   async handle({ query, principal }, context: InboxContext) {
     const inbox = await readInbox(context, principal, query);

@@ -1,16 +1,16 @@
 import { z } from 'zod';
 import { Lag } from '#trace/lagSchema.ts';
 import { SEVERITIES } from '#trace/trace.ts';
+import type { Frozen } from '#base/frozen.ts';
+import { FindingFigures } from '#trace/statistics.ts';
 import { FollowUpList, FollowUpQuery } from '../decisions/followUpRoutes.ts';
 import { OpenFindingList } from '../decisions/openFindingRoutes.ts';
-import type { Frozen } from '../http/operation.ts';
 import { Iso } from '../http/schemas.ts';
 import { IncidentList, IncidentListQuery, IncidentSummary } from '../incidents/schemas.ts';
 import { FindingSubject } from '../journal/subjects.ts';
 import { Alert, AlertList } from '../monitoring/schemas.ts';
 import { NetworkFindingList } from '../register/networkFindingRoutes.ts';
 import { RuleList } from '../rules/schemas.ts';
-import { FindingFigures } from '../statistics/schemas.ts';
 
 export const GROUPS = ['needed', 'handled', 'review', 'over'] as const;
 export const VIEWS = ['all', 'needed', 'alerts', 'findings', 'checks', 'follow-up'] as const;

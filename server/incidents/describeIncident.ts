@@ -3,8 +3,8 @@ import type { Accusation, Clue, Incident, Observation } from '#diagnosis/inciden
 import { checkCommands } from '#diagnosis/checks/misbehaviour/checkCommands.ts';
 import { messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type * as Json from './schemas.ts';
-import type { Frozen } from '../http/operation.ts';
 import type { Acknowledged } from '../journal/acknowledgements.ts';
 import { type FindingSubject, textOfSubject } from '../journal/subjects.ts';
 

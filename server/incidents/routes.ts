@@ -19,7 +19,6 @@ export const getStatus = jsonOperation({
   description:
     'The verdict that the overview and `ftl status` show. It describes the present if a collector is reading, and otherwise the end of the records. The HTTP status is 200 whatever the verdict. The live event `incidents` reports changes.',
   answer: { name: 'Status', schema: Status, description: 'The verdict', example: STATUS_EXAMPLE },
-  problems: ['invalid_request'],
   async handle(_input, context: StatusSources) {
     return { body: await readStatus(context) };
   },
@@ -39,7 +38,6 @@ export const listIncidents = jsonOperation({
     description: 'A page of incidents',
     example: { at: STATUS_EXAMPLE.at, isLive: true, items: [INCIDENT_EXAMPLE], total: 1, next: null },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'open=true',
   async handle({ query: { limit = 100, cursor, strict, ...filter } }, { store, journal }: JournalContext) {
     const { at, isLive, incidents } = await shownIncidents(store);
@@ -79,7 +77,7 @@ export const getIncident = jsonOperation({
     'For a merged incident, the answer is its successor, which has another `id`. `/traces?incident=ID` lists the affected transactions.',
   params: z.strictObject({ id: z.string().min(1).max(512) }),
   answer: { name: 'Incident', schema: Incident, description: 'The incident', example: INCIDENT_EXAMPLE },
-  problems: ['invalid_request', 'incident_not_found'],
+  problems: ['incident_not_found'],
   exampleParams: { id: INCIDENT_EXAMPLE.id },
   async handle({ params }, { store, journal }: JournalContext) {
     const incident = requireIncident(await shownIncidents(store), params.id);

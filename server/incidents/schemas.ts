@@ -9,13 +9,14 @@ import {
   RELATIONS,
 } from '#diagnosis/incidents/incident.ts';
 import { AREAS, INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
-import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/codes.ts';
 import { Text } from '#trace/texts/text.ts';
 import { SEVERITIES, STAGE_NAMES, Translations } from '#trace/trace.ts';
 import { Completeness } from '#trace/history/completeness.ts';
 import { Lag } from '#trace/lagSchema.ts';
 import { MOMENTS, VERDICT_STATES } from '#diagnosis/verdict/verdict.ts';
+import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/kinds.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
+import { Iso } from '../http/schemas.ts';
 
 /** The schema of English fields that are repeated in Chinese under `translations`, and as IDs with values under `texts`. */
 const inLanguages = <English extends z.ZodRawShape, Texts extends z.ZodRawShape>(english: English, texts: Texts) => ({
@@ -154,7 +155,6 @@ export const Incident = IncidentSummary.extend({
   blockTimes: z.array(z.string()).describe('Times of the channel’s blocks around the incident'),
 });
 
-const Iso = z.iso.datetime({ offset: true });
 const anyOf = <T extends z.ZodType>(value: T, what: string) =>
   z.array(value).min(1).max(100).describe(`${what}. Several values are repeated or comma-separated`).optional();
 

@@ -35,7 +35,7 @@ const readerOf = ({ store, contents }: KeyContext): ReadContents =>
   contents.isAllowed ? (keys) => contents.read(store, keys) : null;
 
 const EXAMPLE_QUERY = 'chaincode=basic&key=item22';
-const PROBLEMS = ['invalid_request', 'key_not_found'] as const;
+const PROBLEMS = ['key_not_found'] as const;
 const VALUES = 'Values are included if contents are collected and the user has the right to see them.';
 const CSV_PAGE = 500;
 
@@ -48,7 +48,6 @@ export const listKeys = jsonOperation({
     'The keys that collected transactions wrote, including deleted keys, sorted by key, channel and chaincode. `versions` is capped at 1,000.',
   query: KeyListQuery,
   answer: { name: 'KeyList', schema: KeyList, description: 'A page of keys', example: KEY_LIST_EXAMPLE },
-  problems: ['invalid_request'],
   exampleQuery: 'chaincode=basic&prefix=item',
   async handle({ query: { chaincode, exact, ...query } }, { store }) {
     return { body: await store.keys({ ...query, namespace: chaincode, isWhole: exact === 'true' }) };
@@ -134,7 +133,7 @@ export const getProvenance = jsonOperation({
   params: TraceParams,
   query: ProvenanceQuery,
   answer: { name: 'Provenance', schema: ProvenanceStep, description: 'One step', example: PROVENANCE_EXAMPLE },
-  problems: ['invalid_request', 'trace_not_found', 'ambiguous_trace'],
+  problems: ['trace_not_found', 'ambiguous_trace'],
   exampleParams: { txId: 'be8ab01d' },
   exampleQuery: 'direction=sources',
   async handle({ params, query: { channel, direction } }, context: KeyContext) {

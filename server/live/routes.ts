@@ -48,7 +48,7 @@ ${NOTICE_HEADER_DESCRIPTION} The stream sends matching transactions once the nam
   query: LiveQuery,
   headers: { 'Last-Event-ID': 'Last revision received' },
   answer: { mediaType: 'text/event-stream', description: 'The stream', example: EXAMPLE },
-  problems: ['invalid_request', 'forbidden', 'too_many_listeners', 'shutting_down'],
+  problems: ['forbidden', 'too_many_listeners', 'shutting_down'],
   exampleQuery: 'channel=mychannel&state=invalid',
   async handle(
     { query, request },

@@ -52,7 +52,7 @@ export const listLogLines = jsonOperation({
   query: LogQuery,
   exampleQuery: 'txId=be8ab01d&direction=later',
   answer: { name: 'LogPage', schema: LogPage, description: 'A page of lines', example: EXAMPLE },
-  problems: ['invalid_request', 'forbidden', 'trace_not_found', 'ambiguous_trace', 'audit_trail_unavailable'],
+  problems: ['forbidden', 'trace_not_found', 'ambiguous_trace', 'audit_trail_unavailable'],
   async handle({ query, principal, request }, { store, access, options: { rawLogs } }: LogsContext) {
     requireRawLogs(principal);
     if (rawLogs === undefined || isLimited(store) || (!rawLogs.ignoresMasks && (await hasMasks(store)))) {

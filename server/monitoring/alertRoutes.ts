@@ -44,7 +44,7 @@ export const listAlerts = jsonOperation({
     description: 'The alerts',
     example: { source: 'alertmanager', items: [ALERT_EXAMPLE], total: 1 },
   },
-  problems: ['invalid_request', 'monitoring_unavailable'],
+  problems: ['monitoring_unavailable'],
   exampleQuery: 'node=Org1MSP/peer0.org1.example.com',
   async handle({ query: { node, state, strict }, principal }, context: MonitoringContext & RuleAlertsContext) {
     const { alerts: source, push } = context.monitoring;
@@ -87,7 +87,7 @@ export const sendTestAlert = jsonOperation({
       ],
     },
   },
-  problems: ['invalid_request', 'forbidden'],
+  problems: ['forbidden'],
   async handle({ principal }, { monitoring, store }: MonitoringContext) {
     requireOperator(principal);
     if (isBound(principal.visibility)) {

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type { NodeHeights } from './heights.ts';
 import type { LogSpecChange as HeldChange, LogSpecState as SavedLogSpec } from './logSpecs/logSpecs.ts';
 import type { NodeRef, RangeQuery } from './metricsSource.ts';
@@ -19,7 +20,7 @@ import {
   NodeMetricsQuery,
   NodeParams,
 } from './schemas.ts';
-import { type Frozen, jsonOperation } from '../http/operation.ts';
+import { jsonOperation } from '../http/operation.ts';
 
 const TEXTS = defineTexts('monitoring', {
   addTarget: [
@@ -51,7 +52,6 @@ export const getMonitoring = jsonOperation({
     description: 'The current state of the nodes, cached for three seconds. `at` is the time when a height was read',
     example: MONITORING_EXAMPLE,
   },
-  problems: ['invalid_request'],
   async handle({ principal }, { monitoring }: MonitoringContext) {
     const [states, { nodes, minuteAgo }, changes] = await Promise.all([
       monitoring.states.all(),
@@ -79,7 +79,7 @@ export const getNodeHealth = jsonOperation({
   summary: 'Health, version and heights of a node',
   params: NodeParams,
   answer: { name: 'NodeHealth', schema: NodeHealth, description: 'The current state', example: HEALTH_EXAMPLE },
-  problems: ['invalid_request', 'node_not_monitored'],
+  problems: ['node_not_monitored'],
   exampleParams: EXAMPLE_NODE,
   async handle({ params }, { monitoring }: MonitoringContext) {
     const target = targetOf(params, monitoring);
@@ -108,7 +108,7 @@ Panels whose ID starts with \`container\` come from Docker or Kubernetes, and re
     description: 'Panels with their lines',
     example: METRICS_EXAMPLE,
   },
-  problems: ['invalid_request', 'node_not_found', 'monitoring_unavailable'],
+  problems: ['node_not_found', 'monitoring_unavailable'],
   exampleParams: EXAMPLE_NODE,
   async handle({ params, query }, context: MonitoringContext) {
     const node = await nodeOf(params, context);
@@ -147,7 +147,7 @@ export const getLogSpec = jsonOperation({
   summary: 'Log specification of a node',
   params: NodeParams,
   answer: { ...LOG_SPEC_ANSWER, description: 'The log specification' },
-  problems: ['invalid_request', 'node_not_monitored', 'monitoring_unavailable'],
+  problems: ['node_not_monitored', 'monitoring_unavailable'],
   exampleParams: EXAMPLE_NODE,
   async handle({ params }, { monitoring }: MonitoringContext) {
     return { body: specOf(await monitoring.logSpecs.read(targetOf(params, monitoring))) };
@@ -166,16 +166,7 @@ logger at debug level cost 14 % to 20 % of the throughput.`,
   params: NodeParams,
   body: { name: 'LogSpecChange', schema: LogSpecChange, example: { spec: 'gossip=debug:info', minutes: 10 } },
   answer: { ...LOG_SPEC_ANSWER, description: 'The new log specification' },
-  problems: [
-    'invalid_request',
-    'log_spec_refused',
-    'forbidden',
-    'node_not_monitored',
-    'body_too_large',
-    'body_not_json',
-    'monitoring_unavailable',
-    'log_spec_not_kept',
-  ],
+  problems: ['log_spec_refused', 'forbidden', 'node_not_monitored', 'monitoring_unavailable', 'log_spec_not_kept'],
   exampleParams: EXAMPLE_NODE,
   async handle({ params, body, principal }, { monitoring }: MonitoringContext) {
     requireOperator(principal);
@@ -193,7 +184,7 @@ export const deleteLogSpec = jsonOperation({
   summary: 'Restore the previous log specification of a node now',
   params: NodeParams,
   answer: { ...LOG_SPEC_ANSWER, description: 'The new log specification' },
-  problems: ['invalid_request', 'forbidden', 'node_not_monitored', 'monitoring_unavailable'],
+  problems: ['forbidden', 'node_not_monitored', 'monitoring_unavailable'],
   exampleParams: EXAMPLE_NODE,
   async handle({ params, principal }, { monitoring }: MonitoringContext) {
     requireOperator(principal);

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { RECEIVER_FORMATS } from '#base/settings/receivers.ts';
 import { Translations } from '#trace/trace.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
+import { Iso } from '../http/schemas.ts';
 
 /** The kinds of nodes that have an operations service. */
 const Kind = z.enum(['peer', 'orderer']);
@@ -61,7 +62,6 @@ export const MonitoringState = z.object({
   channels: z.array(z.object({ channel: z.string(), heightMinuteAgo: z.int().min(0) })),
 });
 
-const Iso = z.iso.datetime({ offset: true });
 export const NodeMetricsQuery = z.strictObject({ from: Iso.optional(), to: Iso.optional() });
 
 export const NodeMetrics = z.object({

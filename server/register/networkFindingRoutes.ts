@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { NETWORK_FINDINGS } from '#diagnosis/configuration/kinds.ts';
-import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/codes.ts';
+import { NETWORK_FINDING_CODES, NETWORK_FINDINGS } from '#diagnosis/configuration/kinds.ts';
 import type { NetworkFinding } from '#diagnosis/configuration/networkFinding.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { Text } from '#trace/texts/text.ts';
 import { SEVERITIES, Translations } from '#trace/trace.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import { networkFindings } from './networkFindings.ts';
-import { type Frozen, jsonOperation } from '../http/operation.ts';
+import { jsonOperation } from '../http/operation.ts';
 
 export const NetworkFindingList = z.object({
   items: z.array(
@@ -67,7 +67,6 @@ export const listNetworkFindings = jsonOperation({
     description: 'The findings',
     example: { items: [EXAMPLE] },
   },
-  problems: ['invalid_request'],
   async handle(_input, context: JournalContext) {
     return { body: { items: await listedNetworkFindings(context) } };
   },

@@ -18,6 +18,7 @@ import {
   RegisterState,
   SeenRegistration,
 } from './schemas.ts';
+import { asDownload } from '../http/sendExport.ts';
 
 const TEXTS = defineTexts('register', {
   change: ['change the register', '更改登记册'],
@@ -36,13 +37,7 @@ const CHANGED = {
   example: { changed: 1 },
 };
 /** The problems of a request that saves a decision in the journal. */
-export const CHANGE_PROBLEMS = [
-  'invalid_request',
-  'forbidden',
-  'body_too_large',
-  'body_not_json',
-  'decision_not_saved',
-] as const;
+export const CHANGE_PROBLEMS = ['forbidden', 'decision_not_saved'] as const;
 const EXAMPLE_ITEM = { kind: 'identity', name: 'Org1MSP/User1@org1.example.com' } as const;
 const DECIDED = { at: '2026-11-21T09:00:00.000Z', by: 'Ann Meyer', verified: false };
 const SEEN = {
@@ -81,7 +76,6 @@ An identity is matched by its MSP ID and the common name of its certificate. Nam
       unidentified: 0,
     },
   },
-  problems: ['invalid_request'],
   async handle({ principal }, { store, journal }: JournalContext) {
     const { registered, unregistered, unidentified } = await compare(store, journal);
     const { mayDecide, name } = deciderOf(principal);
@@ -193,7 +187,6 @@ export const listRegisterChanges = jsonOperation({
     description: 'The changes',
     example: { items: [{ ...DECIDED, change: 'added', note: 'Ticket 4711', items: [EXAMPLE_ITEM] }] },
   },
-  problems: ['invalid_request'],
   async handle(_input, { journal }: JournalContext) {
     return { body: { items: (await journal.state(REGISTER)).changes.toReversed() } };
   },
@@ -213,17 +206,12 @@ export const exportRegister = rawOperation({
     description: 'The register',
     example: `${CSV_HEADING}${csvLine([EXAMPLE_ITEM.kind, EXAMPLE_ITEM.name, 'Ticket 4711', DECIDED.at, DECIDED.by])}`,
   },
-  problems: ['invalid_request'],
   async handle(_input, { journal }: JournalContext, response) {
     const { registered } = await journal.state(REGISTER);
     const lines = Array.from(registered.values(), ({ kind, name, note, at, by }) =>
       csvLine([kind, name, note, at, by]),
     );
-    response
-      .status(200)
-      .attachment('register.csv')
-      .set({ 'Content-Type': 'text/csv; charset=utf-8', 'Cache-Control': 'no-store' })
-      .send(BYTE_ORDER_MARK + CSV_HEADING + lines.join(''));
+    asDownload(response, 'register.csv', 'text/csv').send(BYTE_ORDER_MARK + CSV_HEADING + lines.join(''));
   },
 });
 

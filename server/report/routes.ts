@@ -15,7 +15,7 @@ type Context = JournalContext & RulesContext & ContentsContext & { readonly opti
 const SHARED = {
   tag: 'incidents',
   query: ReportQuery,
-  problems: ['invalid_request', 'channel_not_found'],
+  problems: ['channel_not_found'],
   exampleQuery: 'from=2026-01&to=2026-12&appendix=true',
 } as const;
 

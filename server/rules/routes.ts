@@ -82,7 +82,6 @@ export const listRules = jsonOperation({
     description: 'The rules from the file, then the saved rules, oldest first',
     example: { decider: { mayDecide: true, name: null }, items: [{ ...RULE, outcome: OUTCOME, hasFailed: false }] },
   },
-  problems: ['invalid_request'],
   async handle({ principal, query }, { rules, contents }: Context) {
     const states = await shownRuleStates({ rules, contents }, principal);
     const isSelected = selectedBy(query);
@@ -119,7 +118,7 @@ export const previewRule = jsonOperation({
   description: 'Searches all stored transactions that the user may see, and saves nothing.',
   query: PreviewQuery,
   answer: { name: 'RuleOutcome', schema: RuleOutcome, description: 'Matches and findings', example: OUTCOME },
-  problems: ['invalid_request', 'forbidden'],
+  problems: ['forbidden'],
   exampleQuery: 'search=state:failed&moreThan=10&within=1h&per=client',
   async handle({ query: { search = '', moreThan, within = '1h', per = 'client' } }, context: Context) {
     const definition = { search, ...(moreThan !== undefined && { threshold: { moreThan, within, per } }) };

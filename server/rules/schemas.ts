@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { RULE_GROUPS, RuleDefinition, Threshold } from '#trace/rules/rule.ts';
 import { lastOf, type RuleFinding as Finding } from '#trace/rules/ruleFindings.ts';
 import { TraceSummary } from '#trace/trace.ts';
-import type { Frozen } from '../http/operation.ts';
+import type { Frozen } from '#base/frozen.ts';
 import { Iso } from '../http/schemas.ts';
 import { By, DecidedBy, Decider } from '../journal/decisionSchemas.ts';
 import { NAME_NOTICES } from '../names/nameNotices.ts';

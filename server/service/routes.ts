@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { RECORD_VERSION } from '#trace/record/record.ts';
 import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { Frozen } from '#base/frozen.ts';
 import { exposition } from '../http/metrics.ts';
 import { checkNetworks } from '../fleet/networksHealth.ts';
 import type { NetworkList, FleetContext } from '../fleet/servedNetworks.ts';
@@ -10,7 +11,7 @@ import { ApiProblem } from '../http/problems.ts';
 import { shownNotices } from '../http/warnings.ts';
 import { checkHealth, type HealthContext } from '../health/health.ts';
 import { isReadable } from '../health/readiness.ts';
-import { type Frozen, jsonOperation, type JsonOperation, rawOperation } from '../http/operation.ts';
+import { jsonOperation, type JsonOperation, rawOperation } from '../http/operation.ts';
 import type { ServerContext } from '../context.ts';
 import { Health } from '../health/schemas.ts';
 import { Readiness, Version } from './schemas.ts';
@@ -41,7 +42,6 @@ export const healthz = jsonOperation({
     example: { status: 'OK', time: '2026-11-21T00:20:43.600Z', backlog: 0 },
   },
   otherStatuses: { 503: 'The server is unhealthy; `failed_checks` contains the reasons' },
-  problems: ['invalid_request'],
   async handle({ principal }, context: FleetContext & HealthContext) {
     const checked = await checkHealth(context);
     const health = visibleHealth(withServerChecks(checked, context, principal), principal, context.networks);
@@ -97,7 +97,6 @@ export const readyz = jsonOperation({
     'For readiness probes and load balancers. The server is ready unless reads fail in the stores of all its networks. A backlog, a slow store or failing writes leave it ready; `/healthz` reports them.',
   answer: { name: 'Readiness', schema: Readiness, description: 'The server is ready', example: { status: 'OK' } },
   otherStatuses: { 503: 'No store can be read' },
-  problems: ['invalid_request'],
   async handle(_input, { networks }: FleetContext) {
     const readable = await Promise.all(networks.all.map(async ({ api }) => api !== null && isReadable(api.context)));
     const isReady = readable.includes(true);
@@ -116,7 +115,6 @@ export const livez = jsonOperation({
   description:
     'For liveness probes. A failed probe kills FTL, so the response does not depend on rate limits or the store.',
   answer: { name: 'Readiness', schema: Readiness, description: 'The process responds', example: { status: 'OK' } },
-  problems: ['invalid_request'],
   handle: async () => ({ body: { status: 'OK' } as const }),
 });
 
@@ -132,7 +130,7 @@ export const metrics = rawOperation({
       '`application/openmetrics-text` selects the OpenMetrics format, in which durations have trace IDs as exemplars',
   },
   answer: { mediaType: 'text/plain', description: 'Prometheus exposition format' },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+  problems: ['unauthenticated', 'forbidden'],
   async handle({ request, principal: { networks, visibility } }, context: FleetContext, response) {
     context.access?.requireMetricsReader(request);
     if (context.access === null && (networks !== undefined || isBound(visibility))) {
@@ -158,7 +156,6 @@ export const version = jsonOperation({
     description: 'The versions',
     example: { version: '0.1.0', api: API_VERSION, recordVersion: 1, node: 'v26.10.0', demonstration: false },
   },
-  problems: ['invalid_request'],
   async handle(_input, { options }: FleetContext) {
     return {
       body: {

@@ -34,7 +34,7 @@ const EXAMPLE: Silence = {
   created: DECISION,
   ended: null,
 };
-const PROBLEMS = ['invalid_request', 'forbidden', 'body_too_large', 'body_not_json', 'decision_not_saved'] as const;
+const PROBLEMS = ['forbidden', 'decision_not_saved'] as const;
 
 export const listSilences = jsonOperation({
   id: 'listSilences',
@@ -52,7 +52,6 @@ export const listSilences = jsonOperation({
       items: [{ ...EXAMPLE, incidents: [], rules: [] }],
     },
   },
-  problems: ['invalid_request'],
   async handle({ principal }, context: Context) {
     const mayDecide = maySilence(principal);
     return {

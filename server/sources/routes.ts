@@ -26,7 +26,6 @@ export const listSources = jsonOperation({
   tag: 'network',
   summary: 'The data that FTL reads from each node (log, blocks, metrics), and how to add missing data',
   answer: { name: 'SourceList', schema: SourceList, description: 'The sources and the nodes', example: EXAMPLE },
-  problems: ['invalid_request'],
   async handle(_input, { store, monitoring }: MonitoringContext) {
     return {
       body: await readSources({

@@ -59,7 +59,6 @@ export const listPeerSpeeds = jsonOperation({
       ],
     },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel',
   async handle({ query }, { store }) {
     const { channel } = query;

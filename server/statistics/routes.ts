@@ -1,12 +1,9 @@
-import type { z } from 'zod';
 import { STATISTICS_EXAMPLE } from './examples.ts';
 import { asUtc, given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
-import { type Frozen, jsonOperation } from '../http/operation.ts';
+import { jsonOperation } from '../http/operation.ts';
 import { latencyTable } from './latencyTable.ts';
 import { Statistics, StatisticsQuery } from './schemas.ts';
-
-type Severities = Frozen<z.output<typeof Statistics>>['findings'];
 
 export const getStatistics = jsonOperation({
   id: 'getStatistics',
@@ -17,7 +14,6 @@ export const getStatistics = jsonOperation({
     'Durations in microseconds. `latency` covers committed transactions, valid or invalid. Only `endorse` also covers all other transactions except queries. `states` counts transactions by state, `outcomes` by validation code. `NONE` counts transactions without a code, such as queries. With `by`, `breakdown` has the figures of up to 200 functions, organisations or nodes. Counts are exact. Percentiles are exact for up to 20,000 transactions and estimated from a sample for more, with their error in `rankError`. `by=stage` gives the mean and the percentiles of each stage of the committed transactions, by function. It splits `commit` into `validation`, `readWriteCheck` and `ledger`, which only FTL’s own peers record.',
   query: StatisticsQuery,
   answer: { name: 'Statistics', schema: Statistics, description: 'The statistics', example: STATISTICS_EXAMPLE },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel&from=2026-11-21T00:20:00Z',
   async handle({ query }, { store }) {
     const { from, to, channel, bucketUs, by = [] } = query;
@@ -32,7 +28,6 @@ export const getStatistics = jsonOperation({
       breakdown: { ...statistics.breakdown, stage: await latencyTable(store, selection) },
     };
     const notices = await channelNotices(store, query, Object.keys(statistics.outcomes).length === 0);
-    // The cast is safe: the store types severities as text, but they come from the catalogue of findings.
-    return { body: { ...statistics, ...withTable, findings: statistics.findings as Severities, ...notices } };
+    return { body: { ...statistics, ...withTable, ...notices } };
   },
 });

@@ -4,6 +4,7 @@ import { CERTIFICATE_ROLES } from '#trace/record/recordedNetwork.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { Certificate } from '#trace/topology/certificates.ts';
 import { NAME_NOTICES, noticesOf, STRICT } from '../names/nameNotices.ts';
 import { jsonOperation } from '../http/operation.ts';
 import type { InputIssue } from '../http/parseInput.ts';
@@ -16,35 +17,6 @@ const TEXTS = defineTexts('identities', {
 const MAX_CERTIFICATES = 1000;
 const MAX_NAMES = 20;
 
-export const Certificate = z.object({
-  fingerprint: z.string(),
-  msp: z.string(),
-  name: z.string().nullable(),
-  identity: z
-    .string()
-    .nullable()
-    .describe('ID of the participant that signs with it; null for CAs and TLS certificates'),
-  role: z.enum(CERTIFICATE_ROLES),
-  use: z.enum(['identity', 'tls']),
-  subject: z.string(),
-  issuer: z.string(),
-  serial: z.string(),
-  organizationalUnits: z.array(z.string()),
-  notBefore: z.string(),
-  notAfter: z.string(),
-  key: z.string().nullable(),
-  seenAt: z.string().describe('Time of the first block that is known to contain it'),
-  newer: z
-    .string()
-    .nullable()
-    .describe('Fingerprint of a newer certificate for the same subject and use that a later block contains'),
-  lastUsedAt: z.string().nullable().describe('Start of the last transaction in which the participant took part'),
-  issued: z.int().describe('Number of known certificates that this CA issued'),
-  revoked: z
-    .object({ channel: z.string(), block: z.int(), at: z.string() })
-    .describe('The first collected configuration block whose revocation list contains it. Absent if none is known')
-    .optional(),
-});
 export const CertificateList = z.object({
   items: z.array(Certificate),
   total: z.int().describe('Number of matching certificates, of which `items` contains the first to expire'),
@@ -65,9 +37,7 @@ export const CertificateListQuery = z.strictObject({
   ...STRICT,
 });
 
-type Certificates = Awaited<ReturnType<UserStore['certificates']>>;
-
-const EXAMPLE: Certificates[number] = {
+const EXAMPLE: Certificate = {
   fingerprint: '9b1d6c2f0e8a47350b1c9d2e3f4a5b6c7d8e9f00112233445566778899aabbcc',
   msp: 'Org1MSP',
   name: 'peer0.org1.example.com',
@@ -101,7 +71,6 @@ export const listCertificates = jsonOperation({
     description: 'The certificates',
     example: { items: [EXAMPLE], total: 1 },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'organization=Org1MSP&expiresBefore=2027-03-01T00:00:00Z',
   async handle({ query }, { store }) {
     const { organization, identity, kind, expiresBefore, limit = MAX_CERTIFICATES } = query;
@@ -120,14 +89,14 @@ export const listCertificates = jsonOperation({
 });
 
 /** Returns the ID of a certificate's holder. A TLS certificate has no identity, but it has the name of its node. */
-function holderOf({ role, msp, name, identity }: Certificates[number]): string | null {
+function holderOf({ role, msp, name, identity }: Certificate): string | null {
   return role === 'ca' || name === null ? null : (identity ?? identityId(msp, name));
 }
 
 /** Without this notice, a misspelt organisation would look like one with no expiring certificates. */
 function unknownOrganization(
   store: Pick<UserStore, 'visibility'>,
-  all: Certificates,
+  all: readonly Certificate[],
   asked: string | undefined,
 ): readonly InputIssue[] {
   const known = [...new Set(all.map(({ msp }) => msp))].toSorted();

@@ -64,7 +64,7 @@ export const getChannel = jsonOperation({
       ],
     },
   },
-  problems: ['invalid_request', 'channel_not_found'],
+  problems: ['channel_not_found'],
   exampleParams: { channel: 'mychannel' },
   async handle({ params: { channel } }, { store }) {
     const [known, history] = await Promise.all([store.channels(), store.channelHistory(channel)]);
@@ -113,7 +113,7 @@ export const listConfigUpdates = jsonOperation({
       next: null,
     },
   },
-  problems: ['invalid_request', 'channel_not_found'],
+  problems: ['channel_not_found'],
   exampleParams: { channel: 'mychannel' },
   async handle({ params: { channel }, query: { before = Infinity, limit = UPDATES } }, { store }) {
     const history = await store.channelHistory(channel);

@@ -9,7 +9,6 @@ export const listNodes = jsonOperation({
   tag: 'network',
   summary: 'Peers, orderers and clients that the records mention',
   answer: { name: 'NodeList', schema: NodeList, description: 'The nodes', example: { items: [NODE_EXAMPLE] } },
-  problems: ['invalid_request'],
   async handle(_input, { store }) {
     return { body: { items: await store.nodes() } };
   },
@@ -28,7 +27,6 @@ export const listChannels = jsonOperation({
       items: [{ channel: 'mychannel', height: 5, peers: ['Org1MSP/peer0.org1.example.com'], traces: 31 }],
     },
   },
-  problems: ['invalid_request'],
   async handle(_input, { store }) {
     return { body: { items: await store.channels() } };
   },
@@ -41,7 +39,6 @@ export const listLeaders = jsonOperation({
   summary: 'Leaders over time: gossip leaders of organisations, consensus leaders of the ordering service',
   query: LeaderListQuery,
   answer: { name: 'LeaderList', schema: LeaderList, description: 'The terms', example: { items: [LEADER_EXAMPLE] } },
-  problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel',
   async handle({ query }, { store }) {
     const items = await store.leaders(query.channel);

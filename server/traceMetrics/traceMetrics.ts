@@ -17,39 +17,28 @@ import { Settling } from './settling.ts';
 import { stageTimes } from './stageTimes.ts';
 import { distinctFindings, factsOf, findingBit, HAS_CODE, HAS_STATE } from './traceFacts.ts';
 
-export interface TraceMetricsOptions {
+export const TRACE_METRICS = {
   /** Milliseconds between reads of the store's changes. */
-  readonly pollMs: number;
-  /** Milliseconds without a change after which a trace is counted. */
-  readonly settleMs: number;
-  /** Maximum number of traces per read of the store. */
-  readonly batch: number;
-  /** Maximum number of traces per read whose stages are measured, because each requires a read of the whole trace. */
-  readonly sample: number;
-  /** Number of recent changes to read from an existing store, besides one for each trace of the last day. They are not counted. */
-  readonly history: number;
-  /** Number of traces to remember, so that none is counted twice. */
-  readonly remembered: number;
-  /** Maximum number of label values for channels, nodes and codes. */
-  readonly maxChannels: number;
-  readonly maxNodes: number;
-  readonly maxCodes: number;
-  /** Maximum number of combinations of channel, stage and node, each of which is a histogram. */
-  readonly maxHistograms: number;
-}
-
-export const TRACE_METRICS: TraceMetricsOptions = {
   pollMs: 1000,
+  /** Milliseconds without a change after which a trace is counted. */
   settleMs: 5000,
+  /** Maximum number of traces per read of the store. */
   batch: 500,
+  /** Maximum number of traces per read whose stages are measured, because each requires a read of the whole trace. */
   sample: 50,
+  /** Number of recent changes to read from an existing store, besides one for each trace of the last day. They are not counted. */
   history: 20_000,
+  /** Number of traces to remember, so that none is counted twice. */
   remembered: 400_000,
+  /** Maximum number of label values for channels, nodes and codes. */
   maxChannels: 50,
   maxNodes: 500,
   maxCodes: 64,
+  /** Maximum number of combinations of channel, stage and node, each of which is a histogram. */
   maxHistograms: 1000,
 };
+
+export type TraceMetricsOptions = Readonly<typeof TRACE_METRICS>;
 
 interface Modules {
   readonly store: TraceStore;

@@ -48,7 +48,7 @@ export const getContents = jsonOperation({
     description: 'The contents, or why there are none',
     example: EXAMPLE,
   },
-  problems: ['invalid_request', 'forbidden', 'trace_not_found', 'ambiguous_trace', 'audit_trail_unavailable'],
+  problems: ['forbidden', 'trace_not_found', 'ambiguous_trace', 'audit_trail_unavailable'],
   exampleParams: { txId: 'be8ab01d' },
   async handle({ params, query }, { store, contents }: RequestContext & ContentsContext) {
     contents.require();

@@ -40,7 +40,6 @@ export const searchErrorMessages = jsonOperation({
       isAll: true,
     },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'text=does%20not%20exist',
   handle: async ({ query: { text } }, context: RequestContext & ContentsContext) => ({
     body: await findErrorMessages(context, text),

@@ -25,7 +25,6 @@ export const explainError = jsonOperation({
     description: 'The causes, and the transactions that the text names',
     example: { ...explainText(EXAMPLE), txIds: [], traces: [] },
   },
-  problems: ['invalid_request'],
   exampleQuery: 'text=no%20Raft%20leader',
   async handle({ query: { text } }, { store }) {
     const txIds = transactionIdsIn(text);

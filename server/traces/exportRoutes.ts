@@ -84,7 +84,7 @@ function exportOperation({
       description: 'All matching transactions',
       example: `${heading.trimStart()}${line(SUMMARY_EXAMPLE)}`,
     },
-    problems: ['invalid_request', 'forbidden', 'incident_not_found'],
+    problems: ['forbidden', 'incident_not_found'],
     exampleQuery: 'hasProblem=true',
     async handle({ query }, { store, contents }: RequestContext & ContentsContext, response) {
       const { timeZone = 'UTC', ...conditions } = query;

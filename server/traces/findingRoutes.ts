@@ -27,7 +27,6 @@ export const listFindings = jsonOperation({
     description: 'The catalogue',
     example: { items: [EXAMPLE] },
   },
-  problems: ['invalid_request'],
   async handle() {
     return { body: { items }, cache: 'revalidate' };
   },

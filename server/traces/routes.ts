@@ -45,7 +45,7 @@ For a user with the right to see contents, the words of \`text\` are also search
     description: 'A page of transactions',
     example: { items: [SUMMARY_EXAMPLE], next: null },
   },
-  problems: ['invalid_request', 'forbidden', 'incident_not_found'],
+  problems: ['forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&code=VALID&limit=20',
   async handle(
     { query: { count: isCounted = false, partial: isPartial = false, ...query } },
@@ -84,7 +84,7 @@ export const getTrace = jsonOperation({
     description: 'The trace',
     example: { ...TRACE_EXAMPLE, incidents: [INCIDENT_OF_TRACE_EXAMPLE] },
   },
-  problems: ['invalid_request', 'trace_not_found', 'ambiguous_trace'],
+  problems: ['trace_not_found', 'ambiguous_trace'],
   exampleParams: { txId: 'be8ab01d' },
   async handle({ params, query }, { store, contents }: RequestContext & ContentsContext) {
     const key = await resolveKey(store, params.txId, scopeOf(query));
@@ -123,7 +123,7 @@ export const listRecords = jsonOperation({
     description: 'The records',
     example: { items: [RECORD_EXAMPLE] },
   },
-  problems: ['invalid_request', 'trace_not_found', 'ambiguous_trace'],
+  problems: ['trace_not_found', 'ambiguous_trace'],
   exampleParams: { txId: 'be8ab01d' },
   async handle({ params, query }, { store, contents }: RequestContext & ContentsContext) {
     const items = await store.records(await resolveKey(store, params.txId, scopeOf(query)));
@@ -148,7 +148,7 @@ export const listSpans = jsonOperation({
     description: 'The spans',
     example: { items: [SPAN_EXAMPLE], truncated: false },
   },
-  problems: ['invalid_request', 'trace_not_found', 'ambiguous_trace'],
+  problems: ['trace_not_found', 'ambiguous_trace'],
   exampleParams: { txId: 'be8ab01d' },
   async handle({ params, query }, { store }) {
     return { body: await store.spans(await resolveKey(store, params.txId, scopeOf(query))) };

@@ -10,8 +10,8 @@ import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { NODE_EVENT_KINDS } from '#trace/record/nodeEvents.ts';
-import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/codes.ts';
 import type { TraceSummary } from '#trace/trace.ts';
+import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/kinds.ts';
 import type { Principal } from '../http/principal.ts';
 import { OPERATIONS } from '../operations.ts';
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { blockRecords, P1, P2, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
-import { BlockDetails } from '../blocks/schemas.ts';
+import { BlockDetails } from '#trace/block.ts';
 import { ChannelList, NodeList } from '../topology/schemas.ts';
 import { RecordList, Trace, TraceList } from '../traces/schemas.ts';
 import { Statistics } from '../statistics/schemas.ts';

@@ -25,18 +25,10 @@ export function collectionChanges({ name, collections = [] }: ChaincodeDefinitio
     if (earlier === undefined || old === undefined) {
       const members = now.members.length === 0 ? TEXTS.unknownMembers() : { list: now.members };
       const own = now.policies?.endorsement;
-      return [
-        { kind: 'collection', text: TEXTS.collectionAdded({ ...names, members }) },
-        ...(own === undefined
-          ? []
-          : [
-              {
-                kind: 'policy',
-                text: TEXTS.collectionHasPolicy(names),
-                after: own.expression,
-              } as const,
-            ]),
-      ];
+      const added: RuleChange = { kind: 'collection', text: TEXTS.collectionAdded({ ...names, members }) };
+      return own === undefined
+        ? [added]
+        : [added, { kind: 'policy', text: TEXTS.collectionHasPolicy(names), after: own.expression }];
     }
     const [before, after] = [old.required_peer_count, now.required_peer_count];
     const changes = memberChanges(names, old, now);

@@ -15,19 +15,16 @@ const TEXTS = defineTexts('ambiguousTxId', {
   ],
 });
 
-export const ambiguousTxId: FindingRule = {
-  code: 'ambiguous_tx_id',
-  find({ isAmbiguous, ambiguousRecords, txId }) {
-    if (!isAmbiguous) {
-      return null;
-    }
-    const count = ambiguousRecords.length;
-    const prefix = txId.slice(0, 8);
-    const lines = count === 0 ? TEXTS.some() : TEXTS.many({ count });
-    return {
-      severity: 'info',
-      message: [count === 1 ? TEXTS.one({ prefix }) : TEXTS.several({ lines, prefix })],
-      records: distinct(ambiguousRecords),
-    };
-  },
+export const ambiguousTxId: FindingRule = ({ isAmbiguous, ambiguousRecords, txId }) => {
+  if (!isAmbiguous) {
+    return null;
+  }
+  const count = ambiguousRecords.length;
+  const prefix = txId.slice(0, 8);
+  const lines = count === 0 ? TEXTS.some() : TEXTS.many({ count });
+  return {
+    severity: 'info',
+    message: [count === 1 ? TEXTS.one({ prefix }) : TEXTS.several({ lines, prefix })],
+    records: distinct(ambiguousRecords),
+  };
 };

@@ -47,62 +47,59 @@ const isCommittedAgain = memoised((witnesses: readonly HashWitness[]): boolean =
   return witnesses[0]!.kind === 'commit' && peers.length > 1 && commitsOfMost(peers.map(hashesIn)) === all;
 });
 
-export const blockHashDiverges: FindingRule = {
-  code: 'block_hash_diverges',
-  find({ hashWitnesses, block, channel, beginnings, commits }) {
-    const told: Text[] = [];
-    const records: string[] = [];
-    const identities: string[] = [];
-    for (const witnesses of diverging(hashWitnesses)) {
-      const hashes = distinct(witnesses.map(({ hash }) => hash)).toSorted();
-      const sides = hashes.map((hash) => {
-        const who = distinct(witnesses.filter((one) => one.hash === hash).map(({ peer }) => peer ?? '')).toSorted();
-        const peers = who.filter((id) => id !== '');
-        return TEXTS.side({
-          hash: hash.slice(0, 16),
-          seenBy: peers.length === 0 ? TEXTS.collectedBlock() : listOf(peers),
-        });
+export const blockHashDiverges: FindingRule = ({ hashWitnesses, block, channel, beginnings, commits }) => {
+  const told: Text[] = [];
+  const records: string[] = [];
+  const identities: string[] = [];
+  for (const witnesses of diverging(hashWitnesses)) {
+    const hashes = distinct(witnesses.map(({ hash }) => hash)).toSorted();
+    const sides = hashes.map((hash) => {
+      const who = distinct(witnesses.filter((one) => one.hash === hash).map(({ peer }) => peer ?? '')).toSorted();
+      const peers = who.filter((id) => id !== '');
+      return TEXTS.side({
+        hash: hash.slice(0, 16),
+        seenBy: peers.length === 0 ? TEXTS.collectedBlock() : listOf(peers),
       });
-      const values = { sides: joined(sides, TEXTS.versus()) };
-      told.push(witnesses[0]!.kind === 'hash' ? TEXTS.blockHashes(values) : TEXTS.commitHashes(values));
-      records.push(...witnesses.map(({ record }) => record));
-      identities.push(...witnesses.flatMap(({ peer }) => peer ?? []));
-    }
-    if (told.length === 0) {
-      return null;
-    }
-    if (beginnings.length > 1) {
-      return {
-        severity: 'warning',
-        message: [
-          TEXTS.severalNetworks({ count: beginnings.length, channel }),
-          TEXTS.created({
-            times: enumerate(beginnings.map((time) => TEXTS.at({ time }))),
-          }),
-          TEXTS.separateStores(),
-        ],
-        records: distinct(records),
-      };
-    }
-    // Without a genesis block, repeated commits in the logs are the only sign of a second network.
-    if (beginnings.length === 0 && diverging(hashWitnesses).every((one) => isCommittedAgain(one))) {
-      return {
-        severity: 'warning',
-        message: [TEXTS.committedAgain({ block: `${block?.number}` }), TEXTS.separateStores()],
-        records: distinct(records),
-      };
-    }
+    });
+    const values = { sides: joined(sides, TEXTS.versus()) };
+    told.push(witnesses[0]!.kind === 'hash' ? TEXTS.blockHashes(values) : TEXTS.commitHashes(values));
+    records.push(...witnesses.map(({ record }) => record));
+    identities.push(...witnesses.flatMap(({ peer }) => peer ?? []));
+  }
+  if (told.length === 0) {
+    return null;
+  }
+  if (beginnings.length > 1) {
     return {
-      severity: 'critical',
+      severity: 'warning',
       message: [
-        TEXTS.conflicts({
-          block: `${block?.number}`,
-          conflicts: joined(told, SEMICOLON),
+        TEXTS.severalNetworks({ count: beginnings.length, channel }),
+        TEXTS.created({
+          times: enumerate(beginnings.map((time) => TEXTS.at({ time }))),
         }),
-        ...adoptedCodes(commits),
+        TEXTS.separateStores(),
       ],
       records: distinct(records),
-      identities,
     };
-  },
+  }
+  // Without a genesis block, repeated commits in the logs are the only sign of a second network.
+  if (beginnings.length === 0 && diverging(hashWitnesses).every((one) => isCommittedAgain(one))) {
+    return {
+      severity: 'warning',
+      message: [TEXTS.committedAgain({ block: `${block?.number}` }), TEXTS.separateStores()],
+      records: distinct(records),
+    };
+  }
+  return {
+    severity: 'critical',
+    message: [
+      TEXTS.conflicts({
+        block: `${block?.number}`,
+        conflicts: joined(told, SEMICOLON),
+      }),
+      ...adoptedCodes(commits),
+    ],
+    records: distinct(records),
+    identities,
+  };
 };

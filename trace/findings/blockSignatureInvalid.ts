@@ -9,17 +9,14 @@ const TEXTS = defineTexts('blockSignatureInvalid', {
   ],
 });
 
-export const blockSignatureInvalid: FindingRule = {
-  code: 'block_signature_invalid',
-  find({ unsignedBlocks, block }) {
-    const [first] = unsignedBlocks;
-    if (first === undefined || block === null) {
-      return null;
-    }
-    return {
-      severity: 'critical',
-      message: [TEXTS.unsigned({ block: block.number, reason: reasonGiven(first.reason) })],
-      records: unsignedBlocks.map(({ record }) => record),
-    };
-  },
+export const blockSignatureInvalid: FindingRule = ({ unsignedBlocks, block }) => {
+  const [first] = unsignedBlocks;
+  if (first === undefined || block === null) {
+    return null;
+  }
+  return {
+    severity: 'critical',
+    message: [TEXTS.unsigned({ block: block.number, reason: reasonGiven(first.reason) })],
+    records: unsignedBlocks.map(({ record }) => record),
+  };
 };

@@ -6,7 +6,7 @@ import { blockSignatureInvalid } from './blockSignatureInvalid.ts';
 import { blockHashDiverges } from './blockHashDiverges.ts';
 import { clockSkew } from './clockSkew.ts';
 import { codesDiverge } from './codesDiverge.ts';
-import type { FindingCode } from './codes.ts';
+import { FINDING_CODES, type FindingCode } from './codes.ts';
 import { duplicateTxid } from './duplicateTxid.ts';
 import { endorsementFailed } from './endorsementFailed.ts';
 import { endorsementsDiffer } from './endorsementsDiffer.ts';
@@ -60,9 +60,10 @@ export const RULES = {
   unindexed_query: unindexedQuery,
 } as const satisfies Record<FindingCode, FindingRule>;
 
-const ALL: readonly FindingRule[] = Object.values(RULES);
+const ALL = FINDING_CODES.map((code) => ({ code, rule: RULES[code] }));
 
-const ABOUT_ABSENCE = ALL.filter(({ isAboutAbsence }) => isAboutAbsence === true);
+/** These findings report that something is missing, which may still arrive while the transaction is in progress. */
+const ABOUT_ABSENCE = [neverOrdered, outcomeUnknown, notCommittedBy, noResponse];
 
 /** All findings of a trace, in the catalogue's order. */
 export function findAll(half: TraceWithoutFindings): BareFinding[] {
@@ -83,7 +84,7 @@ export function findBriefly(half: TraceWithoutFindings): TraceSummary['findings'
 
 /** Whether a settled trace has a finding that it could not have had before it settled. */
 export const isAnythingAbsent = (half: TraceWithoutFindings): boolean =>
-  ABOUT_ABSENCE.some((rule) => rule.find(half) !== null);
+  ABOUT_ABSENCE.some((rule) => rule(half) !== null);
 
 function applyRules<T>(half: TraceWithoutFindings, describe: (code: FindingCode, found: Found) => T): T[] {
   const findings: T[] = [];
@@ -91,10 +92,10 @@ function applyRules<T>(half: TraceWithoutFindings, describe: (code: FindingCode,
   if (half.state === 'in_progress') {
     return findings;
   }
-  for (const rule of ALL) {
-    const found = rule.isAboutAbsence === true && half.settlesAt !== null ? null : rule.find(half);
+  for (const { code, rule } of ALL) {
+    const found = half.settlesAt !== null && ABOUT_ABSENCE.includes(rule) ? null : rule(half);
     if (found) {
-      findings.push(describe(rule.code, found));
+      findings.push(describe(code, found));
     }
   }
   return findings;

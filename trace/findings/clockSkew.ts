@@ -16,31 +16,28 @@ export const CLOCK_SKEW_US = 10_000;
 /** A larger skew is a warning, because people would read the log in the wrong order. */
 export const CLOCK_SKEW_WARNING_US = 1_000_000;
 
-export const clockSkew: FindingRule = {
-  code: 'clock_skew',
-  find({ clockOffsets, skewRecords, zones }) {
-    const offsets = Object.entries(clockOffsets);
-    if (offsets.length === 0) {
-      return null;
-    }
-    const off = offsets
-      .map(([id, offset]) => [id, offset - (zones?.offsets.get(id) ?? 0)] as const)
-      .filter(([, offset]) => Math.abs(offset) >= CLOCK_SKEW_US)
-      .toSorted(([a, x], [b, y]) => Math.abs(y) - Math.abs(x) || (a < b ? -1 : 1));
-    if (off.length === 0) {
-      return null;
-    }
-    const clocks = off.slice(0, 5).map(([id, offset]) => {
-      const values = { node: { node: id }, skew: { durationUs: Math.abs(offset) } };
-      return offset < 0 ? TEXTS.fast(values) : TEXTS.slow(values);
-    });
-    const rest = off.length > 5 ? TEXTS.also({ nodes: listOf(off.slice(5).map(([id]) => id)) }) : '';
-    const [, worst] = off[0]!;
-    return {
-      severity: Math.abs(worst) >= CLOCK_SKEW_WARNING_US ? 'warning' : 'info',
-      message: [TEXTS.skew({ clocks: joined(clocks, COMMA), rest }), TEXTS.corrected()],
-      records: [...skewRecords],
-      identities: off.map(([id]) => id),
-    };
-  },
+export const clockSkew: FindingRule = ({ clockOffsets, skewRecords, zones }) => {
+  const offsets = Object.entries(clockOffsets);
+  if (offsets.length === 0) {
+    return null;
+  }
+  const off = offsets
+    .map(([id, offset]) => [id, offset - (zones?.offsets.get(id) ?? 0)] as const)
+    .filter(([, offset]) => Math.abs(offset) >= CLOCK_SKEW_US)
+    .toSorted(([a, x], [b, y]) => Math.abs(y) - Math.abs(x) || (a < b ? -1 : 1));
+  if (off.length === 0) {
+    return null;
+  }
+  const clocks = off.slice(0, 5).map(([id, offset]) => {
+    const values = { node: { node: id }, skew: { durationUs: Math.abs(offset) } };
+    return offset < 0 ? TEXTS.fast(values) : TEXTS.slow(values);
+  });
+  const rest = off.length > 5 ? TEXTS.also({ nodes: listOf(off.slice(5).map(([id]) => id)) }) : '';
+  const [, worst] = off[0]!;
+  return {
+    severity: Math.abs(worst) >= CLOCK_SKEW_WARNING_US ? 'warning' : 'info',
+    message: [TEXTS.skew({ clocks: joined(clocks, COMMA), rest }), TEXTS.corrected()],
+    records: [...skewRecords],
+    identities: off.map(([id]) => id),
+  };
 };

@@ -22,37 +22,34 @@ const TEXTS = defineTexts('duplicateTxid', {
   firstCounts: ['Only the first copy counts.', '只有第一份有效。'],
 });
 
-export const duplicateTxid: FindingRule = {
-  code: 'duplicate_txid',
-  find(half) {
-    const { duplicates, block, validationRecords, edges } = half;
-    if (duplicates.length === 0) {
-      return null;
-    }
-    const blocks = [...new Set(duplicates.map((copy) => copy.block))].map((number) =>
-      number === block?.number ? TEXTS.sameBlock() : TEXTS.block({ number }),
-    );
-    const places = joined(blocks, LIST_COMMA);
-    const message =
-      block === null
-        ? [
-            TEXTS.marked({
-              places,
-            }),
-            TEXTS.firstCounts(),
-            TEXTS.firstUnknown(),
-            firstCopyToFetch(half, duplicates[0]!.block),
-          ]
-        : [TEXTS.ordered({ times: duplicates.length + 1, first: block.number, places }), TEXTS.firstCounts()];
-    const sent = edges.filter(({ point }) => point === 'broadcast');
-    // Overdue BFT forwards cause no duplicate, because the leader recognises a forwarded transaction that it already has.
-    const again = edges.filter(({ held }) => held !== undefined && !['no_leader', 'overdue'].includes(held.reason));
-    // Each forward explains one copy. A client that sent the transaction twice may have caused all copies.
-    const isByOrderer = again.length >= duplicates.length && sent.filter((edge) => !isRefusedCall(edge)).length <= 1;
-    return {
-      severity: isByOrderer ? 'info' : 'warning',
-      message: [...message, ...lateForwards({ edges: again }), ...(isByOrderer ? [TEXTS.byOrderer()] : [])],
-      records: distinct([...validationRecords, ...[...sent, ...again].flatMap(({ records }) => records)]),
-    };
-  },
+export const duplicateTxid: FindingRule = (half) => {
+  const { duplicates, block, validationRecords, edges } = half;
+  if (duplicates.length === 0) {
+    return null;
+  }
+  const blocks = [...new Set(duplicates.map((copy) => copy.block))].map((number) =>
+    number === block?.number ? TEXTS.sameBlock() : TEXTS.block({ number }),
+  );
+  const places = joined(blocks, LIST_COMMA);
+  const message =
+    block === null
+      ? [
+          TEXTS.marked({
+            places,
+          }),
+          TEXTS.firstCounts(),
+          TEXTS.firstUnknown(),
+          firstCopyToFetch(half, duplicates[0]!.block),
+        ]
+      : [TEXTS.ordered({ times: duplicates.length + 1, first: block.number, places }), TEXTS.firstCounts()];
+  const sent = edges.filter(({ point }) => point === 'broadcast');
+  // Overdue BFT forwards cause no duplicate, because the leader recognises a forwarded transaction that it already has.
+  const again = edges.filter(({ held }) => held !== undefined && !['no_leader', 'overdue'].includes(held.reason));
+  // Each forward explains one copy. A client that sent the transaction twice may have caused all copies.
+  const isByOrderer = again.length >= duplicates.length && sent.filter((edge) => !isRefusedCall(edge)).length <= 1;
+  return {
+    severity: isByOrderer ? 'info' : 'warning',
+    message: [...message, ...lateForwards({ edges: again }), ...(isByOrderer ? [TEXTS.byOrderer()] : [])],
+    records: distinct([...validationRecords, ...[...sent, ...again].flatMap(({ records }) => records)]),
+  };
 };

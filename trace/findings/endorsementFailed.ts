@@ -17,42 +17,38 @@ const TEXTS = defineTexts('endorsementFailed', {
   queryFailed: ['{peer} failed to evaluate the query{reason}.', '{peer} 未能执行查询{reason}。'],
 });
 
-export const endorsementFailed: FindingRule = {
-  code: 'endorsement_failed',
-  find(half) {
-    const { edges, block } = half;
-    const failed = edges.filter(
-      ({ point, status, error }) =>
-        point === 'endorse' &&
-        ((typeof status === 'number' && status >= 400) || (error !== undefined && status !== 200)),
-    );
-    if (failed.length === 0) {
-      return gatewayFailed(half);
-    }
-    const told = failed.map(({ to, status, error }) => {
-      const values = {
-        peer: { node: to },
-        withStatus: typeof status === 'number' ? TEXTS.withStatus({ status }) : '',
-        reason: reasonGiven(error, to),
-      };
-      return isWithoutResponse(error) ? TEXTS.noResponse(values) : TEXTS.rejected(values);
-    });
-    return {
-      // A rejected duplicate is only a warning, because the transaction is in a block, even if that block was not collected.
-      severity: block === null && !failed.every(({ error }) => isDuplicate(error)) ? 'error' : 'warning',
-      message: [sentenceOf(told), ...ownErrorOf(half, failed), ...invalidCreatorOf(half), ...revocationOf(half)],
-      errors: [...failed.map(({ error }) => attributed(half, error)), half.gateway?.failure?.error],
-      records: distinct(failed.flatMap(({ records }) => records)),
-      identities: failed.map(({ to }) => to),
+export const endorsementFailed: FindingRule = (half) => {
+  const { edges, block } = half;
+  const failed = edges.filter(
+    ({ point, status, error }) =>
+      point === 'endorse' && ((typeof status === 'number' && status >= 400) || (error !== undefined && status !== 200)),
+  );
+  if (failed.length === 0) {
+    return gatewayFailed(half);
+  }
+  const told = failed.map(({ to, status, error }) => {
+    const values = {
+      peer: { node: to },
+      withStatus: typeof status === 'number' ? TEXTS.withStatus({ status }) : '',
+      reason: reasonGiven(error, to),
     };
-  },
+    return isWithoutResponse(error) ? TEXTS.noResponse(values) : TEXTS.rejected(values);
+  });
+  return {
+    // A rejected duplicate is only a warning, because the transaction is in a block, even if that block was not collected.
+    severity: block === null && !failed.every(({ error }) => isDuplicate(error)) ? 'error' : 'warning',
+    message: [sentenceOf(told), ...ownErrorOf(half, failed), ...invalidCreatorOf(half), ...revocationOf(half)],
+    errors: [...failed.map(({ error }) => attributed(half, error)), half.gateway?.failure?.error],
+    records: distinct(failed.flatMap(({ records }) => records)),
+    identities: failed.map(({ to }) => to),
+  };
 };
 
 const attributed = ({ returnedErrors }: TraceWithoutFindings, error: string | undefined): QuotedError | undefined =>
   returnedErrors?.has(error) === true ? { returned: error! } : error;
 
 /** The gateway peer's error, if no endorser is known to have rejected the proposal. Some endorsers may have endorsed it. */
-function gatewayFailed(half: TraceWithoutFindings): ReturnType<FindingRule['find']> {
+function gatewayFailed(half: TraceWithoutFindings): ReturnType<FindingRule> {
   const { gateway, differences } = half;
   const failure = gateway?.failure ?? null;
   if (failure === null || failure.call === 'submit' || differences.length > 0) {

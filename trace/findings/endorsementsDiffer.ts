@@ -22,37 +22,34 @@ const TEXTS = defineTexts('endorsementsDiffer', {
 
 const MAX_DIFFERENCES = 3;
 
-export const endorsementsDiffer: FindingRule = {
-  code: 'endorsements_differ',
-  find({ edges, differences }) {
-    if (differences.length === 0 && edges.every(({ point, status }) => point !== 'endorse' || status === 200)) {
-      return null;
+export const endorsementsDiffer: FindingRule = ({ edges, differences }) => {
+  if (differences.length === 0 && edges.every(({ point, status }) => point !== 'endorse' || status === 200)) {
+    return null;
+  }
+  const answered = answersOf(edges);
+  const told: Text[] = [];
+  if (answered.some(({ status }) => status !== answered[0]!.status)) {
+    const statuses = distinct(answered.map(({ status }) => String(status))).toSorted();
+    for (const status of statuses) {
+      const who = answered.filter((edge) => String(edge.status) === status).map(({ to }) => to);
+      told.push(TEXTS.status({ peers: listOf(who), status }));
     }
-    const answered = answersOf(edges);
-    const told: Text[] = [];
-    if (answered.some(({ status }) => status !== answered[0]!.status)) {
-      const statuses = distinct(answered.map(({ status }) => String(status))).toSorted();
-      for (const status of statuses) {
-        const who = answered.filter((edge) => String(edge.status) === status).map(({ to }) => to);
-        told.push(TEXTS.status({ peers: listOf(who), status }));
-      }
-    }
-    told.push(...differences.slice(0, MAX_DIFFERENCES).map(sentence));
-    if (told.length === 0) {
-      return null;
-    }
-    const records = differences.length === 0 ? answered.flatMap((edge) => edge.records) : [];
-    return {
-      severity: 'warning',
-      message: [
-        TEXTS.differ({
-          told: joined(told, SEMICOLON),
-        }),
-      ],
-      records: distinct([...records, ...differences.map(({ record }) => record)]),
-      identities: differences.length === 0 ? answered.map(({ to }) => to) : differences.flatMap((one) => one.endorsers),
-    };
-  },
+  }
+  told.push(...differences.slice(0, MAX_DIFFERENCES).map(sentence));
+  if (told.length === 0) {
+    return null;
+  }
+  const records = differences.length === 0 ? answered.flatMap((edge) => edge.records) : [];
+  return {
+    severity: 'warning',
+    message: [
+      TEXTS.differ({
+        told: joined(told, SEMICOLON),
+      }),
+    ],
+    records: distinct([...records, ...differences.map(({ record }) => record)]),
+    identities: differences.length === 0 ? answered.map(({ to }) => to) : differences.flatMap((one) => one.endorsers),
+  };
 };
 
 /** The key, and the value that each of the two endorsers had. */

@@ -22,25 +22,22 @@ const OTHERS = new Set([
   'DUPLICATE_TXID',
 ]);
 
-export const invalidTransaction: FindingRule = {
-  code: 'invalid_transaction',
-  find(half) {
-    const { code, block, reasons, validationRecords } = half;
-    if (code === null || OTHERS.has(code)) {
-      return null;
-    }
-    const [reason] = reasons.toSorted((a, b) => (a.record < b.record ? -1 : 1));
-    return {
-      severity: 'error',
-      message: [
-        TEXTS.invalid({ block: `${block?.number}`, code }),
-        ...(reason === undefined ? [] : [because(reason)]),
-        ...invalidCreatorOf(half),
-      ],
-      errors: [reason?.text],
-      records: distinct(validationRecords),
-    };
-  },
+export const invalidTransaction: FindingRule = (half) => {
+  const { code, block, reasons, validationRecords } = half;
+  if (code === null || OTHERS.has(code)) {
+    return null;
+  }
+  const [reason] = reasons.toSorted((a, b) => (a.record < b.record ? -1 : 1));
+  return {
+    severity: 'error',
+    message: [
+      TEXTS.invalid({ block: `${block?.number}`, code }),
+      ...(reason === undefined ? [] : [because(reason)]),
+      ...invalidCreatorOf(half),
+    ],
+    errors: [reason?.text],
+    records: distinct(validationRecords),
+  };
 };
 
 function because({ peer, text }: TraceWithoutFindings['reasons'][number]): Text {

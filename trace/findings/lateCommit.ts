@@ -11,23 +11,20 @@ const TEXTS = defineTexts('lateCommit', {
   ],
 });
 
-export const lateCommit: FindingRule = {
-  code: 'late_commit',
-  find(half) {
-    const late = half.commits.filter(
-      ({ delayUs, peer }) => (delayUs ?? 0) >= USUAL_COMMIT_TIME_US && !half.joinedLater.includes(peer),
-    );
-    if (late.length === 0) {
-      return null;
-    }
-    const told = late.map(({ peer, delayUs }) =>
-      TEXTS.late({ peer: { node: peer }, block: `${half.block?.number}`, delay: { durationUs: delayUs ?? 0 } }),
-    );
-    return {
-      severity: 'warning',
-      message: [sentenceOf(told)],
-      records: distinct(late.flatMap(({ records }) => records)),
-      identities: late.map(({ peer }) => peer),
-    };
-  },
+export const lateCommit: FindingRule = (half) => {
+  const late = half.commits.filter(
+    ({ delayUs, peer }) => (delayUs ?? 0) >= USUAL_COMMIT_TIME_US && !half.joinedLater.includes(peer),
+  );
+  if (late.length === 0) {
+    return null;
+  }
+  const told = late.map(({ peer, delayUs }) =>
+    TEXTS.late({ peer: { node: peer }, block: `${half.block?.number}`, delay: { durationUs: delayUs ?? 0 } }),
+  );
+  return {
+    severity: 'warning',
+    message: [sentenceOf(told)],
+    records: distinct(late.flatMap(({ records }) => records)),
+    identities: late.map(({ peer }) => peer),
+  };
 };

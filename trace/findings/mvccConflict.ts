@@ -9,17 +9,14 @@ const TEXTS = defineTexts('mvccConflict', {
   ],
 });
 
-export const mvccConflict: FindingRule = {
-  code: 'mvcc_conflict',
-  find(half) {
-    if (half.code !== 'MVCC_READ_CONFLICT') {
-      return null;
-    }
-    const { sentences, records } = conflictDetails(half);
-    return {
-      severity: 'warning',
-      message: [TEXTS.invalid({ block: `${half.block?.number}` }), ...sentences],
-      records,
-    };
-  },
+export const mvccConflict: FindingRule = (half) => {
+  if (half.code !== 'MVCC_READ_CONFLICT') {
+    return null;
+  }
+  const { sentences, records } = conflictDetails(half);
+  return {
+    severity: 'warning',
+    message: [TEXTS.invalid({ block: `${half.block?.number}` }), ...sentences],
+    records,
+  };
 };

@@ -25,30 +25,26 @@ const TEXTS = defineTexts('neverOrdered', {
   ],
 });
 
-export const neverOrdered: FindingRule = {
-  code: 'never_ordered',
-  isAboutAbsence: true,
-  find(half) {
-    const { edges, state, isAbsenceProved } = half;
-    if (!isAbsenceProved || state === 'query' || half.mayBeQuery === true) {
-      return null;
-    }
-    if (state === 'lost') {
-      return lost(half);
-    }
-    const endorsed = edges.filter(
-      ({ point, status, error }) =>
-        point === 'endorse' && error === undefined && typeof status === 'number' && status < 400,
-    );
-    if (endorsed.length === 0) {
-      return null;
-    }
-    return {
-      severity: 'warning',
-      message: [TEXTS.endorsed({ peers: listOf(endorsed.map(({ to }) => to)), sent: whatWasSent(edges) })],
-      records: distinct(edges.flatMap((edge) => edge.records)),
-    };
-  },
+export const neverOrdered: FindingRule = (half) => {
+  const { edges, state, isAbsenceProved } = half;
+  if (!isAbsenceProved || state === 'query' || half.mayBeQuery === true) {
+    return null;
+  }
+  if (state === 'lost') {
+    return lost(half);
+  }
+  const endorsed = edges.filter(
+    ({ point, status, error }) =>
+      point === 'endorse' && error === undefined && typeof status === 'number' && status < 400,
+  );
+  if (endorsed.length === 0) {
+    return null;
+  }
+  return {
+    severity: 'warning',
+    message: [TEXTS.endorsed({ peers: listOf(endorsed.map(({ to }) => to)), sent: whatWasSent(edges) })],
+    records: distinct(edges.flatMap((edge) => edge.records)),
+  };
 };
 
 function lost(half: TraceWithoutFindings): Found {

@@ -15,28 +15,24 @@ const TEXTS = defineTexts('noResponse', {
   ],
 });
 
-export const noResponse: FindingRule = {
-  code: 'no_response',
-  isAboutAbsence: true,
-  find(half) {
-    const { unanswered, edges, block } = half;
-    // Ignore a missing response of an orderer if the transaction is in a block, which shows that it was accepted.
-    const open = unanswered.filter(({ step }) => step === 'endorse' || block === null);
-    const silent = open.flatMap(({ edge }) => edges.filter(({ seq }) => seq === edge));
-    if (silent.length === 0) {
-      return null;
-    }
-    const told = silent.map(({ to, point, at }) => {
-      const time = at === null ? '' : TEXTS.at({ time: { time: at } });
-      return point === 'endorse'
-        ? TEXTS.endorse({ node: { node: to }, time })
-        : TEXTS.broadcast({ node: { node: to }, time });
-    });
-    return {
-      severity: 'warning',
-      message: [sentenceOf(told)],
-      records: distinct(silent.flatMap(({ records }) => records)),
-      identities: silent.map(({ to }) => to),
-    };
-  },
+export const noResponse: FindingRule = (half) => {
+  const { unanswered, edges, block } = half;
+  // Ignore a missing response of an orderer if the transaction is in a block, which shows that it was accepted.
+  const open = unanswered.filter(({ step }) => step === 'endorse' || block === null);
+  const silent = open.flatMap(({ edge }) => edges.filter(({ seq }) => seq === edge));
+  if (silent.length === 0) {
+    return null;
+  }
+  const told = silent.map(({ to, point, at }) => {
+    const time = at === null ? '' : TEXTS.at({ time: { time: at } });
+    return point === 'endorse'
+      ? TEXTS.endorse({ node: { node: to }, time })
+      : TEXTS.broadcast({ node: { node: to }, time });
+  });
+  return {
+    severity: 'warning',
+    message: [sentenceOf(told)],
+    records: distinct(silent.flatMap(({ records }) => records)),
+    identities: silent.map(({ to }) => to),
+  };
 };

@@ -12,35 +12,31 @@ const TEXTS = defineTexts('notCommittedBy', {
   missing: ['Block {block} is missing on {peers}.', '{peers} 缺少区块 {block}。'],
 });
 
-export const notCommittedBy: FindingRule = {
-  code: 'not_committed_by',
-  isAboutAbsence: true,
-  find(half) {
-    const { missing, commits, block } = half;
-    if (missing.length === 0 || block === null) {
-      return null;
-    }
-    const [first] = commits;
-    const others =
-      first === undefined || first.at === null
-        ? TEXTS.noCommit()
-        : commits.length === 1
-          ? TEXTS.oneCommit({
-              peer: { node: first.peer },
-              time: { time: first.at },
-            })
-          : TEXTS.commits({ count: commits.length, time: { time: first.at } });
-    return {
-      severity: 'warning',
-      message: [
-        TEXTS.missing({
-          block: block.number,
-          peers: listOf(missing),
-        }),
-        others,
-      ],
-      records: distinct(commits.flatMap(({ records }) => records)),
-      identities: missing,
-    };
-  },
+export const notCommittedBy: FindingRule = (half) => {
+  const { missing, commits, block } = half;
+  if (missing.length === 0 || block === null) {
+    return null;
+  }
+  const [first] = commits;
+  const others =
+    first === undefined || first.at === null
+      ? TEXTS.noCommit()
+      : commits.length === 1
+        ? TEXTS.oneCommit({
+            peer: { node: first.peer },
+            time: { time: first.at },
+          })
+        : TEXTS.commits({ count: commits.length, time: { time: first.at } });
+  return {
+    severity: 'warning',
+    message: [
+      TEXTS.missing({
+        block: block.number,
+        peers: listOf(missing),
+      }),
+      others,
+    ],
+    records: distinct(commits.flatMap(({ records }) => records)),
+    identities: missing,
+  };
 };

@@ -84,34 +84,30 @@ const TEXTS = defineTexts('outcomeUnknown', {
   ],
 });
 
-export const outcomeUnknown: FindingRule = {
-  code: 'outcome_unknown',
-  isAboutAbsence: true,
-  find(half) {
-    const { state, block, duplicates, edges, validationRecords, isAbsenceProved } = half;
-    if (state !== 'unknown' || duplicates.length > 0 || (block === null && edges.length === 0)) {
-      return null;
-    }
-    // `never_ordered` covers a transaction that was endorsed and is in no block.
-    if (isAbsenceProved && endorsersOf(half).length > 0 && half.mayBeQuery !== true) {
-      return null;
-    }
-    const wasOnItsWay = endorsersOf(half).length > 0 || edges.some(({ point }) => point === 'broadcast');
-    const isUnanswered = block === null && edges.every(({ status }) => status === null);
-    const errors = isUnanswered && !wasOnItsWay ? (half.executionErrors ?? []) : [];
-    const failovers = openFailovers(half);
-    const message =
-      block === null
-        ? [...rejections(failovers), ...whatIsKnown(half), ...loggedMeanwhile(errors), ...whatToCollect(half)]
-        : [TEXTS.codeUnknown({ block: block.number }), TEXTS.fetchFromPeer()];
-    const records = distinct([...validationRecords, ...allEdges(half).flatMap((edge) => edge.records)]);
-    return {
-      severity: half.isHeldBack === true || failovers.length > 0 ? 'warning' : 'info',
-      message,
-      errors: [...errors.map(({ text }) => text), ...failovers.map(({ error }) => error)],
-      records,
-    };
-  },
+export const outcomeUnknown: FindingRule = (half) => {
+  const { state, block, duplicates, edges, validationRecords, isAbsenceProved } = half;
+  if (state !== 'unknown' || duplicates.length > 0 || (block === null && edges.length === 0)) {
+    return null;
+  }
+  // `never_ordered` covers a transaction that was endorsed and is in no block.
+  if (isAbsenceProved && endorsersOf(half).length > 0 && half.mayBeQuery !== true) {
+    return null;
+  }
+  const wasOnItsWay = endorsersOf(half).length > 0 || edges.some(({ point }) => point === 'broadcast');
+  const isUnanswered = block === null && edges.every(({ status }) => status === null);
+  const errors = isUnanswered && !wasOnItsWay ? (half.executionErrors ?? []) : [];
+  const failovers = openFailovers(half);
+  const message =
+    block === null
+      ? [...rejections(failovers), ...whatIsKnown(half), ...loggedMeanwhile(errors), ...whatToCollect(half)]
+      : [TEXTS.codeUnknown({ block: block.number }), TEXTS.fetchFromPeer()];
+  const records = distinct([...validationRecords, ...allEdges(half).flatMap((edge) => edge.records)]);
+  return {
+    severity: half.isHeldBack === true || failovers.length > 0 ? 'warning' : 'info',
+    message,
+    errors: [...errors.map(({ text }) => text), ...failovers.map(({ error }) => error)],
+    records,
+  };
 };
 
 const endorsersOf = ({ edges }: TraceWithoutFindings): string[] =>

@@ -9,17 +9,14 @@ const TEXTS = defineTexts('phantomRead', {
   ],
 });
 
-export const phantomRead: FindingRule = {
-  code: 'phantom_read',
-  find(half) {
-    if (half.code !== 'PHANTOM_READ_CONFLICT') {
-      return null;
-    }
-    const { sentences, records } = conflictDetails(half);
-    return {
-      severity: 'warning',
-      message: [TEXTS.invalid({ block: `${half.block?.number}` }), ...sentences],
-      records,
-    };
-  },
+export const phantomRead: FindingRule = (half) => {
+  if (half.code !== 'PHANTOM_READ_CONFLICT') {
+    return null;
+  }
+  const { sentences, records } = conflictDetails(half);
+  return {
+    severity: 'warning',
+    message: [TEXTS.invalid({ block: `${half.block?.number}` }), ...sentences],
+    records,
+  };
 };

@@ -21,29 +21,34 @@ const TEXTS = defineTexts('policyFailed', {
   ],
 });
 
-export const policyFailed: FindingRule = {
-  code: 'policy_failed',
-  find({ code, block, endorsers, policy, policyChange, reasons, validationRecords }) {
-    if (code !== 'ENDORSEMENT_POLICY_FAILURE') {
-      return null;
-    }
-    const reason = firstReason(reasons);
-    // Do not call the endorsers unknown if the peer's reason names them, as it may even without a collected block.
-    const isSaid = reason?.text.includes('(endorsed by ') === true;
-    const unknown = isSaid ? [] : [TEXTS.endorsersUnknown()];
-    const { expression, plugin } = policy;
-    const where = { block: `${block?.number}` };
-    return {
-      severity: 'error',
-      message: [
-        plugin === undefined ? TEXTS.notSatisfied(where) : TEXTS.refused({ ...where, plugin }),
-        ...(endorsers.length === 0 ? unknown : [TEXTS.endorsers({ peers: listOf(endorsers) })]),
-        ...(expression === null ? [] : [TEXTS.policy({ expression })]),
-        ...(policyChange ? [TEXTS.changed({ ...policyChange })] : []),
-        ...peerReported(reason),
-      ],
-      errors: [reason?.text],
-      records: distinct(validationRecords),
-    };
-  },
+export const policyFailed: FindingRule = ({
+  code,
+  block,
+  endorsers,
+  policy,
+  policyChange,
+  reasons,
+  validationRecords,
+}) => {
+  if (code !== 'ENDORSEMENT_POLICY_FAILURE') {
+    return null;
+  }
+  const reason = firstReason(reasons);
+  // Do not call the endorsers unknown if the peer's reason names them, as it may even without a collected block.
+  const isSaid = reason?.text.includes('(endorsed by ') === true;
+  const unknown = isSaid ? [] : [TEXTS.endorsersUnknown()];
+  const { expression, plugin } = policy;
+  const where = { block: `${block?.number}` };
+  return {
+    severity: 'error',
+    message: [
+      plugin === undefined ? TEXTS.notSatisfied(where) : TEXTS.refused({ ...where, plugin }),
+      ...(endorsers.length === 0 ? unknown : [TEXTS.endorsers({ peers: listOf(endorsers) })]),
+      ...(expression === null ? [] : [TEXTS.policy({ expression })]),
+      ...(policyChange ? [TEXTS.changed({ ...policyChange })] : []),
+      ...peerReported(reason),
+    ],
+    errors: [reason?.text],
+    records: distinct(validationRecords),
+  };
 };

@@ -10,24 +10,21 @@ const TEXTS = defineTexts('privateDataMissing', {
   ],
 });
 
-export const privateDataMissing: FindingRule = {
-  code: 'private_data_missing',
-  find({ privateDataMissing: missing }) {
-    if (missing.length === 0) {
-      return null;
-    }
-    const told = Map.groupBy(missing, ({ collections }) => collections.join(', '));
-    const clauses = [...told.values()].map((own) =>
-      TEXTS.missing({
-        peers: listOf(distinct(own.map(({ peer }) => peer))),
-        collections: joined(own[0]!.collections, LIST_COMMA),
-      }),
-    );
-    return {
-      severity: 'warning',
-      message: [sentenceOf(clauses)],
-      records: distinct(missing.map(({ record }) => record)),
-      identities: missing.map(({ peer }) => peer),
-    };
-  },
+export const privateDataMissing: FindingRule = ({ privateDataMissing: missing }) => {
+  if (missing.length === 0) {
+    return null;
+  }
+  const told = Map.groupBy(missing, ({ collections }) => collections.join(', '));
+  const clauses = [...told.values()].map((own) =>
+    TEXTS.missing({
+      peers: listOf(distinct(own.map(({ peer }) => peer))),
+      collections: joined(own[0]!.collections, LIST_COMMA),
+    }),
+  );
+  return {
+    severity: 'warning',
+    message: [sentenceOf(clauses)],
+    records: distinct(missing.map(({ record }) => record)),
+    identities: missing.map(({ peer }) => peer),
+  };
 };

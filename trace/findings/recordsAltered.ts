@@ -33,21 +33,18 @@ const FAULTS: Readonly<Record<NonNullable<StreamBreak['fault']>, Text>> = {
   end: TEXTS.end(),
 };
 
-export const recordsAltered: FindingRule = {
-  code: 'records_altered',
-  find({ streamBreaks }) {
-    const altered = streamBreaks.filter(({ kind }) => kind === 'altered');
-    if (altered.length === 0) {
-      return null;
-    }
-    const more = altered.length - MAX_LISTED;
-    return {
-      severity: 'critical',
-      message: [...altered.slice(0, MAX_LISTED).map(sentence), ...(more > 0 ? [TEXTS.more({ more })] : [])],
-      records: distinct(altered.map(({ record }) => record)),
-      identities: altered.map(({ node }) => node),
-    };
-  },
+export const recordsAltered: FindingRule = ({ streamBreaks }) => {
+  const altered = streamBreaks.filter(({ kind }) => kind === 'altered');
+  if (altered.length === 0) {
+    return null;
+  }
+  const more = altered.length - MAX_LISTED;
+  return {
+    severity: 'critical',
+    message: [...altered.slice(0, MAX_LISTED).map(sentence), ...(more > 0 ? [TEXTS.more({ more })] : [])],
+    records: distinct(altered.map(({ record }) => record)),
+    identities: altered.map(({ node }) => node),
+  };
 };
 
 function sentence({ node, from, to, until, fault }: StreamBreak): Text {

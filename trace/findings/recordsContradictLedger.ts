@@ -27,24 +27,21 @@ interface Contradiction {
   readonly nodes: readonly string[];
 }
 
-export const recordsContradictLedger: FindingRule = {
-  code: 'records_contradict_ledger',
-  find(half) {
-    // Report nothing if the store has several networks with the same names, because that would explain any contradiction.
-    if (half.block === null || half.beginnings.length > 1) {
-      return null;
-    }
-    const found = [...denied(half), ...refusedByAll(half), ...otherCodes(half)];
-    if (found.length === 0) {
-      return null;
-    }
-    return {
-      severity: 'critical',
-      message: found.map(({ message }) => message),
-      records: distinct(found.flatMap(({ records }) => records)),
-      identities: found.flatMap(({ nodes }) => nodes),
-    };
-  },
+export const recordsContradictLedger: FindingRule = (half) => {
+  // Report nothing if the store has several networks with the same names, because that would explain any contradiction.
+  if (half.block === null || half.beginnings.length > 1) {
+    return null;
+  }
+  const found = [...denied(half), ...refusedByAll(half), ...otherCodes(half)];
+  if (found.length === 0) {
+    return null;
+  }
+  return {
+    severity: 'critical',
+    message: found.map(({ message }) => message),
+    records: distinct(found.flatMap(({ records }) => records)),
+    identities: found.flatMap(({ nodes }) => nodes),
+  };
 };
 
 /** Nodes whose list of the block's transactions lacks this transaction. */

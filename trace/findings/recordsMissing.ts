@@ -25,25 +25,22 @@ const TEXTS = defineTexts('recordsMissing', {
 
 const MAX_LISTED = 3;
 
-export const recordsMissing: FindingRule = {
-  code: 'records_missing',
-  find({ streamBreaks }) {
-    const missing = streamBreaks.filter(({ kind }) => kind === 'missing');
-    if (missing.length === 0) {
-      return null;
-    }
-    const more = missing.length - MAX_LISTED;
-    return {
-      severity: missing.every((one) => one.told) ? 'warning' : 'error',
-      message: [
-        ...missing.slice(0, MAX_LISTED).map(sentence),
-        ...(more > 0 ? [TEXTS.more({ more })] : []),
-        TEXTS.incomplete(),
-      ],
-      records: distinct(missing.map(({ record }) => record)),
-      identities: missing.map(({ node }) => node),
-    };
-  },
+export const recordsMissing: FindingRule = ({ streamBreaks }) => {
+  const missing = streamBreaks.filter(({ kind }) => kind === 'missing');
+  if (missing.length === 0) {
+    return null;
+  }
+  const more = missing.length - MAX_LISTED;
+  return {
+    severity: missing.every((one) => one.told) ? 'warning' : 'error',
+    message: [
+      ...missing.slice(0, MAX_LISTED).map(sentence),
+      ...(more > 0 ? [TEXTS.more({ more })] : []),
+      TEXTS.incomplete(),
+    ],
+    records: distinct(missing.map(({ record }) => record)),
+    identities: missing.map(({ node }) => node),
+  };
 };
 
 function sentence({ node, from, to, since, until, told }: StreamBreak): Text {

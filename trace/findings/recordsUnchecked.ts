@@ -23,26 +23,23 @@ const REASONS: Readonly<Record<UncheckedReason, Text>> = {
   unchained: TEXTS.unchained(),
 };
 
-export const recordsUnchecked: FindingRule = {
-  code: 'records_unchecked',
-  find({ uncheckedRecords = [] }) {
-    if (uncheckedRecords.length === 0) {
-      return null;
-    }
-    return {
-      severity: 'info',
-      message: UNCHECKED_REASONS.flatMap((reason) => {
-        const nodes = distinct(uncheckedRecords.filter((one) => one.reason === reason).map(({ node }) => node));
-        return nodes.length === 0
-          ? []
-          : TEXTS.unchecked({
-              nodes: listOf(nodes.toSorted()),
-              why: REASONS[reason],
-            });
-      }),
-      // Cite one record for each node, because a large network has hundreds.
-      records: [...new Map(uncheckedRecords.map(({ node, record }) => [node, record])).values()],
-      identities: uncheckedRecords.map(({ node }) => node),
-    };
-  },
+export const recordsUnchecked: FindingRule = ({ uncheckedRecords = [] }) => {
+  if (uncheckedRecords.length === 0) {
+    return null;
+  }
+  return {
+    severity: 'info',
+    message: UNCHECKED_REASONS.flatMap((reason) => {
+      const nodes = distinct(uncheckedRecords.filter((one) => one.reason === reason).map(({ node }) => node));
+      return nodes.length === 0
+        ? []
+        : TEXTS.unchecked({
+            nodes: listOf(nodes.toSorted()),
+            why: REASONS[reason],
+          });
+    }),
+    // Cite one record for each node, because a large network has hundreds.
+    records: [...new Map(uncheckedRecords.map(({ node, record }) => [node, record])).values()],
+    identities: uncheckedRecords.map(({ node }) => node),
+  };
 };

@@ -51,35 +51,32 @@ const STATUS: Readonly<Record<number, Text>> = {
   503: TEXTS.unavailable(),
 };
 
-export const rejectedByOrderer: FindingRule = {
-  code: 'rejected_by_orderer',
-  find(half) {
-    const { edges, block, state, gateway } = half;
-    const sent = edges.filter(({ point }) => point === 'broadcast');
-    const rejected = sent.filter(isRefusedCall);
-    const failure = gateway?.failure?.call === 'submit' ? gateway.failure : null;
-    const isInBlock = block !== null || half.duplicates.length > 0;
-    const isTaken = isInBlock || gateway?.isAccepted === true || sent.some(isAccepted);
-    if (failure === null && (rejected.length === 0 || isTaken || openFailovers(half).length > 0)) {
-      return null;
-    }
-    const isOpen = isInBlock || (state !== 'rejected' && sent.length > rejected.length);
-    return {
-      severity: isOpen ? 'warning' : 'error',
-      message: [
-        ...(rejected.length === 0 ? [] : [sentenceOf(rejected.map(rejection))]),
-        ...revocationOf(half),
-        ...(failure === null ? [] : gaveUp(failure, sent)),
-        ...(failure === null && isOpen ? [alsoSent(sent, rejected)] : []),
-        ...(failure !== null && isInBlock ? orderedAfter(failure, half) : []),
-      ],
-      ...(!isInBlock && {
-        errors: [...rejected.map(({ error }) => error), failure?.error],
-      }),
-      records: distinct([...rejected.flatMap(({ records }) => records), ...(failure === null ? [] : [failure.record])]),
-      identities: sent.filter((edge) => isRefusedCall(edge) || isUnanswered(edge)).map(({ to }) => to),
-    };
-  },
+export const rejectedByOrderer: FindingRule = (half) => {
+  const { edges, block, state, gateway } = half;
+  const sent = edges.filter(({ point }) => point === 'broadcast');
+  const rejected = sent.filter(isRefusedCall);
+  const failure = gateway?.failure?.call === 'submit' ? gateway.failure : null;
+  const isInBlock = block !== null || half.duplicates.length > 0;
+  const isTaken = isInBlock || gateway?.isAccepted === true || sent.some(isAccepted);
+  if (failure === null && (rejected.length === 0 || isTaken || openFailovers(half).length > 0)) {
+    return null;
+  }
+  const isOpen = isInBlock || (state !== 'rejected' && sent.length > rejected.length);
+  return {
+    severity: isOpen ? 'warning' : 'error',
+    message: [
+      ...(rejected.length === 0 ? [] : [sentenceOf(rejected.map(rejection))]),
+      ...revocationOf(half),
+      ...(failure === null ? [] : gaveUp(failure, sent)),
+      ...(failure === null && isOpen ? [alsoSent(sent, rejected)] : []),
+      ...(failure !== null && isInBlock ? orderedAfter(failure, half) : []),
+    ],
+    ...(!isInBlock && {
+      errors: [...rejected.map(({ error }) => error), failure?.error],
+    }),
+    records: distinct([...rejected.flatMap(({ records }) => records), ...(failure === null ? [] : [failure.record])]),
+    identities: sent.filter((edge) => isRefusedCall(edge) || isUnanswered(edge)).map(({ to }) => to),
+  };
 };
 
 /**

@@ -1,7 +1,6 @@
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
 import type { Finding, QuotedError } from '../trace.ts';
 import type { Text } from '../texts/text.ts';
-import type { FindingCode } from './codes.ts';
 
 export type Severity = Finding['severity'];
 
@@ -13,11 +12,5 @@ export interface Found extends Omit<Finding, 'code' | 'message' | 'translations'
   readonly errors?: readonly (QuotedError | undefined)[];
 }
 
-/** Detects one kind of finding. `kinds.ts` has its title and explanation. */
-export interface FindingRule {
-  readonly code: FindingCode;
-  /** The finding reports that something is missing, which may still arrive while the transaction is in progress. */
-  readonly isAboutAbsence?: true;
-  /** Null if the trace does not have this problem. Pure. */
-  readonly find: (half: TraceWithoutFindings) => Found | null;
-}
+/** Detects one kind of finding. `kinds.ts` has its title and explanation. Pure, and null if the trace does not have this problem. */
+export type FindingRule = (half: TraceWithoutFindings) => Found | null;

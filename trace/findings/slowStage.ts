@@ -56,19 +56,16 @@ const FIRST_NAMES = defineTexts('firstStage', {
   commit: ['Commit', '提交'],
 });
 
-export const slowStage: FindingRule = {
-  code: 'slow_stage',
-  find(half) {
-    const { stages, stagesInDoubt = [] } = half;
-    const slow = STAGE_NAMES.filter(
-      (name) => (stages[name].durationUs ?? 0) > SLOW_STAGE_US[name] && !stagesInDoubt.includes(name),
-    );
-    if (slow.length === 0) {
-      return null;
-    }
-    // On a saturated network every transaction is slow, and a summary needs only the nodes, so the message is built lazily.
-    return new SlowStages(half, slow);
-  },
+export const slowStage: FindingRule = (half) => {
+  const { stages, stagesInDoubt = [] } = half;
+  const slow = STAGE_NAMES.filter(
+    (name) => (stages[name].durationUs ?? 0) > SLOW_STAGE_US[name] && !stagesInDoubt.includes(name),
+  );
+  if (slow.length === 0) {
+    return null;
+  }
+  // On a saturated network every transaction is slow, and a summary needs only the nodes, so the message is built lazily.
+  return new SlowStages(half, slow);
 };
 
 class SlowStages implements Found {

@@ -19,24 +19,21 @@ const TEXTS = defineTexts('timeZoneUnknown', {
   ],
 });
 
-export const timeZoneUnknown: FindingRule = {
-  code: 'time_zone_unknown',
-  find({ zones }) {
-    if (zones === undefined || zones.unknown.size === 0) {
-      return null;
-    }
-    return {
-      severity: 'info',
-      message: [
-        TEXTS[zones.unknown.size === 1 ? 'one' : 'several']({
-          nodes: listOf([...zones.unknown.keys()].toSorted()),
-          zones: joined([...new Set(zones.unknown.values())].toSorted(), AND),
-        }),
-        TEXTS.asPrinted(),
-        TEXTS.resolve(),
-      ],
-      records: [],
-      identities: [...zones.unknown.keys()],
-    };
-  },
+export const timeZoneUnknown: FindingRule = ({ zones }) => {
+  if (zones === undefined || zones.unknown.size === 0) {
+    return null;
+  }
+  return {
+    severity: 'info',
+    message: [
+      TEXTS[zones.unknown.size === 1 ? 'one' : 'several']({
+        nodes: listOf([...zones.unknown.keys()].toSorted()),
+        zones: joined([...new Set(zones.unknown.values())].toSorted(), AND),
+      }),
+      TEXTS.asPrinted(),
+      TEXTS.resolve(),
+    ],
+    records: [],
+    identities: [...zones.unknown.keys()],
+  };
 };

@@ -19,21 +19,18 @@ const TEXTS = defineTexts('unindexedQuery', {
   ],
 });
 
-export const unindexedQuery: FindingRule = {
-  code: 'unindexed_query',
-  find({ richQueries }) {
-    const lacking = richQueries?.filter(lacksIndex) ?? [];
-    if (lacking.length === 0) {
-      return null;
-    }
-    const groups = Map.groupBy(lacking, ({ chaincode, collection, query }) => `${chaincode} ${collection} ${query}`);
-    return {
-      severity: 'info',
-      message: [...groups.values()].slice(0, MAX_QUERIES).flatMap(sentencesOf),
-      records: distinct(lacking.map(({ record }) => record)),
-      identities: lacking.map(({ peer }) => peer),
-    };
-  },
+export const unindexedQuery: FindingRule = ({ richQueries }) => {
+  const lacking = richQueries?.filter(lacksIndex) ?? [];
+  if (lacking.length === 0) {
+    return null;
+  }
+  const groups = Map.groupBy(lacking, ({ chaincode, collection, query }) => `${chaincode} ${collection} ${query}`);
+  return {
+    severity: 'info',
+    message: [...groups.values()].slice(0, MAX_QUERIES).flatMap(sentencesOf),
+    records: distinct(lacking.map(({ record }) => record)),
+    identities: lacking.map(({ peer }) => peer),
+  };
 };
 
 function sentencesOf(same: readonly RichQuery[]): Text[] {

@@ -1,38 +1,44 @@
+import { z } from 'zod';
 import { compareText } from '#base/compareText.ts';
+import type { Frozen } from '#base/frozen.ts';
 import { identityId } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
-import type { SeenCertificate } from '../record/recordedNetwork.ts';
+import { CERTIFICATE_ROLES, type SeenCertificate } from '../record/recordedNetwork.ts';
 import type { Network } from './network.ts';
 import { isRevokedBy, type Revocation } from './revocations.ts';
 
 /** A certificate that blocks contain. */
-export interface Certificate {
+export const Certificate = z.object({
   /** SHA-256 of the DER, lower-case hex. */
-  readonly fingerprint: string;
-  readonly msp: string;
-  readonly name: string | null;
-  /** ID of the participant that signs with it; null for CAs and TLS certificates. */
-  readonly identity: string | null;
-  readonly role: SeenCertificate['role'];
-  readonly use: SeenCertificate['use'];
-  readonly subject: string;
-  readonly issuer: string;
-  readonly serial: string;
-  readonly organizationalUnits: readonly string[];
-  readonly notBefore: string;
-  readonly notAfter: string;
-  readonly key: string | null;
-  /** Time of the block that first contained the certificate. Blocks may have been read in any order. */
-  readonly seenAt: string;
-  /** Fingerprint of a newer certificate for the same subject and use, which a later block contains; null if there is none. */
-  readonly newer: string | null;
-  /** Start of the last transaction in which the participant took part; null if there is none, or without an identity. */
-  readonly lastUsedAt: string | null;
-  /** Number of the known certificates that this CA issued. */
-  readonly issued: number;
-  /** The first configuration that revoked it, among the channels in which it is still revoked. */
-  readonly revoked?: { readonly channel: string; readonly block: number; readonly at: string };
-}
+  fingerprint: z.string(),
+  msp: z.string(),
+  name: z.string().nullable(),
+  identity: z
+    .string()
+    .nullable()
+    .describe('ID of the participant that signs with it; null for CAs and TLS certificates'),
+  role: z.enum(CERTIFICATE_ROLES),
+  use: z.enum(['identity', 'tls']),
+  subject: z.string(),
+  issuer: z.string(),
+  serial: z.string(),
+  organizationalUnits: z.array(z.string()),
+  notBefore: z.string(),
+  notAfter: z.string(),
+  key: z.string().nullable(),
+  seenAt: z.string().describe('Time of the first block that is known to contain it'),
+  newer: z
+    .string()
+    .nullable()
+    .describe('Fingerprint of a newer certificate for the same subject and use that a later block contains'),
+  lastUsedAt: z.string().nullable().describe('Start of the last transaction in which the participant took part'),
+  issued: z.int().describe('Number of known certificates that this CA issued'),
+  revoked: z
+    .object({ channel: z.string(), block: z.int(), at: z.string() })
+    .describe('The first collected configuration block whose revocation list contains it. Absent if none is known')
+    .optional(),
+});
+export type Certificate = Frozen<z.infer<typeof Certificate>>;
 
 /** Returns the certificates in records of the point `certificate.seen`, the first to expire first. */
 export function certificatesOf(

@@ -1,27 +1,30 @@
+import { z } from 'zod';
 import { compareText } from '#base/compareText.ts';
 import { getOrMake } from '#base/getOrMake.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type { Identity, PartialIdentity } from '../record/identity.ts';
-import type { StoredRecord, StreamCheck } from '../record/record.ts';
+import { type StoredRecord, STREAM_FAULTS, type StreamCheck } from '../record/record.ts';
 
 /** A gap or altered records in a node's record stream. */
-export interface StreamBreak {
+export const StreamBreak = z.object({
   /** Identity ID of the node. */
-  readonly node: string;
-  readonly kind: 'missing' | 'altered';
-  readonly stream: string;
+  node: z.string(),
+  kind: z.enum(['missing', 'altered']),
+  stream: z.string(),
   /** Record numbers, inclusive. */
-  readonly from: number;
-  readonly to: number;
+  from: z.int(),
+  to: z.int(),
   /** Times of the records before and after, by the node's clock. */
-  readonly since: string;
-  readonly until: string;
+  since: z.string(),
+  until: z.string(),
   /** The node itself reported that it dropped the records. */
-  readonly told: boolean;
+  told: z.boolean(),
   /** Null for missing records. */
-  readonly fault: NonNullable<StreamCheck['fault']> | null;
+  fault: z.enum(STREAM_FAULTS).nullable(),
   /** ID of the collector's record. */
-  readonly record: string;
-}
+  record: z.string(),
+});
+export type StreamBreak = Frozen<z.infer<typeof StreamBreak>>;
 
 interface Check extends StreamCheck {
   readonly record: string;

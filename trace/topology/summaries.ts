@@ -1,14 +1,12 @@
-import type { Identity } from '../record/identity.ts';
-import type { NodeEvent } from '../record/nodeEvents.ts';
+import { z } from 'zod';
+import type { Frozen } from '#base/frozen.ts';
+import { Identity } from '../record/identity.ts';
+import { NodeEvent } from '../record/nodeEvents.ts';
 import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
-import type { HiddenOfNode } from '../visibility.ts';
-import type { StreamBreak } from './streamBreaks.ts';
+import { HIDDEN_OF_NODES } from '../visibility.ts';
+import { StreamBreak } from './streamBreaks.ts';
 
-export interface AddressTime {
-  readonly address: string;
-  readonly firstSeenAt: string;
-  readonly lastSeenAt: string;
-}
+export type AddressTime = NodeSummary['addresses'][number];
 
 /** A value that applies from a block on. */
 export interface FromBlock<T> {
@@ -18,42 +16,56 @@ export interface FromBlock<T> {
   readonly value: T;
 }
 
-export interface LeaderTerm {
-  readonly channel: string;
+export const LeaderTerm = z.object({
+  channel: z.string(),
   /** `gossip`: leads its organisation; `consensus`: the ordering service's leader. */
-  readonly kind: 'gossip' | 'consensus';
-  readonly msp: string | null;
-  readonly node: string;
-  readonly from: string;
-  /** Null if the term has not ended. If a consensus leader fell silent, the time from which its followers did not hear it. */
-  readonly to: string | null;
-}
+  kind: z.enum(['gossip', 'consensus']),
+  msp: z.string().nullable(),
+  node: z.string(),
+  from: z.string(),
+  to: z
+    .string()
+    .nullable()
+    .describe(
+      'Null if the term has not ended. For a consensus leader that stopped responding, the time when its followers stopped hearing from it',
+    ),
+});
+export type LeaderTerm = Frozen<z.infer<typeof LeaderTerm>>;
 
-export interface NodeSummary extends Identity {
-  readonly pkiId: string | null;
-  readonly firstSeenAt: string | null;
-  readonly lastSeenAt: string | null;
-  readonly starts: readonly string[];
-  /** Addresses at which the node listened, oldest first. */
-  readonly addresses: readonly AddressTime[];
+export const NodeSummary = Identity.extend({
+  pkiId: z.string().nullable(),
+  firstSeenAt: z.string().nullable(),
+  lastSeenAt: z.string().nullable(),
+  starts: z.array(z.string()),
+  addresses: z
+    .array(z.object({ address: z.string(), firstSeenAt: z.string(), lastSeenAt: z.string() }))
+    .describe('Addresses at which the node listened, oldest first'),
   /** Whether a record stream of this node is collected. */
-  readonly observed: boolean;
-  readonly channels: readonly { readonly channel: string; readonly height: number }[];
+  observed: z.boolean(),
+  channels: z.array(z.object({ channel: z.string(), height: z.int() })),
   /** Missing and altered records, the latest last; at most 100. */
-  readonly streamBreaks: readonly Omit<StreamBreak, 'node'>[];
+  streamBreaks: z.array(StreamBreak.omit({ node: true })),
   /** Problems that the node reported, the latest last; at most 100. */
+  events: z.array(NodeEvent),
+  hidden: z
+    .array(z.enum(HIDDEN_OF_NODES))
+    .describe(
+      'Present if the user may not see these facts about the node. The fields are then empty or null, and `addresses` has only the latest. `monitoring` stands for health, metrics, log specification and alerts',
+    )
+    .optional(),
+});
+export interface NodeSummary extends Frozen<z.infer<typeof NodeSummary>> {
   readonly events: readonly NodeEvent[];
-  /** The node's fields that are hidden from a limited account. Absent if nothing is hidden. */
-  readonly hidden?: readonly HiddenOfNode[];
 }
 
-export interface ChannelSummary {
-  readonly channel: string;
+export const ChannelSummary = z.object({
+  channel: z.string(),
   /** Highest block number known + 1. */
-  readonly height: number;
-  readonly peers: readonly string[];
-  readonly traces: number;
-}
+  height: z.int(),
+  peers: z.array(z.string()),
+  traces: z.int(),
+});
+export type ChannelSummary = Frozen<z.infer<typeof ChannelSummary>>;
 
 /** The collected configurations and chaincode definitions of a channel, each sorted by block. Some may not have been collected. */
 export interface ChannelHistory {

@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import type { TrailCheck } from '#server/access/auditTrail.ts';
 import { addOptions } from '../commandOptions.ts';
+import { accountsCommand } from '../access/accountsCommand.ts';
 
 export function auditTrailCommand(): Command {
   return new Command('audit-trail')
@@ -12,22 +13,13 @@ export function auditTrailCommand(): Command {
 }
 
 function exportCommand(): Command {
-  const command = new Command('export').description(
-    'Print the audit trail, oldest entry first, as one JSON object per line',
-  );
-  return addOptions(command, ['accounts', 'store'])
-    .addHelpText('after', '\nExample:\n  ftl audit-trail export > audit-trail.ndjson')
-    .action(async () => {
-      const [{ withAccounts }, { trailPages }] = await Promise.all([
-        import('../access/openAccounts.ts'),
-        import('#server/access/auditTrail.ts'),
-      ]);
-      await withAccounts(command, ({ trail }) => {
-        for (const page of trailPages(trail, {})) {
-          process.stdout.write(page.map((line) => `${line}\n`).join(''));
-        }
-      });
-    });
+  const description = 'Print the audit trail, oldest entry first, as one JSON object per line';
+  return accountsCommand('export', description, async ({ trail }) => {
+    const { trailPages } = await import('#server/access/auditTrail.ts');
+    for (const page of trailPages(trail, {})) {
+      process.stdout.write(page.map((line) => `${line}\n`).join(''));
+    }
+  }).addHelpText('after', '\nExample:\n  ftl audit-trail export > audit-trail.ndjson');
 }
 
 function verifyCommand(): Command {

@@ -4,6 +4,8 @@ import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 
 const NODE = 'name of a node, or a unique part of its name';
 
+const runs = () => import('../localnet/chaos.ts');
+
 /** Injects faults to test a network. */
 export function chaosCommand(): Command {
   return new Command('chaos')
@@ -52,8 +54,7 @@ function killCommand(): Command {
         command.error('error: use `kill NODE` or `kill leader CHANNEL [ORGANISATION]`');
       }
       const { dir, json } = command.opts<{ dir: string; json?: boolean }>();
-      const { killRun } = await import('../localnet/chaos.ts');
-      await killRun(dir, channel === undefined ? node : { channel, organisation }, {
+      await (await runs()).killRun(dir, channel === undefined ? node : { channel, organisation }, {
         json: json === true,
       });
     });
@@ -61,30 +62,22 @@ function killCommand(): Command {
 }
 
 function nodeCommand(name: 'restart' | 'pause' | 'resume', description: string): Command {
-  const command = new Command(name)
+  return new Command(name)
     .description(description)
     .argument('<node>', NODE)
     .addOption(folderOption())
     .addHelpText('after', `\nExample:\n  ftl network chaos ${name} peer0.org1`)
-    .action(async (node: string) => {
-      const { nodeRun } = await import('../localnet/chaos.ts');
-      await nodeRun(name, command.opts<{ dir: string }>().dir, node);
-    });
-  return command;
+    .action(async (node: string, { dir }: { dir: string }) => (await runs()).nodeRun(name, dir, node));
 }
 
 function cutCommand(): Command {
-  const command = new Command('cut')
+  return new Command('cut')
     .description('Cut all connections between two nodes, peers or orderers')
     .argument('<node>', NODE)
     .argument('<other>', NODE)
     .addOption(folderOption())
     .addHelpText('after', '\nExample:\n  ftl network chaos cut peer0.org1 peer1.org1')
-    .action(async (node: string, other: string) => {
-      const { cutRun } = await import('../localnet/chaos.ts');
-      await cutRun(command.opts<{ dir: string }>().dir, [node, other]);
-    });
-  return command;
+    .action(async (node: string, other: string, { dir }: { dir: string }) => (await runs()).cutRun(dir, [node, other]));
 }
 
 function misbehaveCommand(name: Misbehaviour, description: string): Command {
@@ -106,8 +99,7 @@ function misbehaveCommand(name: Misbehaviour, description: string): Command {
       if ((node === 'leader') !== (channel !== undefined)) {
         command.error(`error: use \`${name} ORDERER\` or \`${name} leader CHANNEL\``);
       }
-      const { misbehaveRun } = await import('../localnet/chaos.ts');
-      await misbehaveRun(name, channel === undefined ? node : { channel }, command.opts());
+      await (await runs()).misbehaveRun(name, channel === undefined ? node : { channel }, command.opts());
     });
 }
 
@@ -124,8 +116,7 @@ function healCommand(): Command {
       if ((node === undefined) !== (other === undefined)) {
         command.error('error: name both nodes, or none');
       }
-      const { healRun } = await import('../localnet/chaos.ts');
-      await healRun(
+      await (await runs()).healRun(
         command.opts<{ dir: string }>().dir,
         node === undefined || other === undefined ? null : [node, other],
       );
@@ -134,29 +125,23 @@ function healCommand(): Command {
 }
 
 function addPeerCommand(): Command {
-  const command = new Command('add-peer')
+  return new Command('add-peer')
     .description('Add a peer to an organisation, and wait until it has received all blocks')
     .argument('<organisation>', 'name of the organisation, such as Org1')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', '\nExample:\n  ftl network chaos add-peer Org1')
-    .action(async (organisation: string) => {
+    .action(async (organisation: string, flags) => {
       const { addPeerRun } = await import('../localnet/grow.ts');
-      await addPeerRun(organisation, command.opts());
+      await addPeerRun(organisation, flags);
     });
-  return command;
 }
 
 function statusCommand(): Command {
-  const command = new Command('status')
+  return new Command('status')
     .description('Show which nodes are killed, paused, disconnected or misbehaving')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', "\nExample:\n  ftl network chaos status --json | jq -r '.killed[]'")
-    .action(async () => {
-      const { dir, json } = command.opts<{ dir: string; json?: boolean }>();
-      const { statusRun } = await import('../localnet/chaos.ts');
-      await statusRun(dir, json === true);
-    });
-  return command;
+    .action(async ({ dir, json }: { dir: string; json?: boolean }) => (await runs()).statusRun(dir, json === true));
 }

@@ -25,7 +25,7 @@ export function doctorCommand(): Command {
     .description('Show the verdict about the network, and check the installation, the store and the log sources')
     .option('--json', 'print the result as JSON: {ok, checks: [{verdict, text}], status}')
     .option('--logging-spec', 'print the recommended FABRIC_LOGGING_SPEC, with the benefit and cost of each level');
-  addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, 'host', 'port'])
+  return addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, 'host', 'port'])
     .addHelpText(
       'after',
       "\nExamples:\n  ftl doctor --docker\n  ftl doctor --logs '/var/log/fabric/*.log'\n  ftl doctor --logging-spec\n  ftl doctor --json | jq -r '.checks[] | select(.verdict == \"bad\") | .text'\n\nExit status: 0 if no check failed, 1 otherwise (✖). An incident of the network is not a failed check; see ftl status.",
@@ -69,7 +69,6 @@ export function doctorCommand(): Command {
         process.exitCode = 1;
       }
     });
-  return command;
 }
 
 async function storeChecks(options: Options): Promise<Check[]> {
@@ -153,25 +152,25 @@ function nearestFolder(path: string): string {
   return folder;
 }
 
-async function logChecks(options: Options): Promise<Check[]> {
-  const { inspectFiles } = await import('#collector/report/inspectFiles.ts');
-  if (options.logs.length === 0) {
-    return [
-      {
-        verdict: 'note',
-        text: 'no logs configured (--logs)',
-      },
-    ];
+async function logChecks({ logs, format }: Options): Promise<Check[]> {
+  if (logs.length === 0) {
+    return [{ verdict: 'note', text: 'no logs configured (--logs)' }];
   }
+  const files = logs.filter((pattern) => pattern !== '-');
+  return fileChecks(files, format, 'log');
+}
+
+async function fileChecks(patterns: readonly string[], format: Options['format'], wanted: 'log' | 'block') {
+  const { inspectFiles } = await import('#collector/report/inspectFiles.ts');
   const checks: Check[] = [];
-  for (const pattern of options.logs) {
-    if (pattern === '-') {
-      continue;
-    }
+  for (const pattern of patterns) {
     try {
-      checks.push(...checksOf(await inspectFiles([pattern], options.format), 'log'));
+      checks.push(...checksOf(await inspectFiles([pattern], format), wanted));
     } catch (error) {
-      checks.push({ verdict: 'bad', text: `logs ${(error as Error).message} (yet)` });
+      checks.push({
+        verdict: 'bad',
+        text: `${wanted}s ${(error as Error).message}${wanted === 'log' ? ' (yet)' : ''}`,
+      });
     }
   }
   return checks;
@@ -229,28 +228,13 @@ async function deliverChecks(options: Options): Promise<Check[]> {
   }
 }
 
-async function blockChecks(options: Options): Promise<Check[]> {
-  if (options.blocks.length === 0 && options.deliver.length > 0) {
-    return [];
+async function blockChecks({ blocks, deliver, format }: Options): Promise<Check[]> {
+  if (blocks.length > 0) {
+    return fileChecks(blocks, format, 'block');
   }
-  if (options.blocks.length === 0) {
-    return [
-      {
-        verdict: 'note',
-        text: 'no blocks configured (--blocks, --deliver); creators, endorsers and validation codes are limited to what the logs contain',
-      },
-    ];
-  }
-  const { inspectFiles } = await import('#collector/report/inspectFiles.ts');
-  const checks: Check[] = [];
-  for (const pattern of options.blocks) {
-    try {
-      checks.push(...checksOf(await inspectFiles([pattern], options.format), 'block'));
-    } catch (error) {
-      checks.push({ verdict: 'bad', text: `blocks ${(error as Error).message}` });
-    }
-  }
-  return checks;
+  const text =
+    'no blocks configured (--blocks, --deliver); creators, endorsers and validation codes are limited to what the logs contain';
+  return deliver.length > 0 ? [] : [{ verdict: 'note', text }];
 }
 
 async function portCheck(options: Options): Promise<Check> {

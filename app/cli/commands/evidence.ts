@@ -47,7 +47,7 @@ function exportCommand(): Command {
     .option('--no-others', 'omit unrelated transactions from the blocks; the hashes of these blocks then prove nothing')
     .option('--json', 'print the result as JSON: {file, transactions, parts, missing, key}')
     .option('--quiet', 'no progress bar');
-  addOptions(command, EXPORT)
+  return addOptions(command, EXPORT)
     .addHelpText(
       'after',
       `
@@ -81,7 +81,6 @@ Exit status: 0 if the file was written. The file lists any missing evidence, and
       const { exportToFile } = await import('../evidence/exportToFile.ts');
       await exportToFile(txId, flags, optionsOf(command, EXPORT).options);
     });
-  return command;
 }
 
 function verifyCommand(): Command {

@@ -15,7 +15,7 @@ export function explainCommand(): Command {
     .description('Show the cause of an error message, and how to fix it')
     .argument('[text...]', 'the error of a client, an SDK, the peer command or a node; standard input if omitted or -')
     .option('--json', 'print the causes and traces as JSON, in English and Chinese');
-  addOptions(command, STORE_OPTIONS)
+  return addOptions(command, STORE_OPTIONS)
     .addHelpText(
       'after',
       `
@@ -51,7 +51,6 @@ Exit status: 0 if a cause or a trace was found, otherwise 1, even if similar err
       }
       process.stdout.write(`${parts.join('\n\n')}\n`);
     });
-  return command;
 }
 
 /** Keeps only the end of a long input, such as a whole log. */

@@ -4,6 +4,8 @@ import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 
 const EXIT_STATUS = 'Exit status: 0 if the transaction is valid, 1 otherwise.';
 
+const runs = () => import('../localnet/fabcoin.ts');
+
 export function fabcoinCommand(): Command {
   return new Command('fabcoin')
     .description('Mint, spend and count the coins of a local network with the sample Fabcoin')
@@ -29,10 +31,7 @@ Examples:
 
 ${EXIT_STATUS}`,
     )
-    .action(async (amount: number, label: string) => {
-      const { mintRun } = await import('../localnet/fabcoin.ts');
-      await mintRun({ amount, label }, command.opts());
-    });
+    .action(async (amount: number, label: string) => (await runs()).mintRun({ amount, label }, command.opts()));
 }
 
 function spendCommand(): Command {
@@ -42,10 +41,7 @@ function spendCommand(): Command {
   ).requiredOption('--from <wallet>', 'wallet that pays');
   return withNetworkOptions(command)
     .addHelpText('after', `\nExample:\n  ftl fabcoin spend 30 USD --from alice --to bob\n\n${EXIT_STATUS}`)
-    .action(async (amount: number, label: string) => {
-      const { spendRun } = await import('../localnet/fabcoin.ts');
-      await spendRun({ amount, label }, command.opts());
-    });
+    .action(async (amount: number, label: string) => (await runs()).spendRun({ amount, label }, command.opts()));
 }
 
 function balanceCommand(): Command {
@@ -54,10 +50,7 @@ function balanceCommand(): Command {
     .argument('[wallet]', 'name of a wallet (default: all owners)');
   return withNetworkOptions(command)
     .addHelpText('after', '\nExamples:\n  ftl fabcoin balance\n  ftl fabcoin balance alice --json')
-    .action(async (wallet: string | undefined) => {
-      const { balanceRun } = await import('../localnet/fabcoin.ts');
-      await balanceRun(wallet ?? null, command.opts());
-    });
+    .action(async (wallet: string | undefined) => (await runs()).balanceRun(wallet ?? null, command.opts()));
 }
 
 function paymentCommand(name: string, description: string): Command {

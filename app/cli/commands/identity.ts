@@ -70,7 +70,7 @@ function hex(text: string): string {
 }
 
 function registerCommand(): Command {
-  const command = caCommand('register', 'MSP folder of the registrar')
+  return caCommand('register', 'MSP folder of the registrar')
     .description('Register an identity, and print its enrolment secret')
     .argument('<name>', 'enrolment ID of the new identity')
     .option('--type <type>', 'client, admin, peer or orderer', 'client')
@@ -94,12 +94,11 @@ function registerCommand(): Command {
       'after',
       `\nExample:\n  ftl identity register alice --attribute role=auditor --msp registrar ${CA} > alice.secret`,
     )
-    .action(async (name: string) => (await runs()).registerRun(name, command.opts()));
-  return command;
+    .action(async (name: string, flags) => (await runs()).registerRun(name, flags));
 }
 
 function enrollCommand(): Command {
-  const command = withCertificateOptions(caCommand('enroll', 'folder to write'))
+  return withCertificateOptions(caCommand('enroll', 'folder to write'))
     .description('Get a certificate for a registered identity, and write its MSP folder')
     .argument('<name>', 'enrolment ID')
     .option('--secret-file <file>', 'file with the secret (default: ask, or read standard input)')
@@ -111,12 +110,11 @@ Examples:
   ftl identity enroll alice --msp alice/msp --secret-file alice.secret ${CA}
   ftl identity enroll peer0 --msp peer0/tls --profile tls --host peer0.example.com ${CA}`,
     )
-    .action(async (name: string) => (await runs()).enrollRun(name, command.opts()));
-  return command;
+    .action(async (name: string, flags) => (await runs()).enrollRun(name, flags));
 }
 
 function reenrollCommand(): Command {
-  const command = withCertificateOptions(caCommand('reenroll', 'folder of the identity'))
+  return withCertificateOptions(caCommand('reenroll', 'folder of the identity'))
     .description('Renew the certificate of an MSP or TLS folder before it expires')
     .addHelpText(
       'after',
@@ -126,12 +124,11 @@ Example:
 
 The new certificate has the hosts of the current one, unless you give --host. Replaced files move to the subfolder \`previous\`.`,
     )
-    .action(async () => (await runs()).reenrollRun(command.opts()));
-  return command;
+    .action(async (flags) => (await runs()).reenrollRun(flags));
 }
 
 function revokeCommand(): Command {
-  const command = caCommand('revoke', 'MSP folder of the registrar')
+  return caCommand('revoke', 'MSP folder of the registrar')
     .description('Revoke an identity with all its certificates, or one certificate')
     .argument('[name]', 'enrolment ID; a revoked identity can never enrol again')
     .option('--certificate <file>', 'revoke only this certificate (PEM)')
@@ -146,6 +143,5 @@ Example:
 
 Nodes accept a revoked certificate until the configuration of their channel contains the revocation list.`,
     )
-    .action(async (name: string | undefined) => (await runs()).revokeRun(name, command.opts()));
-  return command;
+    .action(async (name: string | undefined, flags) => (await runs()).revokeRun(name, flags));
 }

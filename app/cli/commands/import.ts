@@ -15,7 +15,7 @@ export function importCommand(): Command {
     )
     .option('--json', 'print the result as JSON, with a report for each file')
     .option('--quiet', 'no progress bar');
-  addOptions(command, [
+  return addOptions(command, [
     ...STORE_OPTIONS,
     ...CONTENTS_OPTIONS,
     'nodes',
@@ -41,23 +41,15 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
     )
     .action(async (files: string[]) => {
       const { options } = optionsOf(command);
-      const [
-        { hasReadAny, importFiles, reportUnread },
-        { storeFailure },
-        { openConfiguredStore },
-        { commonCollectorOptions, deadLetterPath, historyOptions },
-        { readStatus },
-        { drawStatus, outputDrawing },
-        { findRecreation },
-      ] = await Promise.all([
-        import('../importFiles.ts'),
-        import('#collector/pipeline/storeFailure.ts'),
-        import('#app/store/configuredStore.ts'),
-        import('#app/collecting/collectorOptions.ts'),
-        import('#server/incidents/describeVerdict.ts'),
-        import('../incidentDrawing.ts'),
-        import('#app/recreation/findRecreation.ts'),
-      ]);
+      const { hasReadAny, importFiles, reportUnread } = await import('../importFiles.ts');
+      const { storeFailure } = await import('#collector/pipeline/storeFailure.ts');
+      const { openConfiguredStore } = await import('#app/store/configuredStore.ts');
+      const { commonCollectorOptions, deadLetterPath, historyOptions } = await import(
+        '#app/collecting/collectorOptions.ts'
+      );
+      const { readStatus } = await import('#server/incidents/describeVerdict.ts');
+      const { drawStatus, outputDrawing } = await import('../incidentDrawing.ts');
+      const { findRecreation } = await import('#app/recreation/findRecreation.ts');
       const store = await openConfiguredStore(options).catch((error: unknown) => {
         const cannotWrite = ['disk_full', 'io'].includes(codeOf(error) ?? '');
         throw cannotWrite ? storeFailure('Nothing was imported', error) : error;
@@ -125,5 +117,4 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         await store.close();
       }
     });
-  return command;
 }

@@ -34,7 +34,7 @@ export function incidentsCommand(): Command {
       (text) => moment(text, 'start'),
     )
     .option('--to <time>', 'only incidents that started before this time', (text) => moment(text, 'end'));
-  addOptions(command, STORE_OPTIONS)
+  return addOptions(command, STORE_OPTIONS)
     .addHelpText(
       'after',
       `
@@ -93,5 +93,4 @@ Exit status: 0, even if an incident is open (see ftl status); 1 for an unknown I
         }
       });
     });
-  return command;
 }

@@ -33,7 +33,7 @@ export function keyCommand(): Command {
     .option('--limit <number>', 'number of entries to show', wholeNumber(1, 1000), 50)
     .option('--json', "print the key's state and these entries as JSON")
     .option('--csv', 'print the whole history as CSV');
-  addOptions(command, STORE_OPTIONS)
+  return addOptions(command, STORE_OPTIONS)
     .addHelpText(
       'after',
       `
@@ -73,5 +73,4 @@ Exit status: 0 if found, 1 if not found or in several channels.`,
         }
       });
     });
-  return command;
 }

@@ -6,6 +6,7 @@ import type { PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { archiveCommand } from '../ledger/archiveCommand.ts';
 import { progressBar } from '../progressBar.ts';
 import { jsonText } from '../jsonText.ts';
+import type { VerifyFolderOptions } from '../ledger/verifyFolder.ts';
 
 const hexOrNull = (bytes: Uint8Array | null): string | null => bytes && hex(bytes);
 const printLine = (value: unknown): void => void process.stdout.write(`${JSON.stringify(value)}\n`);
@@ -160,15 +161,7 @@ Exit status: 0 if the ledger is valid, 1 if there are discrepancies, 2 if it is 
 part that FTL checks then, is intact.`,
     )
     .action(async () => {
-      const options = command.opts<{
-        ledger: string;
-        channel?: string;
-        state: 'leveldb' | 'memory';
-        blocksOnly?: boolean;
-        validationPlugin?: PluginLibraries;
-        json?: boolean;
-        quiet?: boolean;
-      }>();
+      const options = command.opts<VerifyFolderOptions & { json?: boolean; quiet?: boolean }>();
       const { verifyFolder, discrepancyText } = await import('../ledger/verifyFolder.ts');
       const bar = await progressBar(options.quiet === true, BLOCKS);
       let total = 0;

@@ -19,6 +19,8 @@ const gossipOption = (description: string): Option =>
 
 const sampleOption = (description: string): Option => new Option('--sample <name>', description).choices(SAMPLES);
 
+const runs = () => import('../localnet/grow.ts');
+
 export function networkCommand(): Command {
   return new Command('network')
     .description('Create and run a local Fabric network, without containers or root')
@@ -45,7 +47,7 @@ one channel and one chaincode.`,
 }
 
 function createCommand(): Command {
-  const command = new Command('create')
+  return new Command('create')
     .description('Create the identities, genesis blocks and configuration of a network')
     .addOption(folderOption())
     .option('--layout <file>', 'YAML file with organisations, peers, orderers, channels, chaincodes and ports')
@@ -72,16 +74,14 @@ Example of a layout. All parts are optional; port 0 selects a free port:
     - { name: assets }                                                       the sample chaincode
     - { name: loans, path: chaincode/loans, run: peer, policy: "OR('Org1MSP.peer')" }`,
     )
-    .action(async () => {
-      const { dir, ...source } = command.opts<{ dir: string } & LayoutSource>();
+    .action(async ({ dir, ...source }: { dir: string } & LayoutSource) => {
       const { createCommandRun } = await import('../localnet/create.ts');
       await createCommandRun(dir, source);
     });
-  return command;
 }
 
 function upCommand(): Command {
-  const command = new Command('up')
+  return new Command('up')
     .description('Start the network, join its channels and deploy its chaincodes; completed steps are skipped')
     .addOption(folderOption())
     .option('--layout <file>', 'layout file, as for `create`; used only if the folder contains no network yet')
@@ -96,16 +96,14 @@ Examples:
 
 The nodes keep running after the command exits. \`ftl network down\` stops them; the next \`up\` resumes with their ledgers.`,
     )
-    .action(async () => {
-      const { dir, ...source } = command.opts<{ dir: string } & LayoutSource>();
+    .action(async ({ dir, ...source }: { dir: string } & LayoutSource) => {
       const { upCommandRun } = await import('../localnet/up.ts');
       await upCommandRun(dir, source);
     });
-  return command;
 }
 
 function addOrganizationCommand(): Command {
-  const command = new Command('add-org')
+  return new Command('add-org')
     .description('Add an organisation with peers to all channels of a running network')
     .argument('<name>', 'name of the new organisation, such as Org3')
     .option('--peers <number>', 'number of peers', wholeNumber(1, 20), 1)
@@ -120,43 +118,33 @@ Examples:
 
 ${REPEATABLE}`,
     )
-    .action(async (name: string) => {
-      const { addOrganizationRun } = await import('../localnet/grow.ts');
-      await addOrganizationRun(name, command.opts());
-    });
-  return command;
+    .action(async (name: string, flags) => (await runs()).addOrganizationRun(name, flags));
 }
 
 function addOrdererCommand(): Command {
-  const command = new Command('add-orderer')
+  return new Command('add-orderer')
     .description('Add an orderer to all channels of a running network')
     .argument('[organisation]', 'organisation with orderers (default: the first one)')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', `\nExample:\n  ftl network add-orderer\n\n${REPEATABLE}`)
-    .action(async (organisation: string | undefined) => {
-      const { addOrdererRun } = await import('../localnet/grow.ts');
-      await addOrdererRun(organisation ?? null, command.opts());
-    });
-  return command;
+    .action(async (organisation: string | undefined, flags) =>
+      (await runs()).addOrdererRun(organisation ?? null, flags),
+    );
 }
 
 function removeOrdererCommand(): Command {
-  const command = new Command('remove-orderer')
+  return new Command('remove-orderer')
     .description('Remove an orderer from all channels of a running network and stop it; its files are kept')
     .argument('<orderer>', 'name of an orderer, or a unique part of its name')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', `\nExample:\n  ftl network remove-orderer orderer1\n\n${REPEATABLE}`)
-    .action(async (name: string) => {
-      const { removeOrdererRun } = await import('../localnet/grow.ts');
-      await removeOrdererRun(name, command.opts());
-    });
-  return command;
+    .action(async (name: string, flags) => (await runs()).removeOrdererRun(name, flags));
 }
 
 function migrateCommand(): Command {
-  const command = new Command('migrate')
+  return new Command('migrate')
     .description('Migrate a channel of a running network from Kafka to Raft, or from Raft to BFT')
     .argument('<channel>', 'name of the channel')
     .addOption(new Option('--to <consensus>', 'consensus type to migrate to').choices(['raft', 'bft']).default('raft'))
@@ -166,27 +154,22 @@ function migrateCommand(): Command {
       'after',
       `\nExamples:\n  ftl network migrate mychannel\n  ftl network migrate mychannel --to bft\n\n${REPEATABLE}`,
     )
-    .action(async (name: string) => {
-      const { migrateRun } = await import('../localnet/grow.ts');
-      await migrateRun(name, command.opts());
-    });
-  return command;
+    .action(async (name: string, flags) => (await runs()).migrateRun(name, flags));
 }
 
 function downCommand(): Command {
-  const command = new Command('down')
+  return new Command('down')
     .description('Stop all processes of the network; ledgers and identities are kept')
     .addOption(folderOption())
     .addHelpText('after', '\nExample:\n  ftl network down --dir bank')
-    .action(async () => {
+    .action(async ({ dir }: { dir: string }) => {
       const { downCommandRun } = await import('../localnet/down.ts');
-      await downCommandRun(command.opts<{ dir: string }>().dir);
+      await downCommandRun(dir);
     });
-  return command;
 }
 
 function statusCommand(): Command {
-  const command = new Command('status')
+  return new Command('status')
     .description('Show the process, channels, block heights and chaincodes of each node, and the Raft or BFT leaders')
     .addOption(folderOption())
     .addOption(jsonOption())
@@ -198,32 +181,30 @@ Example:
 
 Exit status: 0 if all nodes respond and ordering works on every Kafka channel, 1 otherwise.`,
     )
-    .action(async () => {
-      const { dir, json } = command.opts<{ dir: string; json?: boolean }>();
+    .action(async ({ dir, json }: { dir: string; json?: boolean }) => {
       const { statusCommandRun } = await import('../localnet/status.ts');
       process.exitCode = (await statusCommandRun(dir, json === true)) ? 0 : 1;
     });
-  return command;
 }
 
 function logsCommand(): Command {
-  const command = new Command('logs')
+  return new Command('logs')
     .description('Show the logs of the nodes')
     .argument('[node]', 'node name or a part of it (default: all nodes)')
     .addOption(folderOption())
     .option('--lines <number>', 'number of lines to show from the end of each log', wholeNumber(0, 100_000), 20)
     .option('--follow', 'follow the log output')
     .addHelpText('after', '\nExamples:\n  ftl network logs\n  ftl network logs peer0.org1 --follow')
-    .action(async (node: string | undefined) => {
-      const { dir, lines, follow } = command.opts<{ dir: string; lines: number; follow?: boolean }>();
-      const { logsCommandRun } = await import('../localnet/logs.ts');
-      await logsCommandRun(dir, { node: node ?? '', lines, follow: follow === true });
-    });
-  return command;
+    .action(
+      async (node: string | undefined, { dir, lines, follow }: { dir: string; lines: number; follow?: boolean }) => {
+        const { logsCommandRun } = await import('../localnet/logs.ts');
+        await logsCommandRun(dir, { node: node ?? '', lines, follow: follow === true });
+      },
+    );
 }
 
 function loadCommand(): Command {
-  const command = new Command('load')
+  return new Command('load')
     .description('Send transactions to a running network and report the results')
     .addOption(folderOption())
     .option('--channel <name>', 'channel (default: the first of the network)')
@@ -250,9 +231,8 @@ Examples:
 
 Exit status: 0 if the load was sent, whatever its results; 1 if it could not be sent.`,
     )
-    .action(async () => {
+    .action(async (flags) => {
       const { loadCommandRun } = await import('../localnet/load.ts');
-      await loadCommandRun(command.opts());
+      await loadCommandRun(flags);
     });
-  return command;
 }

@@ -2,8 +2,10 @@ import { Command } from 'commander';
 import { collectAttribute } from '../identity/attributeArguments.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 
+const runs = () => import('../localnet/users.ts');
+
 export function addUserCommand(): Command {
-  const command = new Command('add-user')
+  return new Command('add-user')
     .description('Issue the identity of a new user, with attributes that chaincode can read')
     .argument('<name>', 'name of the user, such as alice or alice@org2.example.com')
     .option('--org <name>', 'organisation (default: the first one with peers)')
@@ -18,15 +20,11 @@ Examples:
   ftl network add-user alice --attribute role=auditor
   ftl network add-user bob --org Org2 --admin`,
     )
-    .action(async (name: string) => {
-      const { addUserRun } = await import('../localnet/users.ts');
-      await addUserRun(name, command.opts());
-    });
-  return command;
+    .action(async (name: string, flags) => (await runs()).addUserRun(name, flags));
 }
 
 export function revokeUserCommand(): Command {
-  const command = new Command('revoke-user')
+  return new Command('revoke-user')
     .description("Revoke a user's certificate in all channels of its organisation, on a running network")
     .argument('<name>', 'name of the user, such as alice or alice@org2.example.com')
     .option('--org <name>', "organisation (default: the user's organisation)")
@@ -40,9 +38,5 @@ Example:
 
 For an administrator, the organisation's peers restart one by one. After an interruption, run the command again.`,
     )
-    .action(async (name: string) => {
-      const { revokeUserRun } = await import('../localnet/users.ts');
-      await revokeUserRun(name, command.opts());
-    });
-  return command;
+    .action(async (name: string, flags) => (await runs()).revokeUserRun(name, flags));
 }

@@ -73,7 +73,7 @@ export function replayCommand(): Command {
     .option('--timeout <seconds>', 'time limit of one transaction', secondsFrom(0.1, 86_400), 30)
     .option('--json', 'print one JSON object per line: {txId, function, result, …}')
     .option('--quiet', 'no progress');
-  addOptions(command, OPTIONS)
+  return addOptions(command, OPTIONS)
     .addHelpText(
       'after',
       `
@@ -142,7 +142,6 @@ A skipped transaction can hide a change, so use --strict in CI. It exits with 3 
         );
       }
     });
-  return command;
 }
 
 function withPlace(text: string, earlier: Flags['with'] = []): Flags['with'] {

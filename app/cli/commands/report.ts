@@ -25,7 +25,7 @@ export function reportCommand(): Command {
     .option('--appendix', 'add complete lists, findings, hashes, certificates and failed transactions')
     .option('--out <file>', 'file to write or replace, or - for standard output (default: ftl-report_….html)')
     .option('--json', 'JSON instead of HTML, by default on standard output');
-  addOptions(command, OPTIONS)
+  return addOptions(command, OPTIONS)
     .addHelpText(
       'after',
       `
@@ -55,5 +55,4 @@ Exit status: 0, even if the target was missed; 1 for an invalid period or an unk
       }
       process.stdout.write(file === '-' ? text : `Wrote ${terminalText(file)}\n`);
     });
-  return command;
 }

@@ -66,7 +66,7 @@ const HEAD_START_MS = 27_000;
 
 export function startCommand(): Command {
   const command = new Command('start').description('Collect, store and serve in one process, and open the web page');
-  addOptions(command, [...new Set([...COLLECT, ...SERVE])])
+  return addOptions(command, [...new Set([...COLLECT, ...SERVE])])
     .option(
       '--network',
       `run a local network of FTL nodes, send transactions to it, and trace it (the default without ${flagList(OWN_NETWORK, 'and')})`,
@@ -95,12 +95,11 @@ Examples:
         networks.named.length === 0 || demonstration.recording === true || demonstration.network === true;
       await run(isSingle ? await createPlan(loaded, demonstration) : { options: loaded.options, networks }, parts);
     });
-  return command;
 }
 
 export function collectCommand(): Command {
   const command = new Command('collect').description('Collect into the store, without the API and the web page');
-  addOptions(command, [...COLLECT, 'metrics'])
+  return addOptions(command, [...COLLECT, 'metrics'])
     .addHelpText(
       'after',
       "\nExample:\n  ftl collect --logs '/var/log/fabric/*.log' --blocks /var/fabric/blocks --store sqlite:/var/lib/ftl/ftl.db",
@@ -116,12 +115,11 @@ export function collectCommand(): Command {
       }
       await run({ options, networks }, { collect: true, serve: false });
     });
-  return command;
 }
 
 export function serveCommand(): Command {
   const command = new Command('serve').description('Serve the API and the web page from an existing store');
-  addOptions(command, SERVE)
+  return addOptions(command, SERVE)
     .addHelpText(
       'after',
       `
@@ -140,7 +138,6 @@ The store does not keep full blocks. Evidence exports read them from --blocks (w
       }
       await run({ options: loaded.options, networks: networksOf(loaded) }, { collect: false, serve: true });
     });
-  return command;
 }
 
 type Collector = RunningNetwork['collector'];

@@ -22,7 +22,7 @@ export function statusCommand(): Command {
     .argument('[files...]', 'logs and blocks to read instead of the store, as for import; nothing is written')
     .option('--json', 'print the verdict as JSON, like /api/v1/status')
     .option('--quiet', 'no progress bar');
-  addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, 'logLevel'])
+  return addOptions(command, [...STORE_OPTIONS, ...SOURCE_OPTIONS, 'logLevel'])
     .addHelpText(
       'after',
       `
@@ -81,7 +81,6 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
         throw new CommandFailure(FAILED, error);
       }
     });
-  return command;
 }
 
 async function statusOfSources(options: Options, paths: readonly string[], quiet: boolean): Promise<StatusJson | null> {

@@ -22,7 +22,7 @@ function copyCommand(): Command {
     .requiredOption('--to <url>', 'target store; created if it does not exist, existing records are kept')
     .option('--json', 'print the result as JSON, with the hash of the records')
     .option('--quiet', 'no progress bar');
-  addOptions(command, ACCESS)
+  return addOptions(command, ACCESS)
     .addHelpText(
       'after',
       `
@@ -36,7 +36,6 @@ their number and hash. Stop all collectors of the source first. They can then re
     .action(async () => {
       await copy(command, command.opts<CopyFlags>());
     });
-  return command;
 }
 
 interface CopyFlags {

@@ -17,7 +17,7 @@ export function traceCommand(): Command {
     .argument('<txid>', 'transaction ID, or at least its first 8 characters')
     .option('--channel <name>', 'channel; - for calls without a channel, such as JoinChain')
     .option('--json', 'print the trace as JSON');
-  addOptions(command, STORE_OPTIONS)
+  return addOptions(command, STORE_OPTIONS)
     .addHelpText(
       'after',
       `
@@ -58,5 +58,4 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
         }
       });
     });
-  return command;
 }

@@ -45,7 +45,7 @@ export function tracesCommand(): Command {
         'csv',
       ]),
     );
-  addOptions(command, OPTIONS)
+  return addOptions(command, OPTIONS)
     .addHelpText(
       'after',
       `
@@ -132,7 +132,6 @@ and with --send if the destination does not accept all traces.`,
         }
       });
     });
-  return command;
 }
 
 type Format = 'line' | 'json' | 'csv';

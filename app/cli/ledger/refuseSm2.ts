@@ -3,6 +3,7 @@ import { LedgerError } from '#node/ledger/ledgerError.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { certificateDetails } from '#fabric/protos/certificateDetails.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
+import { catching } from '#base/tryOr.ts';
 
 /**
  * Refuses a chain that has SM2 certificates but hashes with SHA-256, because validation would call its configuration invalid.
@@ -18,14 +19,12 @@ export function refuseSm2(block: BlockView | null): void {
 }
 
 function hasSm2Authority({ envelopes }: BlockView): boolean {
-  try {
-    return (envelopes.find(isConfiguration)?.config.organizations ?? [])
-      .flatMap(({ rootCertificates }) => rootCertificates)
-      .some(({ x509 }) => certificateDetails(x509.raw).key === 'SM2');
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+  return catching(
+    ProtoError,
+    () =>
+      (envelopes.find(isConfiguration)?.config.organizations ?? [])
+        .flatMap(({ rootCertificates }) => rootCertificates)
+        .some(({ x509 }) => certificateDetails(x509.raw).key === 'SM2'),
+    false,
+  );
 }

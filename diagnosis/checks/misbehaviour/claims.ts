@@ -14,21 +14,19 @@ export interface Claim {
 
 /** Sorted by time. */
 export function claimsOf({ evidence, names }: Timeline): Claim[] {
-  return evidence.network.facts.flatMap(({ id, record }): Claim[] => {
+  return evidence.network.facts.flatMap(({ id, record }): Claim | [] => {
     const { point, channel, sender, misbehaviour, error = '' } = record.ftl;
     if (point !== 'consensus.misbehaviour' || channel === undefined || misbehaviour === undefined) {
       return [];
     }
-    return [
-      {
-        at: Date.parse(record['@timestamp']),
-        channel,
-        reporter: names.ofWriter(record, sender),
-        suspect: names.ofSeat(channel, misbehaviour.suspect),
-        misbehaviour,
-        error,
-        record: id,
-      },
-    ];
+    return {
+      at: Date.parse(record['@timestamp']),
+      channel,
+      reporter: names.ofWriter(record, sender),
+      suspect: names.ofSeat(channel, misbehaviour.suspect),
+      misbehaviour,
+      error,
+      record: id,
+    };
   });
 }

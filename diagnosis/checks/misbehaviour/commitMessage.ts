@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { catching } from '#base/tryOr.ts';
 
 /** What a BFT consenter states with its commit signature. Hashes are lower-case hex. */
 export interface CommitMessage {
@@ -23,38 +24,35 @@ const HASH_BYTES = 32;
  * the same view.
  */
 export function parseCommitMessage(message: Buffer): CommitMessage | null {
-  try {
-    const reader = new Reader(message);
-    reader.field(BYTES_1);
-    const view = viewOf(new Reader(reader.field(BYTES_2)));
-    const metadataBytes = reader.offset;
-    reader.expect(VARINT_1);
-    const consenter = reader.varint();
-    reader.field(BYTES_2);
-    const header = message.subarray(reader.offset);
-    // The protobuf reader can read this DER sequence, because both formats encode lengths below 128 bytes in the same way.
-    const fields = new Reader(reader.field(DER_SEQUENCE));
-    const number = fields.field(DER_INTEGER);
-    const [previous, data] = [fields.field(DER_OCTETS), fields.field(DER_OCTETS)];
-    if (!reader.isAtEnd || !fields.isAtEnd || previous.length !== HASH_BYTES || data.length !== HASH_BYTES) {
-      return null;
-    }
-    return {
-      consenter,
-      view,
-      number: number.readUIntBE(0, number.length),
-      previousHash: previous.toString('hex'),
-      dataHash: data.toString('hex'),
-      blockHash: hash('sha256', header),
-      metadataBytes,
-      headerBytes: header.length,
-    };
-  } catch (error) {
-    if (error instanceof RangeError) {
-      return null;
-    }
-    throw error;
+  return catching(RangeError, () => readMessage(message), null);
+}
+
+function readMessage(message: Buffer): CommitMessage | null {
+  const reader = new Reader(message);
+  reader.field(BYTES_1);
+  const view = viewOf(new Reader(reader.field(BYTES_2)));
+  const metadataBytes = reader.offset;
+  reader.expect(VARINT_1);
+  const consenter = reader.varint();
+  reader.field(BYTES_2);
+  const header = message.subarray(reader.offset);
+  // The protobuf reader can read this DER sequence, because both formats encode lengths below 128 bytes in the same way.
+  const fields = new Reader(reader.field(DER_SEQUENCE));
+  const number = fields.field(DER_INTEGER);
+  const [previous, data] = [fields.field(DER_OCTETS), fields.field(DER_OCTETS)];
+  if (!reader.isAtEnd || !fields.isAtEnd || previous.length !== HASH_BYTES || data.length !== HASH_BYTES) {
+    return null;
   }
+  return {
+    consenter,
+    view,
+    number: number.readUIntBE(0, number.length),
+    previousHash: previous.toString('hex'),
+    dataHash: data.toString('hex'),
+    blockHash: hash('sha256', header),
+    metadataBytes,
+    headerBytes: header.length,
+  };
 }
 
 /** Reads the first field of SmartBFT's `ViewMetadata`, which is absent in view 0. An orderer would let a later occurrence override it. */

@@ -2,6 +2,7 @@ import { verify, X509Certificate } from 'node:crypto';
 import type { SignedCommit } from '#trace/record/misbehaviour.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import type { Network } from '#trace/topology/network.ts';
+import { tryOr } from '#base/tryOr.ts';
 import { type BlockWork, isFromBlock } from '../../signals/blockWork.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import type { EquivocationProof } from '../../incidents/incident.ts';
@@ -140,17 +141,14 @@ function signedWith(commit: SignedCommit, der: string): X509Certificate | null {
   if (known?.der === der) {
     return known.result;
   }
-  let result: X509Certificate | null;
-  try {
+  // A key or a signature that OpenSSL cannot read proves nothing.
+  const result = tryOr(() => {
     const certificate = new X509Certificate(Buffer.from(der, 'base64'));
     const key = certificate.publicKey;
     const digest = key.asymmetricKeyType === 'ed25519' ? null : 'sha256';
     const isValid = verify(digest, Buffer.from(commit.message, 'base64'), key, Buffer.from(commit.signature, 'base64'));
-    result = isValid ? certificate : null;
-  } catch {
-    // A key or a signature that OpenSSL cannot read proves nothing.
-    result = null;
-  }
+    return isValid ? certificate : null;
+  }, null);
   CHECKED.set(commit, { der, result });
   return result;
 }

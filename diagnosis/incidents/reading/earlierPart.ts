@@ -3,10 +3,8 @@ import { runningFigures } from '../../checks/runningFigures.ts';
 import { countEffects, withoutRepetitions } from '../deriveIncidents.ts';
 import type { Incident } from '../incident.ts';
 import { joinLanes } from '../lanes.ts';
-import type { StoredIncident } from '../stored/storedIncident.ts';
+import type { TiedIncident } from '../stored/storedIncident.ts';
 import { MAX_TRANSACTIONS } from './troubledTransactions.ts';
-
-export type TiedIncident = Pick<StoredIncident, 'incident' | 'affected' | 'related'>;
 
 /** Completes an incident that was derived from recent evidence with its earlier part. Returns null if the diagnosis has changed. */
 export type EarlierPart = (recent: TiedIncident, recentTxIds: ReadonlySet<string>) => TiedIncident | null;
@@ -71,10 +69,8 @@ export function earlierPart(
     return null;
   }
   const figures = new Map(partial.map(([name, figure], n) => [name, { partial: figure, full: full[n]![1] }]));
-  const [affectedBefore, relatedBefore] = [
-    whole.affected.filter(({ txId }) => !txIds.has(txId)),
-    whole.related.filter(({ txId }) => !txIds.has(txId)),
-  ];
+  const affectedBefore = whole.affected.filter(({ txId }) => !txIds.has(txId));
+  const relatedBefore = whole.related.filter(({ txId }) => !txIds.has(txId));
   const add: EarlierPart = ({ incident, ...ties }, recentTxIds) => {
     if (incident.kind !== part.incident.kind || figuresOf(incident, border).some(([name]) => !figures.has(name))) {
       return null;

@@ -2,8 +2,9 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { between, countFactsUntil, indexAfter, isoOf, MINUTE } from '../../signals/time.ts';
 import type { IncidentReport } from '../incident.ts';
-import { type EarlierPart, earlierPart, type TiedIncident } from './earlierPart.ts';
+import { type EarlierPart, earlierPart } from './earlierPart.ts';
 import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvidence.ts';
+import { type TiedIncident, tiedIncidents } from '../stored/storedIncident.ts';
 
 /** The lead-in before the border and the time after it each have this many facts or more, and span the slowest repetition. */
 const MIN_FACTS = 250;
@@ -133,11 +134,5 @@ const basisOf = ({ network, nodes }: GrowingEvidence, { followedSince }: Inciden
 const txIdsAfter = ({ transactions }: GrowingEvidence, at: number): Set<string> =>
   new Set(between(transactions, at, Infinity).map(({ summary }) => summary.txId));
 
-const lasting = ({ incidents, affected, related }: IncidentReport, time: string): TiedIncident[] =>
-  incidents
-    .filter(({ to }) => to === null || to >= time)
-    .map((incident) => ({
-      incident,
-      affected: affected.get(incident.id) ?? [],
-      related: related?.get(incident.id) ?? [],
-    }));
+const lasting = (report: IncidentReport, time: string): TiedIncident[] =>
+  tiedIncidents(report).filter(({ incident: { to } }) => to === null || to >= time);

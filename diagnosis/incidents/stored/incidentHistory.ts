@@ -12,7 +12,7 @@ import { IncidentTable } from './incidentTable.ts';
 import { recoverUnstoredIncidents } from './migrations/unstoredIncidents.ts';
 import { type BasisChange, basisReader, changeOf } from './periodBasis.ts';
 import { reconcile } from './reconcile.ts';
-import { endedAtOf, type StoredIncident } from './storedIncident.ts';
+import { endedAtOf, type StoredIncident, tiedIncidents } from './storedIncident.ts';
 
 type Store = IncidentStore & Pick<WholeIncidentSource, 'journal'>;
 
@@ -43,11 +43,9 @@ export class IncidentHistory {
     report: IncidentReport,
     { evidence, lag, keptSince, readSince, cut }: Derivation,
   ): Promise<IncidentReport> {
-    const [isOld, isLeftOut, isDeleted] = [
-      hasEndedBefore(cut?.since),
-      hasEndedBefore(cut?.border),
-      hasEndedBefore(keptSince),
-    ];
+    const isOld = hasEndedBefore(cut?.since);
+    const isLeftOut = hasEndedBefore(cut?.border);
+    const isDeleted = hasEndedBefore(keptSince);
     const all = new Map([...this.table.all.values()].filter((one) => !isOld(one)).map((one) => [one.incident.id, one]));
     const current = [...all.values()].filter(({ retired }) => retired === undefined);
     const basisOf = basisReader(evidence, readSince);
@@ -94,14 +92,8 @@ function provisional(next: Map<string, StoredIncident>, stored: ReadonlyMap<stri
   return next;
 }
 
-const derivedIn = ({ incidents, affected, related }: IncidentReport, createdAt: number): StoredIncident[] =>
-  incidents.map((incident) => ({
-    incident,
-    affected: affected.get(incident.id) ?? [],
-    related: related?.get(incident.id) ?? [],
-    derivedId: incident.id,
-    createdAt,
-  }));
+const derivedIn = (report: IncidentReport, createdAt: number): StoredIncident[] =>
+  tiedIncidents(report).map((one) => Object.assign(one, { derivedId: one.incident.id, createdAt }));
 
 function reportOf(
   all: readonly StoredIncident[],

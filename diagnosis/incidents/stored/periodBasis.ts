@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { chunksIn } from '#trace/checkpoints/metricHistory.ts';
+import { memoised } from '#base/memoised.ts';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
 import { between, byTime, countFactsUntil, indexAfter, MINUTE, SECOND } from '../../signals/time.ts';
 import { isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
@@ -62,7 +63,7 @@ export function basisReader(evidence: IncidentEvidence, readSince: number): (inc
         renamed: incident.nodes.filter((id) => !nodes.has(id)).length,
       },
       hasTransactions: transactions.length > 0,
-      transactions: transactions.reduce((sum, one) => sum + checksumOf(one), 0),
+      transactions: transactions.reduce((sum, one) => sum + checksumOf(one.summary), 0),
       since: Math.min(Math.max(from, readSince), to),
     };
   };
@@ -82,15 +83,8 @@ function indexOf({ nodes, blocks }: IncidentEvidence) {
   };
 }
 
-const CHECKSUMS = new WeakMap<object, number>();
-
-function checksumOf({ summary }: TroubledTransaction): number {
-  let checksum = CHECKSUMS.get(summary);
-  if (checksum === undefined) {
-    const { txId, state, code, startedAt, endedAt, findings } = summary;
-    // Only troubled transactions count. Whether the others count as slow depends on how much of the surrounding traffic is read.
-    checksum = isTroubled(summary) ? crc32([txId, state, code, startedAt, endedAt, findings.length].join()) : 0;
-    CHECKSUMS.set(summary, checksum);
-  }
-  return checksum;
-}
+const checksumOf = memoised((summary: TroubledTransaction['summary']): number => {
+  const { txId, state, code, startedAt, endedAt, findings } = summary;
+  // Only troubled transactions count. Whether the others count as slow depends on how much of the surrounding traffic is read.
+  return isTroubled(summary) ? crc32([txId, state, code, startedAt, endedAt, findings.length].join()) : 0;
+});

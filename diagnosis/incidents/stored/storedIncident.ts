@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { adoptTemplate, type Template, templateOf } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Period } from '../../signals/time.ts';
-import type { AffectedTransaction, Incident, RelatedTransaction } from '../incident.ts';
+import type { AffectedTransaction, Incident, IncidentReport, RelatedTransaction } from '../incident.ts';
 import { INCIDENT_KIND_NAMES } from '../kinds.ts';
 import type { IncidentRow } from './incidentStore.ts';
 import type { PeriodBasis } from './periodBasis.ts';
@@ -21,6 +21,15 @@ export interface StoredIncident {
   /** The incident was merged into `successor`, or withdrawn if that is null. */
   readonly retired?: { readonly successor: string | null; readonly endedAt: string | null };
 }
+
+export type TiedIncident = Pick<StoredIncident, 'incident' | 'affected' | 'related'>;
+
+export const tiedIncidents = ({ incidents, affected, related }: IncidentReport): TiedIncident[] =>
+  incidents.map((incident) => ({
+    incident,
+    affected: affected.get(incident.id) ?? [],
+    related: related?.get(incident.id) ?? [],
+  }));
 
 export const periodOf = ({ from, to }: Incident): Period => ({
   from: Date.parse(from),

@@ -36,7 +36,7 @@ export const listAccounts = jsonOperation({
     description: 'The accounts, sorted by name',
     example: { items: [EXAMPLE] },
   },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+  problems: ['unauthenticated', 'forbidden'],
   async handle({ principal }, context: AccessContext) {
     requireAdministrator(principal);
     return { body: { items: accessOf(context).accounts.list().map(accountAnswer) } };
@@ -66,7 +66,7 @@ export const addAccount = jsonOperation({
     example: { name: 'ann.meyer', password: 'kiwi garden lamp', role, organizations },
   },
   answer,
-  problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_exists', 'body_too_large', 'body_not_json'],
+  problems: ['unauthenticated', 'forbidden', 'account_exists'],
   async handle({ request, principal, body }, context: AccessContext) {
     requireAdministrator(principal);
     const access = accessOf(context);
@@ -97,15 +97,7 @@ export const changeAccount = jsonOperation({
     example: { role, organizations, channels, networks, contents: false, isDisabled: false },
   },
   answer,
-  problems: [
-    'invalid_request',
-    'unauthenticated',
-    'forbidden',
-    'account_not_found',
-    'last_administrator',
-    'body_too_large',
-    'body_not_json',
-  ],
+  problems: ['unauthenticated', 'forbidden', 'account_not_found', 'last_administrator'],
   async handle({ request, principal, params, body }, context: AccessContext) {
     requireAdministrator(principal);
     const access = accessOf(context);
@@ -124,7 +116,7 @@ export const removeAccount = jsonOperation({
   params: ByName,
   exampleParams,
   answer,
-  problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_not_found', 'last_administrator'],
+  problems: ['unauthenticated', 'forbidden', 'account_not_found', 'last_administrator'],
   async handle({ request, principal, params: { name } }, context: AccessContext) {
     requireAdministrator(principal);
     const access = accessOf(context);
@@ -150,7 +142,7 @@ export const setPassword = jsonOperation({
     example: { password: 'seven quiet otters' },
   },
   answer,
-  problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_not_found', 'body_too_large', 'body_not_json'],
+  problems: ['unauthenticated', 'forbidden', 'account_not_found'],
   async handle({ request, principal, params: { name }, body: { password } }, context: AccessContext) {
     requireAdministrator(principal);
     const access = accessOf(context);

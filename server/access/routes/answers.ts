@@ -1,9 +1,9 @@
 import type { z } from 'zod';
+import type { Frozen } from '#base/frozen.ts';
 import type { Account as StoredAccount } from '../accounts.ts';
 import type { Session as StoredSession } from '../sessions.ts';
 import type { Token as StoredToken } from '../tokens.ts';
 import type { Account, Token } from '../schemas.ts';
-import type { Frozen } from '../../http/operation.ts';
 import type { OpenSession } from '../schemas.ts';
 
 /** Accounts and tokens as the API and the commands show them. */

@@ -7,12 +7,12 @@ import { type AuditEntry, type AuditQuery, entryOf, trailPages } from '../auditT
 import { issueMessage } from '../../http/issueTexts.ts';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
 import { jsonOperation, rawOperation } from '../../http/operation.ts';
+import { Iso } from '../../http/schemas.ts';
 
 const TEXTS = defineTexts('auditTrail', {
   invalidCursor: ['must be the `next` value of a response', '必须是某个响应中的 `next`'],
 });
 
-const Iso = z.iso.datetime({ offset: true });
 const Entry = z.object({
   seq: z.int().describe('Sequence number of the entry. Numbers start at 1 and have no gaps'),
   at: z.iso.datetime(),
@@ -69,7 +69,7 @@ export const listAuditTrail = jsonOperation({
     description: 'A page of the audit trail. `next` is the cursor of the next page, null on the last page',
     example: { items: [EXAMPLE], next: null },
   },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+  problems: ['unauthenticated', 'forbidden'],
   exampleQuery: 'action=sign_in_failed,refused',
   async handle({ principal, query: { limit, cursor, ...conditions } }, context: AccessContext) {
     requireAdministrator(principal);
@@ -128,7 +128,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       description: 'All matching entries',
       example: heading.trimStart() + line(JSON.stringify(EXAMPLE)),
     },
-    problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+    problems: ['unauthenticated', 'forbidden'],
     async handle({ principal, query }, context: AccessContext, response) {
       requireAdministrator(principal);
       const { trail } = accessOf(context);

@@ -30,7 +30,7 @@ export const checkAuditTrail = jsonOperation({
       brokenAt: null,
     },
   },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+  problems: ['unauthenticated', 'forbidden'],
   async handle({ principal }, context: AccessContext) {
     requireAdministrator(principal);
     const nothing = { entries: 0, first: null, last: null, chain: '', brokenAt: null };

@@ -29,7 +29,7 @@ export const listSessions = jsonOperation({
   scope: 'server',
   summary: 'Your open sessions; for administrators, all open sessions',
   answer,
-  problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+  problems: ['unauthenticated', 'forbidden'],
   async handle({ principal: { name, role } }, context: AccessContext) {
     const sessions = accessOf(context).sessions.list(hasRole(role, 'administrator') ? null : name);
     return { body: { items: sessions.map(openSessionAnswer) } };
@@ -47,7 +47,7 @@ export const endSessions = jsonOperation({
   params: z.strictObject({ name: z.string().min(1).max(200) }),
   exampleParams: { name: 'ann.meyer' },
   answer: { ...answer, example: { items: [] } },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_not_found'],
+  problems: ['unauthenticated', 'forbidden', 'account_not_found'],
   async handle({ request, principal, params: { name } }, context: AccessContext) {
     requireAdministrator(principal);
     const access = accessOf(context);

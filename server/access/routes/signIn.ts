@@ -2,11 +2,12 @@ import type { Request } from 'express';
 import { optionNames } from '#trace/texts/optionNames.ts';
 import { z } from 'zod';
 import { isLoopback } from '#base/address.ts';
+import type { Frozen } from '#base/frozen.ts';
 import { mayReadRawLogs, type Principal, VISITOR } from '../../http/principal.ts';
 import { isoTimeOrNull } from './answers.ts';
 import { type AccessContext, accessOf, ownAccount } from './context.ts';
 import { AccountName, Password, Session, SignedOut } from '../schemas.ts';
-import { type Frozen, jsonOperation } from '../../http/operation.ts';
+import { jsonOperation } from '../../http/operation.ts';
 
 const EXAMPLE: z.infer<typeof Session> = {
   name: 'ann.meyer',
@@ -43,7 +44,6 @@ export const getSession = jsonOperation({
   isPublic: true,
   summary: 'Who is signed in, what this client may do and see, and how to sign in',
   answer,
-  problems: ['invalid_request'],
   async handle({ request, principal }, context: AccessContext) {
     return { body: sessionOf(request, principal, context) };
   },
@@ -65,7 +65,7 @@ export const signIn = jsonOperation({
     example: { name: 'ann.meyer', password: 'kiwi garden lamp' },
   },
   answer,
-  problems: ['invalid_request', 'wrong_password', 'forbidden', 'too_many_attempts', 'body_too_large', 'body_not_json'],
+  problems: ['wrong_password', 'forbidden', 'too_many_attempts'],
   async handle({ request, body }, context: AccessContext) {
     const { principal } = await accessOf(context).signInByPassword(responseOf(request), body.name, body.password);
     return { body: sessionOf(request, principal, context) };
@@ -86,7 +86,7 @@ export const signOut = jsonOperation({
     description: 'The session without its user',
     example: { ...EXAMPLE, name: null, role: null, organizations: null, via: null, expiresAt: null, continueAt: null },
   },
-  problems: ['invalid_request', 'forbidden'],
+  problems: ['forbidden'],
   async handle({ request, principal }, context: AccessContext) {
     const access = accessOf(context);
     const signedIn = access.signedInOf(request);
@@ -111,15 +111,7 @@ export const changeOwnPassword = jsonOperation({
     example: { current: 'kiwi garden lamp', password: 'seven quiet otters' },
   },
   answer,
-  problems: [
-    'invalid_request',
-    'unauthenticated',
-    'wrong_password',
-    'forbidden',
-    'too_many_attempts',
-    'body_too_large',
-    'body_not_json',
-  ],
+  problems: ['unauthenticated', 'wrong_password', 'forbidden', 'too_many_attempts'],
   async handle({ request, principal, body }, context: AccessContext) {
     const access = accessOf(context);
     const { account } = ownAccount(access, request);
@@ -144,7 +136,7 @@ export const createFirstAccount = jsonOperation({
     example: { code: 'q0xJ9…', name: 'ann.meyer', password: 'kiwi garden lamp' },
   },
   answer,
-  problems: ['invalid_request', 'forbidden', 'account_exists', 'too_many_attempts', 'body_too_large', 'body_not_json'],
+  problems: ['forbidden', 'account_exists', 'too_many_attempts'],
   async handle({ request, body }, context: AccessContext) {
     const { principal } = await accessOf(context).createFirstAccount(responseOf(request), body);
     return { body: sessionOf(request, principal, context) };

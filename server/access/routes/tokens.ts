@@ -31,7 +31,7 @@ export const listTokens = jsonOperation({
     description: 'The tokens, the oldest first',
     example: { items: [EXAMPLE] },
   },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden'],
+  problems: ['unauthenticated', 'forbidden'],
   async handle({ request, principal }, context: AccessContext) {
     const access = accessOf(context);
     const owner = hasRole(principal.role, 'administrator') ? null : ownAccount(access, request).account;
@@ -68,7 +68,7 @@ export const addToken = jsonOperation({
     description: 'The new token',
     example: { ...EXAMPLE, token: 'ftl_8kQ…' },
   },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden', 'account_not_found', 'body_too_large', 'body_not_json'],
+  problems: ['unauthenticated', 'forbidden', 'account_not_found'],
   async handle({ request, principal, body: { account, ...wanted } }, context: AccessContext) {
     const access = accessOf(context);
     if (account !== undefined) {
@@ -99,7 +99,7 @@ export const revokeToken = jsonOperation({
   params: z.strictObject({ id: z.coerce.number().int().min(1) }),
   exampleParams: { id: '3' },
   answer: { name: 'TokenList', schema: TokenList, description: 'The remaining tokens', example: { items: [] } },
-  problems: ['invalid_request', 'unauthenticated', 'forbidden', 'token_not_found'],
+  problems: ['unauthenticated', 'forbidden', 'token_not_found'],
   async handle({ request, principal, params: { id } }, context: AccessContext) {
     const access = accessOf(context);
     const owner = hasRole(principal.role, 'administrator') ? null : ownAccount(access, request).account;

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Frozen } from '../../http/operation.ts';
+import type { Frozen } from '#base/frozen.ts';
 import type * as Json from '../schemas.ts';
 
 /** An alert as the API returns it, before its labels are resolved to nodes. */

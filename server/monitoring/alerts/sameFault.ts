@@ -1,6 +1,6 @@
-import type { NetworkFindingCode } from '#diagnosis/configuration/codes.ts';
 import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
+import type { NetworkFindingCode } from '#diagnosis/configuration/kinds.ts';
 
 type AlertName = `Ftl${string}`;
 /** All misconfigurations are incidents of one kind, so the table names them by the text ID of their title. */

@@ -83,7 +83,7 @@ describe('the metrics that panels and rules query', () => {
   const expressions = [
     ...RULES.map(({ alert, record, expr }): [string, string] => [alert ?? record ?? '', expr]),
     ...Object.values(DASHBOARDS).flatMap(({ title, rows }) =>
-      rows.flatMap(({ panels }) =>
+      Object.values(rows).flatMap((panels) =>
         panels.flatMap((panel) =>
           panel.kind === 'table'
             ? []

@@ -5,6 +5,9 @@ import type { FabricState } from '../state.ts';
 import { reportProblem, reportRecovery } from '../nodeProblems.ts';
 import { eventRule, joinOutcomes } from './eventRule.ts';
 
+const unreachable = (starts: string, about: RegExp) =>
+  eventRule({ starts, event: 'peer_unreachable', about, other: 'peer' });
+
 /** Rules for expiring certificates, failed TLS handshakes and unreachable nodes. */
 export const connectionRules: Readonly<Record<string, LoggerRules>> = {
   certmonitor: {
@@ -25,39 +28,18 @@ export const connectionRules: Readonly<Record<string, LoggerRules>> = {
   'gossip.discovery': {
     kind: 'peer',
     rules: [
-      eventRule({
-        starts: 'Could not connect to ',
-        event: 'peer_unreachable',
-        about: /Endpoint: (?<address>[^,\s]+)/,
-        other: 'peer',
-      }),
+      unreachable('Could not connect to ', /Endpoint: (?<address>[^,\s]+)/),
       // This line says that a peer's alive messages have stopped. It is the only sign of a frozen peer, whose connections stay open.
-      eventRule({
-        starts: 'Closing connection to ',
-        event: 'peer_unreachable',
-        about: /Endpoint: (?<address>[^,\s]+)/,
-        other: 'peer',
-      }),
+      unreachable('Closing connection to ', /Endpoint: (?<address>[^,\s]+)/),
     ],
   },
   'gossip.comm': {
     kind: 'peer',
     rules: [
-      eventRule({
-        starts: 'Failed obtaining connection for ',
-        event: 'peer_unreachable',
-        about: /^Failed obtaining connection for (?<address>[^\s,]+)/,
-        other: 'peer',
-      }),
+      unreachable('Failed obtaining connection for ', /^Failed obtaining connection for (?<address>[^\s,]+)/),
       // The event names no other node, because the claimed identity is not verified and the address may be a client port.
       eventRule({ starts: 'Identity store rejected ', event: 'request_refused' }),
-      eventRule({
-        starts: '',
-        wanted: isUnresponsive,
-        event: 'peer_unreachable',
-        about: /^(?<address>[^\s,]+)/,
-        other: 'peer',
-      }),
+      { ...unreachable('', /^(?<address>[^\s,]+)/), wanted: isUnresponsive },
     ],
   },
   'gossip.channel': {

@@ -2,8 +2,8 @@ import type { Entry } from '../entry.ts';
 import { blockNumberOf, makeRecord, remote } from '../record.ts';
 import type { LoggerRules, Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
-import { reachedOrderer, joinOutcomes } from './eventRule.ts';
 import { bftProviderRules, blockReceiverRules } from './deliverBft.ts';
+import { blockArrived, subscription } from './deliverRecords.ts';
 
 /** Rules for the delivery of blocks from orderers to peers, for the logs of both. */
 export const deliverRules: Readonly<Record<string, LoggerRules>> = {
@@ -31,27 +31,11 @@ function subscribed(entry: Entry, state: FabricState): Outcome {
   if (channel === undefined || channel === '' || address === undefined || address === '') {
     return 'unreadable';
   }
-  state.orderers.set(channel, address);
-  const height = state.heights.get(channel);
-  const next = blockNumberOf(entry.field('nextBlock')) ?? (height === undefined ? undefined : height + 1);
-  return joinOutcomes(
-    reachedOrderer(entry, state, channel),
-    makeRecord(entry, state, 'deliver.subscribe', {
-      channel,
-      sender: { kind: 'orderer', address },
-      receiver: state.self(),
-      ...(next === undefined ? {} : { block: { number: next } }),
-    }),
-  );
+  return subscription(entry, state, channel, address, blockNumberOf(entry.field('nextBlock')));
 }
 
 function handled(entry: Entry, state: FabricState): Outcome {
-  const number = blockNumberOf(/^Handled block (\d+)/.exec(entry.message)?.[1]);
-  const channel = entry.field('channel');
-  if (number === undefined || channel === undefined || channel === '') {
-    return 'unreadable';
-  }
-  return arrived(entry, state, channel, number, entry.field('orderer-address'));
+  return blockArrived(entry, state, /^Handled block (\d+)/, () => entry.field('orderer-address'));
 }
 
 function added(entry: Entry, state: FabricState): Outcome {
@@ -59,27 +43,7 @@ function added(entry: Entry, state: FabricState): Outcome {
   if (!entry.caller.startsWith('blocksprovider/blocksprovider.go') && entry.caller !== 'processMsg') {
     return undefined;
   }
-  const number = blockNumberOf(/blockNum = \[(\d+)\]/.exec(entry.message)?.[1]);
-  const channel = entry.field('channel');
-  if (number === undefined || channel === undefined || channel === '') {
-    return 'unreadable';
-  }
-  return arrived(entry, state, channel, number, state.orderers.get(channel));
-}
-
-function arrived(
-  entry: Entry,
-  state: FabricState,
-  channel: string,
-  number: number,
-  address: string | undefined,
-): Outcome {
-  return makeRecord(entry, state, 'deliver.block', {
-    channel,
-    block: { number },
-    ...(address === undefined || address === '' ? {} : { sender: { kind: 'orderer', address } }),
-    receiver: state.self(),
-  });
+  return blockArrived(entry, state, /blockNum = \[(\d+)\]/);
 }
 
 /** Whether the log is an orderer's. Peers use the same logger for the event streams of clients, which are not relevant here. */

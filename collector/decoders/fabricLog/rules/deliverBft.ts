@@ -1,11 +1,10 @@
-import type { TraceRecord } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
-import { blockNumberOf, makeRecord } from '../record.ts';
 import type { LoggerRules, Outcome, Rule } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportProblem } from '../nodeProblems.ts';
 import type { Pulling } from '../stateSnapshot.ts';
-import { reachedOrderer, joinOutcomes, eventMessage } from './eventRule.ts';
+import { eventMessage } from './eventRule.ts';
+import { blockArrived, subscription } from './deliverRecords.ts';
 
 /**
  * Rules for peers that pull blocks of a channel with BFT consensus (3.0 and later). The line with the orderer does not contain the
@@ -20,7 +19,11 @@ export const bftProviderRules: readonly Rule[] = [
   { starts: 'Refreshed endpoints: [', apply: shuffled },
   { starts: 'Failed to fetch blocks, count=', apply: retrying },
   { starts: 'Stopping to DeliverBlocks on channel ', apply: stopped },
-  { starts: 'onBlockProcessingSuccess: ', wanted: isNumbered, apply: processed },
+  {
+    starts: 'onBlockProcessingSuccess: ',
+    wanted: isNumbered,
+    apply: (entry, state) => blockArrived(entry, state, PROCESSED),
+  },
 ];
 
 const MAX_CHANNELS = 64;
@@ -96,37 +99,11 @@ function connected(entry: Entry, state: FabricState): Outcome {
   const { channel, sources, next } = whose;
   const at = sources.indexOf(address);
   wait(state, { channel, sources, next: at === -1 ? next : at, waits: false });
-  return joinOutcomes(reachedOrderer(entry, state, channel), subscription(entry, state, channel, address));
-}
-
-function subscription(entry: Entry, state: FabricState, channel: string, address: string): TraceRecord {
-  state.orderers.set(channel, address);
-  const height = state.heights.get(channel);
-  return makeRecord(entry, state, 'deliver.subscribe', {
-    channel,
-    sender: { kind: 'orderer', address },
-    receiver: state.self(),
-    ...(height === undefined ? {} : { block: { number: height + 1 } }),
-  });
+  return subscription(entry, state, channel, address);
 }
 
 const PROCESSED = /^onBlockProcessingSuccess: (\d+),/;
 
 function isNumbered(line: string, at: number): boolean {
   return PROCESSED.test(line.slice(at, at + 60));
-}
-
-function processed(entry: Entry, state: FabricState): Outcome {
-  const number = blockNumberOf(PROCESSED.exec(entry.message)?.[1]);
-  const channel = entry.field('channel');
-  if (number === undefined || channel === undefined || channel === '') {
-    return 'unreadable';
-  }
-  const address = state.orderers.get(channel);
-  return makeRecord(entry, state, 'deliver.block', {
-    channel,
-    block: { number },
-    ...(address === undefined ? {} : { sender: { kind: 'orderer', address } }),
-    receiver: state.self(),
-  });
 }

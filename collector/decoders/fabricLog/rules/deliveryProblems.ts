@@ -12,6 +12,9 @@ const ORDERER =
 const unreachable = (starts: string): Rule =>
   eventRule({ starts, event: 'orderer_unreachable', about: ORDERER, other: 'orderer' });
 
+const refused = (starts: string): Rule =>
+  eventRule({ starts, event: 'delivery_refused', about: ORDERER, other: 'orderer' });
+
 const pulling: LoggerRules = {
   rules: [
     unreachable('Could not connect to ordering service'),
@@ -25,7 +28,7 @@ const pulling: LoggerRules = {
     { starts: 'Encountered an error reading from deliver stream: ', wanted: isOfOthers, apply: failed },
     { starts: 'Failure in processing incoming messages: ', apply: failed },
     { starts: 'Failure while processing incoming blocks: ', apply: failed },
-    eventRule({ starts: 'Censorship suspicion: ', event: 'delivery_refused', about: ORDERER, other: 'orderer' }),
+    refused('Censorship suspicion: '),
   ],
 };
 
@@ -34,14 +37,7 @@ export const deliveryProblemRules: Readonly<Record<string, LoggerRules>> = {
   // For orderers that fetch missing blocks from other orderers.
   'orderer.blocksprovider': { ...pulling, kind: 'orderer' },
   BFTCensorshipMonitor: {
-    rules: [
-      eventRule({
-        starts: 'Block censorship detected, ',
-        event: 'delivery_refused',
-        about: ORDERER,
-        other: 'orderer',
-      }),
-    ],
+    rules: [refused('Block censorship detected, ')],
   },
   'common.deliver': {
     rules: [

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { unknownIdentity } from '#trace/topology/nodeDirectory.ts';
-import { SUBJECTS } from '../../../causes/catalogue.ts';
+import { CAUSE_ENTRIES } from '../../../causes/catalogue.ts';
 import type { IncidentEvidence } from '../../../signals/evidence.ts';
 import { byTime, firstAfter, isoOf, lastUntil, SECOND } from '../../../signals/time.ts';
 import type { Incident } from '../../incident.ts';
@@ -117,7 +117,7 @@ function subjectsOf(evidence: IncidentEvidence, derived: readonly StoredIncident
   }
   add('cut', 'node_cut_off', 'ordering');
   add('misconfiguration peers', 'misconfiguration', 'peers');
-  for (const [id, { incident: kind }] of SUBJECTS.flatMap(({ entries }) => Object.entries(entries))) {
+  for (const [id, { incident: kind }] of CAUSE_ENTRIES) {
     if (kind) {
       add(kind === 'misconfiguration' ? `${kind} ${id}` : kind, kind, 'peers');
     }

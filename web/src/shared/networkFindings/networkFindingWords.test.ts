@@ -1,6 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { NETWORK_FINDINGS } from '../../../../diagnosis/configuration/kinds.ts';
-import { NETWORK_FINDING_CODES } from '../../../../diagnosis/configuration/codes.ts';
+import { NETWORK_FINDING_CODES, NETWORK_FINDINGS } from '../../../../diagnosis/configuration/kinds.ts';
 import type { NetworkFinding } from '../api/types.ts';
 import { setLanguage } from '../i18n/i18n.ts';
 import { networkFindingWords } from './networkFindingWords.ts';
