@@ -127,7 +127,7 @@ export function acrossChannels(timeline: Timeline, faults: readonly Hypothesis[]
     const title = all.kind === 'quorum_lost' ? (all.to === null ? TEXTS.ofAll : TEXTS.endedOfAll)() : all.title;
     return uniqueIds(group.map(({ channel }) => channel)).length < Math.max(2, timeline.channels.length)
       ? group
-      : { ...all, title };
+      : Object.assign(all, { title });
   });
 }
 

@@ -74,10 +74,11 @@ function down(known: Case): Diagnosis | null {
   const start = outage.starts.at(-1);
   const since = own.filter(({ at }) => at > (start ?? Infinity));
   const isStillDown = isOpen && (start === undefined || since.at(-1)?.kind === 'stopped');
+  const wasBrief = outage.isBrief || (stop !== undefined && (start ?? Infinity) - outage.from < IN_FLIGHT_MS);
   return {
     kind: 'node_down',
     basis: 'process',
-    title: (isStillDown ? TITLES.down : outage.isBrief ? TITLES.restarted : TITLES.wasDown)({ node: subject }),
+    title: (isStillDown ? TITLES.down : wasBrief ? TITLES.restarted : TITLES.wasDown)({ node: subject }),
     cause: paragraph(cause, isStillDown ? null : afterwards(known, outage.from), mayBeBack(known)),
     remedy: (isStillDown
       ? REMEDIES.start

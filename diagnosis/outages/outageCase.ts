@@ -51,10 +51,11 @@ export function caseOf(timeline: Timeline, outage: Outage, wasLeader: boolean) {
   };
 }
 
+const isExit = (one: Symptom) => one.type === 'own' && EXITS.has(one.report.kind);
+
 /** The start of a process that ran but did not work. It describes the outage if it still runs, or ran for most of the time. */
 function faultyStart(timeline: Timeline, { node, from, to, starts, symptoms, lags }: Outage): number | undefined {
   const { life, contacts } = timeline.node(node);
-  const isExit = (one: Symptom) => one.type === 'own' && EXITS.has(one.report.kind);
   return starts.find((start, index) => {
     const next = starts[index + 1] ?? Infinity;
     const end = Math.min(between(symptoms, start, next).find(isExit)?.at ?? next - BRIEF_MS, to ?? Infinity);

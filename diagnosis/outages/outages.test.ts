@@ -410,22 +410,24 @@ test.for([
   expect(await found(scenario)).toHaveLength(count);
 });
 
-describe('a peer that lacks blocks after its restart', () => {
-  const restarted = (loggedAt: number) =>
-    working()
-      .blocks(20, 100, { without: [P01] })
-      .report(19.5, P01, 'stopped', STOP)
-      .start(20, P01)
-      .report(loggedAt, P01, 'unrecognised', 'WARN something');
+const restartedInVain = (loggedAt: number) =>
+  working()
+    .blocks(20, 100, { without: [P01] })
+    .report(19.5, P01, 'stopped', STOP)
+    .start(20, P01)
+    .report(loggedAt, P01, 'unrecognised', 'WARN something');
 
+describe('a peer that lacks blocks after its restart', () => {
   test.for([undefined, 100])('is not down if it keeps logging (followed until %s)', async (liveAt) => {
-    expect(await found(restarted(45), liveAt)).toMatchObject([
+    expect(await found(restartedInVain(45), liveAt)).toMatchObject([
       { kind: 'peer_behind', severity: 'error', cause: expect.stringContaining('was running after its restart') },
     ]);
   });
 
   test('is down if it was stopped again, or logged only while it started', async () => {
-    expect(await found(restarted(45).report(50, P01, 'stopped', STOP), 100)).toMatchObject([{ kind: 'node_down' }]);
-    expect(await found(restarted(35), 100)).toMatchObject([{ kind: 'node_down' }]);
+    expect(await found(restartedInVain(45).report(50, P01, 'stopped', STOP), 100)).toMatchObject([
+      { kind: 'node_down' },
+    ]);
+    expect(await found(restartedInVain(35), 100)).toMatchObject([{ kind: 'node_down' }]);
   });
 });

@@ -37,7 +37,7 @@ export const whoReachesWhom: Question = ({ timeline }) => {
       const isDecisive = isCut || links.some(({ ends }) => failedCalls.has(ends.join()));
       // A link that had long been failing does not explain why the harm began now.
       const weight = at < scene.from - MINUTE ? 0.5 : 1;
-      return {
+      const answer: Answer = {
         type: 'link',
         at,
         node: report.node,
@@ -45,9 +45,9 @@ export const whoReachesWhom: Question = ({ timeline }) => {
         records: [report.record],
         about: { channel: report.channel },
         links: [...new Map(links.map(({ ends: [from, to] }) => [`${from} ${to}`, { from, to }])).values()],
-        ...(isCut && { suspicion: explainLinks(timeline, links, []) }),
         score: weight * (!isAtPlace ? 0.3 : isDecisive ? 0.9 : 0.6),
       };
+      return isCut ? Object.assign(answer, { suspicion: explainLinks(timeline, links, []) }) : answer;
     });
   };
 };

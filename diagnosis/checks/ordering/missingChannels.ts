@@ -83,16 +83,17 @@ function endAfter(timeline: Timeline, { at, orderer, channel }: Refusal, isFollo
   return ends.filter((end) => end > at).toSorted((a, b) => a - b)[0] ?? ends[0] ?? null;
 }
 
+const areAlike = (a: readonly Refusal[], b: readonly Refusal[]) =>
+  a[0]!.channel === b[0]!.channel &&
+  Math.abs(a[0]!.at - b[0]!.at) <= NOTICE_MS &&
+  a.some(isFollowing) === b.some(isFollowing);
+
 /** Finds orderers that run but do not order their channel, unless they were removed from its consenters. */
 export const notConsenter: Check = (signals) => {
   const { timeline } = signals;
   const isOver = (a: Refusal, b: Refusal) =>
     b.at - a.at > 2 * REPORT_HOLDS_MS && (endAfter(timeline, a, isFollowing(a)) ?? Infinity) < b.at;
   const runs = runsBy(refusalsOf(signals).toSorted(byTime), ['orderer', 'channel'], isOver);
-  const areAlike = (a: readonly Refusal[], b: readonly Refusal[]) =>
-    a[0]!.channel === b[0]!.channel &&
-    Math.abs(a[0]!.at - b[0]!.at) <= NOTICE_MS &&
-    a.some(isFollowing) === b.some(isFollowing);
   const faults = groupsOf(runs, areAlike).map((group) => hypothesisOf(timeline, group.flat().toSorted(byTime)));
   return acrossChannels(timeline, faults);
 };
