@@ -71,7 +71,7 @@ describe('a configuration update', () => {
   test('is just before the harm if no call was made in between', async () => {
     const records = failing('odd', { rate: (second) => (second === 28 ? 1 / 32 : 1) });
     const { cause, changes } = await only(records, updates('Application/ACLs', 29, 92));
-    expect(cause).toContain('Block 4 changed /Channel/Application/ACLs from old:7050 to new:7050. The harm began');
+    expect(cause).toContain('(block 4) changed /Channel/Application/ACLs from old:7050 to new:7050. The harm began');
     expect(changes.map((one) => english(one))).toEqual([expect.stringContaining('was undone at')]);
   });
 
@@ -101,7 +101,7 @@ test.for([
     const setter = records.find(({ record: { ftl } }) => ftl.point === 'block.tx' && ftl.block?.number === 68)!;
     setter.record.ftl.rw_sets![0]!['metadata_writes'] = [{ key: isSet ? 'asset' : 'other' }];
     const { kind, cause } = await only(records, policyFacts());
-    expect([kind === 'policy_changed', cause.startsWith('Block 68 changed a key-level')]).toEqual([isCause, isCause]);
+    expect([kind === 'policy_changed', cause.includes('(block 68) changed a key-level')]).toEqual([isCause, isCause]);
   },
 );
 
@@ -114,6 +114,20 @@ test('shows the settings that differ, and their values only to the node’s orga
     }),
   );
   const { changes } = await only(recordsOf({ fault: () => ({ simulate: on(P01, 4) }) }), dumps);
-  expect(english(changes[0]!)).toMatch(/changed its settings from peer.b=0 to peer.b=59\.$/);
+  expect(english(changes[0]!)).toMatch(/changed peer.b from 0 to 59\.$/);
   expect(english(textSeenBy({ organizations: [P02.msp] }, changes[0]!))).not.toContain('peer.b');
+});
+
+test.for([
+  [59, true],
+  [80, false],
+] as const)('suspects a setting of second %i for an open harm, and hides it from others: %s', async ([at, isFirst]) => {
+  const dumps = [0, at].map((second) =>
+    stored(T0 + second * 1e6, P01, { point: 'node.identity', sender: P01.full, settings: [`peer.b=${second}`] }),
+  );
+  const records = recordsOf({ fault: () => ({ simulate: on(P01, 4) }), until: 95 });
+  const { title, cause, remedy } = (await incidentsOf([...records, ...dumps])).incidents[0]!;
+  expect(english(cause).includes('changed peer.b')).toBe(isFirst);
+  const seen = [title, cause, remedy].map((text) => english(textSeenBy({ organizations: [P02.msp] }, text)));
+  expect(seen.join()).not.toContain('peer.b');
 });

@@ -1,8 +1,9 @@
 import { countUntil } from '#base/countUntil.ts';
 import { memoised } from '#base/memoised.ts';
-import { type NetworkChange, nodeChanges, TEXTS } from '#trace/changes/networkChanges.ts';
+import type { NetworkChange } from '#trace/changes/networkChanges.ts';
+import { type NodeChange, nodeChanges, type Statement, together } from '#trace/changes/nodeChanges.ts';
 import { containersOf } from './containers.ts';
-import { byTime, MINUTE, SECOND } from './time.ts';
+import { byTime, MINUTE, runsOf, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A change is not connected with a harm, or with another change, that comes later than this. */
@@ -18,6 +19,34 @@ export interface Change extends NetworkChange {
   /** It restored the value from before the previous change. */
   isUndoing?: boolean;
   isUndone?: boolean;
+  /** The changes of the same kind that nodes made at about the same time, including this one. Name and text describe them all. */
+  group?: readonly Change[];
+}
+
+function changesOfNodes(timeline: Timeline): (NodeChange & Change)[] {
+  const { network } = timeline.evidence;
+  const all: (Statement & { node: string })[] = [];
+  const add = (node: string, at: number, name: string, value?: string | null, of = '') =>
+    value != null && all.push({ node, at, name, of, value });
+  timeline.nodes.forEach(({ id, starts }) => starts.forEach(({ at }) => add(id, at, 'start', '')));
+  for (const { node, at, role, image } of [...containersOf(timeline).starts.values()].flat()) {
+    add(node, at, 'image', role === 'chaincode' ? null : image);
+  }
+  for (const { record } of [...network.factsAt('node.start'), ...network.factsAt('node.identity')]) {
+    const { sender, node_version: release, settings, trait } = record.ftl;
+    const [node, at] = [timeline.names.ofWriter(record, sender), Date.parse(record['@timestamp'])];
+    add(node, at, 'release', release);
+    add(node, at, 'settings', settings?.join('\n'));
+    add(node, at, 'identity', sender?.name && sender.name === record['service.node.name'] ? sender.pki_id : null);
+    // A height is a change only if the node had committed the next block before.
+    if (
+      trait &&
+      (trait.name !== 'height' || (blockOf(timeline, trait.of, +trait.value)?.times.get(node) ?? at) < at - SECOND)
+    ) {
+      add(node, at, trait.name, trait.value, trait.of);
+    }
+  }
+  return [...Map.groupBy(all.toSorted(byTime), ({ node }) => node)].flatMap(([node, own]) => nodeChanges(node, own));
 }
 
 function blockOf(timeline: Timeline, channel: string, wanted: number) {
@@ -28,33 +57,15 @@ function blockOf(timeline: Timeline, channel: string, wanted: number) {
 
 /** Everything that changed in the network, sorted by time. */
 export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
-  const { network, ledgerChanges } = timeline.evidence;
   // A block has only the time of its request, which may have been signed long before the commit.
-  const committed = ledgerChanges.map((change) => {
+  const committed = timeline.evidence.ledgerChanges.map((change) => {
     const [previous, own, next] = [-1, 0, 1].map((step) => blockOf(timeline, change.channel!, change.block! + step));
     const seen = own?.at ?? change.at;
     const ordered = Math.max(change.at, previous?.at ?? seen, next?.work.requestedAt ?? seen);
     return Object.assign({ requestedAt: change.at }, change, { at: seen - ordered > LATE_BLOCK_MS ? ordered : seen });
   });
-  const states = (point: 'node.start' | 'node.identity') =>
-    network.factsAt(point).flatMap(({ record }) => {
-      const { sender, node_version: release, settings: values = release && [release] } = record.ftl;
-      return values
-        ? { at: Date.parse(record['@timestamp']), node: timeline.names.ofWriter(record, sender), values }
-        : [];
-    });
-  const images = [...containersOf(timeline).starts.values()].flatMap((own) =>
-    nodeChanges(
-      'image',
-      own.flatMap(({ at, node, role, image }) => (image && role !== 'chaincode' ? { at, node, values: [image] } : [])),
-    ),
-  );
-  const starts = timeline.nodes.flatMap(({ id: node, starts: own }) => {
-    const start = { node, element: 'start', name: { node }, text: TEXTS.started({ node: { node } }), words: [] };
-    return own.map(({ at }) => Object.assign({ at }, start));
-  });
-  const logged = [...nodeChanges('release', states('node.start')), ...nodeChanges('settings', states('node.identity'))];
-  const all: Change[] = [...committed, ...starts, ...logged, ...images].toSorted(byTime);
+  const ofNodes = changesOfNodes(timeline).toSorted(byTime);
+  const all: Change[] = [...committed, ...ofNodes].toSorted(byTime);
   for (const own of Map.groupBy(all, ({ channel, node, element }) => `${channel} ${node} ${element}`).values()) {
     for (const [index, change] of own.slice(1).entries()) {
       const { at, before, after, isUndoing } = own[index]!;
@@ -64,8 +75,19 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
       change.isUndoing = isUndone && !isUndoing && change.at - at < CHANGE_REACH_MS;
     }
   }
+  const kinds = Map.groupBy(ofNodes, (one) => [one.aspect, one.channel, one.names, !one.isUndoing, isJoin(one)].join());
+  for (const own of kinds.values().filter(([first]) => first!.aspect !== 'start')) {
+    for (const group of runsOf(own, (a, b) => b.at >= Math.min(a.at + MINUTE, a.next?.at ?? Infinity))) {
+      const described = together(group);
+      group.forEach((change) => Object.assign(change, described, { group }));
+    }
+  }
   return all;
 });
+
+export const isJoin = ({ element, after }: Change): boolean => element === 'channel' && after === 'served';
+
+export const nodesOf = ({ group = [] }: Change): string[] => [...new Set(group.map(({ node }) => node!))].toSorted();
 
 /** Whether a message contains a name or a new value of the change as a whole word. */
 export const isNamedIn = ({ words }: Change, message: string): boolean =>

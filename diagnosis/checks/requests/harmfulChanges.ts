@@ -3,11 +3,11 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
 import { causeOf } from '../../signals/causeOf.ts';
 import { CHANGE_TEXTS, effectsOn, follows, IN_FLIGHT_MS, proofOf, remedyFor } from '../../signals/changeEffects.ts';
-import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
+import { type Change, changesOf, isNamedIn, nodesOf } from '../../signals/changes.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
 import type { Check, Signals } from '../check.ts';
-import { explained, type Hypothesis, seenIn, uniqueIds } from '../hypothesis.ts';
+import { explained, type Hypothesis, seenIn } from '../hypothesis.ts';
 
 const TEXTS = defineTexts('incident.harmfulChange', {
   oldPolicy: [
@@ -69,7 +69,7 @@ export const harmfulChange: Check = (signals) => {
   const all = [...byCalls, ...byCourse].filter(
     ({ calls }) => !calls[calls.length >> 1]!.errors.some(({ message }) => causeOf(message)?.incident),
   );
-  const byEvent = Map.groupBy(all, ({ change: { channel, block, node, at } }) => [channel, block, node, at].join());
+  const byEvent = Map.groupBy(all, ({ change: { channel, block, group } }) => group ?? `${channel} ${block}`);
   return Array.from(byEvent.values(), (blames) => incidentOf(signals, blames));
 };
 
@@ -128,7 +128,7 @@ function incidentOf({ timeline, transactions }: Signals, blames: readonly Blame[
     area: isOfPolicy || chaincode !== undefined ? 'chaincode' : isOfOrdering ? 'ordering' : 'peers',
     severity: 'error',
     channel,
-    nodes: uniqueIds([node]),
+    nodes: nodesOf(change),
     element: { chaincode: chaincode ?? null, ...(organization !== undefined && { organization }) },
     subject: isOfPolicy ? summary.chaincode! : element,
     from: firstAt - at > REACH_MS ? firstAt : at,

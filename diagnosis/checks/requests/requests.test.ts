@@ -268,7 +268,7 @@ test('names the chaincode and its new definition from the first call that needs 
   all.next(OF_ORG1).step(0.02, P01, { point: 'gateway.endorse', stage: 'failed', chaincode: 'basic', error });
   const [incident] = (await incidentsOf(all.records)).incidents;
   expect(incident!.place.chaincode).toBe('basic');
-  expect(render(incident!.cause).en).toMatch(/Block \d+.* basic /);
+  expect(render(incident!.cause).en).toMatch(/definition of basic \(block \d+\)/);
 });
 
 test.for([

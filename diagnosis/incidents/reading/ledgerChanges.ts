@@ -60,7 +60,7 @@ export class LedgerChanges {
           ...place,
           element: summary.txId,
           name,
-          text: TEXTS.rewritten({ block, name }),
+          text: TEXTS.byTransaction({ block, name }),
           words: [],
           failed: ids,
         });

@@ -21,13 +21,14 @@ const REPEATED = new Set<Point>([
 ]);
 
 function sortOf({ id, record }: StoredRecord): string {
-  const { point, source, channel, event, stage, sender, receiver, container, error, settings } = record.ftl;
+  const { point, source, channel, event, stage, sender, receiver, container, error, settings, trait } = record.ftl;
   if (!REPEATED.has(point)) {
     return id;
   }
   const who = [record['service.node.name'], sender, receiver, container?.node, container?.role, container?.image];
   const words = error?.replaceAll(/[0-9a-f]{8,}|\d+/g, '');
-  return JSON.stringify([point, source, channel, event ?? container?.event, stage, who, words, !settings]);
+  const topic = [!settings, trait?.name, trait?.of];
+  return JSON.stringify([point, source, channel, event ?? container?.event, stage, who, words, topic]);
 }
 
 /** The facts that may still hold. Of the facts that repeat, only the last of each kind is kept. */

@@ -16,6 +16,7 @@ import { orderingProblemRules } from './orderingProblems.ts';
 import { peerProblemRules } from './peerProblems.ts';
 import { privateDataRules } from './privateData.ts';
 import { startupRules } from './startup.ts';
+import { traitRules } from './traits.ts';
 
 /** Rules for transactions, blocks and identities. Their texts only occur in Fabric logs, so they are also used to detect the format. */
 export const SUBJECT_RULES: RuleTable = tableOf([
@@ -40,6 +41,7 @@ export const RULES: RuleTable = tableOf([
   deliveryProblemRules,
   orderingProblemRules,
   peerProblemRules,
+  traitRules,
 ]);
 
 const OUTPUT_RULES = indexed(outputRules);
