@@ -21,7 +21,7 @@ export function addRightsFlags(command: Command): Command {
     .option('--contents', 'allow the account to see the contents of transactions')
     .option('--no-contents', 'do not allow the account to see the contents of transactions')
     .option('--raw-logs', 'allow the account to read raw logs; only for accounts without limits')
-    .option('--no-raw-logs', 'do not allow the account to see the contents of transactions');
+    .option('--no-raw-logs', 'do not allow the account to read raw logs');
 }
 
 /** Returns the account's rights, with each given flag replacing the earlier value. */

@@ -85,8 +85,14 @@ function upCommand(): Command {
     .description('Start the network, join its channels and deploy its chaincodes; completed steps are skipped')
     .addOption(folderOption())
     .option('--layout <file>', 'layout file, as for `create`; used only if the folder contains no network yet')
-    .addOption(gossipOption('layout file, as for `create`; used only if the folder contains no network yet'))
-    .addOption(sampleOption('layout file, as for `create`; used only if the folder contains no network yet'))
+    .addOption(
+      gossipOption(
+        'whether peers exchange blocks by gossip, as for `create`; used only if the folder contains no network yet',
+      ),
+    )
+    .addOption(
+      sampleOption('sample chaincode to add, as for `create`; used only if the folder contains no network yet'),
+    )
     .addHelpText(
       'after',
       `
