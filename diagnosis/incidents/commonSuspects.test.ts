@@ -34,6 +34,11 @@ test.for<[string, Examined[], string]>([
     'disk_full 1,limit_reached 2',
   ],
   ['two causes with a change', [examined(DISK, 1, CHANGE), examined(LIMIT, 2, CHANGE)], 'limit_reached 3'],
+  [
+    'two causes of the same errors',
+    [examined(LIMIT, 3), examined({ ...DISK, fit: ({ at }) => (at < 2 ? 'by_cause' : null) }, 0)],
+    'limit_reached 3',
+  ],
   ['the restarts around a fault', [restartOf(P01), LAG, restartOf(P01)], 'peer_behind 10'],
   ['the restart of another node', [restartOf(P02), LAG], 'node_down 1,peer_behind 8'],
 ])('merges or separates %s', ([, all, incidents]) => {

@@ -5,6 +5,7 @@ import { isSymptom } from '../model/explains.ts';
 import { byTime, groupsOf, isWithin } from '../signals/time.ts';
 import { type Examined, statementOf } from './statement.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
+import { shareOf } from '../harm/statistics.ts';
 
 /** A restart or a symptom leaves open why calls were harmed. */
 const hasCause = ({ hypothesis }: Examined): boolean =>
@@ -19,12 +20,16 @@ const isRestartOf = ({ hypothesis }: Examined, fault: Examined): boolean =>
   fault.hypothesis.severity !== 'warning' &&
   statementOf(fault).nodes.includes(hypothesis.outage.node);
 
+/** Two checks can each explain the same errors, such as by their meaning and by the change that they name. */
+const claimsCallsOf = ({ hypothesis }: Examined, { ties }: Examined): boolean =>
+  shareOf(ties.harmed, (one) => hypothesis.fit(one) === 'by_cause') > 0.5;
+
 /** Whether the clues of two hypotheses point to the same suspect. Two causes need a proved change in common. */
 function haveSameSuspect(first: Examined, next: Examined): boolean {
   const suspectOf = hasCause(first) && hasCause(next) ? provedChange : leadOf;
   const [own, its] = [first, next].map(({ clues }) => suspectOf(clues)?.suspicion?.remedy);
   const isSame = own !== undefined && JSON.stringify(own) === JSON.stringify(its);
-  return isSame || isRestartOf(first, next) || isRestartOf(next, first);
+  return isSame || [isRestartOf, claimsCallsOf].some((test) => test(first, next) || test(next, first));
 }
 
 /** Merges the hypotheses that point to the same suspect, although no check has a hypothesis about that suspect. */

@@ -1,7 +1,7 @@
 import { APART_MS, NOTICE_MS, STALL_MS } from '../checks/durations.ts';
 import { absorb, certaintyOf, type Hypothesis, spanning } from '../checks/hypothesis.ts';
 import { elementOf } from '../model/elements.ts';
-import { explains, isSymptom } from '../model/explains.ts';
+import { explains, isRefutedBy, isSymptom } from '../model/explains.ts';
 import { isLeaderless, withLeaderlessTime } from '../ordering/leaderlessTime.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
 import { endOf, overlaps } from '../signals/time.ts';
@@ -62,13 +62,11 @@ function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
     own.nodes.length === 0
       ? root.channel === other.channel || (areUnexplained && Math.abs(root.from - other.from) <= NOTICE_MS)
       : its.nodes.some((id) => own.nodes.includes(id));
-  // A change comes just before the failures that it causes, and these say what it broke.
-  const isOfSameChange =
-    root.kind === 'misconfiguration' && root.from > other.from && root.from - other.from <= STALL_MS;
   // Repeated errors share one kind, but have many causes.
   return (
-    (isOfNode(root) || other.harm !== undefined || areUnexplained || isOfSameChange) &&
+    (isOfNode(root) || other.harm !== undefined || areUnexplained) &&
     isAtPlace &&
+    (other.harm === undefined || !isRefutedBy(other.harm, root)) &&
     (root.kind === 'repeated_error' ? root.title.id === other.title.id : own.part === its.part)
   );
 }

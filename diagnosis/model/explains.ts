@@ -36,7 +36,7 @@ export function dependenceOn(root: Hypothesis, needs: readonly Need[]): Dependen
   const isOfChannel =
     ['ordering', 'quorum', 'load', 'network'].includes(part) || (part === 'configuration' && nodes.length === 0);
   // A link or a certificate also fails at the other end. The nodes that only report an outage do not share it.
-  const ends = isOfNode(root) ? nodes : nodes.concat(root.affectedNodes ?? []);
+  const ends = new Set(isOfNode(root) ? nodes : nodes.concat(root.affectedNodes ?? []));
   // A node has many links and callers. One that has failed without harm so far is not certainly needed.
   const isTolerated = root.severity === 'warning' && (part === 'link' || part === 'identity');
   const found = needs
@@ -45,9 +45,9 @@ export function dependenceOn(root: Hypothesis, needs: readonly Need[]): Dependen
         need.part === part && part !== 'none' && agree(need.channel, channel) && agree(need.chaincode, chaincode),
     )
     .map((need): Dependence => {
-      const isNamed = isOfChannel ? part !== 'configuration' : need.nodes.some((node) => ends.includes(node));
+      const isNamed = isOfChannel ? part !== 'configuration' : need.nodes.some((node) => ends.has(node));
       const mayBeMeant =
-        isNamed || isOfChannel || ends.length === 0 || (need.nodes.length === 0 && root.area !== 'ordering');
+        isNamed || isOfChannel || ends.size === 0 || (need.nodes.length === 0 && root.area !== 'ordering');
       return isNamed && need.isCertain && !isTolerated ? 'certain' : mayBeMeant ? 'possible' : null;
     });
   return found.includes('certain') ? 'certain' : found.includes('possible') ? 'possible' : null;
