@@ -69,8 +69,9 @@ describe.for(['all', 'bank'] as const)('with the logs of %s', (view) => {
 
 test('names the cause and the node of each fault', () => {
   for (const incident of views.all) {
-    const { words, node } = faultAt(incident);
+    const { words, node, subject = '' } = faultAt(incident);
     expect(wordsOf(incident)).toMatch(new RegExp(words!, 'i'));
+    expect(`${wordsOf(incident)} ${incident.channel}`).toContain(subject);
     expect(incident.place.nodes.map((id) => id.split('/')[1])).toEqual([node ?? []].flat());
   }
 });
