@@ -22,7 +22,7 @@ export interface Answer extends Omit<Clue, 'at'> {
    */
   readonly score: number;
   /** What an incident without a known cause may suspect because of this answer, and how to test that. */
-  readonly suspicion?: Pick<Incident, 'remedy'> & Partial<Pick<Incident, 'title' | 'cause' | 'nodes'>>;
+  readonly suspicion?: Pick<Incident, 'remedy'> & Partial<Pick<Incident, 'title' | 'cause' | 'nodes' | 'channel'>>;
 }
 
 /** A question that an operator asks about any fault. The outer call does the work that all incidents share. */

@@ -36,10 +36,13 @@ export const whatChanged: Question =
       const score = match - Math.min(0.02, Math.abs(scene.from - at) / CHANGE_REACH_MS);
       // The title of an incident without a channel also reaches accounts that must not see the channel of an update.
       const isPublic = node !== null || scene.channel !== null || timeline.channels.length === 1;
-      const place = node === null ? {} : { nodes: nodesOf(change) };
+      // An update that is certain to be involved gives the incident its channel instead.
+      const givesChannel =
+        !isPublic && match === 1 && scene.transactions.every(({ summary }) => summary.channel === channel);
+      const place = node === null ? givesChannel && { channel } : { nodes: nodesOf(change) };
       const suspicion = { title: TEXTS.suspected({ name }), cause: text, remedy: remedyFor(change), ...place };
       const undoneAt = Math.max(...group.map(({ isUndone, next }) => (isUndone ? next!.at : Infinity)));
       const told = undoneAt < Infinity ? paragraph(text, TEXTS.undone({ time: timeValue(undoneAt) })) : text;
       const answer = { type: 'change', at, node, text: told, records: [], about: { channel }, score } as const;
-      return Object.assign(answer, score > 0.5 && isPublic ? { suspicion } : {});
+      return Object.assign(answer, score > 0.5 && (isPublic || givesChannel) ? { suspicion } : {});
     });

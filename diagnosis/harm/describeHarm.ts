@@ -138,6 +138,13 @@ export function hypothesisFor(harm: Harm, offer: Offer): Hypothesis {
   };
 }
 
+/** Gives a fault the first harm that it explains. If no node is at fault, the function of the harmed calls says where to look. */
+export function withHarm(fault: Hypothesis, harm: Harm): Hypothesis {
+  const isPlace =
+    fault.harm === undefined && fault.nodes.length === 0 && (harm.function ?? harm.missingFunction) !== null;
+  return { harm, ...fault, ...(isPlace && { cause: paragraph(fault.cause, describeHarm(harm)) }) };
+}
+
 export function unexplained(harm: Harm): Hypothesis {
   const { effect, step, from, place } = harm;
   return hypothesisFor(harm, {

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { callOf, times } from '#test/kit/trace/exampleHarm.ts';
-import { answerOf, hypothesisOf as fault } from '#test/kit/trace/exampleHypothesis.ts';
+import { answerOf, hypothesisOf as fault, textOf } from '#test/kit/trace/exampleHypothesis.ts';
 import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
-import type { Hypothesis } from '../checks/hypothesis.ts';
+import { type Hypothesis, explained } from '../checks/hypothesis.ts';
 import type { Answer } from '../clues/clue.ts';
 import { withCommonSuspects } from './commonSuspects.ts';
 import type { Examined } from './statement.ts';
+import { english } from '#trace/texts/render.ts';
 
 const examined = (hypothesis: Hypothesis, calls: number, ...clues: Answer[]): Examined => ({
   hypothesis,
@@ -47,4 +48,22 @@ test.for<[string, Examined[], string]>([
       .map(({ hypothesis, ties }) => `${hypothesis.kind} ${ties.harmed.length}`)
       .join(),
   ).toBe(incidents);
+});
+
+test('reports nodes that fail together with the same message as one incident, which an open fault describes', () => {
+  const crash = (node: typeof P01, fields: Partial<Hypothesis>, message = 'panic') =>
+    examined(
+      fault('node_down', [node], {
+        title: textOf(node.msp),
+        cause: explained(null, { node: node.id, message }),
+        ...fields,
+      }),
+      0,
+    );
+  const merged = withCommonSuspects([crash(P01, {}), crash(P02, { from: 10_000, to: null })]);
+  expect(merged.map(({ hypothesis: { nodes, title } }) => [nodes, english(title)])).toEqual([
+    [[P01.id, P02.id], 'Org2MSP (and 1 similar fault)'],
+  ]);
+  expect(withCommonSuspects([crash(P01, {}), crash(P02, { from: 10_001 })])).toHaveLength(2);
+  expect(withCommonSuspects([crash(P01, {}), crash(P02, {}, 'other')])).toHaveLength(2);
 });

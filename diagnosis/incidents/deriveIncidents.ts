@@ -127,7 +127,6 @@ function incidentOf(timeline: Timeline, examined: Examined): Omit<Incident, 'lan
     kind,
     area,
     severity: isPlanned ? 'warning' : severity,
-    channel,
     ...(accusation !== undefined && { accusation }),
     from: isoOf(
       hypothesis.waitingSince === undefined ? from : Math.min(from, hypothesis.waitingSince, harmed[0]?.at ?? from),

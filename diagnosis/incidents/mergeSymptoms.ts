@@ -6,8 +6,7 @@ import { isLeaderless, withLeaderlessTime } from '../ordering/leaderlessTime.ts'
 import { isOfNode } from '../outages/nodeIncidents.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { describeHarm } from '../harm/describeHarm.ts';
-import { paragraph } from '#trace/texts/templates.ts';
+import { withHarm } from '../harm/describeHarm.ts';
 
 /** Merges each hypothesis into the one that explains it, so that one remains for each faulty element. */
 export function mergeSymptoms(
@@ -60,7 +59,8 @@ function isSameFault(root: Hypothesis, other: Hypothesis): boolean {
   const [own, its] = [elementOf(root), elementOf(other)];
   const isAtPlace =
     own.nodes.length === 0
-      ? root.channel === other.channel || (areUnexplained && Math.abs(root.from - other.from) <= NOTICE_MS)
+      ? (root.channel ?? other.channel) === other.channel ||
+        (areUnexplained && Math.abs(root.from - other.from) <= NOTICE_MS)
       : its.nodes.some((id) => own.nodes.includes(id));
   // Repeated errors share one kind, but have many causes.
   return (
@@ -84,10 +84,5 @@ function merged(timeline: Timeline, root: Hypothesis, symptom: Hypothesis): Hypo
   const saysMore =
     symptom.kind === 'limit_reached' ||
     (!isSymptom(symptom) && certaintyOf(symptom) === 'established' && certaintyOf(root) !== 'established');
-  return {
-    ...(saysMore ? spanning(symptom, root) : spanning(root, symptom)),
-    ...(root.harm === undefined &&
-      harm !== undefined &&
-      !saysMore && { harm, cause: paragraph(root.cause, describeHarm(harm)) }),
-  };
+  return saysMore ? spanning(symptom, root) : spanning(harm === undefined ? root : withHarm(root, harm), symptom);
 }

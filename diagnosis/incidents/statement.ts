@@ -18,11 +18,11 @@ export interface Examined {
   readonly ties: Ties;
 }
 
-type Statement = Pick<Incident, 'certainty' | 'title' | 'cause' | 'remedy' | 'nodes'>;
+type Statement = Pick<Incident, 'certainty' | 'title' | 'cause' | 'remedy' | 'nodes' | 'channel'>;
 
 /** What an incident says. Without a proved cause, it suspects what its best clue suggests. */
 export function statementOf({ hypothesis, clues }: Pick<Examined, 'hypothesis' | 'clues'>): Statement {
-  const { title, cause, remedy, nodes, wouldTell } = hypothesis;
+  const { title, cause, remedy, nodes, channel, wouldTell } = hypothesis;
   const certainty = certaintyOf(hypothesis);
   const lead = isSymptom(hypothesis) ? leadOf(clues) : provedChange(clues);
   // A channel without a leader is a proved fault, which only a definite suspect can improve on.
@@ -32,8 +32,9 @@ export function statementOf({ hypothesis, clues }: Pick<Examined, 'hypothesis' |
   return {
     certainty,
     nodes,
+    channel,
     title: certainty === 'suspected' ? TEXTS.title({ title }) : title,
-    cause: lead?.type === 'change' ? stressing(cause, reasonOf(lead)) : cause,
+    cause: lead?.type === 'change' && lead.suspicion!.channel === undefined ? stressing(cause, reasonOf(lead)) : cause,
     remedy: wouldTell === undefined ? remedy : paragraph(wouldTell, remedy),
   };
 }
@@ -41,11 +42,12 @@ export function statementOf({ hypothesis, clues }: Pick<Examined, 'hypothesis' |
 const reasonOf = ({ suspicion, text }: Answer): Text => partsOf(suspicion?.cause ?? text)[0]!;
 
 function suspecting(hypothesis: Hypothesis, lead: Answer): Statement {
-  const { title, remedy, nodes = hypothesis.nodes } = lead.suspicion!;
+  const { title, remedy, nodes = hypothesis.nodes, channel = hypothesis.channel } = lead.suspicion!;
   const observed = partsOf(hypothesis.cause).filter(({ id }) => id !== HARM.unknown().id);
   return {
     certainty: 'suspected',
     nodes,
+    channel,
     // The title must still say that a channel cannot work.
     title: title === undefined || hypothesis.severity === 'critical' ? hypothesis.title : TEXTS.title({ title }),
     cause: paragraph(reasonOf(lead), ...observed),

@@ -3,7 +3,7 @@ import type { Signals } from '../checks/check.ts';
 import { absorb, certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
 import { absencesOf } from '../harm/absences.ts';
 import { DELAYED_US } from '../signals/troubledTransaction.ts';
-import { unexplained, describeHarm } from '../harm/describeHarm.ts';
+import { unexplained, withHarm } from '../harm/describeHarm.ts';
 import { harmOf } from '../harm/findHarms.ts';
 import type { Harm } from '../harm/harm.ts';
 import { shareOf } from '../harm/statistics.ts';
@@ -112,13 +112,7 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
       const own = new Set(harm.transactions.filter((one) => isDuring(cause, one) || fits(cause, one)));
       const fit: Hypothesis['fit'] = (one) =>
         own.has(one) && (cause.severity !== 'critical' || !isMild(one)) ? 'by_time' : null;
-      // If no node is at fault, the function of the harmed calls says where to look.
-      const isPlace = cause.harm === undefined && cause.nodes.length === 0 && harm.function !== null;
-      stated[stated.indexOf(cause)] = {
-        harm,
-        ...absorb(cause, { evidence: [], nodes: [], fit }),
-        ...(isPlace && { cause: paragraph(cause.cause, describeHarm(harm)) }),
-      };
+      stated[stated.indexOf(cause)] = withHarm(absorb(cause, { evidence: [], nodes: [], fit }), harm);
       const rest = harm.located.filter(({ transaction }) => !own.has(transaction));
       open.push(...(rest.length === 0 ? [] : [harmOf(timeline, harm.outcome, rest)]));
     } else if (best !== undefined) {

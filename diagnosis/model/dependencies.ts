@@ -17,7 +17,7 @@ const DEPENDENCIES = {
   // A gateway collects endorsements, submits the transaction, and waits for its own commit.
   endorsement: { endorser: 'own', remote_endorser: 'anyPeer', commit: 'sometimes' },
   remote_endorser: { endorser: 'own' },
-  endorser: { chaincode: 'own', private_data: 'own', node: 'own' },
+  endorser: { chaincode: 'own', ledger: 'own', private_data: 'own', node: 'own' },
   chaincode: { called_chaincode: 'sometimes', process: 'own' },
   called_chaincode: { chaincode: 'own' },
   private_data: { node: 'anyPeer' },

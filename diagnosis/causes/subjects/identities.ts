@@ -128,7 +128,7 @@ export const IDENTITIES: Subject = {
     incident: 'clock_skew',
     example:
       'envelope timestamp 2026-03-01 08:00:00 +0000 UTC is more than 15m0s apart from current server time 2026-03-01 09:00:00 +0000 UTC',
-    title: ['The clocks of the caller and the node differ', '调用方与节点的时钟不一致'],
+    title: ['A request’s time is outside the node’s time window', '请求的时间超出节点允许的时间窗口'],
     cause: [
       'The request’s timestamp differs from the node’s clock by more than the node allows, by default 15 minutes.',
       '请求的时间戳与节点时钟的差距超过允许值（默认 15 分钟）。',

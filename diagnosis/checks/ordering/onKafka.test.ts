@@ -22,7 +22,8 @@ function onKafka(): Scenario {
 
 async function told({ records }: Scenario) {
   const { incidents } = await incidentsOf(records);
-  return incidents.map(({ kind, severity, title, cause, remedy }) => ({
+  return incidents.map(({ kind, severity, nodes, title, cause, remedy }) => ({
+    nodes,
     kind,
     severity,
     text: [title, cause, remedy].map((part) => render(part).en).join(' '),
@@ -36,7 +37,7 @@ test('blames Kafka, not a leader or quorum, when no orderer reaches the brokers 
     scenario.report(second, P01, 'delivery_refused', 'received bad status SERVICE_UNAVAILABLE from orderer', O1);
   }
   const incidents = await told(scenario);
-  expect(incidents.map(({ kind }) => kind)).toEqual(ORDERERS.map(() => 'channel_stopped'));
+  expect(incidents).toMatchObject([{ kind: 'channel_stopped', nodes: ORDERERS.map(({ id }) => id) }]);
   expect(incidents.filter(({ text }) => text.includes('No orderer of'))).toMatchObject([{ severity: 'critical' }]);
   for (const { text } of incidents) {
     expect(text).toContain('Check the brokers');
@@ -50,8 +51,5 @@ test('reports no lost quorum when two of three orderers stop on an idle channel 
     scenario.add(25, node, { ...OWN, event: 'channel_stopped', error: DOWN });
   }
   const incidents = await told(scenario);
-  expect(incidents.map(({ kind, severity }) => `${severity} ${kind}`)).toEqual([
-    'error channel_stopped',
-    'error channel_stopped',
-  ]);
+  expect(incidents).toMatchObject([{ kind: 'channel_stopped', severity: 'error', nodes: [O1.id, O2.id] }]);
 });

@@ -99,8 +99,11 @@ function needsNewNotification(incident: Incident, { incident: sent }: AlertState
     incident.severity === 'critical' &&
     sent.nodes.length > 0 &&
     incident.nodes.length > sent.nodes.length;
-  // Finding the reason for an unavailable node or service is not a correction, because the original alert stays true.
+  // Finding the reason for an unavailable node or a repeated error is not a correction, because the original alert stays true.
   const isCorrected =
-    sent.certainty === 'established' && !TRANSIENT_KINDS.has(sent.kind) && sent.kind !== incident.kind;
+    sent.certainty === 'established' &&
+    !TRANSIENT_KINDS.has(sent.kind) &&
+    sent.kind !== incident.kind &&
+    ![sent.kind, incident.kind].includes('repeated_error');
   return isMoreUrgent || hasSpread || isCorrected;
 }
