@@ -17,7 +17,9 @@ const DEPENDENCIES = {
   // A gateway collects endorsements, submits the transaction, and waits for its own commit.
   endorsement: { endorser: 'own', remote_endorser: 'anyPeer', commit: 'sometimes' },
   remote_endorser: { endorser: 'own' },
-  endorser: { chaincode: 'own', ledger: 'own', private_data: 'own', node: 'own' },
+  endorser: { chaincode: 'own', result: 'own', private_data: 'own', node: 'own' },
+  /** What a working endorser answers. No outage makes it wrong. */
+  result: { ledger: 'own' },
   chaincode: { called_chaincode: 'sometimes', process: 'own' },
   called_chaincode: { chaincode: 'own' },
   private_data: { node: 'anyPeer' },
@@ -32,7 +34,7 @@ const DEPENDENCIES = {
   node: { process: 'own', link: 'own' },
   link: { identity: 'own', network: 'own' },
   process: { state_database: 'own', supervisor: 'own' },
-  /** Whatever stops and starts a node repeatedly. */
+  /** Whatever stops or pauses a node repeatedly. */
   supervisor: { capacity: 'own' },
   state_database: { capacity: 'own' },
   capacity: { load: 'own', network: 'own' },

@@ -7,7 +7,7 @@ import { CHANGE_REACH_MS } from '../signals/changes.ts';
 /** The kinds of faults that each part can have. */
 const KINDS: Partial<Record<Part, readonly IncidentKind[]>> = {
   organization: ['organization_absent'],
-  endorser: ['endorsements_differ'],
+  result: ['endorsements_differ'],
   chaincode: ['chaincode_unavailable', 'chaincode_slow'],
   commit: ['peer_behind'],
   delivery: ['peer_censored'],

@@ -12,6 +12,7 @@ const harmIn = (place: Partial<Harm['place']>, fields?: Partial<Harm>) =>
   fault('transactions_slow', [], { harm: harmWith([], place, fields), nodes: place.nodes ?? [] });
 const BEHIND = fault('peer_behind', [P01]);
 const DATABASE = fault('state_database_unavailable', [P01]);
+const FLAPPING = fault('leader_flapping', [O1], { element: { part: 'supervisor' } });
 const ENDORSING = harmIn({ stage: 'endorse', nodes: [P01.id], chaincode: 'basic' });
 const chaincode = (name: string) => fault('chaincode_unavailable', [P01], { element: { chaincode: name } });
 const absent = ({ msp }: typeof P01) => fault('organization_absent', [], { element: { organization: msp } });
@@ -47,6 +48,11 @@ test.for<[string, Hypothesis, Hypothesis, Dependence]>([
     BEHIND,
     'possible',
   ],
+  ['differing results on a dead peer', fault('node_down', [P01]), fault('endorsements_differ', [P01]), null],
+  ['a proved error on a dead peer', fault('node_down', [P01]), fault('repeated_error', [P01]), null],
+  ['a proved error on a diverged ledger', fault('ledgers_diverge', [P01]), fault('repeated_error', [P01]), 'certain'],
+  ['a pause on flapping leaders', FLAPPING, fault('node_frozen', [O1]), 'certain'],
+  ['a crash on flapping leaders', FLAPPING, fault('node_down', [O1]), null],
   ['a slow peer on the load', fault('overload'), fault('node_slow', [P01]), 'certain'],
   ['a dead peer on the load', fault('overload'), fault('node_down', [P01]), null],
   ['a proved cut on a setting that may be unrelated', fault('misconfiguration'), fault('node_cut_off', [P01]), null],

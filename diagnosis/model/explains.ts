@@ -6,7 +6,7 @@ import { isOfNode } from '../outages/nodeIncidents.ts';
 import { beganWithStop } from '../outages/outages.ts';
 import { between, endOf, isWithin, type Period, SECOND } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
-import { type Need, needsOf } from './dependencies.ts';
+import { type Need, needsOf, type Part } from './dependencies.ts';
 import { elementOf } from './elements.ts';
 import { isStarved } from '../outages/commonFaults.ts';
 import type { Harm } from '../harm/harm.ts';
@@ -14,7 +14,7 @@ import { shareOf } from '../harm/statistics.ts';
 import { causeOf } from '../signals/causeOf.ts';
 import type { TransactionError } from '../signals/readTransaction.ts';
 
-/** Faults that only slow an element down. They do not explain that something is down. */
+/** Faults that only slow an element down. */
 const SLOWDOWNS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'overload',
   'resource_pressure',
@@ -24,6 +24,10 @@ const SLOWDOWNS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'chaincode_slow',
   'state_database_slow',
 ]);
+
+/** A delay explains only other delays, and the repeated elections of running leaders explain only their pauses. */
+const isGraveEnough = (root: IncidentKind, symptom: IncidentKind): boolean =>
+  root === 'leader_flapping' ? symptom === 'node_frozen' : SLOWDOWNS.has(symptom) || !SLOWDOWNS.has(root);
 
 /** `certain`: the dependent element cannot work without the faulty one. `possible`: it may. */
 export type Dependence = 'certain' | 'possible' | null;
@@ -59,9 +63,15 @@ export const beganWith = (root: Period, { from }: Period, dependence: Dependence
   isWithin(from, root, dependence === 'certain' ? NOTICE_MS : STALL_MS, SETTLING_MS) &&
   (dependence === 'certain' || from - root.from <= NOTICE_MS);
 
+/** A node that only lacks blocks may be healthy itself, and an error with a proved reason came from a node that worked. */
+function failedPartOf(symptom: Hypothesis): Part {
+  const hasReason = symptom.kind === 'repeated_error' && certaintyOf(symptom) === 'established';
+  return isStarved(symptom) ? 'commit' : hasReason ? 'result' : elementOf(symptom).part;
+}
+
 const needsOfSymptom = memoised((timeline: Timeline) =>
   memoised((symptom: Hypothesis) =>
-    needsOf(timeline, { ...elementOf(symptom), ...(isStarved(symptom) && { part: 'commit' }) }, symptom.from).slice(1),
+    needsOf(timeline, { ...elementOf(symptom), part: failedPartOf(symptom) }, symptom.from).slice(1),
   ),
 );
 
@@ -92,9 +102,7 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
   const isEnough =
     isSymptom(symptom) ||
     (isStarved(symptom) && !isSymptom(root)) ||
-    (dependence === 'certain' &&
-      symptom.accusation === undefined &&
-      (SLOWDOWNS.has(symptom.kind) || !SLOWDOWNS.has(root.kind)));
+    (dependence === 'certain' && symptom.accusation === undefined && isGraveEnough(root.kind, symptom.kind));
   return isEnough && beganWith(root, symptom, dependence) ? dependence : null;
 }
 

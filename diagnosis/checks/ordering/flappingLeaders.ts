@@ -50,6 +50,7 @@ export const flappingLeaders: Check = (signals) =>
             severity: 'error',
             channel,
             nodes,
+            ...(nodes.length > 0 && { element: { part: 'supervisor' } }),
             subject: `leaders ${channel}`,
             from: period.from,
             to: period.to,
