@@ -1,7 +1,7 @@
 import { isObject } from '#base/json.ts';
 import { CONTENTS_POINT } from '#trace/contents/contentsRecord.ts';
 import { POINTS } from '#trace/record/points.ts';
-import { markUnchecked, RECORD_VERSION, TraceRecord } from '#trace/record/record.ts';
+import { markUnchecked, RECORD_VERSION, TraceRecord, FtlFields } from '#trace/record/record.ts';
 import type { Decoded, DecoderFactory, LineOrigin, StreamDecoder } from './decoder.ts';
 import { parseRecordJson } from './recordJson.ts';
 import { isAsWritten } from './recordStream/chain.ts';
@@ -246,6 +246,10 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'receiver':
     case 'creator':
       return isIdentity(value);
+    case 'settings':
+      return Array.isArray(value) && value.every((one) => typeof one === 'string');
+    case 'trait':
+      return FtlFields.shape.trait.unwrap().strict().safeParse(value).success;
     case 'endorsers':
     case 'signers':
       return Array.isArray(value) && value.every(isIdentity);

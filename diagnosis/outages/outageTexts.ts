@@ -35,6 +35,7 @@ export const TITLES = defineTexts('incident.node.title', {
 });
 
 export const CAUSES = defineTexts('incident.node.cause', {
+  unnamed: ['(not named in the log)', '（日志未指明）'],
   stopped: ['{node} received a signal to stop at {time}.', '{node} 于 {time} 收到停止信号。'],
   notStarting: ['{node} exited during startup.', '{node} 在启动过程中退出。'],
   containerDown: ['The container of {node} was down, starting at {time}.', '{node} 的容器自 {time} 起停止运行。'],

@@ -114,7 +114,7 @@ function stoppedChannel(known: Case): Diagnosis | null {
     return null;
   }
   const { at } = stops.find((one) => one.channel === last.channel)!;
-  const values = { node, channel: last.channel ?? '', time: timeValue(at) };
+  const values = { node, channel: last.channel ?? CAUSES.unnamed(), time: timeValue(at) };
   const cause = reasonOf(last);
   const isNotLoaded = last.says.has('ledger_not_loaded');
   return {

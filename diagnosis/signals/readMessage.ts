@@ -24,7 +24,7 @@ const STATEMENTS = {
   following: /^My height: /,
   kafka: /\bKafka (?:broker|topic)/,
   ledger_not_loaded: /^Failed to load (?:ledger|chain) /,
-  chain_halted: /cowardly halting|^Failed to start chain, aborting/,
+  chain_halted: /cowardly halting|^Failed to start chain, aborting|Aborting chain processing$/,
   no_channel: /channel does not exist|because channel \S+ not found|channel creation request not allowed/,
 
   // Delivery, gossip and the parts of a peer
