@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import type { Layout, OrganizationLayout } from './layout.ts';
-import { layoutInput, readLayout } from './layout.ts';
+import { type Layout, layoutInput, type OrganizationLayout, readLayout } from './layout.ts';
 import { type OrganizationPaths, organizationPaths } from './material/materialPaths.ts';
 import { NetworkError } from './networkError.ts';
 import { layoutWith } from './ports.ts';

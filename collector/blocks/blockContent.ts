@@ -30,12 +30,7 @@ export function blockFormOf(head: Uint8Array): BlockForm | null {
   if (JSON_HEAD.test(text)) {
     return 'json';
   }
-  for (const form of ['hex', 'base64'] as const) {
-    if (looksLikeBlock(printedBytes(text, form))) {
-      return form;
-    }
-  }
-  return null;
+  return (['hex', 'base64'] as const).find((form) => looksLikeBlock(printedBytes(text, form))) ?? null;
 }
 
 const PRINTED = { hex: /^[\da-fA-F\s]+$/, base64: /^[A-Za-z\d+/=\s]+$/ } as const;

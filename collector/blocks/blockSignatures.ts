@@ -1,4 +1,5 @@
 import { hex } from '#base/bytes.ts';
+import { recovering } from '#base/tryOr.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import { blockSignatureProblem } from '#fabric/validation/verifyBlock.ts';
@@ -28,14 +29,8 @@ interface Known {
 
 /** @param block a configuration block */
 export function configurationOf(block: BlockView): Configuration {
-  try {
-    return ChannelBundle.fromBlock(block, { skipsIdemix: true });
-  } catch (error) {
-    if (!(error instanceof ChannelError)) {
-      throw error;
-    }
-    return error.message;
-  }
+  const read = () => ChannelBundle.fromBlock(block, { skipsIdemix: true });
+  return recovering(ChannelError, read, (error) => error.message);
 }
 
 /** Checks the signatures of blocks, and keeps each configuration for checking later blocks. */

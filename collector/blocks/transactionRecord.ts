@@ -1,3 +1,4 @@
+import { recovering } from '#base/tryOr.ts';
 import type { Dialect } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -114,13 +115,8 @@ function describeAction(
 
 /** Returns null if a part of a block is malformed, and adds the reason to `errors`. */
 export function decodePart<T>(read: () => T, errors: string[]): T | null {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
+  return recovering(ProtoError, read, (error) => {
     errors.push(printable(error.message.slice(0, MAX_ERROR)));
     return null;
-  }
+  });
 }

@@ -5,13 +5,12 @@ import { textOfError } from '#base/errorText.ts';
 import { CONTENTS_MARK_PREFIX, type ContentsMark, parseContentsMark } from '#trace/checkpoints/contentsMarks.ts';
 import { BlockSource } from '../blocks/blockSource.ts';
 import { blockOptions } from '../context.ts';
-import { DELIVER_DEFAULTS } from '../deliver/deliverSource.ts';
+import { channelsRead, DELIVER_DEFAULTS, DELIVER_KEY_PREFIX } from '../deliver/deliverSource.ts';
 import type { CollectorOptions } from '../openSources.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { ContentsSettings, type MaskObserver } from './contentsSettings.ts';
 import { type EarlierBlocks, earlierOfChannel, earlierOfFiles } from './earlierBlocks.ts';
 import { keptContents } from './keptContents.ts';
-import { channelsRead, DELIVER_KEY_PREFIX } from '../deliver/deliverSource.ts';
 import { BLOCK_KEY_PREFIX } from '../sources/blockFiles.ts';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
 

@@ -33,12 +33,7 @@ export const DECODERS: readonly DecoderFactory[] = [ftlRecord, fabricLog];
 
 /** Returns the decoder for a line; null for unknown lines (continuation lines, other output). */
 export function chooseDecoder(line: string): DecoderFactory | null {
-  for (const factory of DECODERS) {
-    if (factory.accepts(line)) {
-      return factory;
-    }
-  }
-  return null;
+  return DECODERS.find((factory) => factory.accepts(line)) ?? null;
 }
 
 /** Returns whether a decoder knows the line, with or without a wrapper. */

@@ -2,6 +2,7 @@ import { appendFile, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Logger } from 'pino';
 import { makeFolder } from '#base/makeFolder.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { CONTENTS_POINT } from '#trace/contents/contentsRecord.ts';
 import type { CollectorMetrics } from '../metrics.ts';
 
@@ -139,11 +140,7 @@ export class DeadLetters {
     const nameOf = (index: number) => (index === 0 ? options.path : `${options.path}.${index}`);
     await rm(nameOf(options.keep - 1), { force: true });
     for (let index = options.keep - 2; index >= 0; index--) {
-      await rename(nameOf(index), nameOf(index + 1)).catch((error: NodeJS.ErrnoException) => {
-        if (error.code !== 'ENOENT') {
-          throw error;
-        }
-      });
+      await rename(nameOf(index), nameOf(index + 1)).catch(nullIfMissing);
     }
     this.#size = 0;
   }

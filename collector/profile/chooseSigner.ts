@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { tryOr } from '#base/tryOr.ts';
+import { catching, tryOr } from '#base/tryOr.ts';
 import { CryptoError } from '#fabric/crypto/cryptoError.ts';
 import { Signer } from '#fabric/crypto/sign.ts';
 import { SourceProblem } from '../sourceProblem.ts';
@@ -60,12 +60,9 @@ function signerOf(
     throw new SourceProblem(PROFILE_TEXTS.expired({ label, date: validToDate.toISOString().slice(0, 10) }));
   }
   for (const keyPem of keys()) {
-    try {
-      return new Signer({ mspId, keyPem, certificatePem: certificate });
-    } catch (error) {
-      if (!(error instanceof CryptoError)) {
-        throw error;
-      }
+    const signer = catching(CryptoError, () => new Signer({ mspId, keyPem, certificatePem: certificate }), null);
+    if (signer !== null) {
+      return signer;
     }
   }
   throw new SourceProblem(PROFILE_TEXTS.noKey({ label }));

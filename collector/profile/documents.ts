@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { parse, YAMLError } from 'yaml';
 import { isObject, tryParseJson } from '#base/json.ts';
 import { textOf } from '#base/textEncoding.ts';
+import { recovering } from '#base/tryOr.ts';
 import { encodePem } from '#fabric/crypto/pem.ts';
 import { SourceProblem } from '../sourceProblem.ts';
 import { PROFILE_TEXTS } from './texts.ts';
@@ -74,12 +75,5 @@ export function pemBlocks(value: unknown): string[] {
 
 /** Returns a SourceProblem instead of throwing it, so that the caller can continue with other items. */
 export function attempt<T>(read: () => T): T | SourceProblem {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof SourceProblem) {
-      return error;
-    }
-    throw error;
-  }
+  return recovering(SourceProblem, read, (problem) => problem);
 }

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { type BigIntStats, createReadStream } from 'node:fs';
 import { type FileHandle, open, stat } from 'node:fs/promises';
-import { codeOf } from '../errors.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { type Compression, compressionOf, UNPACKERS } from './compression.ts';
 
 /** Number of bytes that identify a file. Log lines start with a timestamp, so few bytes are enough. */
@@ -74,15 +74,8 @@ export function isAsFound(found: FoundFile, now: FileInfo): boolean {
 
 /** Returns null if the file does not exist. */
 export async function statOf(path: string): Promise<{ dev: string; ino: string; size: bigint } | null> {
-  try {
-    const stats = await stat(path, { bigint: true });
-    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size };
-  } catch (error) {
-    if (codeOf(error) === 'ENOENT') {
-      return null;
-    }
-    throw error;
-  }
+  const stats = await stat(path, { bigint: true }).catch(nullIfMissing);
+  return stats && { dev: String(stats.dev), ino: String(stats.ino), size: stats.size };
 }
 
 /** @param size file size if known, to avoid an extra read. Some file systems report 0 for files with content. */
@@ -118,14 +111,9 @@ export async function readHandleInfo(handle: FileHandle, path: string, known?: B
 
 /** Reads the attributes of a file; null if it does not exist or is not a regular file. */
 export async function readFileInfo(path: string): Promise<FileInfo | null> {
-  let handle: FileHandle;
-  try {
-    handle = await open(path, 'r');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return null;
-    }
-    throw error;
+  const handle = await open(path, 'r').catch(nullIfMissing);
+  if (handle === null) {
+    return null;
   }
   try {
     const stats = await handle.stat({ bigint: true });

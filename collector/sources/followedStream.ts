@@ -1,16 +1,13 @@
-import type { Logger } from 'pino';
 import type { PartialIdentity } from '#trace/record/identity.ts';
-import type { CollectorMetrics, FileLag } from '../metrics.ts';
+import type { FileLag } from '../metrics.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import type { StreamIntake } from '../pipeline/streamIntake.ts';
 import { type FoundFile, markOf, readFileInfo } from './fileIdentity.ts';
 import { stateOf } from './fileState.ts';
 import { readErrorReason } from './findFiles.ts';
-import type { ReadBuffers } from './readBuffers.ts';
 import { recogniseFile, notFollowedReason } from './recogniseFile.ts';
-import type { RotatedNames } from './rotatedNames.ts';
 import { parseTailCheckpoint, type TailCheckpoint } from './tailCheckpoint.ts';
-import { TailStream } from './tailStream.ts';
+import { TailStream, type TailStreamModules } from './tailStream.ts';
 
 export interface FollowedStreamOptions {
   readonly path: string;
@@ -22,14 +19,9 @@ export interface FollowedStreamOptions {
   readonly start: 'beginning' | 'end';
 }
 
-export interface FollowedStreamModules {
+export interface FollowedStreamModules extends TailStreamModules {
   readonly maxLineBytes: number;
   readonly pipeline: RecordPipeline;
-  readonly names: RotatedNames;
-  readonly buffers: ReadBuffers;
-  readonly metrics: CollectorMetrics;
-  readonly logger: Logger;
-  readonly clock: () => number;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { catching } from '#base/tryOr.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
@@ -45,11 +46,5 @@ export class Certificates {
 
 /** Parts that cannot be decoded have no certificates. */
 function reading(read: () => void): void {
-  try {
-    read();
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-  }
+  catching(ProtoError, read, undefined);
 }

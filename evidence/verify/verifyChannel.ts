@@ -1,3 +1,4 @@
+import { recovering } from '#base/tryOr.ts';
 import { type Dialect, headerHashIn } from '#fabric/protos/blockDialect.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -127,15 +128,11 @@ function mayHaveNoBlocks(channel: string, listed: readonly ExportedTransaction[]
 }
 
 function decoded(bytes: Uint8Array | null, { path }: Part, report: Report): BlockView | null {
-  try {
-    return bytes === null ? null : BlockView.fromBytes(bytes);
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
+  const decode = () => (bytes === null ? null : BlockView.fromBytes(bytes));
+  return recovering(ProtoError, decode, (error) => {
     report.fail('bad_block', `${path} is not a block: ${error.message}`);
     return null;
-  }
+  });
 }
 
 /** Looks for the listed transactions in all blocks, and not only where the manifest says they are. */

@@ -1,5 +1,6 @@
 import { chownSync, closeSync, existsSync, mkdirSync, openSync, type Stats, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { catching } from '#base/tryOr.ts';
 import { asStoreError, Database } from '#store/sqlite/database.ts';
 import { type FileFormat, formatOf, isCurrent, migrate, openConvertedCopy } from '#store/sqlite/fileFormat.ts';
 import { StoreError } from '#store/errors.ts';
@@ -112,13 +113,7 @@ export class AccountsFile {
 
   /** Runs a write transaction that may safely be lost, so that a full disk or a busy file does not block signed-in users. */
   writeIfPossible(work: (db: Database) => unknown): void {
-    try {
-      this.write(work);
-    } catch (error) {
-      if (!(error instanceof AccountsFileError)) {
-        throw error;
-      }
-    }
+    catching(AccountsFileError, () => this.write(work), undefined);
   }
 
   /**

@@ -110,8 +110,7 @@ async function found(store: TraceStore, query: TraceConditions): Promise<string>
 
 export function contentsSuite(newStore: NewStore): void {
   const filled = async (contents: readonly Contents[] = CONTENTS) => {
-    const store = await filledStore(newStore, [...contents.map(storedContents), ...TRANSACTIONS]);
-    return store;
+    return await filledStore(newStore, [...contents.map(storedContents), ...TRANSACTIONS]);
   };
 
   describe('contents', () => {

@@ -47,8 +47,7 @@ const gapsOf = async (store: TraceStore, view?: View) => (await store.keyHistory
 
 export function keyHistorySuite(newStore: NewStore): void {
   async function storeWith(...blocks: readonly StoredRecord[][]): Promise<TraceStore> {
-    const store = await filledStore(newStore, blocks.flat());
-    return store;
+    return await filledStore(newStore, blocks.flat());
   }
 
   describe('the history of a key', () => {

@@ -105,10 +105,7 @@ export class Lease<D extends LeaseDocument> {
         if (await this.change({ holder: this.me, unclean: true })) {
           return true;
         }
-      } else if ((await meanwhile?.()) === true) {
-        return false;
-      }
-      if (performance.now() > deadline) {
+      } else if ((await meanwhile?.()) === true || performance.now() > deadline) {
         return false;
       }
       await delay(LOOK_MS);

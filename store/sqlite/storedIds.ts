@@ -128,11 +128,7 @@ export class StoredIds implements IdIndex {
     if (prefix === undefined) {
       return this.rowsOf(id);
     }
-    const rows: Transaction[] = [];
-    for (const other of this.beginningWith(prefix)) {
-      rows.push(...this.rowsOf(other));
-    }
-    return rows;
+    return this.beginningWith(prefix).flatMap((other) => this.rowsOf(other));
   }
 
   channelsOf(txId: string): readonly string[] {

@@ -1,9 +1,8 @@
 import { compareText } from '#base/compareText.ts';
 import { countUntil, firstAbove } from '#base/countUntil.ts';
 import { EXITS } from '../record/nodeEvents.ts';
-import type { StreamSeen } from './summaries.ts';
+import type { LeaderTerm, StreamSeen } from './summaries.ts';
 import { approximateTime } from '#base/timestamps.ts';
-import type { LeaderTerm } from './summaries.ts';
 import { silenceBegan } from './leaderReports.ts';
 import type { MemberChange, Network } from './network.ts';
 

@@ -4,6 +4,7 @@ import { networksOf } from '#app/config/networks.ts';
 import type { Networks } from '#app/settings/namesInSettings.ts';
 import type { Stores } from '#app/settings/unknownSettingNames.ts';
 import { openConfiguredStore, sqliteFileOf } from '#app/store/configuredStore.ts';
+import { catching } from '#base/tryOr.ts';
 
 /** The file of a configured network's store. */
 export interface StoreFile {
@@ -24,15 +25,8 @@ export function storeFiles(loaded: LoadedOptions): readonly StoreFile[] {
 }
 
 export function configuredNetworks(loaded: LoadedOptions): Networks {
-  try {
-    const { hasUnnamed, named } = networksOf(loaded);
-    return [...(hasUnnamed ? [{ name: null, options: loaded.options }] : []), ...named];
-  } catch (error) {
-    if (error instanceof ConfigError) {
-      return [];
-    }
-    throw error;
-  }
+  const { hasUnnamed, named } = catching(ConfigError, () => networksOf(loaded), { hasUnnamed: false, named: [] });
+  return [...(hasUnnamed ? [{ name: null, options: loaded.options }] : []), ...named];
 }
 
 /** Opens the existing stores of all networks for reading, and closes them after use. */

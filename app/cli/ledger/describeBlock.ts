@@ -1,5 +1,5 @@
 import { hex } from '#base/bytes.ts';
-import { tryOr } from '#base/tryOr.ts';
+import { recovering, tryOr } from '#base/tryOr.ts';
 import { type Dialect, dialectOf, headerHashIn } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -104,12 +104,5 @@ export function textOrBase64(bytes: Uint8Array): string | { readonly base64: str
 }
 
 function attempt<T>(read: () => T): T | { readonly unreadable: string } {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return { unreadable: error.message };
-    }
-    throw error;
-  }
+  return recovering(ProtoError, read, (error) => ({ unreadable: error.message }));
 }

@@ -1,5 +1,6 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { type LedgerBlock, ledgerBlocks } from '../../blocks/ledgerFile.ts';
 import type { ContentReader } from '../../sources/contentReader.ts';
 import type { Container, Platform } from '../platform.ts';
@@ -19,15 +20,8 @@ export function localLedger(folder: string): LedgerAccess {
   return {
     isCopied: false,
     async stateOf(path) {
-      try {
-        const { size, mtimeMs } = await stat(join(folder, path));
-        return `${size} ${mtimeMs}`;
-      } catch (error) {
-        if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-          return null;
-        }
-        throw error;
-      }
+      const stats = await stat(join(folder, path)).catch(nullIfMissing);
+      return stats && `${stats.size} ${stats.mtimeMs}`;
     },
     list: () => readdir(folder, { recursive: true }),
     blocks: (path, from) => ledgerBlocks(join(folder, path), from),

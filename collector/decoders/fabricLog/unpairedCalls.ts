@@ -67,12 +67,7 @@ export class UnpairedCalls {
 
   /** False if no open proposal and no candidate belongs to this transaction. */
   mayKnow(txId: string): boolean {
-    for (const length of this.#idLengths) {
-      if (this.#times.has(txId.slice(0, length))) {
-        return true;
-      }
-    }
-    return false;
+    return this.#idLengths.values().some((length) => this.#times.has(txId.slice(0, length)));
   }
 
   add({ method, time, error, candidates }: UnpairedCall): void {

@@ -6,6 +6,7 @@ import type { Logger } from 'pino';
 import { z } from 'zod';
 import { replaceFile, syncFolder } from '#base/durableFile.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import { nullIfMissing } from '#base/nullIfMissing.ts';
 import { processExists } from '../processExists.ts';
 
 const SavedLogSpec = z.object({
@@ -126,11 +127,7 @@ export class LogSpecFolder implements SavedLogSpecs {
 
   async remove(id: string): Promise<void> {
     await rm(join(this.#folder, nameOf(id)), { force: true });
-    await syncFolder(this.#folder).catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'ENOENT') {
-        throw error;
-      }
-    });
+    await syncFolder(this.#folder).catch(nullIfMissing);
   }
 
   /** Deletes the partial file of a process that was killed while writing. */

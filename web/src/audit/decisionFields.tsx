@@ -2,8 +2,7 @@ import { Button, Input } from 'antd';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useTypedName } from '../shared/parts/useTypedName.ts';
-import type { RegisterUpdate } from './registerQueries.ts';
-import { useUpdateRegister } from './registerQueries.ts';
+import { type RegisterUpdate, useUpdateRegister } from './registerQueries.ts';
 import { auditTexts } from './texts.ts';
 
 /** The author and the reason, which the page adds to an update. */

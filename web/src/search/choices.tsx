@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { keyLabel } from '../../../trace/keys/keyParts.ts';
-import type { ApiError } from '../shared/api/client.ts';
-import { nodePath, tracePath } from '../shared/api/client.ts';
+import { type ApiError, nodePath, tracePath } from '../shared/api/client.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import { useKeys } from '../shared/api/keys.ts';
 import { useNodes } from '../shared/api/monitoring.ts';

@@ -8,18 +8,13 @@ import { type Answer, answersOf, differenceLines, policyLines } from './model/en
 import { policyLook } from './model/policy.ts';
 import { policySigners } from './model/sentences.ts';
 import { policyTexts } from './model/policyTexts.ts';
+import type { ViewProps } from './viewProps.ts';
 
 const SYMBOLS = { met: '✔', unmet: '✘', spare: '–', open: '…' } as const;
 const TONES = { met: 'good-text', unmet: 'bad-text', spare: 'muted', open: 'muted' } as const;
 
-interface Props {
-  readonly trace: Trace;
-  readonly selected: number | null;
-  readonly onSelect: (seq: number | null) => void;
-}
-
 /** The endorsements against the policy, principal by principal, and what each endorser answered. */
-export function PolicyView({ trace, selected, onSelect }: Props) {
+export function PolicyView({ trace, selected, onSelect }: ViewProps) {
   const text = policyTexts.useText();
   const { expression, satisfied, reason, translations } = trace.policy;
   const why = serverText(reason ?? '', translations);
@@ -74,7 +69,7 @@ export function PolicyView({ trace, selected, onSelect }: Props) {
   );
 }
 
-function AnswerLine({ answer, selected, onSelect }: Omit<Props, 'trace'> & { readonly answer: Answer }) {
+function AnswerLine({ answer, selected, onSelect }: Omit<ViewProps, 'trace'> & { readonly answer: Answer }) {
   const text = policyTexts.useText();
   const { seq, id, name, tone, words, durationUs, isInBlock } = answer;
   const on = seq === selected;

@@ -1,7 +1,7 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role -- A list element cannot contain groups of items. */
 import { Skeleton } from 'antd';
 import { type CSSProperties, useContext, useState } from 'react';
-import type { StoredRecord, Trace } from '../shared/api/types.ts';
+import type { StoredRecord } from '../shared/api/types.ts';
 import { formatClock } from '../shared/model/time.ts';
 import { ErrorNotice } from '../shared/parts/states.tsx';
 import { OpenedFile } from './file/openedFile.ts';
@@ -9,19 +9,14 @@ import { recordLine } from './model/recordLine.ts';
 import { edgesOfRecord, nextEdgeOfRecord } from './model/selection.ts';
 import { traceTexts } from './texts.ts';
 import { useRecords } from './traceQueries.ts';
+import type { ViewProps } from './viewProps.ts';
 import { WholeRecord } from './wholeRecord.tsx';
 
 /** The browser skips groups of rows that are out of sight. If it skipped single rows, it would check a thousand of them in each frame. */
 const GROUP = 16;
 
-interface Props {
-  readonly trace: Trace;
-  readonly selected: number | null;
-  readonly onSelect: (seq: number | null) => void;
-}
-
 /** The records behind a trace. */
-export function Records({ trace, selected, onSelect }: Props) {
+export function Records({ trace, selected, onSelect }: ViewProps) {
   const text = traceTexts.useText();
   const file = useContext(OpenedFile);
   const records = useRecords(trace, true);
@@ -48,7 +43,7 @@ export function Records({ trace, selected, onSelect }: Props) {
   );
 }
 
-function RecordRow({ item, trace, selected, onSelect }: Props & { readonly item: StoredRecord }) {
+function RecordRow({ item, trace, selected, onSelect }: ViewProps & { readonly item: StoredRecord }) {
   const text = traceTexts.useText();
   const [open, setOpen] = useState(false);
   const { record } = item;

@@ -8,6 +8,7 @@ import { nodesOf } from './model/aroundTrace.ts';
 import { mentionFinder } from './model/mentions.ts';
 import { namesOf, sentencesOf } from './model/sentences.ts';
 import { traceTexts } from './texts.ts';
+import type { SteppedViewProps } from './viewProps.ts';
 
 /** The symbols for sentences that do not correspond to a call. */
 const ENDING_SYMBOLS = { good: '✔', bad: '✘', calm: '–', unknown: '?' } as const;
@@ -18,14 +19,9 @@ const FIRST = 50;
 const clientsOf = ({ participants, creator }: Trace): string[] =>
   participants.filter(({ id, kind }) => kind === 'client' && id === creator).map(({ id }) => id);
 
-interface Props {
-  readonly trace: Trace;
-  readonly selected: number | null;
-  /** In step-by-step mode, the last step that has happened; otherwise null. */
-  readonly until: number | null;
+interface Props extends SteppedViewProps {
   /** While the steps play, their evidence stays closed. */
   readonly playing: boolean;
-  readonly onSelect: (seq: number | null) => void;
 }
 
 /** The events of the trace as sentences, in order. The selected one expands and shows its evidence. Names of nodes and of the client link to their pages. */

@@ -1,6 +1,6 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role -- SVG and canvas have no such tags. */
 import { useMemo, useRef } from 'react';
-import type { SpanList, Trace } from '../shared/api/types.ts';
+import type { SpanList } from '../shared/api/types.ts';
 import { lettersIn, shortened } from '../shared/graph/textWidth.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
@@ -14,6 +14,7 @@ import { SpanRows } from './spans/spanRows.tsx';
 import { spanTexts } from './spans/texts.ts';
 import { traceTexts } from './texts.ts';
 import { useSpans } from './traceQueries.ts';
+import type { SteppedViewProps } from './viewProps.ts';
 
 const LANE = 21;
 const ROW_PAD = 5;
@@ -42,16 +43,8 @@ function stacked(rows: readonly Row[], isNarrow: boolean) {
   return { rows: placed, bottom };
 }
 
-interface Props {
-  readonly trace: Trace;
-  readonly selected: number | null;
-  /** In step-by-step mode, the last step that has happened; otherwise null. */
-  readonly until: number | null;
-  readonly onSelect: (seq: number | null) => void;
-}
-
 /** The timeline: one row per participant, with bars for its work and hatching for its waiting time. The critical path is underlined. */
-export function TimelineView({ trace, selected, until, onSelect }: Props) {
+export function TimelineView({ trace, selected, until, onSelect }: SteppedViewProps) {
   const text = traceTexts.useText();
   const spanText = spanTexts.useText();
   const { data: spans = NO_SPANS, error } = useSpans(trace);

@@ -19,14 +19,12 @@ import { Records } from './records.tsx';
 import { queryTexts, RichQueries } from './richQueries.tsx';
 import { traceTexts } from './texts.ts';
 import { TraceMetrics } from './traceMetrics.tsx';
+import type { ViewProps } from './viewProps.ts';
 
 export const TABS = ['commits', 'rwset', 'queries', 'records', 'metrics'] as const;
 export type TabName = (typeof TABS)[number];
 
-interface Props {
-  readonly trace: Trace;
-  readonly selected: number | null;
-  readonly onSelect: (seq: number | null) => void;
+interface Props extends ViewProps {
   readonly tab: TabName;
   readonly onTab: (tab: TabName) => void;
 }
@@ -83,8 +81,6 @@ export function TraceTabs({ trace, selected, onSelect, tab, onTab }: Props) {
   );
 }
 
-type Part = Pick<Props, 'trace' | 'selected' | 'onSelect'>;
-
 /** For a peer that committed the block, but whose records do not mention this transaction. */
 const codeUnknown = (): Outcome => ({
   state: 'unknown',
@@ -94,7 +90,7 @@ const codeUnknown = (): Outcome => ({
   plain: traceTexts.text('codeUnknownPlain'),
 });
 
-function CommitTable({ trace, selected, onSelect }: Part) {
+function CommitTable({ trace, selected, onSelect }: ViewProps) {
   const text = traceTexts.useText();
   const names = namesOf(trace);
   const edges = new Map(trace.edges.filter((edge) => edge.point === 'commit').map((edge) => [edge.to, edge.seq]));

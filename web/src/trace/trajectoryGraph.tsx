@@ -1,7 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import type { HealthNow } from '../shared/api/monitoring.ts';
-import type { Trace } from '../shared/api/types.ts';
 import { FoldButtons } from '../shared/graph/foldButtons.tsx';
 import { readOpen, writeOpen } from '../shared/graph/openFolds.ts';
 import { GraphCanvas, type Hovered } from '../shared/graph/graphCanvas.tsx';
@@ -16,16 +15,12 @@ import { namesOf, sentencesOf } from './model/sentences.ts';
 import { reachedNodes } from './model/steps.ts';
 import { traceTexts } from './texts.ts';
 import { trajectoryOptions } from './trajectoryOptions.ts';
+import type { SteppedViewProps } from './viewProps.ts';
 
 /** The maximum height in pixels. Up to it, the page scrolls and labels keep their size. A higher graph is scaled down. */
 const MAX_HEIGHT = 2400;
 
-interface Props {
-  readonly trace: Trace;
-  readonly selected: number | null;
-  /** In step-by-step mode, the last step that has happened; otherwise null. */
-  readonly until: number | null;
-  readonly onSelect: (seq: number | null) => void;
+interface Props extends SteppedViewProps {
   /** Current health of the monitored nodes, by ID, not their health at the time of the transaction. */
   readonly health: ReadonlyMap<string, HealthNow>;
   /** Called when a peer or orderer is clicked. */

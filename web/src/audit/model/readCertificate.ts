@@ -1,3 +1,4 @@
+import { tryOr } from '#base/tryOr.ts';
 /** Returns the common name of a certificate's subject; null if it has none, or if the bytes (DER) are not a certificate. */
 export function commonNameOf(der: Uint8Array): string | null {
   try {
@@ -61,9 +62,6 @@ function elementsOf(bytes: Uint8Array): Element[] {
 }
 
 function bytesOf(base64: string): Uint8Array {
-  try {
-    return Uint8Array.from(atob(base64.replaceAll(/\s/g, '')), (character) => character.charCodeAt(0));
-  } catch {
-    return new Uint8Array();
-  }
+  const decode = () => Uint8Array.from(atob(base64.replaceAll(/\s/g, '')), (character) => character.charCodeAt(0));
+  return tryOr(decode, new Uint8Array());
 }

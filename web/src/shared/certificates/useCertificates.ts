@@ -2,13 +2,7 @@ import { paths } from '../api/client.ts';
 import type { CertificateList } from '../api/types.ts';
 import { useApi } from '../api/useApi.ts';
 
-interface Filter {
-  readonly organization?: string;
-  readonly identity?: string;
-  readonly kind?: string;
-  readonly expiresBefore?: string;
-  readonly limit?: number;
-}
+type Filter = Parameters<typeof paths.certificates>[0];
 
 /** Certificates in blocks, the first to expire first. */
 export function useCertificates(filter: Filter, enabled = true) {

@@ -32,7 +32,7 @@ export interface RoutedEdge extends Pick<Edge, 'seq' | 'point' | 'from' | 'to'> 
   readonly isBranch?: boolean;
 }
 
-interface Box {
+export interface Box {
   readonly x: number;
   readonly y: number;
   readonly w: number;

@@ -42,12 +42,9 @@ export function displayNames(ids: Iterable<string>): Map<string, string> {
   const names = new Map<string, string>();
   let open = [...new Set(ids)];
   for (const form of [(id: string) => brief(commonName(id)), commonName, (id: string) => id]) {
-    const count = new Map<string, number>();
+    const byName = Map.groupBy(open, form);
     for (const id of open) {
-      count.set(form(id), (count.get(form(id)) ?? 0) + 1);
-    }
-    for (const id of open) {
-      if (count.get(form(id)) === 1) {
+      if (byName.get(form(id))?.length === 1) {
         names.set(id, userText(form(id)));
       }
     }

@@ -1,5 +1,4 @@
-import type { Curve, Point } from '../../shared/graph/edgeRoutes.ts';
-import { pointAt } from '../../shared/graph/edgeRoutes.ts';
+import { type Box, type Curve, type Point, pointAt } from '../../shared/graph/edgeRoutes.ts';
 import {
   CAPTION_LETTERS,
   LABEL_SIZE,
@@ -84,12 +83,6 @@ function errorOf({ edge, label }: ModelEdge, most: number, measure: Measure): st
     : [];
 }
 
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly w: number;
-  readonly h: number;
-}
 interface Drawn extends Box {
   readonly markup: string;
 }
