@@ -103,7 +103,9 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
     isSymptom(symptom) ||
     (isStarved(symptom) && !isSymptom(root)) ||
     (dependence === 'certain' && symptom.accusation === undefined && isGraveEnough(root.kind, symptom.kind));
-  return isEnough && beganWith(root, symptom, dependence) ? dependence : null;
+  // A peer that refuses blocks does receive them, so an older fault of its links or its identity is not the reason.
+  const isRefusing = isOfNode(symptom) && symptom.outage.own.some(({ kind }) => kind === 'block_refused');
+  return isEnough && beganWith(root, symptom, isRefusing ? 'possible' : dependence) ? dependence : null;
 }
 
 /** Whether the root began only after the symptom was over. A node may have failed before that was noticed, unless it logged or worked. */

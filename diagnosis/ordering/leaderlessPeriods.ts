@@ -7,7 +7,7 @@ import { failedLinksOf } from '../reach/matrix.ts';
 import { isRequestTimeout } from '../outages/symptoms.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
-import { IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
+import { APART_MS, IN_FLIGHT_MS, SETTLING_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
 import { seenAt } from '../checks/faultOf.ts';
 import type { Signals } from '../checks/check.ts';
 import { isOfLostProcess } from '../signals/failures.ts';
@@ -18,6 +18,11 @@ const TEXTS = defineTexts('incident.noLeader', {
   reported: [
     'According to {nodes}, the ordering service had no leader, starting at {time}.',
     '据 {nodes} 报告，排序服务自 {time} 起没有领导者。',
+  ],
+  ofOne: ['An orderer of {channel} had no leader', '通道 {channel} 的一个排序节点曾没有领导者'],
+  reportedOfOne: [
+    'According to {nodes}, {orderer} had no leader at {time}, but the channel’s next block followed within seconds.',
+    '据 {nodes} 报告，{orderer} 在 {time} 没有领导者，但通道在几秒内就产生了下一个区块。',
   ],
   never: ['The channel has never had a leader, so nothing can be ordered.', '该通道从未有过领导者，因此无法排序。'],
   unknownWhy: [
@@ -161,6 +166,12 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
   const orderers = uniqueIds(
     signs.map(({ kind, node, other }) => (kind === 'delivery_refused' ? (other ?? node) : node)),
   );
+  const isOfOne =
+    orderers.length === 1 &&
+    timeline.names.kindOf(orderers[0]!) === 'orderer' &&
+    (timeline.blockAfter(channel, from) ?? Infinity) - from < APART_MS;
+  const values = { nodes: nodeList(reporters), time: timeValue(from) };
+  const reported = isOfOne ? TEXTS.reportedOfOne({ ...values, orderer: nodeList(orderers) }) : TEXTS.reported(values);
   return {
     kind: 'no_leader',
     area: 'ordering',
@@ -179,11 +190,8 @@ function periodOf(signals: Signals, channel: string, signs: readonly Report[], e
       lasted < (isAtStart && isElected ? STARTUP_MS : isAtStart ? SETTLING_MS : STALL_MS)
         ? 'drop'
         : null,
-    title: (isOpen ? TEXTS.title : TEXTS.ended)({ channel }),
-    cause: paragraph(
-      hasNeverHadOne ? TEXTS.never() : TEXTS.reported({ nodes: nodeList(reporters), time: timeValue(from) }),
-      (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)(),
-    ),
+    title: (isOpen ? TEXTS.title : isOfOne ? TEXTS.ofOne : TEXTS.ended)({ channel }),
+    cause: paragraph(hasNeverHadOne ? TEXTS.never() : reported, (hasAllLogs ? TEXTS.noneFailed : TEXTS.unknownWhy)()),
     remedy: TEXTS.remedy(),
     ...stalledLeader(signals, channel, signs, end),
     evidence: [...signs.map(seenIn), ...(end?.seen ?? [])],

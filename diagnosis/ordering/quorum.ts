@@ -15,6 +15,8 @@ import {
 } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import type { NodeHypothesis } from '../outages/nodeIncidents.ts';
+import { keptUp } from '../outages/lags.ts';
+import { reasonOf } from '../outages/outageCase.ts';
 import type { Symptom } from '../outages/symptoms.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { fitOfStandstill } from './orderingFit.ts';
@@ -103,7 +105,7 @@ export function withLostQuorums(timeline: Timeline, hypotheses: readonly NodeHyp
           hypothesis.outage.symptoms.at(-1)!.at < endOf(period);
         const isBack =
           isOnlyHeardOf || endOf(hypothesis) <= endOf(period) + NOTICE_MS || timeline.at < endOf(period) + APART_MS;
-        if (hypothesis.from >= period.from - NOTICE_MS && isBack && !hasOwnCause(hypothesis)) {
+        if (hypothesis.from >= period.from - NOTICE_MS && isBack && (commonReason(away) || !hasOwnCause(hypothesis))) {
           quorum = { ...absorb(quorum, hypothesis), from: Math.min(quorum.from, hypothesis.from) };
           kept.delete(hypothesis);
         }
@@ -134,12 +136,22 @@ export function acrossChannels(timeline: Timeline, faults: readonly Hypothesis[]
 /** Whether the remedy involves more than starting the orderer. */
 const hasOwnCause = ({ outage }: NodeHypothesis): boolean => outage.own.some(({ kind }) => kind !== 'stopped');
 
+/** The reason that all these orderers gave for their failures. Stopped channels have their own remedy. */
+function commonReason(away: readonly NodeHypothesis[]) {
+  const reasons = away.map(({ kind, reports }) =>
+    reports && kind !== 'channel_stopped' ? reasonOf(reports.at(-1)!) : null,
+  );
+  return reasons.length > 1 && reasons.every((one) => one?.id === reasons[0]?.id) ? reasons[0] : null;
+}
+
 /** The outages that make one of the channel's consenters unavailable. */
 export const membersOf = (timeline: Timeline, channel: string, all: readonly NodeHypothesis[]): NodeHypothesis[] =>
   all
     .filter(({ outage }) => !outage.isBrief && consentersOf(timeline, channel).at(outage.from).includes(outage.node))
     // An orderer that only writes its blocks late still votes.
     .filter(({ kind, outage }) => kind !== 'peer_behind' || outage.symptoms.length > outage.lags.length)
+    // An orderer that has lost the leader of one channel may still work on the others.
+    .filter(({ kind, outage }) => kind !== 'node_cut_off' || !keptUp(timeline, outage, channel))
     .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
 
 /** Periods without a block in which too many orderers were unavailable. */
@@ -256,6 +268,7 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   );
   // The peers of one organisation often share their connection to the orderers.
   const side = theOnly(witnesses.map((id) => (id && timeline.names.kindOf(id) === 'peer' ? (mspIdOf(id) ?? id) : id)));
+  const reason = commonReason(away);
   return {
     ...quorumLost(channel, period),
     ...(side !== null && { wouldTell: TEXTS.oneWitness({ node: nodeList(uniqueIds(witnesses)) }) }),
@@ -264,10 +277,11 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
       (!isKnown ? TEXTS.atMost : !isOpen ? TEXTS.responded : responding === 1 ? TEXTS.oneResponds : TEXTS.respond)(
         values,
       ),
+      reason?.cause ?? null,
       whatFailed(away),
       consenters.isComplete || side !== null ? null : TEXTS.asLogged(),
     ),
-    remedy: isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) }),
+    remedy: reason?.remedy ?? (isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) })),
     evidence: away.flatMap(({ evidence }) => evidence.slice(0, 1)),
   };
 }

@@ -3,7 +3,7 @@ import { memoised } from '#base/memoised.ts';
 import { observedUntil } from '../signals/containers.ts';
 import type { OrderedBlock } from '../signals/channelBlocks.ts';
 import { consentersOf } from '../ordering/consenters.ts';
-import { between, lastUntil } from '../signals/time.ts';
+import { between, endOf, lastUntil, type Period } from '../signals/time.ts';
 import type { NodeHistory, Timeline } from '../signals/timeline.ts';
 import { BRIEF_MS, NOTICE_MS, STALL_MS, STARTUP_MS } from '../checks/durations.ts';
 
@@ -62,6 +62,12 @@ export function workOutsideLog(timeline: Timeline, id: string, { channel, first 
   return timeline.names.kindOf(id) === 'orderer'
     ? (between(timeline.blocks(channel), after, Infinity).find(({ signers }) => signers.includes(id))?.at ?? null)
     : timeline.evidence.firstSuccess({ after, participant: id, isCommitted: true });
+}
+
+/** Whether the node wrote the first block of this channel in time after its outage had begun. */
+export function keptUp(timeline: Timeline, outage: Period & { readonly node: string }, channel: string): boolean {
+  const [block] = between(timeline.blocks(channel), outage.from + BRIEF_MS, endOf(outage) - BRIEF_MS);
+  return block !== undefined && (block.times.get(outage.node) ?? Infinity) <= block.at + BRIEF_MS;
 }
 
 function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): Lag[] {

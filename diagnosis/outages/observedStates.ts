@@ -1,16 +1,17 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { explained, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import { consentersOf } from '../ordering/consenters.ts';
 import { exitAt } from '../signals/containers.ts';
 import type { Report } from '../signals/reports.ts';
 import { between, durationValue, endOf, firstAfter, lastUntil, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { HARM } from '../harm/texts.ts';
-import type { Lag } from './lags.ts';
+import { keptUp, type Lag, lagsOf } from './lags.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 import { unansweredSubmissions } from './submissions.ts';
-import { seenLate } from './symptoms.ts';
+import { isRequestTimeout, seenLate } from './symptoms.ts';
 import { afterwards, type Case, type Diagnosis, reasonOf } from './outageCase.ts';
 import {
   APART_MS,
@@ -111,7 +112,11 @@ function frozen(known: Case): Diagnosis | null {
   const common = { kind: 'node_frozen', basis: 'silence' } as const;
   const time = timeValue(outage.from);
   // A peer counts as frozen only with a complaint or a failed probe. Otherwise it may just have received no blocks.
-  const isMissed = complaints.length > 0 || probes.length > 0 || timeline.names.kindOf(outage.node) === 'orderer';
+  const isReported = complaints.length > 0 || probes.length > 0;
+  // A BFT orderer that gets no messages logs nothing either. Unlike a resumed orderer, it does not catch up after its next record.
+  const isBft = outage.lags.some(({ channel }) => consentersOf(timeline, channel).isBft);
+  const isStarved = isBft && endOf(outage) > (next?.at ?? 0) + STALL_MS;
+  const isMissed = isReported || (timeline.names.kindOf(outage.node) === 'orderer' && !isStarved);
   // An orderer that reports losing the others while they report losing it is still running. Its further election attempts are not recorded.
   const view = between(timeline.views, outage.from - APART_MS, outage.from + IN_FLIGHT_MS).findLast(
     ({ orderer }) => orderer === outage.node,
@@ -132,6 +137,7 @@ function frozen(known: Case): Diagnosis | null {
         ...own.filter(({ at }) => at < next.at).map(seenIn),
         ...stillLate.slice(0, 1).map(({ block }) => seenLate(outage.node, block)),
       ],
+      ...(!isReported && isBft && { wouldTell: REMEDIES.mayBeCut() }),
       title: TITLES.froze({ node: subject }),
       // Use the end of the outage if it is earlier: on an idle channel, others hear from the node long before it records anything.
       cause: CAUSES.froze({ node, time, until: timeValue(Math.min(next.at, endOf(outage))) }),
@@ -164,9 +170,13 @@ function stuck(known: Case): Diagnosis | null {
   );
   // A retry after a refusal of blocks is not a failed call, because the orderer was reached. The retry's line names no orderer.
   const refusals = reports.filter(({ says }) => says.has('blocks_denied') || says.has('service_unavailable'));
+  const isEarlier = ({ first, until }: Lag) => first.at < outage.from - APART_MS && outage.from < (until ?? Infinity);
   const calls = reports.filter(
     (one) =>
       isFailedCall(outage, one) &&
+      // A slow leader also lets requests time out, and an orderer that fell behind earlier had no blocks to give.
+      !isRequestTimeout(one) &&
+      !(one.other !== null && lagsOf(timeline, timeline.node(one.other)).some(isEarlier)) &&
       (one.failure !== null || !refusals.some(({ other }) => (one.other ?? other) === other)),
   );
   const denial = refusals.find(({ says }) => says.has('blocks_denied'));
@@ -182,7 +192,8 @@ function stuck(known: Case): Diagnosis | null {
   if ((calls.length > 0 || silent.length > 1) && (stated === undefined || stated.kind === 'behind')) {
     const called = uniqueIds([...calls.map(({ other }) => other), ...silent]).filter((id) => id !== outage.node);
     const isOrderer = timeline.names.kindOf(outage.node) === 'orderer';
-    const others = called.length > 0 ? nodeList(called) : isOrderer ? TITLES.orderers() : TITLES.ordering();
+    const unnamed = timeline.channels.some((one) => keptUp(timeline, outage, one)) ? TITLES.another : TITLES.orderers;
+    const others = called.length > 0 ? nodeList(called) : isOrderer ? unnamed() : TITLES.ordering();
     const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
     const how = explained(null, calls[0] ?? unanswered[0]!);
     const cause = paragraph(CAUSES.cutOff({ node, others }), progress, how);

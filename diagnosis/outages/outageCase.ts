@@ -15,7 +15,7 @@ import { BRIEF_MS, IN_FLIGHT_MS, SETTLING_MS } from '../checks/durations.ts';
 export const BASES = ['complaints', 'blocks', 'silence', 'process', 'own_failure', 'own_reason'] as const;
 
 /** One possible explanation of an outage. */
-export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses'> {
+export interface Diagnosis extends Pick<Hypothesis, 'kind' | 'title' | 'cause' | 'remedy' | 'relapses' | 'wouldTell'> {
   /** Evidence that contradicts the diagnosis. */
   readonly against?: readonly Seen[];
   readonly basis: (typeof BASES)[number];

@@ -31,6 +31,7 @@ export const TITLES = defineTexts('incident.node.title', {
   oneBlock: ['1 block', '1 个区块'],
   blocks: ['{count} blocks', '{count} 个区块'],
   orderers: ['the other orderers', '其他排序节点'],
+  another: ['another orderer', '另一个排序节点'],
   ordering: ['the ordering service', '排序服务'],
 });
 
@@ -137,6 +138,10 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
   lookAtHost: [
     'Check the host of {node} for pauses and for CPU, memory and disk problems in this period.',
     '检查 {node} 的主机在此期间的情况：暂停、CPU、内存和磁盘。',
+  ],
+  mayBeCut: [
+    'A network that drops its packets leaves the same gap in its log.',
+    '网络丢弃其数据包时，其日志中也会留下同样的空白。',
   ],
   reach: [
     'Check whether {node} is running, and whether its callers can reach its port. Start it if it is down.',

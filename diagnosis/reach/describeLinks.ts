@@ -14,6 +14,10 @@ const TEXTS = defineTexts('incident.links', {
     '{ones} had no connection with {others}, starting at about {time} or earlier.',
     '{ones} 最晚约自 {time} 起与 {others} 没有连接。',
   ],
+  across: [
+    'Connections failed between {ones} on one side and {others} on the other, starting at about {time} or earlier.',
+    '最晚约自 {time} 起，一侧的 {ones} 与另一侧的 {others} 之间的连接出现失败。',
+  ],
   some: [
     'Connections from {ones} to {others} failed, starting at about {time} or earlier.',
     '最晚约自 {time} 起，从 {ones} 到 {others} 的连接出现失败。',
@@ -49,28 +53,36 @@ export function clearestFailure(links: readonly Link[]) {
   return { how, text: how ? FAILURES[how]() : null, report: how ? found.get(how)![0]! : links[0]!.reports[0]! };
 }
 
-/**
- * The smallest cause of the links: one node, one link or one partition. Returns two groups with a failed link between any two of their
- * nodes, the smaller group first. Null if the links have another shape.
- */
-export function sidesOf(links: readonly Link[]): readonly [string[], string[]] | null {
-  const lostBy = (id: string) => nodesOf(links.filter(({ ends }) => ends.includes(id))).filter((one) => one !== id);
-  const others = lostBy(links[0]!.ends[0]);
-  const ones = nodesOf(links).filter((id) => !others.includes(id));
-  const haveLost = (side: string[], rest: string[]) => side.every((id) => lostBy(id).join() === rest.join());
-  if (!haveLost(ones, others) || !haveLost(others, ones)) {
+/** The two groups of nodes that every link runs between, the smaller group first. Null if the links have another shape. */
+export function halvesOf(links: readonly Link[]): readonly [string[], string[]] | null {
+  const sides = new Map([[links[0]!.ends[0], true]]);
+  // The loop also visits the entries that it adds.
+  for (const [id, side] of sides) {
+    for (const other of nodesOf(links.filter(({ ends }) => ends.includes(id)))) {
+      sides.set(other, sides.get(other) ?? !side);
+    }
+  }
+  if (links.some(({ ends }) => sides.get(ends[0]) === sides.get(ends[1]))) {
     return null;
   }
+  const [ones = [], others = []] = [true, false].map((side) => nodesOf(links).filter((id) => sides.get(id) === side));
   return ones.length <= others.length ? [ones, others] : [others, ones];
+}
+
+/** The halves, if every pair of nodes across them has a failed link. In a partition, some pairs may never call each other. */
+export function sidesOf(links: readonly Link[]): ReturnType<typeof halvesOf> {
+  const halves = halvesOf(links);
+  const pairs = new Set(links.map(({ ends }) => ends.toSorted().join()));
+  return halves !== null && pairs.size === halves[0].length * halves[1].length ? halves : null;
 }
 
 /** Says in one sentence who did not reach whom. @param links sorted by start */
 export function describeLinks(links: readonly Link[]): Text {
   const callers = uniqueIds(reportsIn(links).map(({ node }) => node));
   const called = uniqueIds([...links.map(({ ends }) => ends[1]), ...reportsIn(links).map(({ other }) => other)]);
-  const sides = sidesOf(links);
-  const isMutual = sides?.every((side) => side.some((id) => callers.includes(id))) === true;
-  const [ones, others] = isMutual ? sides : [callers, called];
-  const write = isMutual ? TEXTS.had : sides === null ? TEXTS.some : TEXTS.oneWay;
+  const [halves, isComplete] = [halvesOf(links), sidesOf(links) !== null];
+  const isMutual = halves?.every((side) => side.some((id) => callers.includes(id))) === true;
+  const [ones, others] = isMutual ? halves : [callers, called];
+  const write = isMutual ? (isComplete ? TEXTS.had : TEXTS.across) : isComplete ? TEXTS.oneWay : TEXTS.some;
   return write({ ones: nodeList(ones), others: nodeList(others), time: timeValue(links[0]!.from) });
 }

@@ -1,13 +1,14 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { STALL_MS } from '../checks/durations.ts';
 import { explained, type Hypothesis, nodeList, seenIn, uniqueIds } from '../checks/hypothesis.ts';
+import { shareOf } from '../harm/statistics.ts';
 import { ledChannels } from '../outages/nodeIncidents.ts';
 import type { Outage } from '../outages/outages.ts';
 import { REMEDIES, TITLES } from '../outages/outageTexts.ts';
 import { between, endOfAll, firstAfter, SECOND, timeValue } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { cutsOf } from './cuts.ts';
-import { clearestFailure, describeLinks, nodesOf, reportsIn, sidesOf } from './describeLinks.ts';
+import { clearestFailure, describeLinks, halvesOf, nodesOf, reportsIn, sidesOf } from './describeLinks.ts';
 import type { Link } from './matrix.ts';
 import { newAddressesOf } from './newAddresses.ts';
 
@@ -18,6 +19,7 @@ const TEXTS = defineTexts('incident.cut', {
     'Both sides were running, and each reported the other as unreachable.',
     '两端都在运行，并且都报告无法访问对方。',
   ],
+  listen: ['Check at which address and port {node} listens.', '检查 {node} 监听的地址和端口。'],
   handshakes: ['TLS handshakes with {node} fail', '与 {node} 的 TLS 握手失败'],
   hadNoHandshakes: ['TLS handshakes with {node} failed', '与 {node} 的 TLS 握手曾失败'],
   rejected: [
@@ -81,7 +83,8 @@ function failedHandshakes(timeline: Timeline, links: readonly Link[]): Explanati
       ),
     );
   const report = [...reportsIn(links), ...atServers].find(({ says, failure }) => says.has('tls_failed') && !failure);
-  if (report === undefined) {
+  // A refused connection ends before any handshake.
+  if (report === undefined || shareOf(shown, ({ reports }) => reports.at(-1)!.failure === 'refused') > 0.5) {
     return null;
   }
   const isRejected = report.says.has('certificate_rejected');
@@ -129,9 +132,10 @@ function partition(timeline: Timeline, links: readonly Link[], starved: readonly
   const isTelling = how === 'refused' || how === 'unresolved' || how === 'unroutable';
   const cause = paragraph(describeLinks(links), isMutual && !isTelling ? TEXTS.bothEnds() : explained(null, report));
   if (sides?.[0].length !== 1) {
-    const nodes = nodeList(all);
+    const [ones = all, others = all] = halvesOf(links) ?? [];
+    const [nodes, blamed] = [nodeList(all), ones.length < others.length ? ones : all];
     const title = (isOpen ? TEXTS.title : TEXTS.ended)({ nodes });
-    return { kind: 'node_cut_off', nodes: all, title, cause, remedy: REMEDIES.networkAmong({ nodes }) };
+    return { kind: 'node_cut_off', nodes: blamed, title, cause, remedy: REMEDIES.networkAmong({ nodes }) };
   }
   // Either end of a single link may be at fault, so name the end that suffers.
   const centre = all.length > 2 ? sides[0][0] : starved[0]?.node;
@@ -139,14 +143,9 @@ function partition(timeline: Timeline, links: readonly Link[], starved: readonly
   const [node, others] = [{ node: id }, nodeList(all.filter((one) => one !== id))];
   const from = Math.min(links[0]!.from, starved[0]?.from ?? Infinity);
   const led = all.length > 2 ? ledChannels(timeline, { node: id, from }) : [];
-  return {
-    kind: 'node_cut_off',
-    nodes: centre === undefined ? all : [centre],
-    title: (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({
-      node: led.length > 0 ? TITLES.leader({ node }) : node,
-      others,
-    }),
-    cause,
-    remedy: REMEDIES.network({ node, others }),
-  };
+  const subject = led.length > 0 ? TITLES.leader({ node }) : node;
+  const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
+  const listen = how === 'refused' ? TEXTS.listen({ node: { node: report.other! } }) : null;
+  const remedy = paragraph(listen, REMEDIES.network({ node, others }));
+  return { kind: 'node_cut_off', nodes: centre === undefined ? all : [centre], title, cause, remedy };
 }

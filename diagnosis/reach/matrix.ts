@@ -1,6 +1,6 @@
 import { memoised } from '#base/memoised.ts';
 import { hasForeignText } from '../causes/findCause.ts';
-import { NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
+import { BRIEF_MS, NOTICE_MS, REPORT_HOLDS_MS } from '../checks/durations.ts';
 import { consentersOf, wasRemoved } from '../ordering/consenters.ts';
 import { isOfLostProcess } from '../signals/failures.ts';
 import { readTransactions } from '../signals/readTransaction.ts';
@@ -61,9 +61,18 @@ export const failedLinksOf = memoised((timeline: Timeline): readonly Link[] => {
         .map((run) => linkOf(timeline, run, endOf(run.at(-1)!)));
     })
     .filter(({ ends, from }) => !ends.some((id) => wasRemoved(timeline, id, from)))
+    .filter((link) => !isToChaincode(timeline, link))
     .flatMap((link) => withOtherOrderers(timeline, link))
     .toSorted(byStart);
 });
+
+/** A failed handshake names only an address. If no known node has it and a chaincode then gets no connection, it is that service. */
+const isToChaincode = ({ evidence, reports }: Timeline, { ends, from, reports: [first] }: Link): boolean =>
+  first!.kind === 'handshake_failed' &&
+  !evidence.network.nodes.some(({ id }) => id === ends[1]) &&
+  between(reports, from, from + NOTICE_MS).some(
+    ({ node, kind, says }) => node === ends[0] && kind === 'chaincode_unavailable' && says.has('not_connected'),
+  );
 
 /** Raft logs only the first failed send. It keeps sending until the caller follows a third orderer. */
 function raftSendsUntil({ views }: Timeline, { at, node, other, channel, says }: Report): number {
@@ -77,7 +86,9 @@ function raftSendsUntil({ views }: Timeline, { at, node, other, channel, says }:
 /** When a report no longer says anything: it would have been repeated, or it is about an earlier process. */
 function lapseOf(timeline: Timeline, report: Report): number {
   const { at, node, other, kind, source } = report;
-  const restartOf = (id: string) => firstAfter(timeline.node(id).starts, at)?.at ?? Infinity;
+  // After a quick restart, gossip may notice the closed connection only when the new process already runs.
+  const since = kind === 'peer_unreachable' && report.failure === 'closed' ? at - BRIEF_MS : at;
+  const restartOf = (id: string) => firstAfter(timeline.node(id).starts, id === node ? at : since)?.at ?? Infinity;
   const holdsMs = kind === 'call_failed' ? NOTICE_MS : source === 'log' ? 2 * REPORT_HOLDS_MS : REPORT_HOLDS_MS;
   const due = Math.max(at + holdsMs, raftSendsUntil(timeline, report));
   return Math.min(due, restartOf(node), source === 'log' ? restartOf(other ?? node) : Infinity);

@@ -161,3 +161,47 @@ test.for<[string, number, (scenario: Scenario) => Scenario]>([
   const scenario = change(busy(100).report(60, P01, 'delivery_refused', 'Block censorship detected', O1));
   expect((await all(scenario)).filter(({ accusation }) => accusation)).toHaveLength(count);
 });
+
+test('blames the smaller side of a partition across which only some links were tried', async () => {
+  const incidents = await all(lose(lose(busy(), [P02], [P01, P11, O1]), [P01], [O3]));
+  expect(incidents).toMatchObject([{ nodes: [O3.id, P02.id] }]);
+  expect(short(incidents[0]!.cause)).toContain('between orderer3 and peer0.org2 on one side');
+});
+
+test('does not date a cut from the connection that an earlier restart closed', async () => {
+  const scenario = busy().start(20, P02).report(20.5, P01, 'peer_unreachable', 'EOF', P02);
+  expect(await found(lose(scenario, [P01], [P02]))).toEqual([['peer0.org1 was cut off from peer0.org2', 60, 100]]);
+});
+
+test('does not blame TLS if most connections were refused', async () => {
+  const error = 'remote error: tls: bad certificate (called from 10.0.0.1:5000)';
+  const scenario = lose(busy(), [P11], [P02]).report(58, P02, 'handshake_failed', error);
+  for (const node of [P01, P02]) {
+    scenario.report(60, node, 'peer_unreachable', REFUSED, P11).report(100, node, 'peer_unreachable', '', P11, 'ended');
+  }
+  const incidents = await all(scenario);
+  expect(incidents).toMatchObject([{ kind: 'node_cut_off', nodes: [P11.id] }]);
+  expect(short(incidents[0]!.remedy)).toContain('peer1.org1 listens');
+});
+
+test('leaves the handshakes with a chaincode service to the incident of the chaincode', async () => {
+  const error = 'tls: first record does not look like a TLS handshake';
+  const scenario = busy();
+  for (const second of [60, 120]) {
+    scenario.add(second, P01, {
+      point: 'node.event',
+      event: 'handshake_failed',
+      stage: 'began',
+      error,
+      receiver: { address: '10.0.0.2:9999' },
+    });
+  }
+  expect((await found(scenario)).join()).toContain('TLS handshakes');
+  scenario.report(
+    70,
+    P01,
+    'chaincode_unavailable',
+    `could not launch chaincode: failed to create new connection: ${SILENT}`,
+  );
+  expect((await found(scenario)).join()).not.toContain('TLS handshakes');
+});

@@ -1,6 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import { uniqueIds } from '../hypothesis.ts';
-import { durationValue, overlaps, runsBy } from '../../signals/time.ts';
+import { durationValue, isWithin, MINUTE, overlaps, runsBy } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { faultOf, seenAt } from '../faultOf.ts';
 
@@ -22,9 +22,12 @@ const TEXTS = defineTexts('incident.clock', {
 
 /** Finds nodes whose block timestamps differ from those of the other nodes by a constant amount. */
 export const clockSkew: Check = ({ timeline }) => {
+  // Commits wait for a chaincode's connection timeout, which delays each by the same time.
+  const waits = timeline.reports.filter(({ kind, says }) => kind === 'chaincode_unavailable' && says.has('timed_out'));
   // Leave out logs with an ambiguous time zone, which is a problem of reading the log and not a fault of the node.
   const offsets = timeline.clockOffsets
     .filter(({ isZoneUnknown }) => !isZoneUnknown)
+    .filter((one) => one.isProved || !waits.some(({ at, node }) => node === one.node && isWithin(at, one, MINUTE)))
     .toSorted((a, b) => a.from - b.from);
   return runsBy(offsets, ['node'], (a, b) => !overlaps(a, b)).map((run) => {
     const { node: id, comparedWith, channel, offset: signed, first, last, from } = run[0]!;
