@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { stub } from '#test/kit/trace/exampleHarm.ts';
+import { reportOf, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
+import { clearestOf, episodesOfCause, refusalEnd, successEnd } from './namedCause.ts';
+import type { ReportedCause } from './reportedCauses.ts';
+
+const errorOf = (at: number, fields: object = {}, report: object = {}) =>
+  stub<ReportedCause>({
+    at,
+    cause: null,
+    transaction: null,
+    report: reportOf(at, 'p', 'chaincode_unavailable', report),
+    ...fields,
+  });
+const worked = (at: number) => stubTimeline({ at, blocks: [[0, { p: 50_000 }]] });
+
+test.for<[string, number | null, number, number]>([
+  ['without a success', null, 0, 901_000],
+  ['while another error is due', 2000, 20_000, 21_000],
+])('an episode waits %s', ([, success, overdueMs, until]) => {
+  expect(
+    [until - 1, until].map((at) => successEnd(worked(at), [errorOf(0), errorOf(1000)], success, overdueMs)?.holdsAt),
+  ).toEqual([undefined, until]);
+});
+
+test.for([
+  [10_001, 0, 70_000],
+  [10_000, 0, 190_000],
+  [10_001, 50_000, 90_000],
+] as const)(
+  'a refusal at 40 s, with a traced one at %s and a pause of %s, holds until %s',
+  ([at, overdueMs, holdsAt]) => {
+    expect(refusalEnd(worked(1e6), [errorOf(at, { transaction: {} }), errorOf(40_000)], overdueMs)).toEqual({
+      at: 50_000,
+      holdsAt,
+    });
+  },
+);
+
+test.for<[object, number]>([
+  [{}, 1000],
+  [{ node: 'q' }, 9000],
+  [{ other: 'q' }, 9000],
+  [{ kind: 'behind' }, 9000],
+  [{ isEnd: false }, 9000],
+])('an own node’s problem lasts until its reported end or its restart: %j', ([fields, to]) => {
+  const reports = [999, 1000, 2000].map((at) => reportOf(at, 'p', 'chaincode_unavailable', { isEnd: true, ...fields }));
+  expect(
+    episodesOfCause(
+      stubTimeline({ reports, starts: { p: [9000] } }),
+      [errorOf(1000, {}, { source: 'node' })],
+      () => '',
+    ),
+  ).toMatchObject([{ to }]);
+});
+
+test('prefers a certain cause to an ambiguous one, and that to none', () => {
+  const errors = [
+    null,
+    { isAmbiguous: true },
+    { isAmbiguous: true },
+    { id: 'a', isAmbiguous: false },
+    { id: 'b', isAmbiguous: false },
+  ].map((cause, at) => errorOf(at, { cause }));
+  expect([1, 3, 5].map((count) => clearestOf(errors.slice(0, count)).at)).toEqual([0, 1, 3]);
+});
