@@ -70,7 +70,7 @@ describe('findCause', () => {
     );
     expect(cause?.values).toEqual({ host: 'o2-svc', names: 'o2.example, o2', channel: 'grain' });
     expect(render(cause!.cause).en).toBe(
-      'The node is called as o2-svc, but its TLS certificate is only valid for o2.example, o2.',
+      'A call to o2-svc was answered with a TLS certificate that is only valid for o2.example, o2.',
     );
   });
 

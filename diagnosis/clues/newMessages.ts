@@ -35,6 +35,8 @@ const STEP_MS = 10 * SECOND;
 /** A usual message surges if its rate rises by this factor. */
 const SURGE = 4;
 const UNKNOWN_WEIGHT = 0.85;
+/** A timeout or a cancellation is an effect, whatever its words. */
+const GAVE_UP = /cancell?ed|timed out|deadline ?exceeded/i;
 
 type Lines = readonly LoggedLine[];
 
@@ -169,12 +171,12 @@ function timingOf(signals: Signals, { from, place }: Scene, lines: Lines): numbe
 }
 
 /** A reason comes before the messages that only wrap it or state its effect. */
-function weightOf(cause: Cause | null, { failure, kind }: Report): number {
+function weightOf(cause: Cause | null, { failure, kind, message }: Report): number {
   if (EXITS.has(kind)) {
     return 1;
   }
   if (cause === null) {
-    return failure === null && kind !== 'no_leader' ? UNKNOWN_WEIGHT : 0.55;
+    return failure === null && kind !== 'no_leader' && !GAVE_UP.test(message) ? UNKNOWN_WEIGHT : 0.55;
   }
   return cause.isSymptom ? 0.55 : cause.isAmbiguous ? 0.7 : 1;
 }

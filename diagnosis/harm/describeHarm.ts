@@ -26,7 +26,7 @@ function placeText({ step: stage, place: { nodes } }: Harm): TextValue {
 function functionText({ place: { chaincode }, function: known, missingFunction }: Harm): TextValue {
   const key = known ?? missingFunction;
   const text = known === null ? HARM.likelyFunction : HARM.function;
-  return chaincode === null || key === null ? '' : text({ name: { key }, chaincode });
+  return chaincode === null ? '' : key === null ? HARM.chaincode({ chaincode }) : text({ name: { key }, chaincode });
 }
 
 /** Says in one sentence what the clients saw. */

@@ -21,6 +21,7 @@ export const HARM = defineTexts('incident.harm', {
   onNodes: [' in {stage} on {nodes}', '（{nodes} 的{stage}阶段）'],
   atClient: [' between endorsement and submission', '（背书之后、发送之前）'],
   function: [' to the function {name} of {chaincode}', '对 {chaincode} 的函数 {name} 的'],
+  chaincode: [' to {chaincode}', '对 {chaincode} 的'],
   likelyFunction: [' (probably to the function {name} of {chaincode})', '（可能针对 {chaincode} 的函数 {name} 的）'],
   clients: [' from clients of {organization}', '来自 {organization} 客户端的'],
   slow: [

@@ -1,10 +1,10 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { faultOf } from '../checks/faultOf.ts';
+import { faultOf, seenAt } from '../checks/faultOf.ts';
 import { type Hypothesis, nodeList, seenIn, uniqueIds, explained } from '../checks/hypothesis.ts';
-import { between, isWithin, MINUTE, runsOf, byTime, endOf } from '../signals/time.ts';
+import { between, isWithin, MINUTE, runsOf, byTime, endOf, firstAfter } from '../signals/time.ts';
 import type { Timeline } from '../signals/timeline.ts';
 import { MIN_STREAK, RARE } from './findHarms.ts';
-import { sum, commonValues } from './statistics.ts';
+import { sum, commonValues, shareOf } from './statistics.ts';
 import { NEXT_STEPS, TITLES } from './texts.ts';
 import { SLOT_MS, type Call } from './traffic.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
@@ -12,9 +12,15 @@ import type { Signals } from '../checks/check.ts';
 import { type LoggedLine, loggedLines, totalOf } from '../signals/loggedLines.ts';
 import { isUntraced, type Report } from '../signals/reports.ts';
 import { onlyFailing } from './place.ts';
+import { changesOf } from '../signals/changes.ts';
 
 const TEXTS = defineTexts('incident.untracedCalls', {
   place: [' through {nodes}', '（经由 {nodes}）'],
+  idle: ['The calls of clients to {nodes} stopped', '客户端对 {nodes} 的调用已停止'],
+  unused: [
+    'After the restart, FTL saw no calls of its own clients on {nodes}, while other calls continued.',
+    '重启后，FTL 未在 {nodes} 上看到其自身客户端的调用，而其他调用仍在继续。',
+  ],
   cause: [
     'At least {count} calls or connections failed or were slow, and the log does not name their transactions.',
     '至少 {count} 次调用或连接失败或缓慢，日志未指明其交易。',
@@ -23,6 +29,7 @@ const TEXTS = defineTexts('incident.untracedCalls', {
 
 const QUIET_MS = 2 * MINUTE;
 const BASELINE_MS = 10 * MINUTE;
+const MIN_MISSED_CALLS = 10;
 
 type Lines = readonly LoggedLine[];
 
@@ -39,7 +46,7 @@ function withoutExplained(run: Lines, stated: readonly Hypothesis[]): Lines {
       (one.severity !== 'warning' || one.harm !== undefined) &&
       at - tookMs <= endOf(one) + SLOT_MS &&
       (at - one.from <= QUIET_MS ||
-        one.harm !== undefined ||
+        (one.harm !== undefined && run.at(-1)!.at - tookMs <= endOf(one) + 2 * SLOT_MS) ||
         one.severity === 'critical' ||
         one.nodes.concat(one.affectedNodes ?? []).includes(node)),
   );
@@ -49,14 +56,17 @@ function withoutExplained(run: Lines, stated: readonly Hypothesis[]): Lines {
   return run.filter((line) => !faults.some((one) => masks(one, line.at)));
 }
 
+const callsIn = ({ evidence, channels }: Timeline, from: number, to: number): Call[] =>
+  channels.flatMap((channel) => evidence.traffic.calls({ channel, chaincode: null }, from, to)).toSorted(byTime);
+
+const isOwn = (node: string, { summary }: Call): boolean =>
+  summary.endorsers.includes(node) && (summary.state === 'query' || starterOf(summary) === mspIdOf(node));
+
 /** Whether the calls of a gateway's own clients have stopped. A port scanner also fails handshakes, but stops no calls. */
-function haveCallsStopped({ evidence, channels }: Timeline, run: Lines): boolean {
+function haveCallsStopped(timeline: Timeline, run: Lines): boolean {
   const { at, node } = run[0]!.report;
   const ms = Math.min(QUIET_MS, run.at(-1)!.at - at);
-  const isOwn = ({ summary }: Call) =>
-    summary.endorsers.includes(node) && (summary.state === 'query' || starterOf(summary) === mspIdOf(node));
-  const count = (from: number, to: number) =>
-    channels.flatMap((channel) => evidence.traffic.calls({ channel, chaincode: null }, from, to)).filter(isOwn).length;
+  const count = (from: number, to: number) => callsIn(timeline, from, to).filter((one) => isOwn(node, one)).length;
   return (count(at - QUIET_MS, at) * ms) / QUIET_MS >= MIN_STREAK * (1 + count(at, at + ms));
 }
 
@@ -105,3 +115,25 @@ export function untracedHarms(signals: Signals, stated: readonly Hypothesis[]): 
     });
   });
 }
+
+/** Finds peers that commit blocks with new settings, but lost their clients. It only warns, because clients may have moved to another peer. */
+export const idleGateways = (timeline: Timeline, stated: readonly Hypothesis[]): Hypothesis[] =>
+  changesOf(timeline).flatMap(({ at: from, node, element, isUndoing }) => {
+    const ready = element === 'settings' && !isUndoing ? firstAfter(timeline.node(node!).work, from)?.at : undefined;
+    if (node === undefined || ready === undefined) {
+      return [];
+    }
+    const later = callsIn(timeline, ready, ready + BASELINE_MS);
+    const end = later.find((one) => isOwn(node, one))?.at ?? ready + BASELINE_MS;
+    const share = shareOf(callsIn(timeline, from - MINUTE, from), (one) => isOwn(node, one));
+    // Clients need some time to connect again.
+    const due = ready + SLOT_MS;
+    const isTold = stated.some((one) => one.nodes.includes(node) && isWithin(due + SLOT_MS, one, SLOT_MS, 0));
+    if (isTold || end - due < SLOT_MS || share * between(later, due, end).length < MIN_MISSED_CALLS) {
+      return [];
+    }
+    const [values, to] = [{ nodes: nodeList([node]) }, end > timeline.at ? null : end];
+    const texts = { title: TEXTS.idle(values), cause: TEXTS.unused(values), remedy: NEXT_STEPS.client() };
+    const evidence = [seenAt(from, node, texts.title)];
+    return faultOf(timeline, [node], { kind: 'node_unreachable', severity: 'warning', from, to, evidence, ...texts });
+  });

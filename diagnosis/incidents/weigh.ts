@@ -9,7 +9,7 @@ import type { Harm } from '../harm/harm.ts';
 import { shareOf } from '../harm/statistics.ts';
 import { SLOT_MS } from '../harm/traffic.ts';
 import { unexplainedOutages } from '../harm/unexplainedOutages.ts';
-import { untracedHarms } from '../harm/untracedCalls.ts';
+import { idleGateways, untracedHarms } from '../harm/untracedCalls.ts';
 import type { ReadTransaction } from '../signals/readTransaction.ts';
 import { endOf, overlaps } from '../signals/time.ts';
 import { withoutConsequences } from './consequences.ts';
@@ -125,6 +125,7 @@ export function weigh(signals: Signals, offered: readonly Hypothesis[]): readonl
     }
   }
   stated.push(...untracedHarms(signals, stated));
+  stated.push(...idleGateways(timeline, stated));
   const placed = stated.map((one) => placedAtRestarts(signals, one));
   // What proves nothing comes last, so that no harm is attributed to it.
   return withContainers(mergeSymptoms(timeline, [...placed, ...absencesOf(timeline)]), 'nothing');

@@ -75,7 +75,7 @@ export function reasonOf({ message, release }: Report): Cause | null {
 }
 
 /** Reports the node's last start after a time. A start does not yet prove a recovery. */
-export function afterwards({ outage, isOpen }: Case, after: number): Text | null {
+export function afterwards({ outage, isOpen, node }: Case, after: number): Text | null {
   const start = outage.starts.findLast((at) => at > after);
-  return start === undefined ? null : (isOpen ? CAUSES.noWorkYet : CAUSES.startedAgain)({ time: timeValue(start) });
+  return start === undefined ? null : CAUSES[isOpen ? 'noWorkYet' : 'startedAgain']({ node, time: timeValue(start) });
 }

@@ -48,10 +48,10 @@ export const CAUSES = defineTexts('incident.node.cause', {
     'Connections to {node} were refused, starting at {time}, so it was down, did not listen at that address, or a firewall rejected them.',
     '自 {time} 起，到 {node} 的连接被拒绝：它已宕机、未在该地址上监听，或连接被防火墙拒绝。',
   ],
-  startedAgain: ['It was started again at {time}.', '它于 {time} 再次启动。'],
+  startedAgain: ['{node} was started again at {time}.', '{node} 于 {time} 再次启动。'],
   noWorkYet: [
-    'It was started again at {time}, but nothing shows yet that it works.',
-    '它于 {time} 再次启动，但尚无证据表明它工作正常。',
+    '{node} was started again at {time}, but nothing shows yet that it works.',
+    '{node} 于 {time} 再次启动，但尚无证据表明它工作正常。',
   ],
   running: ['{node} was running after its restart at {time}.', '{node} 于 {time} 重启后处于运行状态。'],
   channelStopped: [
@@ -67,7 +67,7 @@ export const CAUSES = defineTexts('incident.node.cause', {
     '{others} got no response from {node}, starting at {time}. Its log continues without a restart, so it was paused, slow, cut off or misconfigured.',
     '自 {time} 起，{others} 未收到 {node} 的响应。其日志在未重启的情况下继续，因此它曾暂停、过慢、连接中断或配置有误。',
   ],
-  isDown: ['It is down.', '它处于宕机状态。'],
+  isDown: ['{node} is down.', '{node} 处于宕机状态。'],
   froze: [
     '{node} stopped responding at about {time}, and continued at {until} without a restart.',
     '{node} 约在 {time} 停止响应，并于 {until} 在未重启的情况下继续运行。',

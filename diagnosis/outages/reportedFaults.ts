@@ -100,7 +100,7 @@ function crashed(known: Case): Diagnosis | null {
     const title = (isOpen ? TITLES.notStarting : TITLES.didNotStart)({ node });
     return { ...common, kind: 'node_not_starting', title, cause: paragraph(reason, CAUSES.notStarting({ node })) };
   }
-  const now = afterwards(known, last.at) ?? (isOpen ? CAUSES.isDown() : null);
+  const now = afterwards(known, last.at) ?? (isOpen ? CAUSES.isDown({ node }) : null);
   const count = crashes.length;
   const title = count === 1 ? TITLES.crashed({ node: subject }) : TITLES.crashing({ node: subject, count });
   return { ...common, kind: count === 1 ? 'node_down' : 'node_crashing', title, cause: paragraph(reason, now) };

@@ -11,6 +11,7 @@ import { failedPolicy, isEndorsedEnough } from './endorsements.ts';
 import type { ReadTransaction } from './readTransaction.ts';
 import { between, endOf, MINUTE, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
+import { MIN_COMPARED } from '../harm/place.ts';
 
 /** A call that began this long before a change may still meet it. */
 export const IN_FLIGHT_MS = 3 * SECOND;
@@ -62,7 +63,7 @@ function touches({ node, chaincode, organization, element }: Change, scene: Scen
   return (
     stage !== null &&
     stages?.includes(stage) !== false &&
-    (chaincode === undefined ||
+    ([undefined, place.chaincode].includes(chaincode) ||
       shareOf(transactions, ({ summary }) => summary.chaincode === chaincode) >= NEARLY_ALL) &&
     (organization === undefined || stage === 'endorse' || parties.some((id) => mspIdOf(id) === organization))
   );
@@ -104,6 +105,8 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
   const strays = Math.floor(transactions.length / 10);
   const [first, last] = [transactions[strays], transactions.at(-1 - strays)];
   const [onset, end] = [first?.at ?? scene.from, scene.to === null ? Infinity : (last?.at ?? scene.to)];
+  // A harm of rare calls seems to end early, by about the usual pause between them.
+  const pauseMs = transactions.length < MIN_COMPARED ? 0 : (end - onset) / transactions.length;
   const sample = transactions.filter((_, index) => index % (strays + 1) === 0);
   // A node shows its new release or settings only when it starts, which is after its outage has begun.
   const latest = Math.max(onset + IN_FLIGHT_MS, Math.min(endOf(scene), scene.from + MINUTE));
@@ -128,7 +131,7 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
       next !== undefined &&
       next.at > scene.from + IN_FLIGHT_MS &&
       end <= next.at + 2 * EFFECT_MS &&
-      follows(timeline, scene.to!, next.at, last);
+      (next.at - end <= 2 * pauseMs || follows(timeline, scene.to!, next.at, last));
     // Other nodes may need minutes to notice that a node has changed.
     const isTied = isNamed || (node !== undefined && change.isUndone && endedWithNext);
     return isJustBefore || isBatching || (isTied && change.isUndoing !== true && onset - at < 5 * MINUTE)

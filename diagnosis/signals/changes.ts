@@ -36,7 +36,13 @@ function changesOfNodes(timeline: Timeline): (NodeChange & Change)[] {
     const { sender, node_version: release, settings, trait } = record.ftl;
     const [node, at] = [timeline.names.ofWriter(record, sender), Date.parse(record['@timestamp'])];
     add(node, at, 'release', release);
-    add(node, at, 'settings', settings?.join('\n'));
+    // The MSP ID is a setting too, so it must not decide whose settings these are.
+    add(
+      settings && record['service.node.name'] ? timeline.names.ofWriter(record) : node,
+      at,
+      'settings',
+      settings?.join('\n'),
+    );
     add(node, at, 'identity', sender?.name && sender.name === record['service.node.name'] ? sender.pki_id : null);
     // A height is a change only if the node had committed the next block before.
     if (

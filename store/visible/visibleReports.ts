@@ -9,6 +9,8 @@ import { type Members, readMembers } from './visibleMembers.ts';
 
 /** Precedes the name of a client whose certificate a node refused. */
 const COMMON_NAME = 'CN=';
+/** The error of a call without a trace. It may quote the request, whose channel and organisation are unknown. */
+const UNTRACED_ERROR = /(?<=^\w+ returned \w+ after \d+ ms): .*/s;
 
 interface Known extends Readonly<Record<'nodes' | 'hiddenChannels' | 'othersClients', readonly string[]>> {
   readonly members: Members;
@@ -81,7 +83,8 @@ export class VisibleReports {
 
   /** A message that contains a hidden name is about the hidden thing, so the whole message is hidden. */
   showsWords(words: string): boolean {
-    return this.#hiddenNames?.test(words) !== true;
+    const isLimited = this.hidesChannels || this.#visibility.organizations !== null;
+    return this.#hiddenNames?.test(words) !== true && !(isLimited && UNTRACED_ERROR.test(words));
   }
 
   /** Returns the same object if nothing is hidden, and null if the whole event is hidden. */
@@ -93,8 +96,9 @@ export class VisibleReports {
     if (other !== null && !this.#showsParty(event, other)) {
       return { ...event, other: null, message: HIDDEN_TEXT };
     }
+    const rest = UNTRACED_ERROR.test(message) ? message.replace(UNTRACED_ERROR, '') : HIDDEN_TEXT;
     // `endorsements_differ` always loses its message, which names a chaincode and a key that may belong to any organisation and channel.
-    return kind === 'endorsements_differ' || !this.showsWords(message) ? { ...event, message: HIDDEN_TEXT } : event;
+    return kind === 'endorsements_differ' || !this.showsWords(message) ? { ...event, message: rest } : event;
   }
 
   /** Hides an unknown address or chaincode in an event without a channel, because it may belong to a hidden channel. */

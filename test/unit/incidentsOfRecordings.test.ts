@@ -226,7 +226,7 @@ describe('a broken network', () => {
       ['node_crashing'],
       ['orderer3'],
       true,
-      /crashed 2 times[^]*lost its Raft log[^]*It is down[^]*Restart the leader/,
+      /crashed 2 times[^]*lost its Raft log[^]*orderer\S+ is down[^]*Restart the leader/,
     ],
     [
       'node-does-not-start',

@@ -150,7 +150,7 @@ export const CONNECTIONS: Subject = {
   },
   call_cancelled: {
     patterns: [
-      /the client connection is closing|^context canceled$|dial tcp \S+ operation was canceled/,
+      /the client connection is closing|(?:^| ms: )context canceled$|dial tcp \S+ operation was canceled/,
       /CANCELLED: Call cancelled/,
       /CANCELLED: Cancelled on client/,
       /code = Canceled desc = context canceled/,

@@ -226,14 +226,23 @@ export const ORDERING: Subject = {
       },
     ],
   },
+  orderer_lacks_blocks: {
+    patterns: [/bad status NOT_FOUND/, /faulty node, received: status: ?NOT_FOUND/, /Got error &\{NOT_FOUND/],
+    rank: 'general',
+    isAmbiguous: true,
+    example: 'received bad status NOT_FOUND from orderer',
+    title: ['The orderer lacks the requested blocks', '排序节点没有所请求的区块'],
+    cause: ['The orderer is behind the caller, or does not have the channel.', '排序节点落后于调用方，或没有该通道。'],
+    remedy: [
+      'Check the orderer’s status and height with `osnadmin channel list --channelID CHANNEL`.',
+      '请用 `osnadmin channel list --channelID CHANNEL` 检查该排序节点的状态和高度。',
+    ],
+  },
   orderer_lacks_channel: {
     patterns: [
       /channel does not exist/,
-      /bad status NOT_FOUND/,
       /Orderer Server Status Code: \(404\) NOT_FOUND/,
-      /faulty node, received: status: ?NOT_FOUND/,
       /channel creation request not allowed because the orderer system channel is not defined/,
-      /Got error &\{NOT_FOUND/,
     ],
     rank: 'general',
     example: 'received unsuccessful response from orderer: status=BAD_REQUEST, info=channel does not exist',

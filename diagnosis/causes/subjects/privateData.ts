@@ -158,12 +158,16 @@ export const PRIVATE_DATA: Subject = {
       '若非有意如此，请将 `CORE_PEER_GOSSIP_EXTERNALENDPOINT` 设为其他方可访问的地址。',
     ],
   },
+  gossip_channel_not_loaded: {
+    patterns: [/Could not acquire policy manager for channel/],
+    isRoutine: true,
+    example: 'Could not acquire policy manager for channel trade',
+    title: ['The peer has not loaded the channel', '节点尚未加载该通道'],
+    cause: ['The peer is still starting, or has not joined this channel.', '节点仍在启动，或尚未加入该通道。'],
+    remedy: ['If it persists, check `peer channel list`.', '若问题持续，请检查 `peer channel list`。'],
+  },
   gossip_identity_unknown: {
-    patterns: [
-      /No MSP found able to do that/,
-      /Could not acquire policy manager for channel/,
-      /failed classifying identity/,
-    ],
+    patterns: [/No MSP found able to do that/, /failed classifying identity/],
     rank: 'general',
     example:
       'Authentication failed: failed classifying identity: Peer Identity {"CN":"peer0.org2"} cannot be validated. No MSP found able to do that.',

@@ -10,8 +10,8 @@ export const TLS: Subject = {
     example: 'x509: certificate is valid for orderer2.harbour.example, orderer2, not orderer2-svc',
     title: ['A TLS certificate lacks the host name that is called', 'TLS 证书缺少被调用的主机名'],
     cause: [
-      'The node is called as {host}, but its TLS certificate is only valid for {names}.',
-      '该节点以 {host} 被调用，但其 TLS 证书仅对 {names} 有效。',
+      'A call to {host} was answered with a TLS certificate that is only valid for {names}.',
+      '调用 {host} 时，对方出示的 TLS 证书仅对 {names} 有效。',
     ],
     remedy: [
       'Call it by a name in the certificate, or issue a certificate that includes {host} (`--csr.hosts` of `fabric-ca-client enroll`, `SANS` of cryptogen). Nodes take each other’s host names from the channel configuration. If the orderers never elected a leader, they cannot update the configuration, so correct the host names and create the channel again.',

@@ -15,6 +15,11 @@ const TEXTS = defineTexts('incident.certificate', {
     '更新证书，并重启使用它的节点或客户端。',
   ],
   holder: ['It is a certificate of {holder}.', '这是 {holder} 的证书。'],
+  named: ['The certificate names {owner}.', '该证书上的名称属于 {owner}。'],
+  misrouted: [
+    'Check whether DNS, a proxy or NAT sends the calls for {nodes} to {owner}. Otherwise give {nodes} its own certificate.',
+    '请检查 DNS、代理或 NAT 是否将发往 {nodes} 的调用转给了 {owner}。否则请为 {nodes} 配置其自己的证书。',
+  ],
   callers: ['Refused calls came from {clients}.', '被拒绝的调用来自 {clients}。'],
   candidates: [
     'The error does not name the holder. Among the certificates in blocks, the last one to expire before the error belonged to {clients}.',
@@ -59,16 +64,16 @@ function expiredNode({ names }: Timeline, { report: { node, other, says } }: Rep
   return says.has('tls') && other !== null && names.kindOf(other) !== 'chaincode' ? other : null;
 }
 
+const isKnown = ({ evidence }: Timeline, id: string): boolean => evidence.nodes.some((node) => node.id === id);
+
+const certifiedIn = ({ names }: Timeline, { report: { says, certifiedNames } }: ReportedCause): string[] =>
+  certifiedNames.map((name) => names.of({ ...(says.has('cluster_call') && { kind: 'orderer' }), name }));
+
 /** A node that is called by a wrong name is identified by the names in its certificate. */
-function misnamedNode({ names, evidence }: Timeline, { report }: ReportedCause): string | null {
-  const { other: called, says, certifiedNames } = report;
-  const isKnown = (id: string) => evidence.nodes.some((node) => node.id === id);
-  if (called === null || isKnown(called)) {
-    return called;
-  }
-  const kind = says.has('cluster_call') ? { kind: 'orderer' as const } : {};
-  const holders = certifiedNames.map((name) => names.of({ ...kind, name }));
-  return holders.find(isKnown) ?? holders.find((id) => id.includes('.') && !/^[\d.]+$/.test(id)) ?? called;
+function misnamedNode(timeline: Timeline, error: ReportedCause): string | null {
+  const [called, holders] = [error.report.other, certifiedIn(timeline, error)];
+  const qualified = holders.find((id) => id.includes('.') && !/^[\d.]+$/.test(id));
+  return called && ([called, ...holders].find((id) => isKnown(timeline, id)) ?? qualified ?? called);
 }
 
 /**
@@ -96,17 +101,22 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   const { cause, kind } = clearestOf(errors);
   const nodes = holdersOf(timeline, errors);
   const isExpired = kind === 'certificate_expired';
+  // An address may lead to another node, so only the names in a certificate say whose it is.
+  const owners = uniqueIds(certifiedIn(timeline, clearestOf(errors)).filter((id) => isKnown(timeline, id)));
+  const isOfOther = nodes.length === 1 && owners.length === 1 && owners[0] !== nodes[0];
+  const values = { nodes: nodeList(nodes), owner: nodeList(owners) };
   return namedCause(timeline, episode, {
     area: 'certificates',
     nodes,
     title: cause?.title ?? TEXTS.expired(),
     details: [
-      nodes.length === 1 ? TEXTS.holder({ holder: { node: nodes[0]! } }) : null,
+      isOfOther ? TEXTS.named(values) : null,
+      nodes.length === 1 && isExpired ? TEXTS.holder({ holder: { node: nodes[0]! } }) : null,
       nodes.length === 0 && isExpired ? expiredClients(timeline, errors) : null,
       ...furtherExplanations(errors),
     ],
     remedy: paragraph(
-      cause?.remedy ?? TEXTS.renew(),
+      isOfOther ? TEXTS.misrouted(values) : (cause?.remedy ?? TEXTS.renew()),
       nodes.length > 1 ? TEXTS.forEach({ nodes: nodeList(nodes) }) : null,
     ),
     fitOfOthers: (transaction) => {

@@ -29,7 +29,7 @@ const TEXTS = defineTexts('incident.chaincode', {
   wasDown: ['The chaincode {chaincode} was unavailable', '链码 {chaincode} 曾不可用'],
   some: ['A chaincode could not be run', '某个链码无法运行'],
   latest: ['The latest error: {cause}.', '最近的错误：{cause}。'],
-  place: ['It failed on {nodes}.', '它在 {nodes} 上失败。'],
+  place: ['The chaincode failed on {nodes}.', '链码在 {nodes} 上失败。'],
   ownAddresses: [
     'The peers use different addresses for the service, so check each of them.',
     '这些节点使用不同的服务地址，请逐一检查。',

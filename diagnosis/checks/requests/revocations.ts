@@ -1,8 +1,10 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
-import { episodesOfCause, type Errors, namedCause } from './namedCause.ts';
+import { episodesOfCause, type Errors, namedCause, refusalEnd } from './namedCause.ts';
 import { isForbidden, reportedCauses } from './reportedCauses.ts';
+import { isRevokedBy, type Revocation } from '#trace/topology/revocations.ts';
+import { EFFECT_MS } from '../../signals/changeEffects.ts';
 
 const TEXTS = defineTexts('incident.revocation', {
   title: ['The revoked certificate of {client} was used', '使用了 {client} 已被吊销的证书'],
@@ -13,7 +15,8 @@ const TEXTS = defineTexts('incident.revocation', {
 /** Finds a revoked certificate that is still in use. */
 export const revocation: Check = (signals) => {
   const { timeline } = signals;
-  return episodesOfCause(timeline, reportedCauses(signals, 'certificate_revoked'), ({ kind }) => kind).map((episode) =>
+  const all = reportedCauses(signals, 'certificate_revoked');
+  return episodesOfCause(timeline, all, ({ kind }) => kind, endOf).map((episode) =>
     namedCause(timeline, episode, {
       area: 'certificates',
       severity: 'warning',
@@ -23,11 +26,26 @@ export const revocation: Check = (signals) => {
   );
 };
 
+/** The revocations that were in force at the first error. */
+const revocationsAt = ({ evidence }: Timeline, [first]: Errors) =>
+  evidence.network.revocations().filter((one) => Date.parse(one.at) <= first!.report.at && first!.at < liftedAt(one));
+
+const liftedAt = ({ lifted }: Revocation): number => (lifted === null ? Infinity : Date.parse(lifted.at));
+
+/** The refusals also end when the revocations are lifted, unless they continue afterwards. */
+function endOf(timeline: Timeline, errors: Errors, overdueMs: number) {
+  const [at, last] = [Math.max(...revocationsAt(timeline, errors).map(liftedAt)), errors.at(-1)!.report.at];
+  const lifted = at < Infinity && last <= at + EFFECT_MS ? { at: Math.max(at, last), holdsAt: at + EFFECT_MS } : null;
+  return refusalEnd(timeline, errors, overdueMs) ?? lifted;
+}
+
 /** The holder is known if the errors name it, or only one certificate was revoked by then. */
-function aboutHolder({ evidence }: Timeline, errors: Errors) {
-  const before = evidence.certificates.filter(
-    ({ revoked }) => revoked !== undefined && Date.parse(revoked.at) <= errors[0]!.report.at,
-  );
+function aboutHolder(timeline: Timeline, errors: Errors) {
+  const revocations = revocationsAt(timeline, errors);
+  const before = timeline.evidence.certificates.flatMap((one) => {
+    const revoked = revocations.find((entry) => isRevokedBy(one, entry));
+    return revoked === undefined ? [] : { msp: one.msp, name: one.name, revoked };
+  });
   const named = before.filter(
     ({ msp, name }) =>
       name !== null &&
@@ -36,12 +54,12 @@ function aboutHolder({ evidence }: Timeline, errors: Errors) {
   const [certificate, ...others] = named.length > 0 ? named : before;
   // Several certificates of one identity still identify the holder, because a CA revokes them together.
   const isAlike = ({ msp, name, revoked }: (typeof others)[number]) =>
-    msp === certificate?.msp && name === certificate.name && revoked?.block === certificate.revoked?.block;
+    msp === certificate?.msp && name === certificate.name && revoked.block === certificate.revoked.block;
   if (certificate?.name == null || !others.every(isAlike)) {
     return null;
   }
   const client = `${certificate.msp}/${certificate.name}`;
-  const { block, at } = certificate.revoked!;
+  const { block, at } = certificate.revoked;
   const text = TEXTS.revokedIn({ block, client: { client } });
   return {
     nodes: [client],
