@@ -119,3 +119,17 @@ test('quotes an unknown error of the place as a suspicion, and suspects no conse
   const others = [ODD, 'no Raft leader'].map((message) => line(1000, message, { node: 'b' }));
   expect(ask(others).map(({ suspicion }) => suspicion)).toEqual([undefined, undefined]);
 });
+
+test.for([
+  'CommitStatus returned Canceled after 30001 ms: context canceled',
+  'the odd step was cancelled',
+  'Could not connect to Endpoint: b:7051, Metadata: : Could not acquire policy manager for channel c',
+])('suspects nothing because of “%s”', (message) => {
+  expect(ask([line(1000, message)]).filter(({ suspicion }) => suspicion)).toEqual([]);
+});
+
+test('does not conclude from NOT_FOUND that an orderer lacks the channel', () => {
+  const [answer] = ask([line(1000, 'ERRO [BFTHeaderReceiver] [c][o:7050] Got bad status NOT_FOUND')]);
+  expect(render(answer!.text).en).toContain('is behind the caller, or');
+  expect(answer!.suspicion?.title).toBeUndefined();
+});

@@ -23,10 +23,11 @@ function placeText({ step: stage, place: { nodes } }: Harm): TextValue {
 }
 
 /** The function is passed as a key value, which hides it from other organisations. */
-function functionText({ place: { chaincode }, function: known, missingFunction }: Harm): TextValue {
+function functionText({ place: { chaincode }, effect, function: known, missingFunction }: Harm): TextValue {
   const key = known ?? missingFunction;
   const text = known === null ? HARM.likelyFunction : HARM.function;
-  return chaincode === null ? '' : key === null ? HARM.chaincode({ chaincode }) : text({ name: { key }, chaincode });
+  const whole = chaincode !== null && effect === 'rejected' ? HARM.chaincode({ chaincode }) : '';
+  return chaincode === null || key === null ? whole : text({ name: { key }, chaincode });
 }
 
 /** Says in one sentence what the clients saw. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { callOf, stub, summaryOf, timelineOf, times } from '#test/kit/trace/exampleHarm.ts';
-import { P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
+import { P01, P02, stored } from '#test/kit/trace/exampleNetwork.ts';
 import { english } from '#trace/texts/render.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
-import { untracedHarms } from './untracedCalls.ts';
+import { idleGateways, untracedHarms } from './untracedCalls.ts';
 import { readMessage } from '../signals/readMessage.ts';
 
 const TIMELINE = timelineOf(times(600, (second) => callOf(second * 1000, summaryOf(500))));
@@ -82,4 +82,43 @@ test.for([
   const reports = four(300, { kind: 'handshake_failed', message: 'tls: bad record (called from 10.0.0.1:1)' });
   const timeline = Object.assign(timelineOf(calls), { reports });
   expect(untracedHarms(stub({ timeline, transactions: [] }), [])).toHaveLength(count);
+});
+
+test.for([
+  [179, 309, 1],
+  [179, 310, 0],
+  [180, 309, 0],
+] as const)('for errors from second 300 to 330 and a fault from %i to %i, reports %i', ([from, to, count]) => {
+  const fields = { message: 'Endorse returned Unavailable after 0 ms' };
+  const fault = stub<Hypothesis>({ severity: 'error', nodes: [P01.id], from: from * 1000, to: to * 1000 });
+  expect(harmsOf([report(300, 1, fields), report(330, 4, fields)], fault)).toHaveLength(count);
+});
+
+const known = (node: string) => [stub<Hypothesis>({ nodes: [node], from: 100_000, to: 140_000 })];
+
+test.for([
+  ['its calls stop for a while', { back: 132 }, [132_000]],
+  ['its calls stop for good', { back: 999 }, [null]],
+  ['too few calls are missing', { back: 128 }, []],
+  ['the other calls stop too', { back: 999, until: 105 }, []],
+  ['the settings are the same', { back: 999, value: 0 }, []],
+  ['it has an incident', { back: 999, stated: known(P01.id) }, []],
+  ['another peer has an incident', { back: 999, stated: known(P02.id) }, [null]],
+] as const)('judges a gateway that restarts at second 100 if %s', ([, given, ends]) => {
+  const { back, until, value, stated } = { until: 200, value: 1, stated: [], ...given };
+  const peerAt = (n: number) => (n % 2 === 0 && (n <= 100 || n >= back) ? P01 : P02);
+  const timeline = timelineOf(
+    times(until, (n) => callOf(n * 1000, summaryOf(20, { state: 'query', endorsers: [peerAt(n).id] }))),
+  );
+  const dumps = [0, value].map((one, n) =>
+    stored(n * 1e8, P01, { point: 'node.identity', sender: P01.full, settings: [`peer.a=${one}`] }),
+  );
+  const network = { factsAt: (point: string) => (point === 'node.identity' ? dumps : []) };
+  Object.assign(timeline, {
+    node: () => ({ work: [{ at: 101_000 }] }),
+    evidence: { ...timeline.evidence, network, ledgerChanges: [] },
+  });
+  expect(idleGateways(timeline, stated)).toMatchObject(
+    ends.map((to) => ({ to, severity: 'warning', nodes: [P01.id] })),
+  );
 });

@@ -45,8 +45,10 @@ function withoutExplained(run: Lines, stated: readonly Hypothesis[]): Lines {
     (one) =>
       (one.severity !== 'warning' || one.harm !== undefined) &&
       at - tookMs <= endOf(one) + SLOT_MS &&
+      // Errors that begin late in a fault and outlast it have another cause.
+      (at - one.from <= QUIET_MS || run.at(-1)!.at - tookMs <= endOf(one) + 2 * SLOT_MS) &&
       (at - one.from <= QUIET_MS ||
-        (one.harm !== undefined && run.at(-1)!.at - tookMs <= endOf(one) + 2 * SLOT_MS) ||
+        one.harm !== undefined ||
         one.severity === 'critical' ||
         one.nodes.concat(one.affectedNodes ?? []).includes(node)),
   );

@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 import { stored } from '../conformance/exampleRecords.ts';
 import { openStore } from '../openStore.ts';
 import { settle } from '#test/truth/incidents/incidentsOf.ts';
-import { CHANNEL, P02 } from '#test/kit/trace/exampleNetwork.ts';
+import { CHANNEL, P01, P02, stored as storedAt, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import { on, recordsOf } from '#test/kit/trace/faultScenario.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { VisibleIncidents } from './visibleIncidents.ts';
+import { VisibleNetwork } from './visibleNetwork.ts';
+import type { Visibility } from '#trace/visibility.ts';
 
 it('names no function or chaincode of a hidden channel in an incident of two channels', async () => {
   const channels = ['north', 'south'];
@@ -29,5 +31,41 @@ it('names no function or chaincode of a hidden channel in an incident of two cha
   expect(await seenWith(channels)).toMatch(/basicOf.*SettleOf/);
   expect(await seenWith(['north'])).not.toContain('south');
   expect(await seenWith(['south'])).not.toContain('north');
+  await store.close();
+});
+
+it('shows the error of a call without a trace to no limited account, because it may quote any request', async () => {
+  const status = 'Endorse returned Unavailable after 1 ms';
+  const error = `${status}: collection x/basic/SECRET could not be found`;
+  const event = {
+    point: 'node.event',
+    event: 'call_failed',
+    stage: 'began',
+    source: 'log',
+    sender: P01.full,
+    error,
+  } as const;
+  const store = await openStore('sqlite::memory:');
+  await store.append([
+    ...recordsOf({ until: 92, fault: () => ({}) }),
+    ...[0, 5, 10].map((duplicates) => storedAt(T0 + (60 + 2 * duplicates) * 1e6, P01, { ...event, duplicates })),
+    storedAt(T0, P01, { ...event, event: 'unrecognised', error: 'odd', channel: 'other' }),
+  ]);
+  await settle(store);
+  const seenWith = async (limits: Partial<Visibility>) => {
+    const visibility = { organizations: null, channels: null, ...limits };
+    const { incidents } = await new VisibleIncidents(store, store, visibility).report();
+    return [incidents, await new VisibleNetwork(store, visibility).nodes()].map((one) => JSON.stringify(one));
+  };
+  expect(await seenWith({})).toEqual([expect.stringContaining('SECRET'), expect.stringContaining('SECRET')]);
+  for (const limits of [
+    { organizations: [P01.msp] },
+    { organizations: [P02.msp] },
+    { channels: [CHANNEL] },
+    { channels: ['other'] },
+  ]) {
+    expect((await seenWith(limits)).join()).not.toContain('SECRET');
+  }
+  expect((await seenWith({ organizations: [P01.msp] }))[1]).toContain(status);
   await store.close();
 });

@@ -296,3 +296,45 @@ test('names a called chaincode that fails, in one incident although its caller w
     { nodes: [P02.id], ...saying('The chaincode prices ') },
   ]);
 });
+
+test.for([
+  [P02.name, true],
+  ['other.example', false],
+] as const)('does not attribute a certificate for %s to the node that was called', async ([name, isKnown]) => {
+  const error = `x509: certificate is valid for ${name}, localhost, not ${O1.name}`;
+  const [incident] = await found(
+    new Scenario().blocks(0, 4).report(10, P01, 'handshake_failed', error, O1),
+    'certificate_wrong_name',
+  );
+  expect(incident!.words).not.toContain('a certificate of');
+  expect(incident!.words.includes('The certificate names')).toBe(isKnown);
+});
+
+test.for([
+  [[5], null],
+  [[5, 72], 72],
+  [[5, 55], 70],
+  [[5, 54], null],
+] as const)(
+  'ends the refusals until second 70 of a revocation that was set and lifted at %j at %s',
+  async ([seconds, to]) => {
+    const scenario = logged(
+      'request_refused',
+      'certification chain: The certificate has been revoked',
+      [10, 70],
+      100,
+      O1,
+    );
+    const { config, channel } = policyFacts()[0]!.record.ftl;
+    for (const [n, second] of seconds.entries()) {
+      const organizations = [{ ...config!.organizations[0]!, revoked: n === 0 ? [{ serial: 'ab' }] : [] }];
+      scenario.add(second, P01, {
+        point: 'channel.config',
+        channel: channel!,
+        block: { number: 1 + n },
+        config: { ...config!, organizations, sequence: 2 + n },
+      });
+    }
+    expect(await found(scenario, 'certificate_revoked')).toMatchObject([{ to }]);
+  },
+);
