@@ -169,7 +169,7 @@ test('notices two long waits for the same peer of another organisation', async (
 
 test('names no function if calls of all functions failed', async () => {
   const incidents = await found({ fault: ({ index }) => (index % 3 === 0 ? REFUSED : {}) });
-  expect(incidents.map(wordsOf)).toEqual([expect.stringContaining('Calls failed in endorsement')]);
+  expect(incidents.map(wordsOf)).toEqual([expect.stringContaining('Calls to basic failed in endorsement')]);
 });
 
 test('reports only a warning for slow calls of a function that has no baseline, if they delay no other call', async () => {

@@ -6,6 +6,7 @@ import type { Hypothesis } from '../checks/hypothesis.ts';
 import type { Report } from '../signals/reports.ts';
 import { idleGateways, untracedHarms } from './untracedCalls.ts';
 import { readMessage } from '../signals/readMessage.ts';
+import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 
 const TIMELINE = timelineOf(times(600, (second) => callOf(second * 1000, summaryOf(500))));
 const report = (second: number, count: number, fields: Partial<Report> = {}): Report =>
@@ -113,7 +114,7 @@ test.for([
   const dumps = [0, value].map((one, n) =>
     stored(n * 1e8, P01, { point: 'node.identity', sender: P01.full, settings: [`peer.a=${one}`] }),
   );
-  const network = { factsAt: (point: string) => (point === 'node.identity' ? dumps : []) };
+  const network = buildNetwork(dumps);
   Object.assign(timeline, {
     node: () => ({ work: [{ at: 101_000 }] }),
     evidence: { ...timeline.evidence, network, ledgerChanges: [] },

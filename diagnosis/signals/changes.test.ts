@@ -3,6 +3,7 @@ import { callOf, stub, timelineOf } from '#test/kit/trace/exampleHarm.ts';
 import { CHANNEL, P01, stored } from '#test/kit/trace/exampleNetwork.ts';
 import { effectsOn } from './changeEffects.ts';
 import { changesOf } from './changes.ts';
+import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 
 test('compares the settings of a peer across a change of its MSP ID', () => {
   const dumps = ['Org1MSP', 'Org9MSP'].map((msp, n) =>
@@ -13,7 +14,7 @@ test('compares the settings of a peer across a change of its MSP ID', () => {
     }),
   );
   const timeline = timelineOf();
-  const network = { factsAt: (point: string) => (point === 'node.identity' ? dumps : []) };
+  const network = buildNetwork(dumps);
   Object.assign(timeline.evidence, { network, ledgerChanges: [] });
   expect(changesOf(timeline).at(-1)).toMatchObject({ node: P01.id, names: ['peer.localmspid'] });
 });

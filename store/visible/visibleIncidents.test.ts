@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { stored } from '../conformance/exampleRecords.ts';
 import { openStore } from '../openStore.ts';
 import { settle } from '#test/truth/incidents/incidentsOf.ts';
@@ -55,7 +55,7 @@ it('shows the error of a call without a trace to no limited account, because it 
   const seenWith = async (limits: Partial<Visibility>) => {
     const visibility = { organizations: null, channels: null, ...limits };
     const { incidents } = await new VisibleIncidents(store, store, visibility).report();
-    return [incidents, await new VisibleNetwork(store, visibility).nodes()].map((one) => JSON.stringify(one));
+    return [incidents, await new VisibleNetwork(store, visibility, vi.fn<() => never>()).nodes()].map((one) => JSON.stringify(one));
   };
   expect(await seenWith({})).toEqual([expect.stringContaining('SECRET'), expect.stringContaining('SECRET')]);
   for (const limits of [

@@ -104,8 +104,8 @@ export const ENDORSEMENT: Subject = {
     example: '9 FAILED_PRECONDITION: no peers available to evaluate chaincode basic in channel trade',
     title: ['The gateway found no peer to run the chaincode', '网关未找到可运行该链码的节点'],
     cause: [
-      'The gateway knew too few suitable peers. They are down, cut off or not known through gossip, the chaincode’s name is wrong, or it is not installed and approved there.',
-      '网关已知的合适节点太少。这些节点已停机、连接中断或未通过 gossip 被发现，或链码名称有误，或链码未在其上安装并批准。',
+      'The gateway knew too few suitable peers. They are down, cut off or not known through gossip, the call names a wrong chaincode or organisation, or the chaincode is not installed and approved there.',
+      '网关已知的合适节点太少。这些节点已停机、连接中断或未通过 gossip 被发现，或调用指定的链码或组织有误，或链码未在其上安装并批准。',
     ],
     remedy: [
       'Check the name with `peer lifecycle chaincode querycommitted`, and the peers and their chaincodes with `discover peers --channel CHANNEL`.',
