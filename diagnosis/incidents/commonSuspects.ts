@@ -56,7 +56,8 @@ function reasonOf({ hypothesis: { cause } }: Examined): string | null {
 
 const failedAlike = (one: Examined, other: Examined): boolean =>
   one.hypothesis.kind === other.hypothesis.kind &&
-  Math.abs(one.hypothesis.from - other.hypothesis.from) <= STALL_MS &&
+  // A first, single failure is only suspected, and the same failure soon afterwards confirms it.
+  (Math.abs(one.hypothesis.from - other.hypothesis.from) <= STALL_MS || (!hasCause(one) && hasCause(other))) &&
   !isOfContainer(one.hypothesis) &&
   reasonOf(one) !== null &&
   reasonOf(one) === reasonOf(other);

@@ -55,7 +55,9 @@ it('shows the error of a call without a trace to no limited account, because it 
   const seenWith = async (limits: Partial<Visibility>) => {
     const visibility = { organizations: null, channels: null, ...limits };
     const { incidents } = await new VisibleIncidents(store, store, visibility).report();
-    return [incidents, await new VisibleNetwork(store, visibility, vi.fn<() => never>()).nodes()].map((one) => JSON.stringify(one));
+    return [incidents, await new VisibleNetwork(store, visibility, vi.fn<() => never>()).nodes()].map((one) =>
+      JSON.stringify(one),
+    );
   };
   expect(await seenWith({})).toEqual([expect.stringContaining('SECRET'), expect.stringContaining('SECRET')]);
   for (const limits of [

@@ -335,6 +335,6 @@ test.for([
         config: { ...config!, organizations, sequence: 2 + n },
       });
     }
-    expect((await found(scenario, 'certificate_revoked')).at(-1)).toMatchObject({ to });
+    expect((await found(scenario, 'certificate_revoked'))[0]).toMatchObject({ to });
   },
 );
