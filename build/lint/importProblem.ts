@@ -37,13 +37,15 @@ export function importProblem(file: string, specifier: string, isType: boolean):
 }
 
 const CHECK_LIST = 'diagnosis/checks/checks.ts';
-const CHECK_FILES = Array.from(
-  readFileSync(new URL(`../../${CHECK_LIST}`, import.meta.url), 'utf8').matchAll(/^import \{[^}]+\} from '(.+)'/gm),
-  ([, specifier]) => posix.join(posix.dirname(CHECK_LIST), specifier!),
+const CHECK_FILES = new Set(
+  Array.from(
+    readFileSync(new URL(`../../${CHECK_LIST}`, import.meta.url), 'utf8').matchAll(/^import \{[^}]+\} from '(.+)'/gm),
+    ([, specifier]) => posix.join(posix.dirname(CHECK_LIST), specifier!),
+  ),
 );
 
 const checkProblem = (file: string, target: string): string | null =>
-  file !== CHECK_LIST && CHECK_FILES.includes(target)
+  file !== CHECK_LIST && CHECK_FILES.has(target)
     ? `Only ${CHECK_LIST} may import a check. Move what checks share into a file of its own.`
     : null;
 

@@ -1,7 +1,7 @@
 import { english } from '#trace/texts/render.ts';
 import { paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { valuesIn } from '#trace/texts/mapValues.ts';
+import { quotesIn } from '#trace/texts/mapValues.ts';
 
 const MAX_SENTENCES = 3;
 
@@ -27,9 +27,8 @@ export function briefCause(whole: Text): { readonly cause: Text; readonly detail
   const parts = [...new Map(partsOf(whole).map((part) => [english(part), part])).values()];
   const stated = parts.filter((_, index) => index === 0 || sentencesIn(parts.slice(0, index + 1)) <= MAX_SENTENCES);
   // The evidence has each quote already, together with the source that decides who may see it.
-  const isQuoting = (part: Text) => valuesIn(part).some((value) => typeof value === 'object' && 'quote' in value);
   return {
     cause: stated.length === 1 ? stated[0]! : paragraph(...stated),
-    details: parts.slice(stated.length).filter((part) => !isQuoting(part)),
+    details: parts.slice(stated.length).filter((part) => quotesIn(part).length === 0),
   };
 }

@@ -7,7 +7,7 @@ import { type Examined, statementOf } from './statement.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
 import { shareOf } from '../harm/statistics.ts';
 import { partsOf } from './briefCause.ts';
-import { valuesIn } from '#trace/texts/mapValues.ts';
+import { quotesIn } from '#trace/texts/mapValues.ts';
 import { english } from '#trace/texts/render.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { isOfContainer } from './containerEvidence.ts';
@@ -48,9 +48,7 @@ const claimsCallsOf = ({ hypothesis }: Examined, { ties }: Examined): boolean =>
 /** The message that a cause quotes or explains first. It is the same for all nodes, channels and chaincodes that fail alike. */
 function reasonOf({ hypothesis: { cause } }: Examined): string | null {
   const [first] = partsOf(cause);
-  const quotes = valuesIn(first!).flatMap((value) =>
-    typeof value === 'object' && 'quote' in value ? value.quote : [],
-  );
+  const quotes = quotesIn(first!);
   return quotes.length > 0 || first!.id.startsWith('cause.') ? [first!.id, ...quotes].join() : null;
 }
 

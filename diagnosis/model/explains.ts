@@ -54,7 +54,7 @@ export function dependenceOn(root: Hypothesis, needs: readonly Need[]): Dependen
         isNamed || isOfChannel || ends.size === 0 || (need.nodes.length === 0 && root.area !== 'ordering');
       return isNamed && need.isCertain && !isTolerated ? 'certain' : mayBeMeant ? 'possible' : null;
     });
-  return found.includes('certain') ? 'certain' : found.includes('possible') ? 'possible' : null;
+  return found.reduce((best, one) => (best === 'certain' ? best : (one ?? best)), null);
 }
 
 /** Whether a symptom began when the root could have caused it. A fault that was harmless for long does not explain a new symptom. */

@@ -89,15 +89,13 @@ test.each([2, 40])(
 
 test('keeps the incident of a Go peer that aborted a channel open while it commits blocks of another', async () => {
   const error = "Failed executing VSCC due to plugin with name x wasn't found. Aborting chain processing";
-  const scenario = new Scenario()
-    .blocks(0, 90)
-    .add(21, P01, {
-      point: 'node.event',
-      event: 'channel_stopped',
-      stage: 'began',
-      source: 'log',
-      channel: undefined,
-      error,
-    });
+  const scenario = new Scenario().blocks(0, 90).add(21, P01, {
+    point: 'node.event',
+    event: 'channel_stopped',
+    stage: 'began',
+    source: 'log',
+    channel: undefined,
+    error,
+  });
   expect(await told(scenario)).toMatchObject([{ kind: 'channel_stopped', to: null }]);
 });

@@ -99,8 +99,7 @@ async function readKinds(context: JournalContext, query: InboxQuery): Promise<Fi
   const { findingsFrom: from = query.from, findingsTo: to = query.to } = query;
   const range = given({ from: from && asUtc(from), to: to && asUtc(to) });
   const { breakdown } = await context.store.statistics({ ...range, by: ['finding'] });
-  // The store types codes and severities as text, but they come from the catalogue of findings.
-  const figures = (breakdown?.finding ?? []) as Figures;
+  const figures = breakdown?.finding ?? [];
   const followed = await context.journal.state(FOLLOW_UPS);
   // Counting the open findings takes several searches for each code, so the view `needed` skips the codes that cannot need attention.
   const isWanted = ({ code, severity }: Figures[number]) =>

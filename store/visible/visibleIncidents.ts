@@ -9,7 +9,7 @@ import {
   type RetiredIncident,
 } from '#diagnosis/incidents/incident.ts';
 import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
-import { isText, mapValues, valuesIn } from '#trace/texts/mapValues.ts';
+import { isText, mapValues, valuesIn, quotesIn } from '#trace/texts/mapValues.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
@@ -109,9 +109,6 @@ export class VisibleIncidents {
     return counts;
   }
 }
-
-const quotesIn = (text: Text): string[] =>
-  valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
 
 const isQuotedIn = (observations: readonly Observation[], words: string): boolean =>
   observations.some(({ text }) => quotesIn(text).some((quote) => quote.includes(words)));

@@ -23,7 +23,7 @@ const CASES = [
     .map((name) => [`reported-faults/${name}`, readJson('reported-faults', name, 'case.json') as Case] as const),
   // A replay installs packages from a registry. `givenChaincode.test.ts` reads the package of that case.
   ...(readJson('user-reports', 'cases.json') as (Case & { name: string })[])
-    .filter(({ args }) => String(args[0]) !== 'replay')
+    .filter(({ name }) => name !== 'replay-from-package')
     .map((one) => [`user-reports/${one.name}`, one] as const),
 ];
 const stores = temporaryFolder();

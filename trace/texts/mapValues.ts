@@ -31,4 +31,7 @@ export function valuesIn(text: Text): TextValue[] {
   return found;
 }
 
+export const quotesIn = (text: Text): string[] =>
+  valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
+
 export const isText = (value: TextValue): value is Text => typeof value === 'object' && 'id' in value;
