@@ -272,16 +272,11 @@ function sampleCollections(members: readonly { readonly mspId: string }[]): read
 
 /** Accepts the path of a channel policy, or a signature policy. */
 function applicationPolicy(text: string): Uint8Array {
-  const message = new peer.ApplicationPolicy();
-  if (text.startsWith('/')) {
-    message.setChannelConfigPolicyReference(text);
-  } else {
-    message.setSignaturePolicy(parsePolicy(text));
-  }
-  return message.serializeBinary();
+  const policy = text.startsWith('/') ? { channelConfigPolicy: text } : { signaturePolicy: text };
+  return policyMessage(policy).serializeBinary();
 }
 
-function collectionEndorsement(policy: NonNullable<CollectionInput['endorsementPolicy']>): peer.ApplicationPolicy {
+function policyMessage(policy: NonNullable<CollectionInput['endorsementPolicy']>): peer.ApplicationPolicy {
   const message = new peer.ApplicationPolicy();
   if ('signaturePolicy' in policy) {
     message.setSignaturePolicy(parsePolicy(policy.signaturePolicy));
@@ -301,6 +296,6 @@ function collectionConfig(collection: CollectionInput): CollectionConfig {
     blockToLive: collection.blockToLive ?? 0,
     memberOnlyRead: collection.memberOnlyRead ?? true,
     memberOnlyWrite: collection.memberOnlyWrite ?? true,
-    ...(endorsementPolicy === undefined ? {} : { endorsementPolicy: collectionEndorsement(endorsementPolicy) }),
+    ...(endorsementPolicy === undefined ? {} : { endorsementPolicy: policyMessage(endorsementPolicy) }),
   });
 }

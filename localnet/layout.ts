@@ -129,13 +129,7 @@ export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP, sampl
   try {
     content = parse(text) ?? {};
   } catch (cause) {
-    throw new NetworkError(
-      'bad_layout',
-      `the layout is not valid YAML: ${cause instanceof Error ? cause.message : ''}`,
-      {
-        cause,
-      },
-    );
+    throw new NetworkError('bad_layout', `the layout is not valid YAML: ${(cause as Error).message}`, { cause });
   }
   const parsed = layoutSchema.safeParse(content);
   if (!parsed.success) {
@@ -365,4 +359,12 @@ function withoutHost<T extends { readonly host: string }>(node: T): Omit<T, 'hos
 
 function refuse(place: string, detail: string): never {
   throw new NetworkError('bad_layout', `invalid layout:\n  ${place}: ${detail}`);
+}
+
+export function channelNamed({ channels }: Pick<Layout, 'channels'>, name: string): ChannelLayout {
+  const channel = channels.find((one) => one.name === name);
+  if (channel === undefined) {
+    throw new NetworkError('not_found', `this network has no channel ${name}`);
+  }
+  return channel;
 }

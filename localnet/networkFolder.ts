@@ -113,13 +113,8 @@ export class NetworkFolder {
     try {
       text = readFileSync(this.layout, 'utf8');
     } catch (cause) {
-      throw new NetworkError(
-        'not_found',
-        `there is no network in ${this.path}. Run \`ftl network create\` to create one`,
-        {
-          cause,
-        },
-      );
+      const message = `there is no network in ${this.path}. Run \`ftl network create\` to create one`;
+      throw new NetworkError('not_found', message, { cause });
     }
     // Networks without the setting were created before there was gossip.
     return layoutWith(readLayout(text, false), ({ number }) => number);

@@ -38,4 +38,3 @@ export const HIDDEN_OF_NODES = [
   'certificates',
   'monitoring',
 ] as const;
-export type HiddenOfNode = (typeof HIDDEN_OF_NODES)[number];

@@ -1,4 +1,4 @@
-import { type DashboardSpec, grown, p95, rate, transactionsWith } from './panels.ts';
+import { type DashboardSpec, failuresOf, p95, rate, transactionsWith } from './panels.ts';
 
 const CHAINCODE = '{channel=~"$channel", chaincode=~"$chaincode"}';
 /** In these metrics, `chaincode` is the name and version, or the package ID. */
@@ -73,18 +73,12 @@ export const CHAINCODE_DASHBOARD: DashboardSpec = {
       {
         title: 'Execution timeouts',
         about: 'Executions that timed out in the last hour.',
-        queries: [[`sum(${grown('chaincode_execute_timeouts')}) or vector(0)`, 'executions']],
-        kind: 'number',
-        redFrom: 1,
-        width: 6,
+        ...failuresOf('chaincode_execute_timeouts', 'executions'),
       },
       {
         title: 'Failed starts',
         about: 'In the last hour.',
-        queries: [[`sum(${grown('chaincode_launch_failures')}) or vector(0)`, 'starts']],
-        kind: 'number',
-        redFrom: 1,
-        width: 6,
+        ...failuresOf('chaincode_launch_failures', 'starts'),
       },
     ],
     Results: [

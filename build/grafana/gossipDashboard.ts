@@ -1,4 +1,4 @@
-import { type DashboardSpec, grown, mean, rate } from './panels.ts';
+import { type DashboardSpec, failuresOf, mean, rate } from './panels.ts';
 
 const NODE = '{kind="peer", node=~"$node"}';
 const CHANNEL = '{node=~"$node", channel=~"$channel"}';
@@ -42,10 +42,7 @@ export const GOSSIP: DashboardSpec = {
       {
         title: 'Overflows',
         about: 'Messages dropped in the last hour because the send queue of a connection was full.',
-        queries: [[`sum(${grown('gossip_comm_overflow_count')}) or vector(0)`, 'messages']],
-        kind: 'number',
-        redFrom: 1,
-        width: 6,
+        ...failuresOf('gossip_comm_overflow_count', 'messages'),
       },
     ],
     'Blocks and private data': [

@@ -265,3 +265,8 @@ export function transactionsWith(filter: string, label: string): readonly [strin
     `/?q=channel:\${__field.labels.channel}%20${filter}:\${__field.labels.${label}}`,
   ];
 }
+
+/** A number that turns red if the counter has grown in the last hour. */
+export function failuresOf(counter: string, legend: string): Omit<PanelSpec, 'title' | 'about'> {
+  return { queries: [[`sum(${grown(counter)}) or vector(0)`, legend]], kind: 'number', redFrom: 1, width: 6 };
+}

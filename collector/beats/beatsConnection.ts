@@ -105,11 +105,7 @@ export class BeatsConnection implements Progress {
 
   /** The number of received events that are not acknowledged yet. */
   get waiting(): number {
-    let events = this.#window?.received ?? 0;
-    for (const window of this.#acks.windows) {
-      events += window.received;
-    }
-    return events;
+    return this.#acks.windows.reduce((events, { received }) => events + received, this.#window?.received ?? 0);
   }
 
   get isResting(): boolean {

@@ -1,29 +1,21 @@
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import type { Logger } from 'pino';
 import type { Registry } from 'prom-client';
 import { textOfError } from '#base/errorText.ts';
 import { CollectorError } from '../errors.ts';
-import type { NodeEntry } from '../nodesFile.ts';
 import type { DeadLetters } from '../pipeline/deadLetters.ts';
-import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
-import type { RecordStore } from '../pipeline/storeWriter.ts';
 import { BeatsConnection, type HeldBytes } from './beatsConnection.ts';
 import type { BeatsOptions } from './beatsOptions.ts';
-import { BeatsStreams } from './beatsStreams.ts';
+import { BeatsStreams, type BeatsStreamsModules } from './beatsStreams.ts';
 import { RejectionLog } from '../rejectionLog.ts';
 import type { Source } from '../source.ts';
 import { type BeatsMetrics, createBeatsMetrics } from './metrics.ts';
 import { Peer } from './peer.ts';
 import { tlsOptionsOf } from '../inputServer.ts';
 
-export interface BeatsSourceModules {
-  readonly pipeline: RecordPipeline;
+export interface BeatsSourceModules extends Omit<BeatsStreamsModules, 'onRepeated'> {
   readonly deadLetters: DeadLetters;
-  readonly store: Pick<RecordStore, 'checkpoints'>;
-  readonly nodes: readonly NodeEntry[];
   readonly registry: Registry;
-  readonly logger: Logger;
   /** Maximum line length in bytes. */
   readonly maxLineBytes: number;
 }

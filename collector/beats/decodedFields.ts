@@ -62,14 +62,7 @@ export function stockLine(fields: Json): string | null {
 }
 
 function at(fields: Json, path: readonly string[]): unknown {
-  let value: unknown = fields;
-  for (const name of path) {
-    if (!isObject(value)) {
-      return undefined;
-    }
-    value = value[name];
-  }
-  return value;
+  return path.reduce<unknown>((value, name) => (isObject(value) ? value[name] : undefined), fields);
 }
 
 /** Sorts the fields of all nested objects. Levels deeper than in any record are dropped. */

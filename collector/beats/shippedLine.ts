@@ -143,8 +143,7 @@ function hostOf(event: Json): string {
 
 function nodeOf(event: Json): string | undefined {
   const name = objectAt(objectAt(event, 'service'), 'node')?.['name'] ?? event['service.node.name'];
-  const text = textOf(name);
-  return text === undefined || text === '' ? undefined : shortened(text);
+  return shortened(textOf(name) ?? '') || undefined;
 }
 
 /** Returns the container's name, which is more useful than the name of its log file, a hash. */
@@ -155,10 +154,7 @@ function containerOf(event: Json): string | undefined {
 }
 
 function fileOf(file: Json | undefined): string {
-  if (file === undefined) {
-    return '';
-  }
-  const { fingerprint, inode, device_id: device } = file;
+  const { fingerprint, inode, device_id: device } = file ?? {};
   if (typeof fingerprint === 'string' && fingerprint !== '') {
     return shortened(fingerprint);
   }

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { catching } from '#base/tryOr.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import type { Json } from '#fabric/channel/json/jsonText.ts';
 import { decodeToJson } from '#fabric/channel/json/protolator.ts';
@@ -27,14 +28,10 @@ function fieldsOf(json: Json, path: readonly string[]): string[] {
 
 /** The fields in which two versions of a configuration value differ. Returns nothing if the value cannot be decoded. */
 export function differingFields(name: string, ...versions: [Uint8Array, Uint8Array]): (string | undefined)[] {
-  try {
+  const compare = () => {
     const type = TYPES.get(name);
     const sets = type === undefined ? [] : versions.map((bytes) => new Set(fieldsOf(decodeToJson(type, bytes), [])));
     return sets.map((own, index) => printable([...own.difference(sets[1 - index]!)].join(', ')));
-  } catch (error) {
-    if (error instanceof ChannelError) {
-      return [];
-    }
-    throw error;
-  }
+  };
+  return catching(ChannelError, compare, []);
 }

@@ -263,7 +263,6 @@ function isFtlField(key: string, value: unknown): boolean {
     case 'contents':
     case 'config':
     case 'definition':
-    case 'settings':
     case 'refused_certificate':
     case 'misbehaviour':
     case 'container':

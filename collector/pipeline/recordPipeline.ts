@@ -1,17 +1,13 @@
-import type { Logger } from 'pino';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import type { Summaries } from '#store/summaryLoop.ts';
 import type { StreamDecoder, StreamOptions } from '../decoders/decoder.ts';
 import type { LineKeeper } from '../lines/lineKeeper.ts';
-import type { CollectorMetrics } from '../metrics.ts';
 import { BATCHER_DEFAULTS, Batcher, type BatcherOptions, type CheckpointSource } from './batcher.ts';
-import type { DeadLetters } from './deadLetters.ts';
 import { type DecodedObserver, observed } from './observedDecoder.ts';
 import {
-  type RecordStore,
   StoreWriter,
   WRITER_DEFAULTS,
+  type WriterModules,
   type WriterOptions,
   type WriterTotals,
 } from './storeWriter.ts';
@@ -24,14 +20,8 @@ export const PIPELINE_DEFAULTS: PipelineOptions = { ...BATCHER_DEFAULTS, ...WRIT
 /** Shared by all records without a checkpoint, because a batch is also sealed once it has too many distinct sources. */
 const NO_CHECKPOINT: CheckpointSource = { checkpoint: () => null };
 
-export interface PipelineModules {
-  readonly store: RecordStore;
-  readonly summaries: Summaries;
+export interface PipelineModules extends Omit<WriterModules, 'batcher' | 'signal'> {
   readonly createDecoder: (options: StreamOptions, snapshot?: unknown) => StreamDecoder;
-  readonly deadLetters: DeadLetters;
-  readonly lines?: LineKeeper | undefined;
-  readonly metrics: CollectorMetrics;
-  readonly logger: Logger;
   readonly clock: () => number;
 }
 

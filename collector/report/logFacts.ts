@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import { COUNTED } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { Decoded, StrayLines, StreamDecoder } from '../decoders/decoder.ts';
@@ -147,10 +148,7 @@ export class LogFacts {
   }
 
   #node(name: string, record: TraceRecord): void {
-    let facts = this.#nodes.get(name);
-    if (facts === undefined) {
-      this.#nodes.set(name, (facts = {}));
-    }
+    const facts = getOrMake(this.#nodes, name, () => ({}));
     const type = record['service.type'];
     if (type !== undefined) {
       facts.kind = type;

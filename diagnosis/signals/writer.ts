@@ -1,4 +1,5 @@
 import { BoundedMap } from '#base/boundedMap.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 
@@ -18,15 +19,10 @@ export function writerOf(record: TraceRecord, self?: PartialIdentity): PartialId
   }
   const kind = record['service.type'] === 'fabric-orderer' ? 'orderer' : 'peer';
   const key = `${kind}\0${name}\0${self?.id ?? ''}\0${self?.msp ?? ''}`;
-  let writer = WRITERS.get(key);
-  if (writer === undefined) {
-    writer = {
-      kind,
-      name,
-      ...(self?.id !== undefined && { id: self.id }),
-      ...(self?.msp !== undefined && { msp: self.msp }),
-    };
-    WRITERS.set(key, writer);
-  }
-  return writer;
+  return getOrMake(WRITERS, key, () => ({
+    kind,
+    name,
+    ...(self?.id !== undefined && { id: self.id }),
+    ...(self?.msp !== undefined && { msp: self.msp }),
+  }));
 }

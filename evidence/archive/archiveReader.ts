@@ -136,6 +136,6 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, Entry>> {
   return entries;
 }
 
-function damaged(reason: string, cause?: unknown): EvidenceError {
+export function damaged(reason: string, cause?: unknown): EvidenceError {
   return new EvidenceError('bad_archive', `The file is not an intact evidence file: ${reason}.`, { cause });
 }

@@ -1,4 +1,5 @@
 import { hex } from '#base/bytes.ts';
+import { catching } from '#base/tryOr.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import {
   dialectOf,
@@ -99,40 +100,27 @@ export async function exportChannel(
   if (written.size === 0) {
     return;
   }
-  await addConfigurations(configurations, { channel, provider, writer, written, write });
+  await addConfigurations(configurations, channel, { provider, writer }, written, write);
   await addHeaders(written, request, provider, writer);
 }
 
 /** The transaction's own content decides, because a store may know less than the block. */
 function isShown(block: BlockView, index: number, creators: readonly string[] | null): boolean {
-  try {
+  const check = () => {
     const envelope = block.envelopes[index];
     const isConfiguration = envelope?.channelHeader.typeName === 'CONFIG';
     return creators === null || isConfiguration || creators.includes(envelope?.creator?.mspId ?? '');
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return false;
-    }
-    throw error;
-  }
+  };
+  return catching(ProtoError, check, false);
 }
 
 /** Adds each configuration block, and those before it back to block 0. */
 async function addConfigurations(
   latest: ReadonlySet<number>,
-  {
-    channel,
-    provider,
-    writer,
-    written,
-    write,
-  }: {
-    readonly channel: string;
-    readonly provider: BlockProvider;
-    readonly writer: BlockWriter;
-    readonly written: ReadonlySet<number>;
-    readonly write: (block: BlockView, kept: null) => Promise<void>;
-  },
+  channel: string,
+  { provider, writer }: Pick<ChannelModules, 'provider' | 'writer'>,
+  written: ReadonlySet<number>,
+  write: (block: BlockView, kept: null) => Promise<void>,
 ): Promise<void> {
   const seen = new Set<number>();
   for (const start of latest) {

@@ -1,22 +1,16 @@
-import type { ExportedTransaction, Missing, Part, Subject } from '../format.ts';
+import type { ExportedTransaction, Manifest, Missing, Part, Subject } from '../format.ts';
 
 /** A transaction's block records list all transactions of the block, so long lists are cut. */
 const MAX_LISTED = 100;
 
+interface About extends Pick<Manifest, 'subject' | 'ftl' | 'transactions'> {
+  /** The exporter may see only a part of the network. */
+  readonly isLimited: boolean;
+}
+
 /** The text for people who open the file without FTL. */
 export function readme(
-  {
-    subject,
-    ftl,
-    transactions,
-    isLimited,
-  }: {
-    readonly subject: Subject;
-    readonly ftl: string;
-    readonly transactions: readonly ExportedTransaction[];
-    /** The exporter may see only a part of the network. */
-    readonly isLimited: boolean;
-  },
+  { subject, ftl, transactions, isLimited }: About,
   { parts, missing }: { readonly parts: readonly Part[]; readonly missing: readonly Missing[] },
 ): string {
   const listed = transactions.slice(0, MAX_LISTED).map(transactionLine);

@@ -1,5 +1,5 @@
 import { createHash, hash } from 'node:crypto';
-import type { ArchiveReader } from '../archive/archiveReader.ts';
+import { type ArchiveReader, damaged } from '../archive/archiveReader.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { LIMITS, type Part } from '../format.ts';
 import { isWithinJsonLimits } from '../jsonLimits.ts';
@@ -61,10 +61,7 @@ export class PartReader {
     }
     // Refuse bytes after the last line break, because other programs would read them as one more line.
     if (size > 0) {
-      throw new EvidenceError(
-        'bad_archive',
-        `The file is not an intact evidence file: ${part.path} ends in the middle of a line.`,
-      );
+      throw damaged(`${part.path} ends in the middle of a line`);
     }
   }
 

@@ -118,15 +118,11 @@ async function checkAnonymous(envelope: EnvelopeView, bundle: ChannelBundle, tru
 
 /** Each endorsement covers the whole response. */
 function signedBytes(envelope: EnvelopeView): number {
-  try {
+  const endorsedBytes = () => {
     const { endorsements, proposalResponsePayloadBytes } = envelope.transaction.action;
-    return envelope.bytes.length + endorsements.length * proposalResponsePayloadBytes.length;
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return envelope.bytes.length;
-    }
-    throw error;
-  }
+    return endorsements.length * proposalResponsePayloadBytes.length;
+  };
+  return envelope.bytes.length + catching(ProtoError, endorsedBytes, 0);
 }
 
 /** Why an identity is not a member of its organisation; null if it is one. */

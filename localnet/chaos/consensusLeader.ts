@@ -1,5 +1,5 @@
 import { isBft } from '../bftLayout.ts';
-import type { ChannelLayout, Layout, OrdererLayout } from '../layout.ts';
+import { type ChannelLayout, channelNamed, type Layout, type OrdererLayout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
 import { channelMetric, metricIn, nodeMetrics } from '../nodeMetric.ts';
 import { allOrderers } from '../orderers.ts';
@@ -88,10 +88,7 @@ export async function consensusLeader(
   layout: Pick<Layout, 'channels' | 'organizations'>,
   channelId: string,
 ): Promise<string> {
-  const channel = layout.channels.find(({ name }) => name === channelId);
-  if (channel === undefined) {
-    throw new NetworkError('not_found', `this network has no channel ${channelId}`);
-  }
+  const channel = channelNamed(layout, channelId);
   const claims = await Promise.all(allOrderers(layout).map(({ orderer }) => leaderClaim(layout, orderer, channelId)));
   const leader = supportedLeader(claims);
   if (leader !== null) {

@@ -1,4 +1,4 @@
-import type { Layout } from '../layout.ts';
+import { channelNamed, type Layout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
 import { channelMetric } from '../nodeMetric.ts';
 import { HOST } from '../ports.ts';
@@ -16,10 +16,7 @@ export async function gossipLeader(
   channelId: string,
   organizationName: string,
 ): Promise<string> {
-  const channel = channels.find(({ name }) => name === channelId);
-  if (channel === undefined) {
-    throw new NetworkError('not_found', `this network has no channel ${channelId}`);
-  }
+  const channel = channelNamed({ channels }, channelId);
   const organization = organizations.find(({ name }) => name === organizationName);
   if (organization === undefined || !channel.organizations.includes(organizationName)) {
     throw new NetworkError('not_found', `channel ${channelId} has no organisation ${organizationName}`);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { tryOr } from '#base/tryOr.ts';
 import type { Layout } from '../layout.ts';
 import type { NetworkFolder } from '../networkFolder.ts';
 import { allOrderers } from '../orderers.ts';
@@ -33,13 +34,8 @@ export function stateFileOf(folder: NetworkFolder, host: string): string {
 
 /** Null unless the orderer's running process has written the file. No node reads the file, so any other start runs an honest orderer. */
 export async function misbehaviourOf(folder: NetworkFolder, host: string): Promise<MisbehaviourState | null> {
-  let state: MisbehaviourState;
-  try {
-    state = misbehaviourState.parse(JSON.parse(readFileSync(stateFileOf(folder, host), 'utf8')));
-  } catch {
-    return null;
-  }
-  return state.pid === (await runningProcess(folder.node(host).pid)) ? state : null;
+  const state = tryOr(() => misbehaviourState.parse(JSON.parse(readFileSync(stateFileOf(folder, host), 'utf8'))), null);
+  return state !== null && state.pid === (await runningProcess(folder.node(host).pid)) ? state : null;
 }
 
 export interface MisbehavingOrderer {

@@ -63,12 +63,7 @@ export async function withNewPeer(layout: Layout, organizationName: string): Pro
   }
   const role = grown.peers.some((one) => one.role === 'committer') ? ({ role: 'endorser' } as const) : {};
   const added = (await newPeers(layout, grown.domain, [`peer${number}`])).map((peer) => Object.assign(peer, role));
-  return checked({
-    ...layout,
-    organizations: layout.organizations.map((one) =>
-      one === grown ? { ...grown, peers: [...grown.peers, ...added] } : one,
-    ),
-  });
+  return withChanged(layout, grown, { peers: [...grown.peers, ...added] });
 }
 
 /**
@@ -104,12 +99,7 @@ export async function withNewOrderer(layout: Layout, organizationName: string | 
     change: 'joining',
   };
   const { orderers } = await withPorts(layout, { peers: [], orderers: [orderer] });
-  return checked({
-    ...layout,
-    organizations: layout.organizations.map((one) =>
-      one === grown ? { ...grown, orderers: [...grown.orderers, ...orderers] } : one,
-    ),
-  });
+  return withChanged(layout, grown, { orderers: [...grown.orderers, ...orderers] });
 }
 
 /** Selects default ports if the peers of the network have them, otherwise any free ports. */
@@ -149,3 +139,6 @@ function checked(layout: Layout): Layout {
   readLayout(stringify(layoutInput(layout)));
   return layout;
 }
+
+const withChanged = (layout: Layout, old: OrganizationLayout, nodes: Partial<Nodes<number>>): Layout =>
+  checked({ ...layout, organizations: layout.organizations.map((one) => (one === old ? { ...old, ...nodes } : one)) });

@@ -3,7 +3,7 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import { GatewayClient } from '#fabric/client/gateway.ts';
 import { centralBanks } from '../centralBanks.ts';
 import type { NetworkConnections } from '../connections.ts';
-import { endorsingPeers, type OrganizationLayout, type PeerLayout } from '../layout.ts';
+import { channelNamed, endorsingPeers, type OrganizationLayout, type PeerLayout } from '../layout.ts';
 import { SAMPLE_COLLECTION } from '../deployChaincode.ts';
 import { NetworkError } from '../networkError.ts';
 import { anyPeerOf, namedBy } from '../samples.ts';
@@ -25,10 +25,7 @@ export async function networkLoad(
   signal: AbortSignal,
 ): Promise<LoadGenerator> {
   const { layout, folder } = connections;
-  const channel = layout.channels.find(({ name }) => name === options.channelId);
-  if (channel === undefined) {
-    throw new NetworkError('not_found', `this network has no channel ${options.channelId}`);
-  }
+  const channel = channelNamed(layout, options.channelId);
   const chaincode = layout.chaincodes.find(({ name }) => name === options.chaincode);
   if (chaincode?.channels.includes(channel.name) !== true) {
     throw new NetworkError('not_found', `channel ${channel.name} has no chaincode ${options.chaincode}`);
@@ -72,16 +69,14 @@ export async function networkLoad(
     endorsers: members.map(({ organization, first }) => connections.peer(organization, first)),
     orderer: connections.broadcaster,
     commits,
-    ...(options.gateway === true
-      ? {
-          routes: new Map(
-            members.map(({ organization, first }) => [
-              organization.mspId,
-              new GatewayRoute(new GatewayClient(connections.peer(organization, first))),
-            ]),
-          ),
-        }
-      : {}),
+    ...(options.gateway === true && {
+      routes: new Map(
+        members.map(({ organization, first }) => [
+          organization.mspId,
+          new GatewayRoute(new GatewayClient(connections.peer(organization, first))),
+        ]),
+      ),
+    }),
   };
   if (chaincode.sample !== 'fabcoin') {
     return new LoadGenerator(options, modules);

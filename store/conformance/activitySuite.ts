@@ -14,7 +14,7 @@ import {
   txIdOf,
   unloggedBlock,
 } from './exampleRecords.ts';
-import { appendAndRefresh, filledStore } from './readEverything.ts';
+import { appendAndRefresh, filledStore, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const endorsed = (ms: number, sender: PartialIdentity, node: string) =>
@@ -37,12 +37,11 @@ const block = (minute: number, channel = 'mychannel') =>
 export function activitySuite(newStore: NewStore): void {
   describe('activity', () => {
     it('splits logged periods at a long pause, even if the pause contains blocks without logs', async () => {
-      const { store } = await newStore();
       const unlogged = [7, 8, 9].flatMap((n) =>
         unloggedBlock({ number: n, ms: n * 60_000, txs: { [txIdOf(`${n}`)]: 'VALID' } }),
       );
       // Blocks 719 and 721 lie on either side of midnight.
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         ...[1, 6, 12, 719, 721].flatMap((n) => block(n)),
         ...unlogged,
         ...block(14, 'other'),
@@ -97,9 +96,8 @@ export function activitySuite(newStore: NewStore): void {
     });
 
     it('hides an identity from a view only in the transactions that the identity created', async () => {
-      const { store } = await newStore();
       const asClient = { ...peer(P1), kind: 'client' } as const;
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...endorsed(1000, asClient, P2),
         ...endorsed(1001, client, P2),
         ...endorsed(1001, client, P1),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { at, blockRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { appendAndRefresh, filledStore } from './readEverything.ts';
+import { appendAndRefresh, filledStore, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -12,20 +12,18 @@ const block = (number: number) =>
 export function arrivalSuite(newStore: NewStore): void {
   describe('order of arrival', () => {
     it('finds blocks by their earliest record when the commits of a late peer arrive first', async () => {
-      const { store } = await newStore();
       const commits = (node: string, delay: number) =>
         [1, 2, 3].map((number) =>
           record({ channel, node, ms: number * 1000 + delay, point: 'gossip.commit', block: { number } }),
         );
-      await store.append(commits(P3, 3_600_000));
+      const store = await unrefreshedStore(newStore, commits(P3, 3_600_000));
       await appendAndRefresh(store, commits(P1, 0));
       expect([await store.blockSince(channel, at(1500)), await store.blockSince(channel, at(3500))]).toEqual([2, null]);
     });
 
     it('dates a block by the earliest record that names it, including those of its transactions', async () => {
-      const { store } = await newStore();
       const about = { channel, node: P1 };
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         record({ ...about, ms: 500, point: 'tx.seen', tx_id: IDS.plain }),
         record({ ...about, ms: 1000, point: 'validate.tx', tx_id: IDS.plain, block: { number: 1 }, code: 'VALID' }),
         record({ ...about, ms: 1500, point: 'gossip.commit', block: { number: 1 } }),

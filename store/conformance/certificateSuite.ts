@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SeenCertificate } from '#trace/record/recordedNetwork.ts';
 import { at, blockRecords, record, txIdOf } from './exampleRecords.ts';
-import { appendAndRefresh, filledStore } from './readEverything.ts';
+import { appendAndRefresh, filledStore, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const certificate = (fingerprint: string, more: Partial<SeenCertificate>): SeenCertificate => ({
@@ -48,7 +48,6 @@ export function certificateSuite(newStore: NewStore): void {
     });
 
     it('marks a certificate with the block that revoked it, until a configuration lifts the revocation', async () => {
-      const { store } = await newStore();
       const issuer = 'CN=ca.org1.example.com';
       const config = (number: number, serials: readonly string[]) =>
         record({
@@ -64,7 +63,7 @@ export function certificateSuite(newStore: NewStore): void {
           },
           source: 'block',
         });
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...['a', 'b', 'c'].map((serial) => seen(0, certificate(serial, {}))),
         seen(0, certificate('d', { serial: 'a', issuer: 'CN=other' })),
         config(3, ['a']),

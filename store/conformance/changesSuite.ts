@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
 import { blockRecords, exampleRecords, IDS, P3, peer, record, txIdOf } from './exampleRecords.ts';
-import { appendAndRefresh, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 
 export function changesSuite(newStore: NewStore): void {
   describe('changes', () => {
@@ -106,10 +106,8 @@ export function changesSuite(newStore: NewStore): void {
         }
       }
       await refreshAll(other);
-      const reference = await newStore();
-      await reference.store.append(records);
-      await refreshAll(reference.store);
-      expect(await store.traces({ limit: 1000 })).toEqual(await reference.store.traces({ limit: 1000 }));
+      const reference = await filledStore(newStore, records);
+      expect(await store.traces({ limit: 1000 })).toEqual(await reference.traces({ limit: 1000 }));
     });
   });
 }

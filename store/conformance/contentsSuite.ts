@@ -12,6 +12,7 @@ import { filledStore, readEverything } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
+const orderers = ['OrdererMSP/orderer1.example.com'];
 const NAMES = ['aa', 'bb', 'cc', 'dd', 'ee'] as const;
 const keyOf = (name: string) => ({ channel, txId: txIdOf(name) });
 const text = (value: string): ContentValue => ({ form: 'text', text: value, size: value.length });
@@ -109,9 +110,8 @@ async function found(store: TraceStore, query: TraceConditions): Promise<string>
 }
 
 export function contentsSuite(newStore: NewStore): void {
-  const filled = async (contents: readonly Contents[] = CONTENTS) => {
-    return await filledStore(newStore, [...contents.map(storedContents), ...TRANSACTIONS]);
-  };
+  const filled = (contents: readonly Contents[] = CONTENTS) =>
+    filledStore(newStore, [...contents.map(storedContents), ...TRANSACTIONS]);
 
   describe('contents', () => {
     it('loads contents in bulk, exports them, and changes no trace, record or listing with them', async () => {
@@ -189,7 +189,7 @@ export function contentsSuite(newStore: NewStore): void {
       const store = await filled([...CONTENTS, foreign]);
       const seenBy = async (organizations: string[] | null, channels: string[] | null = null) => {
         // An orderer's organisation sees all of these transactions, and has started none.
-        const view: View = { organizations, channels, orderers: ['OrdererMSP/orderer1.example.com'] };
+        const view: View = { organizations, channels, orderers };
         const visible = new VisibleStore(store, view, { shown: async () => [], check: async () => {} });
         return [
           await found(store, { view, withContents: true, text: 'Owner:Zoe' }),
@@ -206,11 +206,7 @@ export function contentsSuite(newStore: NewStore): void {
 
     it('reveals no hidden contents through OR, NOT or the name of a field', async () => {
       const store = await filled();
-      const view: View = {
-        organizations: ['OrdererMSP'],
-        channels: null,
-        orderers: ['OrdererMSP/orderer1.example.com'],
-      };
+      const view: View = { organizations: ['OrdererMSP'], channels: null, orderers };
       const seen = (query: TraceConditions) => found(store, { view, withContents: true, ...query });
       expect(await seen({ where: not({ text: 'Zoe' }) })).toBe('aa bb cc dd ee');
       expect(await seen({ where: or({ field: 'Owner:Zoe' }, { txId: txIdOf('ee') }) })).toBe('ee');
@@ -225,11 +221,7 @@ export function contentsSuite(newStore: NewStore): void {
       for (let depth = 0; depth <= MAX_DEPTH; depth++) {
         where = or({ text: `absent${depth}` }, and({ text: 'org1' }, where));
       }
-      const view: View = {
-        organizations: ['Org1MSP'],
-        channels: [channel],
-        orderers: ['OrdererMSP/orderer1.example.com'],
-      };
+      const view: View = { organizations: ['Org1MSP'], channels: [channel], orderers };
       expect(await found(store, { where, view, withContents: true })).toBe('aa');
     });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { at as timeAt, blockRecords, IDS, P1, P2, peer, record } from './exampleRecords.ts';
-import { appendAndRefresh, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 
 const AT = '2026-11-21T00:20';
 
@@ -23,9 +23,8 @@ const report = (ms: number, stage: string) =>
 export function eventSuite(newStore: NewStore): void {
   describe('node events', () => {
     it('lists a panic under its node, and then counts the block as missing on that peer', async () => {
-      const { store } = await newStore();
       const placed = { point: 'block.tx', channel: 'c1', tx_id: IDS.plain, block: { number: 2 }, tx_index: 0 } as const;
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         committed('peer0', '00000000000000a1', '01.000000', 1),
         committed('peer1', '00000000000000a2', '01.000000', 1),
         committed('peer0', '00000000000000a3', '02.000000', 2),

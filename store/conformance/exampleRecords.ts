@@ -251,3 +251,9 @@ export function exampleRecords(): StoredRecord[] {
     record({ channel, node: O1, ms: 1, point: 'config.update' }),
   ];
 }
+
+/** A response of `node` to a client of which only the organisation is known. */
+export function responseToUnnamed(msp: string, node: string, given: Pick<Given, 'ms' | 'tx_id' | 'status'>) {
+  const parties = { receiver: peer(node), sender: { kind: 'client', msp } } as const;
+  return record({ channel: 'mychannel', node, point: 'endorse.response', ...parties, ...given });
+}

@@ -3,20 +3,14 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { exampleRecords, IDS, P3, peer, record } from './exampleRecords.ts';
-import { readEverything } from './readEverything.ts';
+import { allPages, readEverything, unrefreshedStore } from './readEverything.ts';
 
-async function exportAll(store: TraceStore, limit: number): Promise<StoredRecord[]> {
-  const records: StoredRecord[] = [];
-  for (let after: string | null = null; ; ) {
-    const page = await store.exportRecords(after, { limit });
-    expect(page.records.length).toBeLessThanOrEqual(limit);
-    records.push(...page.records);
-    if (page.next === null) {
-      return records;
-    }
-    after = page.next;
-  }
-}
+const exportPages = (store: TraceStore, limit: number): Promise<(readonly StoredRecord[])[]> =>
+  allPages(async (cursor) => {
+    const { records, next } = await store.exportRecords(cursor ?? null, { limit });
+    expect(records.length).toBeLessThanOrEqual(limit);
+    return { items: [records], next };
+  });
 
 const sorted = (records: readonly StoredRecord[]) => records.toSorted((a, b) => (a.id < b.id ? -1 : 1));
 
@@ -28,7 +22,7 @@ export function exportSuite(newStore: NewStore): void {
       const distinct = new Map(exampleRecords().map((one) => [one.id, one]));
       await store.append([...distinct.values()]);
       for (const limit of [1, 7, distinct.size, 5000]) {
-        expect(sorted(await exportAll(store, limit))).toEqual(sorted([...distinct.values()]));
+        expect(sorted((await exportPages(store, limit)).flat())).toEqual(sorted([...distinct.values()]));
       }
     });
 
@@ -62,23 +56,16 @@ export function exportSuite(newStore: NewStore): void {
     });
 
     it('exports records that rebuild an identical store', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       const copy = await newStore();
-      for (let after: string | null = null; ; ) {
-        const { records, next } = await store.exportRecords(after, { limit: 25 });
+      for (const records of await exportPages(store, 25)) {
         await copy.store.append(records);
-        if (next === null) {
-          break;
-        }
-        after = next;
       }
       expect(await readEverything(copy.store)).toEqual(await readEverything(store));
     });
 
     it('rejects invalid export cursors and page sizes', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       const cursors = [
         '',
         'nonsense',

@@ -8,7 +8,7 @@ import { applyRetention } from '../applyRetention.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, P1, record } from './exampleRecords.ts';
 import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from './keyBlocks.ts';
-import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
+import { allPages, appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const K = { channel, namespace: 'basic', key: 'k' };
@@ -46,9 +46,7 @@ async function told(store: TraceStore, query: Partial<KeyHistoryQuery> = {}, vie
 const gapsOf = async (store: TraceStore, view?: View) => (await store.keyHistory(K, view)).gaps;
 
 export function keyHistorySuite(newStore: NewStore): void {
-  async function storeWith(...blocks: readonly StoredRecord[][]): Promise<TraceStore> {
-    return await filledStore(newStore, blocks.flat());
-  }
+  const storeWith = (...blocks: readonly StoredRecord[][]) => filledStore(newStore, blocks.flat());
 
   describe('the history of a key', () => {
     it('returns the versions, failed attempts and conflict winners of a key in one namespace and channel, in pages and at any block', async () => {
@@ -92,14 +90,7 @@ export function keyHistorySuite(newStore: NewStore): void {
         followsPrevious: true,
       });
       expect(items[0]?.previous?.txId).toBe('won');
-      const paged = [];
-      for (let page = await store.keyHistory({ ...K, limit: 2 }); ; ) {
-        paged.push(...page.items);
-        if (page.next === null) {
-          break;
-        }
-        page = await store.keyHistory({ ...K, limit: 2, cursor: page.next });
-      }
+      const paged = await allPages((cursor) => store.keyHistory({ ...K, limit: 2, ...(cursor && { cursor }) }));
       expect(paged).toEqual(items);
       const after = async (number: number) => (await store.keyState(K, { block: number + 1, index: 0 })).version?.txId;
       expect(await Promise.all([0, 1, 2, 3, 4].map(after))).toEqual([undefined, 'create', 'won', 'won', 'gone']);

@@ -4,7 +4,7 @@ import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, P1, record, txIdOf } from './exampleRecords.ts';
 import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from './keyBlocks.ts';
-import { refreshAll } from './readEverything.ts';
+import { refreshAll, unrefreshedStore } from './readEverything.ts';
 
 const [A, B, C, D, LOSER] = ['a', 'b', 'c', 'd', 'e'].map((start) => txIdOf(`${start}0`)) as [
   ...[string, string, string, string, string],
@@ -78,9 +78,8 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it("finds a transaction by a key that only a peer's log names", async () => {
-      const { store } = await newStore();
       const conflict = { namespace: 'basic', key: 'quay-4', read: '66:0', committed: '70:0' };
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         record({ channel, node: P1, point: 'validate.tx', tx_id: LOSER, block: { number: 71 }, code: MVCC, conflict }),
       ]);
       expect(await found(store, 'quay-4')).toEqual([LOSER]);
@@ -92,10 +91,9 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('does not index the lifecycle key that every transaction reads', async () => {
-      const { store } = await newStore();
       const sequence = 'namespaces/fields/basic/Sequence';
       const definition = { namespace: '_lifecycle', ...reads(sequence, '1:0') };
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(1, [{ id: A, sets: [{ namespace: '_lifecycle', ...writes(sequence) }] }]),
         ...block(2, [{ id: B, sets: [definition, writes('x')] }]),
       ]);
@@ -103,8 +101,7 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('deletes indexed keys with their transactions', async () => {
-      const { store } = await newStore();
-      await store.append(block(1, [{ id: A, sets: [writes('k')] }]));
+      const store = await unrefreshedStore(newStore, block(1, [{ id: A, sets: [writes('k')] }]));
       await store.append(block(50, [{ id: B, sets: [writes('k')] }]));
       expect(await found(store, 'k')).toEqual([A, B]);
       await store.dropBefore(at(20_000));
@@ -116,8 +113,7 @@ export function keySuite(newStore: NewStore): void {
 
   describe('the transaction that won a conflict', () => {
     it('names the last earlier valid transaction that wrote the key that was read', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(1, [{ id: A, sets: [writes('k')] }]),
         ...block(2, [{ id: B, sets: [writes('k', 'x')] }], 'other'),
         ...block(3, [
@@ -132,8 +128,7 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('ignores the writes of an invalid duplicate of a valid transaction', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(2, [{ id: A, sets: [writes('k')] }]),
         ...block(3, [{ id: B, sets: [writes('x')] }]),
         ...block(4, [{ id: B, code: 'DUPLICATE_TXID', sets: [writes('k')] }]),
@@ -151,13 +146,12 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('finds the winner behind more than 100 other invalid writers', async () => {
-      const { store } = await newStore();
       const losers = Array.from({ length: 101 }, (_, index) => ({
         id: txIdOf(`f${index}-`),
         code: MVCC,
         sets: [reads('k', null), writes('k')],
       }));
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(1, [{ id: A, sets: [writes('k')] }]),
         ...block(2, [{ id: B, sets: [writes('k')] }]),
         ...block(3, [...losers, lost(reads('k', '1:0'))]),
@@ -166,8 +160,7 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('names an earlier transaction in the same block as the winner', async () => {
-      const { store } = await newStore();
-      await store.append(block(1, [{ id: A, sets: [writes('k')] }]));
+      const store = await unrefreshedStore(newStore, block(1, [{ id: A, sets: [writes('k')] }]));
       await store.append(
         block(2, [{ id: B, sets: [writes('k')] }, lost(reads('k', '1:0')), { id: C, sets: [writes('k')] }]),
       );
@@ -189,8 +182,7 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('does not name a transaction that deleted a key that was read as absent', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(1, [{ id: A, sets: [writes('k', 'x')] }]),
         ...block(2, [{ id: B, sets: [{ writes: [{ key: 'k', is_delete: true }] }] }]),
         ...block(3, [lost(reads('k', null), reads('x', null))]),
@@ -199,10 +191,9 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it('names the transaction that wrote into the range of a phantom read', async () => {
-      const { store } = await newStore();
       const range = { range_queries: [{ start_key: '\\u0000berth\\u0000', end_key: '\\u0000berth\\u{10ffff}' }] };
       const phantom = { id: LOSER, code: 'PHANTOM_READ_CONFLICT', sets: [range as Partial<ReadWriteSummary>] };
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(1, [{ id: A, sets: [writes(berth('zulu'))] }]),
         ...block(2, [
           { id: B, sets: [writes(berth('a'))] },
@@ -216,8 +207,7 @@ export function keySuite(newStore: NewStore): void {
     });
 
     it("names a winner from an orderer's block only after a peer reports it as valid", async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...block(1, [{ id: A, code: null, sets: [writes('k')] }]),
         ...block(2, [
           { id: B, code: null, sets: [writes('k')] },

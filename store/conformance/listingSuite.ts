@@ -4,16 +4,29 @@ import { BREAKDOWNS } from '#trace/statistics.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { cursorBelow } from '../core/pages.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
-import { at, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, START, txIdOf } from './exampleRecords.ts';
-import { allPages, appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
+import {
+  at,
+  blockRecords,
+  exampleRecords,
+  type Given,
+  IDS,
+  P1,
+  P2,
+  P3,
+  peer,
+  record,
+  responseToUnnamed,
+  START,
+  txIdOf,
+} from './exampleRecords.ts';
+import { allPages, appendAndRefresh, filledStore, refreshAll, unrefreshedStore } from './readEverything.ts';
 
 const channel = 'mychannel';
 
 export function listingSuite(newStore: NewStore): void {
   describe('lists', () => {
     it('lists blocks newest first, with their details', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       const blocks = await allPages((cursor) =>
         store.blocks({ channel, limit: 2, ...(cursor !== undefined && { cursor }) }),
       );
@@ -56,8 +69,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it("takes a block's transaction count from a commit when its transactions are unknown", async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         record({ channel, node: P1, point: 'gossip.commit', block: { number: 7 }, tx_count: 4, source: 'log' }),
       ]);
       expect(await store.block(channel, 7)).toMatchObject({ txCount: 4, txs: [], hash: null, firstSeenAt: at(0) });
@@ -95,11 +107,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('counts outcomes, findings and calls between nodes', async () => {
-      const { store } = await newStore();
-      for (let number = 1; number <= 20; number++) {
-        const code = number % 5 === 0 ? 'MVCC_READ_CONFLICT' : 'VALID';
-        await store.append(blockRecords({ number, txs: { [txIdOf(`${number}-`)]: code } }));
-      }
+      const store = await withConflicts(newStore, { blocks: 20, every: 5 });
       await refreshAll(store);
       const all = await store.statistics({});
       expect(all.outcomes).toEqual({ MVCC_READ_CONFLICT: 4, VALID: 16 });
@@ -138,13 +146,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('leaves queries out of all durations, and rejected proposals out of the total', async () => {
-      const { store } = await newStore();
-      const call = (
-        ms: number,
-        point: 'gateway.evaluate' | 'endorse.request' | 'endorse.response',
-        name: string,
-        status?: number,
-      ) =>
+      const call = (ms: number, point: Given['point'], name: string, status?: number) =>
         record({
           channel,
           node: P1,
@@ -155,7 +157,7 @@ export function listingSuite(newStore: NewStore): void {
           receiver: peer(P1),
           ...(status !== undefined && { status }),
         });
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         ...blockRecords({ number: 1, txs: { [txIdOf('committed')]: 'VALID' } }),
         call(5000, 'gateway.evaluate', 'query'),
         call(5001, 'endorse.request', 'query'),
@@ -174,11 +176,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('breaks statistics down by function, organisation and node', async () => {
-      const { store } = await newStore();
-      for (let number = 1; number <= 10; number++) {
-        const code = number % 5 === 0 ? 'MVCC_READ_CONFLICT' : 'VALID';
-        await store.append(blockRecords({ number, txs: { [txIdOf(`${number}-`)]: code } }));
-      }
+      const store = await withConflicts(newStore, { blocks: 10, every: 5 });
       // No block, chaincode or organisation.
       await appendAndRefresh(store, [
         record({ channel, node: P1, ms: 99_000, point: 'tx.seen', tx_id: txIdOf('seen') }),
@@ -215,19 +213,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('counts a transaction under the organisation that search uses, even if its creator has no name', async () => {
-      const { store } = await newStore();
-      const endorsed = (ms: number, msp: string | undefined) =>
-        record({
-          channel,
-          ms,
-          node: P1,
-          point: 'endorse.response',
-          tx_id: txIdOf(String(ms)),
-          receiver: peer(P1),
-          sender: { kind: 'client', ...(msp !== undefined && { msp }) },
-          status: 500,
-        });
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         ...blockRecords({ number: 1, txs: { [txIdOf('named')]: 'VALID' } }),
         endorsed(5000, 'Org1MSP'),
         endorsed(6000, 'Org2MSP'),
@@ -251,11 +237,7 @@ export function listingSuite(newStore: NewStore): void {
     });
 
     it('counts each kind of finding over time, with the organisations and nodes concerned', async () => {
-      const { store } = await newStore();
-      for (let number = 1; number <= 6; number++) {
-        const code = number % 3 === 0 ? 'MVCC_READ_CONFLICT' : 'VALID';
-        await store.append(blockRecords({ number, txs: { [txIdOf(`${number}-`)]: code } }));
-      }
+      const store = await withConflicts(newStore, { blocks: 6, every: 3 });
       // A peer that commits a block late.
       await appendAndRefresh(store, [
         record({ channel, node: P3, ms: 20_000, point: 'gossip.commit', receiver: peer(P3), block: { number: 5 } }),
@@ -343,3 +325,16 @@ const commit = (number: number) =>
   record({ channel, node: P3, ms: 9000 + number, point: 'gossip.commit', receiver: peer(P3), block: { number } });
 
 const client = { kind: 'client', id: 'Org1MSP/User1@org1.example.com', msp: 'Org1MSP' } as const;
+
+/** Opens a store with one transaction in each block, of which every n-th has a read conflict. */
+async function withConflicts(newStore: NewStore, { blocks, every }: Record<'blocks' | 'every', number>) {
+  const { store } = await newStore();
+  for (let number = 1; number <= blocks; number++) {
+    const code = number % every === 0 ? 'MVCC_READ_CONFLICT' : 'VALID';
+    await store.append(blockRecords({ number, txs: { [txIdOf(`${number}-`)]: code } }));
+  }
+  return store;
+}
+
+const endorsed = (ms: number, msp: string) =>
+  responseToUnnamed(msp, P1, { ms, tx_id: txIdOf(String(ms)), status: 500 });

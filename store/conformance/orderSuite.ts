@@ -4,15 +4,13 @@ import { summarise } from '#trace/assemble/summarise.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { exampleRecords } from './exampleRecords.ts';
-import { allPages, filledStore, readEverything, refreshAll } from './readEverything.ts';
+import { allPages, filledStore, readEverything, refreshAll, unrefreshedStore } from './readEverything.ts';
 
 export function orderSuite(newStore: NewStore, share: number): void {
   describe('order', () => {
     it('returns the same data for any order, batching and repetition of records', async () => {
       const records = exampleRecords();
-      const reference = await newStore();
-      await reference.store.append(records);
-      const expected = await readEverything(reference.store);
+      const expected = await readEverything(await unrefreshedStore(newStore, records));
       await fc.assert(
         fc.asyncProperty(
           fc.shuffledSubarray(records, { minLength: records.length }),
@@ -54,8 +52,7 @@ export function orderSuite(newStore: NewStore, share: number): void {
     });
 
     it('refreshes up to the limit and reports how many traces remain', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       const first = await store.refresh({ limit: 2 });
       expect(first.refreshed).toBe(2);
       expect(first.remaining).toBeGreaterThan(5);

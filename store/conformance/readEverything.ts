@@ -67,3 +67,10 @@ export async function readEverything(store: TraceStore): Promise<unknown> {
     count,
   };
 }
+
+/** Opens a store that has the records, but no summaries of them yet. */
+export async function unrefreshedStore(newStore: NewStore, records: readonly StoredRecord[]): Promise<TraceStore> {
+  const { store } = await newStore();
+  await store.append(records);
+  return store;
+}

@@ -3,7 +3,7 @@ import { CHANNEL_POLL_TRACEPARENT } from '#trace/record/channelPoll.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { ALIKE, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record } from './exampleRecords.ts';
-import { appendAndRefresh, filledStore, refreshAll } from './readEverything.ts';
+import { appendAndRefresh, filledStore, refreshAll, unrefreshedStore } from './readEverything.ts';
 
 const channel = 'mychannel';
 
@@ -32,8 +32,8 @@ async function listed(store: TraceStore): Promise<string[]> {
 export function resolutionSuite(newStore: NewStore): void {
   describe('which records belong to a trace', () => {
     it("includes a block's records in the trace of each of its transactions", async () => {
-      const { store } = await newStore();
-      await store.append(
+      const store = await unrefreshedStore(
+        newStore,
         blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID', [IDS.invalid]: 'MVCC_READ_CONFLICT' } }),
       );
       const points = await pointsOf(store, { channel, txId: IDS.plain });
@@ -55,8 +55,7 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('gives records in time order, then by ID', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords().toReversed());
+      const store = await unrefreshedStore(newStore, exampleRecords().toReversed());
       const records = await store.records({ channel, txId: IDS.twice });
       const keys = records.map(({ id, record: one }) => `${one['@timestamp']} ${id}`);
       expect(keys).toEqual(keys.toSorted());
@@ -64,8 +63,7 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('shows both blocks of a transaction that was ordered twice', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       const trace = await store.trace({ channel, txId: IDS.twice });
       expect(trace).toMatchObject({
         code: 'VALID',
@@ -75,7 +73,6 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('includes a block range record in the traces of the blocks that it covers', async () => {
-      const { store } = await newStore();
       const range = (first: number, last: number) =>
         record({
           channel,
@@ -86,7 +83,7 @@ export function resolutionSuite(newStore: NewStore): void {
           receiver: peer(P3),
           block: { number: first, last },
         });
-      await store.append(blockRecords({ number: 5, txs: { [IDS.plain]: 'VALID' } }));
+      const store = await unrefreshedStore(newStore, blockRecords({ number: 5, txs: { [IDS.plain]: 'VALID' } }));
       const before = (await pointsOf(store, { channel, txId: IDS.plain })).length;
       const ranges = [
         range(5, 5),
@@ -109,8 +106,7 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('assigns a record without a channel to every channel that has its transaction ID', async () => {
-      const { store } = await newStore();
-      await store.append([seen(IDS.plain)]);
+      const store = await unrefreshedStore(newStore, [seen(IDS.plain)]);
       expect(await store.find(IDS.plain)).toEqual([{ channel: '', txId: IDS.plain }]);
       expect(await listed(store)).toEqual([` ${IDS.plain}`]);
       await store.append(blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } }));
@@ -133,8 +129,7 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('creates a provisional trace for a shortened ID that matches no full ID', async () => {
-      const { store } = await newStore();
-      await store.append([shortened]);
+      const store = await unrefreshedStore(newStore, [shortened]);
       expect(await store.find('abcdef')).toEqual([{ channel, txId: 'abcdef01' }]);
       expect(await store.find('abcdef', { isWhole: true })).toEqual([]);
       expect(await store.find('abcdef01', { isWhole: true })).toEqual([{ channel, txId: 'abcdef01' }]);
@@ -181,8 +176,7 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('infers the channel of a full ID from a matching shortened ID', async () => {
-      const { store } = await newStore();
-      await store.append([seen(ALIKE[0])]);
+      const store = await unrefreshedStore(newStore, [seen(ALIKE[0])]);
       expect(await listed(store)).toEqual([` ${ALIKE[0]}`]);
       await store.append([shortened]);
       expect(await listed(store)).toEqual([`${channel} ${ALIKE[0]}`]);
@@ -197,11 +191,10 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('includes an ambiguous shortened ID in a trace whose channel comes from a longer prefix', async () => {
-      const { store } = await newStore();
       const [placed, other] = ['abcd1111'.padEnd(64, '0'), 'abcd2222'.padEnd(64, '0')];
       const invoked = (prefix: string) =>
         record({ channel, node: P2, point: 'chaincode.invoke', tx_id_prefix: prefix });
-      await appendAndRefresh(store, [seen(placed), seen(other), invoked('abcd1111')]);
+      const store = await filledStore(newStore, [seen(placed), seen(other), invoked('abcd1111')]);
       await store.append([invoked('abcd')]);
       expect(await listed(store)).toEqual([` ${other}`, `${channel} ${placed}`]);
       expect(await pointsOf(store, { channel, txId: placed })).toEqual([
@@ -214,8 +207,7 @@ export function resolutionSuite(newStore: NewStore): void {
     });
 
     it('returns nothing for unknown IDs and channels, and rejects a prefix that is too short', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       expect(await store.trace({ channel: 'nowhere', txId: IDS.plain })).toBeNull();
       expect(await store.trace({ channel, txId: 'f'.repeat(64) })).toBeNull();
       expect(await store.trace({ channel, txId: '' })).toBeNull();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
 import { ALIKE, at, blockRecords, exampleRecords, IDS, P2, peer, record, txIdOf } from './exampleRecords.ts';
-import { appendAndRefresh, filledStore, readEverything, refreshAll } from './readEverything.ts';
+import { filledStore, readEverything, refreshAll, unrefreshedStore } from './readEverything.ts';
 
 const trouble = (ms: number) =>
   record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage: 'began', sender: peer(P2) });
@@ -34,8 +34,7 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('keeps the old records and blocks of a trace that has newer ones', async () => {
-      const { store } = await newStore();
-      await store.append(exampleRecords());
+      const store = await unrefreshedStore(newStore, exampleRecords());
       const reference = await readEverything(store);
       // Every trace has a record after this time, or is in a block that has such a record.
       await store.dropBefore(at(1000));
@@ -48,9 +47,8 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('keeps the old block of a trace that has a recent record with a shortened ID', async () => {
-      const { store } = await newStore();
       const about = { channel: 'mychannel', node: P2, point: 'chaincode.invoke', duration_us: 5 } as const;
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         ...blockRecords({ number: 1, txs: { [ALIKE[0]]: 'VALID' } }),
         record({ ...about, ms: 50_000, tx_id_prefix: ALIKE[0].slice(0, 8) }),
       ]);
@@ -64,9 +62,8 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it("keeps a recent trace's old records that have a shortened ID or no channel", async () => {
-      const { store } = await newStore();
       const about = { node: P2, ms: 1000, sender: peer(P2), duration_us: 5 } as const;
-      await appendAndRefresh(store, [
+      const store = await filledStore(newStore, [
         record({ ...about, channel: 'mychannel', point: 'chaincode.invoke', tx_id_prefix: ALIKE[0].slice(0, 8) }),
         record({ ...about, point: 'gateway.submit', tx_id: ALIKE[0], receiver: { kind: 'orderer' } }),
         ...blockRecords({ number: 50, txs: { [ALIKE[0]]: 'VALID' } }),
@@ -120,9 +117,8 @@ export function retentionSuite(newStore: NewStore): void {
     });
 
     it('accepts records again after retention deleted them', async () => {
-      const { store } = await newStore();
       const records = exampleRecords();
-      await store.append(records);
+      const store = await unrefreshedStore(newStore, records);
       const expected = await readEverything(store);
       await store.dropBefore('2030-01-01T00:00:00Z');
       await refreshAll(store);

@@ -2,27 +2,27 @@ import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
-import type { TraceStore } from '../traceStore.ts';
-import { at, blockRecords, exampleRecords, IDS, P1, P2, P3, peer, record, txIdOf } from './exampleRecords.ts';
+import {
+  at,
+  blockRecords,
+  exampleRecords,
+  IDS,
+  P1,
+  P2,
+  P3,
+  record,
+  responseToUnnamed,
+  txIdOf,
+} from './exampleRecords.ts';
 import { allPages, appendAndRefresh, filledStore } from './readEverything.ts';
 
-async function filled(newStore: NewStore): Promise<TraceStore> {
-  const store = await filledStore(newStore, [
+const filled = (newStore: NewStore) =>
+  filledStore(newStore, [
     ...exampleRecords(),
-    record({
-      channel: 'mychannel',
-      ms: 7000,
-      node: P2,
-      point: 'endorse.response',
-      tx_id: UNNAMED,
-      receiver: peer(P2),
-      sender: { kind: 'client', msp: 'Org2MSP' },
-      status: 200,
-    }),
+    responseToUnnamed('Org2MSP', P2, { ms: 7000, tx_id: UNNAMED, status: 200 }),
   ]);
-  return store;
-}
 
+const nameOf = ({ channel, txId }: TraceSummary) => `${channel} ${txId}`;
 const us = (time: string | null) => (time === null ? Number.NaN : Date.parse(time));
 
 /** Only the organisation of this transaction's creator is known. */
@@ -36,10 +36,7 @@ const isEndorsedBy =
   ({ endorsers }: TraceSummary) =>
     endorsers.some((id) => id.startsWith(`${mspId}/`));
 const hasProblem = ({ state, findings }: TraceSummary) =>
-  state === 'invalid' ||
-  state === 'rejected' ||
-  state === 'lost' ||
-  findings.some(({ severity }) => severity !== 'info');
+  ['invalid', 'rejected', 'lost'].includes(state) || findings.some(({ severity }) => severity !== 'info');
 
 export function searchSuite(newStore: NewStore): void {
   describe('search', () => {
@@ -121,28 +118,19 @@ export function searchSuite(newStore: NewStore): void {
         [{ hasProblem: false }, (item) => !hasProblem(item)],
       ];
       for (const [query, matches] of cases) {
-        const expected = all.filter(matches).map(({ channel, txId }) => `${channel} ${txId}`);
+        const expected = all.filter(matches).map(nameOf);
         const { items } = await store.traces({ ...query, limit: 1000 });
-        expect({ query, found: items.map(({ channel, txId }) => `${channel} ${txId}`) }).toEqual({
-          query,
-          found: expected,
-        });
+        expect({ query, found: items.map(nameOf) }).toEqual({ query, found: expected });
         expect(await store.countTraces(query, 1000)).toBe(expected.length);
       }
     });
 
     it('sorts by start, duration or block, then by trace ID, absent values lowest', async () => {
       const store = await filled(newStore);
-      const value = { startedAt: 'startedAt', durationUs: 'durationUs', block: 'block' } as const;
-      for (const sort of Object.values(value)) {
+      for (const sort of ['startedAt', 'durationUs', 'block'] as const) {
         const { items } = await store.traces({ sort, order: 'asc', limit: 1000 });
         const keys = items.map((item) => {
-          const key =
-            sort === 'block'
-              ? item.block?.number
-              : sort === 'startedAt'
-                ? Date.parse(item.startedAt ?? '')
-                : item.durationUs;
+          const key = { ...item, block: item.block?.number, startedAt: us(item.startedAt) }[sort];
           const number = key === undefined || key === null || Number.isNaN(key) ? 0 : key + 1;
           return `${String(number).padStart(20, '0')} ${item.traceId}`;
         });

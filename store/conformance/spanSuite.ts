@@ -4,7 +4,7 @@ import { MAX_SPANS } from '#trace/spans/span.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, blockRecords, client, IDS, O1, orderer, P1, peer, record, txIdOf } from './exampleRecords.ts';
 import { exampleSpan, spanId, traceId } from './exampleSpans.ts';
-import { filledStore, readEverything } from './readEverything.ts';
+import { filledStore, readEverything, unrefreshedStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
 const channel = 'mychannel';
@@ -58,7 +58,6 @@ export function spanSuite(newStore: NewStore): void {
     });
 
     it('returns every field of a stored span', async () => {
-      const { store } = await newStore();
       const stored = exampleSpan({ trace: traceId('a'), id: 2, parent: 1, ms: 7, txId: IDS.plain, channel });
       const { ftl } = stored.record;
       const event = { at: at(8), name: 'exception', attributes: { 'exception.type': 'Timeout' } };
@@ -74,7 +73,7 @@ export function spanSuite(newStore: NewStore): void {
           },
         },
       };
-      await store.append([whole]);
+      const store = await unrefreshedStore(newStore, [whole]);
       expect(await store.spans(key)).toEqual({
         truncated: false,
         items: [
@@ -103,9 +102,8 @@ export function spanSuite(newStore: NewStore): void {
     });
 
     it('changes no trace, listing or revision when spans are added', async () => {
-      const { store } = await newStore();
       const transaction = blockRecords({ number: 1, txs: { [IDS.plain]: 'VALID' } });
-      await store.append(transaction);
+      const store = await unrefreshedStore(newStore, transaction);
       const before = await readEverything(store);
       const revision = await store.revision();
       const ofNode = exampleSpan({ trace: traceId('a'), id: 1, txId: IDS.plain, channel });
@@ -123,8 +121,7 @@ export function spanSuite(newStore: NewStore): void {
     });
 
     it('limits the number of spans, and prefers those that name the transaction', async () => {
-      const { store } = await newStore();
-      await store.append([
+      const store = await unrefreshedStore(newStore, [
         ...Array.from({ length: MAX_SPANS }, (_, n) => exampleSpan({ trace: traceId('a'), id: n + 1, ms: n })),
         exampleSpan({ trace: traceId('a'), id: 9999, ms: 9999, txId: IDS.plain }),
       ]);

@@ -37,10 +37,11 @@ function sent(txId: string, ms: number): StoredRecord[] {
   ];
 }
 
-/** A clock that moves only when it is set. Times are milliseconds after the examples' start. */
-function stoppedClock(ms: number) {
+/** Opens a store whose clock moves only when it is set. Times are milliseconds after the examples' start. */
+async function withStoppedClock(newStore: NewStore, ms: number) {
   const state = { ms };
-  return { set: (to: number) => (state.ms = to), clock: () => START + state.ms };
+  const clock = () => START + state.ms;
+  return { ...(await newStore({ clock })), set: (to: number) => (state.ms = to), clock };
 }
 
 async function statesOf(store: TraceStore, query: TraceQuery = {}): Promise<string[]> {
@@ -51,8 +52,7 @@ async function statesOf(store: TraceStore, query: TraceQuery = {}): Promise<stri
 export function stateSuite(newStore: NewStore): void {
   describe('states', () => {
     it('gives the same state counts as the statistics, before and after transactions settle', async () => {
-      const { set, clock } = stoppedClock(1 * SECOND);
-      const { store } = await newStore({ clock });
+      const { store, set } = await withStoppedClock(newStore, 1 * SECOND);
       await appendAndRefresh(store, [...exampleRecords(), ...sent(IN_NO_BLOCK, 500)]);
       for (const ms of [1 * SECOND, 3600 * SECOND]) {
         set(ms);
@@ -64,8 +64,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('changes in_progress to unknown for every handle as time passes, without a write', async () => {
-      const { set, clock } = stoppedClock(1 * SECOND);
-      const { store, again } = await newStore({ clock });
+      const { store, again, set } = await withStoppedClock(newStore, 1 * SECOND);
       const reader = await again();
       await appendAndRefresh(store, [
         ...sent(IDS.plain, 500),
@@ -95,8 +94,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('lists summaries that match the full traces as time passes', async () => {
-      const { set, clock } = stoppedClock(0);
-      const { store } = await newStore({ clock });
+      const { store, set } = await withStoppedClock(newStore, 0);
       for (const [ms, records] of [
         [1000, exampleRecords().filter((_, n) => n % 3 > 0)],
         [4000, exampleRecords()],
@@ -122,8 +120,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('reports a change once when an in-progress transaction times out', async () => {
-      const { set, clock } = stoppedClock(1 * SECOND);
-      const { store, again } = await newStore({ clock });
+      const { store, again, set, clock } = await withStoppedClock(newStore, 1 * SECOND);
       const listener = await again();
       await store.append([
         ...sent(IDS.plain, 500),
@@ -148,8 +145,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('updates the state when a block arrives, before or after the timeout', async () => {
-      const { set, clock } = stoppedClock(1 * SECOND);
-      const { store } = await newStore({ clock });
+      const { store, set } = await withStoppedClock(newStore, 1 * SECOND);
       await appendAndRefresh(store, [...sent(IDS.plain, 500), ...sent(IDS.invalid, 510)]);
       expect(await statesOf(store)).toEqual(['22 in_progress', '11 in_progress']);
       set(2 * SECOND);
@@ -167,8 +163,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('filters by state and by minimum severity', async () => {
-      const { set, clock } = stoppedClock(10 * SECOND);
-      const { store } = await newStore({ clock });
+      const { store, set } = await withStoppedClock(newStore, 10 * SECOND);
       await appendAndRefresh(store, [...exampleRecords(), ...sent(IDS.onlyInList, 9500)]);
       for (const ms of [10 * SECOND, 600 * SECOND]) {
         set(ms);
@@ -200,8 +195,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('paginates without gaps or duplicates while transactions settle', async () => {
-      const { set, clock } = stoppedClock(1 * SECOND);
-      const { store } = await newStore({ clock });
+      const { store, set, clock } = await withStoppedClock(newStore, 1 * SECOND);
       const ids = Array.from({ length: 9 }, (_, n) => `${n}`.repeat(64));
       for (const [n, id] of ids.entries()) {
         await store.append(sent(id, 100 * n));
@@ -219,8 +213,7 @@ export function stateSuite(newStore: NewStore): void {
     });
 
     it('deletes an in-progress transaction at retention, and leaves nothing to refresh', async () => {
-      const { clock } = stoppedClock(1 * SECOND);
-      const { store } = await newStore({ clock });
+      const { store } = await withStoppedClock(newStore, 1 * SECOND);
       await appendAndRefresh(store, sent(IDS.plain, 500));
       expect(await store.dropBefore(at(60 * SECOND))).toMatchObject({ traces: 1 });
       expect((await store.traces({})).items).toEqual([]);

@@ -4,7 +4,18 @@ import { starterOf } from '#trace/organizationOf.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
 import { conditionSuite } from './conditionSuite.ts';
-import { blockRecords, exampleRecords, O1, orderer, P1, P2, peer, record, txIdOf } from './exampleRecords.ts';
+import {
+  blockRecords,
+  exampleRecords,
+  O1,
+  orderer,
+  P1,
+  P2,
+  peer,
+  record,
+  responseToUnnamed,
+  txIdOf,
+} from './exampleRecords.ts';
 import { filledStore } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
@@ -46,16 +57,7 @@ const RECORDS = [
   ...ofOrg2('d', P2, { ms: 32_000 }),
   withKey('e', 'shared-key', 'Org2MSP/Spy@org2.example.com'),
   withKey('f', 'shared-key', 'Org1MSP/User1@org1.example.com'),
-  record({
-    channel,
-    ms: 33_000,
-    node: P1,
-    point: 'endorse.response',
-    tx_id: txIdOf(id('g')),
-    receiver: peer(P1),
-    sender: { kind: 'client', msp: 'Org2MSP' },
-    status: 200,
-  }),
+  responseToUnnamed('Org2MSP', P1, { ms: 33_000, tx_id: txIdOf(id('g')), status: 200 }),
   record({ node: O1, ms: -3000, point: 'node.identity', sender: orderer }),
 ];
 

@@ -54,11 +54,9 @@ export function writingSuite(newStore: NewStore, share: number): void {
             for (const one of records) {
               await store.append([one]);
             }
-            const back = new Map(
-              (await store.records({ channel: 'c1', txId: 'same-form' })).map((one) => [one.id, one.record]),
-            );
+            const back = byId(await store.records({ channel: 'c1', txId: 'same-form' }));
             for (const one of records) {
-              expect(back.get(one.id)).toEqual(one.record);
+              expect(back[one.id]).toEqual(one.record);
             }
           },
         ),

@@ -186,11 +186,6 @@ function chunksOf(items: readonly Item[]): Item[][] {
 
 /** Returns all results, or throws the first error after all promises have settled. */
 async function settled<T>(work: readonly Promise<T>[]): Promise<T[]> {
-  const results = await Promise.allSettled(work);
-  return results.map((result) => {
-    if (result.status === 'rejected') {
-      throw result.reason;
-    }
-    return result.value;
-  });
+  await Promise.allSettled(work);
+  return Promise.all(work);
 }

@@ -9,19 +9,11 @@ const UNKNOWN = -1;
 
 /** @param edges edges of a block. Those without a known caller are left out. Returns undefined if there are no others. */
 export function blockEdgesOf(edges: readonly EdgeOutcome[]): BlockEdgesDocument | undefined {
-  const places = new Map<string, number>();
-  for (const { from, to } of edges) {
-    if (from !== null) {
-      places.set(from, 0).set(to, 0);
-    }
-  }
-  if (places.size === 0) {
+  const nodes = [...new Set(edges.flatMap(({ from, to }) => (from === null ? [] : [from, to])))].toSorted();
+  if (nodes.length === 0) {
     return undefined;
   }
-  const nodes = [...places.keys()].toSorted();
-  for (const [place, id] of nodes.entries()) {
-    places.set(id, place);
-  }
+  const places = new Map(nodes.map((id, place) => [id, place]));
   const sorted: { readonly code: number; readonly us: number }[] = [];
   for (const edge of edges) {
     if (edge.from !== null) {

@@ -186,11 +186,5 @@ function reasonOf(body: ErrorBody | undefined): string {
 }
 
 function redact(text: string, secrets: readonly string[]): string {
-  let redacted = text;
-  for (const secret of secrets) {
-    if (secret !== '') {
-      redacted = redacted.replaceAll(secret, '***');
-    }
-  }
-  return redacted;
+  return secrets.filter((secret) => secret !== '').reduce((rest, secret) => rest.replaceAll(secret, '***'), text);
 }

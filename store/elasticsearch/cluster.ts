@@ -215,12 +215,9 @@ export class Cluster {
     if (searches.length === 0) {
       return [];
     }
-    const lines = searches
-      .map(
-        ({ index, body }) =>
-          `${JSON.stringify({ index, ignore_unavailable: true, ...WHOLE })}\n${JSON.stringify(body)}\n`,
-      )
-      .join('');
+    const lines = bulkLines(
+      searches.flatMap(({ index, body }) => [{ index, ignore_unavailable: true, ...WHOLE }, body]),
+    );
     return this.#threads.run(async (isLimited) => this.#multiSearch(lines, isLimited));
   }
 

@@ -224,11 +224,8 @@ export interface HeightDocument {
 }
 
 /** The height up to which refresh has updated summaries. External version: block + 1. */
-export interface AppliedDocument {
+export interface AppliedDocument extends Omit<HeightDocument, 'kind'> {
   readonly kind: 'applied';
-  readonly channel: string;
-  readonly node: string;
-  readonly block: number;
 }
 
 /**

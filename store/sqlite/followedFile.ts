@@ -1,4 +1,5 @@
 import { rmSync, statSync } from 'node:fs';
+import { tryOr } from '#base/tryOr.ts';
 import { StoreError } from '../errors.ts';
 import type { Database } from './database.ts';
 
@@ -171,12 +172,8 @@ export class FollowedFile {
 
 /** Returns the identity of the file at a path, or null if there is no file or it cannot be accessed. */
 function identityAt(path: string): string | null {
-  try {
-    const { dev, ino } = statSync(path, { bigint: true });
-    return `${dev}:${ino}`;
-  } catch {
-    return null;
-  }
+  const stats = tryOr(() => statSync(path, { bigint: true }), null);
+  return stats && `${stats.dev}:${stats.ino}`;
 }
 
 function stateAt(path: string): string {

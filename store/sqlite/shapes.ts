@@ -66,12 +66,7 @@ export class Shapes {
   }
 
   shape(key: number): SummaryShape {
-    let shape = this.#shapes.get(key);
-    if (shape === undefined) {
-      shape = JSON.parse(this.#json('shape', key)) as SummaryShape;
-      this.#shapes.set(key, shape);
-    }
-    return shape;
+    return getOrMake(this.#shapes, key, () => JSON.parse(this.#json('shape', key)) as SummaryShape);
   }
 
   /**

@@ -1,4 +1,6 @@
 import type { Logger } from 'pino';
+import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { orTimeout } from '#base/race.ts';
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 import {
   SAMPLE_MS,
@@ -147,15 +149,11 @@ export class ContainerSignals {
 
   /** Samples one container with a timeout, so that a failing or hanging container does not block the other samples. */
   async #usage(container: Container): Promise<Usage | null> {
-    const timeout = Promise.withResolvers<null>();
-    const timer = setTimeout(() => timeout.resolve(null), TIMEOUT_MS).unref();
     try {
-      return await Promise.race([this.#platform.usage(container), timeout.promise]);
+      return await orTimeout(this.#platform.usage(container), TIMEOUT_MS, () => null, BACKGROUND_CLOCK);
     } catch (err) {
       this.#modules.logger.debug({ err, container: container.name }, 'failed to read the usage of a container');
       return null;
-    } finally {
-      clearTimeout(timer);
     }
   }
 }

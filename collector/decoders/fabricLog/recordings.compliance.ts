@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { getOrMake } from '#base/getOrMake.ts';
 import { TraceRecord } from '#trace/record/record.ts';
 import type { DeadLetter } from '../decoder.ts';
 import { decodeFabric, type Network, recordedBlocks, type RecordedLog, scenario } from '#test/kit/logs/recordedLogs.ts';
@@ -15,17 +16,15 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
   const deadLetters: DeadLetter[] = [];
 
   function network(name: Network): Map<string, TraceRecord[]> {
-    let logs = decoded.get(name);
-    if (logs === undefined) {
-      logs = new Map();
+    return getOrMake(decoded, name, () => {
+      const logs = new Map<string, TraceRecord[]>();
       for (const { node, lines } of logsOf(name)) {
         const { records, dead } = decodeFabric(lines, node);
         deadLetters.push(...dead);
         logs.set(node, records);
       }
-      decoded.set(name, logs);
-    }
-    return logs;
+      return logs;
+    });
   }
 
   function all(name: Network, point: string, stage?: string): TraceRecord[] {

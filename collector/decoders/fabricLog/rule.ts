@@ -39,3 +39,9 @@ export interface IndexedRules extends LoggerRules {
 }
 
 export type RuleTable = ReadonlyMap<string, IndexedRules>;
+
+/** The rules of a logger that only peers have. */
+export const ofPeer = (rules: readonly Rule[]): LoggerRules => ({ kind: 'peer', rules });
+
+/** The rules of a logger that only orderers have. */
+export const ofOrderer = (rules: readonly Rule[]): LoggerRules => ({ kind: 'orderer', rules });

@@ -144,10 +144,7 @@ export class FabricState {
     this.pulling = from.pulling ?? [];
     this.heights = new BoundedMap(64, from.heights);
     this.consenters = new BoundedMap(64, from.consenters);
-    this.timedOut = new BoundedMap(
-      64,
-      from.timedOut?.map((channel) => [channel, true]),
-    );
+    this.timedOut = new BoundedMap(64, asEntries(from.timedOut));
     this.overdue = new BoundedMap(64, from.overdue);
     this.failures = from.failures ?? [];
     this.refusals = new BoundedMap(16, from.refusals);
@@ -156,10 +153,7 @@ export class FabricState {
     this.answers = new BoundedMap(16, from.answers);
     this.open = from.open ?? [];
     this.unpaired = new UnpairedCalls(this.open, from);
-    this.ambiguous = new BoundedMap(
-      128,
-      from.ambiguous?.map((key) => [key, true]),
-    );
+    this.ambiguous = new BoundedMap(128, asEntries(from.ambiguous));
     this.mismatches = from.mismatches ?? [];
     this.unmet = from.unmet;
     this.forwarded = from.forwarded;
@@ -174,10 +168,7 @@ export class FabricState {
     this.submits = from.submits ?? [];
     this.endedSubmits = from.endedSubmits ?? [];
     this.troubles = new BoundedMap(64, from.troubles);
-    this.seen = new BoundedMap(
-      256,
-      from.seen.map((key) => [key, true]),
-    );
+    this.seen = new BoundedMap(256, asEntries(from.seen));
   }
 
   snapshot(): Snapshot {
@@ -323,3 +314,5 @@ export class FabricState {
 function commonNameOf(id: string | undefined): string | undefined {
   return id === undefined ? undefined : id.slice(id.indexOf('/') + 1);
 }
+
+const asEntries = (keys: readonly string[] = []) => keys.map((key): [string, true] => [key, true]);

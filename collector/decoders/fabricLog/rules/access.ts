@@ -137,9 +137,5 @@ function valueAt(line: string, from: number): string | undefined {
 
 /** Returns the common name of a subject in RFC 2253 format: `CN=peer0.org1.example.com,L=San Francisco,C=US`. */
 function commonNameIn(subject: string | undefined): string | undefined {
-  if (subject === undefined) {
-    return undefined;
-  }
-  const match = /(?:^|[,+])CN=([^,+]+)/.exec(subject);
-  return match?.[1];
+  return /(?:^|[,+])CN=([^,+]+)/.exec(subject ?? '')?.[1];
 }

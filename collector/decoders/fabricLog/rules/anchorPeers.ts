@@ -1,6 +1,6 @@
 import type { Entry } from '../entry.ts';
 import { reportProblem, reportRecovery } from '../nodeProblems.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { eventRule, joinOutcomes } from './eventRule.ts';
 
@@ -12,19 +12,13 @@ import { eventRule, joinOutcomes } from './eventRule.ts';
 const noEndorsers = eventRule({ starts: 'PeersForEndorsement failed', event: 'request_refused' });
 
 export const anchorPeerRules: Readonly<Record<string, LoggerRules>> = {
-  'gossip.gossip': {
-    kind: 'peer',
-    rules: [
-      { starts: 'No configured anchor peers of ', apply: learn },
-      { starts: 'Learning about the configured anchor peers of ', apply: learn },
-    ],
-  },
-  gateway: {
-    kind: 'peer',
-    rules: [
-      { ...noEndorsers, apply: (entry, state) => joinOutcomes(noEndorsers.apply(entry, state), report(entry, state)) },
-    ],
-  },
+  'gossip.gossip': ofPeer([
+    { starts: 'No configured anchor peers of ', apply: learn },
+    { starts: 'Learning about the configured anchor peers of ', apply: learn },
+  ]),
+  gateway: ofPeer([
+    { ...noEndorsers, apply: (entry, state) => joinOutcomes(noEndorsers.apply(entry, state), report(entry, state)) },
+  ]),
 };
 
 function learn(entry: Entry, state: FabricState): Outcome {

@@ -2,7 +2,7 @@ import type { RefusedCertificate } from '#trace/record/recordedNetwork.ts';
 import type { Entry } from '../entry.ts';
 import { loggedCertificate } from '../loggedIdentity.ts';
 import { errorOf, makeRecord, remote, txIdOf } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofOrderer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportProblem } from '../nodeProblems.ts';
 import type { PendingBroadcast } from '../stateSnapshot.ts';
@@ -15,27 +15,21 @@ const NO_PROCESSOR = '] Could not get message processor for ';
  * response belongs to the oldest open request from the same address.
  */
 export const broadcastRules: Readonly<Record<string, LoggerRules>> = {
-  'orderer.common.broadcast': {
-    kind: 'orderer',
-    rules: [
-      // This rule is first, because a channel name that does not exist may contain the words of the other rules, also before a line break.
-      { starts: '[channel: ', has: NO_PROCESSOR, apply: unknownChannel },
-      { starts: '[channel: ', has: '] Broadcast is processing normal message from ', apply: arrived },
-      { starts: '[channel: ', has: '] Broadcast is processing config update message from ', apply: updateArrived },
-      { starts: '[channel: ', has: '] Broadcast has successfully enqueued message of type ', apply: enqueued },
-      {
-        starts: '[channel: ',
-        has: '] Rejecting broadcast of ',
-        multiline: true,
-        idsByFirstLine: true,
-        apply: rejected,
-      },
-    ],
-  },
-  'orderer.common.msgprocessor': {
-    kind: 'orderer',
-    rules: [{ starts: 'SigFilter evaluation failed', apply: signerRefused }],
-  },
+  'orderer.common.broadcast': ofOrderer([
+    // This rule is first, because a channel name that does not exist may contain the words of the other rules, also before a line break.
+    { starts: '[channel: ', has: NO_PROCESSOR, apply: unknownChannel },
+    { starts: '[channel: ', has: '] Broadcast is processing normal message from ', apply: arrived },
+    { starts: '[channel: ', has: '] Broadcast is processing config update message from ', apply: updateArrived },
+    { starts: '[channel: ', has: '] Broadcast has successfully enqueued message of type ', apply: enqueued },
+    {
+      starts: '[channel: ',
+      has: '] Rejecting broadcast of ',
+      multiline: true,
+      idsByFirstLine: true,
+      apply: rejected,
+    },
+  ]),
+  'orderer.common.msgprocessor': ofOrderer([{ starts: 'SigFilter evaluation failed', apply: signerRefused }]),
 };
 
 /** The channel name comes from the caller, so the event belongs to the node. */

@@ -2,7 +2,7 @@ import { RETURNED } from '#trace/record/returnedErrors.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
 import { errorOf, makeRecord } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 
 /**
@@ -12,10 +12,7 @@ import type { FabricState } from '../state.ts';
  */
 export const OUTPUT_LOGGERS = 'peer.chaincode.';
 
-export const outputRules: LoggerRules = {
-  kind: 'peer',
-  rules: [{ starts: '', has: '() returned error response [', apply: answered }],
-};
+export const outputRules: LoggerRules = ofPeer([{ starts: '', has: '() returned error response [', apply: answered }]);
 
 /** The level may be surrounded by colour codes. */
 const ANSWER =

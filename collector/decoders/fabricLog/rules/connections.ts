@@ -1,6 +1,6 @@
 import type { Entry } from '../entry.ts';
 import { errorOf, isReachable } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportProblem, reportRecovery } from '../nodeProblems.ts';
 import { eventRule, joinOutcomes } from './eventRule.ts';
@@ -25,42 +25,27 @@ export const connectionRules: Readonly<Record<string, LoggerRules>> = {
     ],
   },
   'comm.tls': { rules: [{ starts: 'Client TLS handshake failed after ', apply: handshake }] },
-  'gossip.discovery': {
-    kind: 'peer',
-    rules: [
-      unreachable('Could not connect to ', /Endpoint: (?<address>[^,\s]+)/),
-      // This line says that a peer's alive messages have stopped. It is the only sign of a frozen peer, whose connections stay open.
-      unreachable('Closing connection to ', /Endpoint: (?<address>[^,\s]+)/),
-    ],
-  },
-  'gossip.comm': {
-    kind: 'peer',
-    rules: [
-      unreachable('Failed obtaining connection for ', /^Failed obtaining connection for (?<address>[^\s,]+)/),
-      // The event names no other node, because the claimed identity is not verified and the address may be a client port.
-      eventRule({ starts: 'Identity store rejected ', event: 'request_refused' }),
-      { ...unreachable('', /^(?<address>[^\s,]+)/), wanted: isUnresponsive },
-    ],
-  },
-  'gossip.channel': {
-    kind: 'peer',
-    rules: [
-      { starts: '', has: 'peers went online: ', wanted: (_, __, { troubles }) => troubles.size > 0, apply: online },
-    ],
-  },
+  'gossip.discovery': ofPeer([
+    unreachable('Could not connect to ', /Endpoint: (?<address>[^,\s]+)/),
+    // This line says that a peer's alive messages have stopped. It is the only sign of a frozen peer, whose connections stay open.
+    unreachable('Closing connection to ', /Endpoint: (?<address>[^,\s]+)/),
+  ]),
+  'gossip.comm': ofPeer([
+    unreachable('Failed obtaining connection for ', /^Failed obtaining connection for (?<address>[^\s,]+)/),
+    // The event names no other node, because the claimed identity is not verified and the address may be a client port.
+    eventRule({ starts: 'Identity store rejected ', event: 'request_refused' }),
+    { ...unreachable('', /^(?<address>[^\s,]+)/), wanted: isUnresponsive },
+  ]),
+  'gossip.channel': ofPeer([
+    { starts: '', has: 'peers went online: ', wanted: (_, __, { troubles }) => troubles.size > 0, apply: online },
+  ]),
   // For clients that use the discovery service instead of the gateway.
-  discovery: {
-    kind: 'peer',
-    rules: [eventRule({ starts: 'Failed constructing descriptor for chaincode ', event: 'request_refused' })],
-  },
-  gateway: {
-    kind: 'peer',
-    rules: [
-      eventRule({ starts: 'Failed to connect to orderer', event: 'orderer_unreachable', other: 'orderer' }),
-      eventRule({ starts: 'Added orderer to registry', event: 'orderer_unreachable', other: 'orderer', ended: true }),
-      eventRule({ starts: 'Failed to reconnect', event: 'peer_unreachable', other: 'peer' }),
-    ],
-  },
+  discovery: ofPeer([eventRule({ starts: 'Failed constructing descriptor for chaincode ', event: 'request_refused' })]),
+  gateway: ofPeer([
+    eventRule({ starts: 'Failed to connect to orderer', event: 'orderer_unreachable', other: 'orderer' }),
+    eventRule({ starts: 'Added orderer to registry', event: 'orderer_unreachable', other: 'orderer', ended: true }),
+    eventRule({ starts: 'Failed to reconnect', event: 'peer_unreachable', other: 'peer' }),
+  ]),
 };
 
 /** `peer1.org1.example.com:7051, PKIid:… isn't responsive: EOF`. Most of this logger's many debug lines begin with a capital. */

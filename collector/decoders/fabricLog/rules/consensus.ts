@@ -1,7 +1,7 @@
 import type { FtlFields, TraceRecord, TxRef } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
 import { blockNumberOf, makeRecord } from '../record.ts';
-import type { LoggerRules, Outcome, Rule } from '../rule.ts';
+import { type LoggerRules, ofOrderer, type Outcome, type Rule } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportRecovery, reportProblem } from '../nodeProblems.ts';
 import { noteLeader, reachedSigners } from './consenters.ts';
@@ -9,30 +9,21 @@ import { joinOutcomes, eventMessage } from './eventRule.ts';
 
 /** Rules for the creation of blocks and the consensus leader: Raft (2.2 and later) and SmartBFT (3.0 and later). */
 export const consensusRules: Readonly<Record<string, LoggerRules>> = {
-  'orderer.consensus.etcdraft': {
-    kind: 'orderer',
-    rules: [
-      { starts: 'Writing block [', apply: (entry, state) => made(entry, state, 'written') },
-      { starts: 'Created block [', apply: (entry, state) => made(entry, state, 'created') },
-      { starts: 'Raft leader changed: ', apply: raftLeader },
-      { starts: '', has: ' became pre-candidate at term ', apply: electionTimeout },
-      { starts: 'Detected configuration change', apply: configWritten },
-    ],
-  },
-  'orderer.consensus.smartbft.chain': {
-    kind: 'orderer',
-    rules: [{ starts: 'Delivering proposal, writing block ', apply: bftWritten }],
-  },
-  'orderer.consensus.smartbft.consensus': {
-    kind: 'orderer',
-    rules: [
-      { starts: 'Changing to ', has: ' role, current view: ', apply: bftLeader },
-      { starts: 'Rotating leader from ', apply: bftLeader },
-    ],
-  },
+  'orderer.consensus.etcdraft': ofOrderer([
+    { starts: 'Writing block [', apply: (entry, state) => made(entry, state, 'written') },
+    { starts: 'Created block [', apply: (entry, state) => made(entry, state, 'created') },
+    { starts: 'Raft leader changed: ', apply: raftLeader },
+    { starts: '', has: ' became pre-candidate at term ', apply: electionTimeout },
+    { starts: 'Detected configuration change', apply: configWritten },
+  ]),
+  'orderer.consensus.smartbft.chain': ofOrderer([{ starts: 'Delivering proposal, writing block ', apply: bftWritten }]),
+  'orderer.consensus.smartbft.consensus': ofOrderer([
+    { starts: 'Changing to ', has: ' role, current view: ', apply: bftLeader },
+    { starts: 'Rotating leader from ', apply: bftLeader },
+  ]),
   // Fabric 2.x misspells the name.
-  'orderer.common.multichannel': { kind: 'orderer', rules: [transitionRule()] },
-  'orderer.commmon.multichannel': { kind: 'orderer', rules: [transitionRule()] },
+  'orderer.common.multichannel': ofOrderer([transitionRule()]),
+  'orderer.commmon.multichannel': ofOrderer([transitionRule()]),
   // The lines of the block index. Only orderers need them, because a peer's validation lines contain the same information.
   blkstorage: {
     rules: [
@@ -207,9 +198,7 @@ function bftLeader(entry: Entry, state: FabricState): Outcome {
 }
 
 /** Parses a consenter ID. It has 64 bits in Fabric, but starts at 1. */
-function numberOf(text: string | undefined): number | undefined {
-  return blockNumberOf(text);
-}
+const numberOf = blockNumberOf;
 
 function consensusOf(node: number | undefined, leader?: number): { consensus?: { node?: number; leader?: number } } {
   if (node === undefined && leader === undefined) {

@@ -1,24 +1,21 @@
 import type { Entry } from '../entry.ts';
 import { blockNumberOf, makeRecord, remote } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { bftProviderRules, blockReceiverRules } from './deliverBft.ts';
 import { blockArrived, subscription } from './deliverRecords.ts';
 
 /** Rules for the delivery of blocks from orderers to peers, for the logs of both. */
 export const deliverRules: Readonly<Record<string, LoggerRules>> = {
-  'peer.blocksprovider': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Handled block ', apply: handled },
-      { starts: 'Pulling next blocks from ordering service', apply: subscribed },
-      // Fabric 3.x does not log the start block.
-      { starts: 'BlockReceiver starting', apply: subscribed },
-      // Fabric 2.x does not log when a block was handled.
-      { starts: 'Adding payload to local buffer, blockNum = [', apply: added },
-      ...bftProviderRules,
-    ],
-  },
+  'peer.blocksprovider': ofPeer([
+    { starts: 'Handled block ', apply: handled },
+    { starts: 'Pulling next blocks from ordering service', apply: subscribed },
+    // Fabric 3.x does not log the start block.
+    { starts: 'BlockReceiver starting', apply: subscribed },
+    // Fabric 2.x does not log when a block was handled.
+    { starts: 'Adding payload to local buffer, blockNum = [', apply: added },
+    ...bftProviderRules,
+  ]),
   BlockReceiver: blockReceiverRules,
   'common.deliver': {
     rules: [{ starts: '[channel: ', has: '] Delivering block [', wanted: atOrderer, apply: delivering }],

@@ -1,7 +1,7 @@
 import { RETURNED } from '#trace/record/returnedErrors.ts';
 import type { Entry } from '../entry.ts';
 import { errorOf, makeRecord, prefixOf, remote, statusOf, txIdOf } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import type { Arrival } from '../stateSnapshot.ts';
 import { LIFECYCLE, lifecycleFinished } from './approvals.ts';
@@ -17,22 +17,19 @@ import { takeReadOnly } from './simulations.ts';
  * installation of chaincode, and is ignored.
  */
 export const endorserRules: Readonly<Record<string, LoggerRules>> = {
-  endorser: {
-    kind: 'peer',
-    rules: [
-      { starts: 'finished chaincode: ', apply: finished },
-      { starts: 'request from', apply: arrived },
-      { starts: 'creator is valid', apply: known },
-      { starts: 'signature is valid', apply: accepted },
-      { starts: 'escc for chaincode ', apply: endorsed },
-      { starts: 'chaincode error ', apply: refused },
-      { starts: 'Failed to preProcess proposal', apply: dismissed },
-      { starts: 'Failed to unpack proposal', apply: unreadable },
-      ...refusalRules,
-    ],
-  },
+  endorser: ofPeer([
+    { starts: 'finished chaincode: ', apply: finished },
+    { starts: 'request from', apply: arrived },
+    { starts: 'creator is valid', apply: known },
+    { starts: 'signature is valid', apply: accepted },
+    { starts: 'escc for chaincode ', apply: endorsed },
+    { starts: 'chaincode error ', apply: refused },
+    { starts: 'Failed to preProcess proposal', apply: dismissed },
+    { starts: 'Failed to unpack proposal', apply: unreadable },
+    ...refusalRules,
+  ]),
   chaincode: chaincodeRules,
-  lockbasedtxmgr: { kind: 'peer', rules: [{ starts: 'constructing new tx simulator txid = [', apply: simulated }] },
+  lockbasedtxmgr: ofPeer([{ starts: 'constructing new tx simulator txid = [', apply: simulated }]),
 };
 
 /**

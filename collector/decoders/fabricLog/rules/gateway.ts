@@ -4,7 +4,7 @@ import { overrideOf } from '#trace/topology/address.ts';
 import type { Entry } from '../entry.ts';
 import { errorOf, makeRecord, statusOf, txIdOf, type Fields } from '../record.ts';
 import { reasonOf } from '../reason.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { endorserFailed, proposalSubmitted, queryLogged } from './proposalCalls.ts';
 import { withWaitsLast } from './slowCalls.ts';
@@ -16,28 +16,25 @@ import { submitAnswered, submitSent } from './submitCalls.ts';
  * `endorserAddress`. Some lines lack the channel and the chaincode.
  */
 export const gatewayRules: Readonly<Record<string, LoggerRules>> = {
-  gateway: {
-    kind: 'peer',
-    rules: [
-      { starts: 'Sending transaction to orderer', apply: sent },
-      { starts: 'Sending to endorser:', apply: call },
-      // Only Fabric 2.4.0 includes the transaction ID here.
-      { starts: 'Sending to first endorser:', apply: call },
-      { starts: 'Endorse call to endorser returned success', apply: result },
-      { starts: 'Endorse call to endorser failed', apply: result },
-      { starts: 'Endorse call timed out', apply: timedOut },
-      { starts: 'Sending to peer:', apply: (entry, state) => evaluate(entry, state, { stage: 'request' }) },
-      { starts: 'Evaluate call to endorser returned success', apply: evaluated },
-      { starts: 'Evaluate call to endorser failed', apply: evaluated },
-      { starts: 'Evaluate call timed out', apply: evaluateTimedOut },
-      { starts: 'Error sending transaction to orderer', apply: submitFailed },
-      { starts: 'Unsuccessful response sending transaction to orderer', apply: submitRefused },
-      // With BFT orderers, the transaction is sent to all of them.
-      { starts: 'Successful response from orderer', apply: submitAccepted },
-      { starts: 'Submit call timed out', apply: submitFailed },
-      { starts: 'Insufficient number of orderers', apply: submitFailed },
-    ],
-  },
+  gateway: ofPeer([
+    { starts: 'Sending transaction to orderer', apply: sent },
+    { starts: 'Sending to endorser:', apply: call },
+    // Only Fabric 2.4.0 includes the transaction ID here.
+    { starts: 'Sending to first endorser:', apply: call },
+    { starts: 'Endorse call to endorser returned success', apply: result },
+    { starts: 'Endorse call to endorser failed', apply: result },
+    { starts: 'Endorse call timed out', apply: timedOut },
+    { starts: 'Sending to peer:', apply: (entry, state) => evaluate(entry, state, { stage: 'request' }) },
+    { starts: 'Evaluate call to endorser returned success', apply: evaluated },
+    { starts: 'Evaluate call to endorser failed', apply: evaluated },
+    { starts: 'Evaluate call timed out', apply: evaluateTimedOut },
+    { starts: 'Error sending transaction to orderer', apply: submitFailed },
+    { starts: 'Unsuccessful response sending transaction to orderer', apply: submitRefused },
+    // With BFT orderers, the transaction is sent to all of them.
+    { starts: 'Successful response from orderer', apply: submitAccepted },
+    { starts: 'Submit call timed out', apply: submitFailed },
+    { starts: 'Insufficient number of orderers', apply: submitFailed },
+  ]),
 };
 
 /** Returns the transaction ID, channel and chaincode of a line; undefined without a transaction ID. */

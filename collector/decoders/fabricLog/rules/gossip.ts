@@ -2,49 +2,34 @@ import type { TraceRecord } from '#trace/record/record.ts';
 import { aliveKey, aliveMembers } from '../certificate.ts';
 import type { Entry } from '../entry.ts';
 import { blockNumberOf, isReachable, makeRecord } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 
 /** Rules for gossip between peers: blocks, state transfer, organisation leaders and identities. */
 export const gossipRules: Readonly<Record<string, LoggerRules>> = {
-  'gossip.comm': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Entering, Sending to ', has: 'Block message: {', apply: sent },
-      { starts: 'Entering, Sending to ', has: ' data request: nonce: ', apply: pullRequested },
-      { starts: '', has: '-----BEGIN CERTIFICATE', multiline: true, wanted: hasNewMember, apply: members },
-    ],
-  },
-  'gossip.gossip': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Entering, ', has: 'Block message: {', apply: received },
-      { starts: 'Entering, ', has: ' DataUpdate: Type: BLOCK_MSG, ', apply: pulled },
-      { starts: 'Creating gossip service with self membership of ', apply: ownMembership },
-      { starts: '', has: '-----BEGIN CERTIFICATE', multiline: true, wanted: hasNewMember, apply: members },
-    ],
-  },
-  'gossip.state': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Received payload with sequence number ', apply: transferred },
-      { starts: 'State transfer, with peer ', apply: requested },
-      { starts: 'Cannot send state request for blocks', apply: transferEnded },
-    ],
-  },
-  'gossip.service': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Elected as a leader', apply: elected },
-      { starts: 'Renounced leadership', apply: resigned },
-      { starts: 'Stopping chain ', apply: resigned },
-      { starts: 'Stopping leader election for ', apply: resigned },
-    ],
-  },
-  deliveryClient: {
-    kind: 'peer',
-    rules: [{ starts: 'This peer will retrieve blocks from ordering service', apply: pullsBlocks }],
-  },
+  'gossip.comm': ofPeer([
+    { starts: 'Entering, Sending to ', has: 'Block message: {', apply: sent },
+    { starts: 'Entering, Sending to ', has: ' data request: nonce: ', apply: pullRequested },
+    { starts: '', has: '-----BEGIN CERTIFICATE', multiline: true, wanted: hasNewMember, apply: members },
+  ]),
+  'gossip.gossip': ofPeer([
+    { starts: 'Entering, ', has: 'Block message: {', apply: received },
+    { starts: 'Entering, ', has: ' DataUpdate: Type: BLOCK_MSG, ', apply: pulled },
+    { starts: 'Creating gossip service with self membership of ', apply: ownMembership },
+    { starts: '', has: '-----BEGIN CERTIFICATE', multiline: true, wanted: hasNewMember, apply: members },
+  ]),
+  'gossip.state': ofPeer([
+    { starts: 'Received payload with sequence number ', apply: transferred },
+    { starts: 'State transfer, with peer ', apply: requested },
+    { starts: 'Cannot send state request for blocks', apply: transferEnded },
+  ]),
+  'gossip.service': ofPeer([
+    { starts: 'Elected as a leader', apply: elected },
+    { starts: 'Renounced leadership', apply: resigned },
+    { starts: 'Stopping chain ', apply: resigned },
+    { starts: 'Stopping leader election for ', apply: resigned },
+  ]),
+  deliveryClient: ofPeer([{ starts: 'This peer will retrieve blocks from ordering service', apply: pullsBlocks }]),
 };
 
 const BLOCK = /Channel: ([^,]+), nonce: \d+, tag: \w+ Block message: \{Data: \d+ bytes, seq: (\d+)\}/;

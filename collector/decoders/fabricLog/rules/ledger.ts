@@ -1,42 +1,36 @@
 import type { ReadConflict } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
 import { blockNumberOf, errorOf, makeRecord, txIdOf } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportRecovery } from '../nodeProblems.ts';
 import { joinOutcomes } from './eventRule.ts';
 
 /** Rules for validation and commit on a peer. Invalid transactions are logged at warn level with their full ID and validation code. */
 export const ledgerRules: Readonly<Record<string, LoggerRules>> = {
-  kvledger: { kind: 'peer', rules: [{ starts: '[', has: '] Committed block [', apply: committed }] },
-  'committer.txvalidator': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Validating Tx ', apply: validating },
-      { starts: '[', has: '] Validated block [', apply: validated },
-      { starts: 'Dispatch for transaction txId = ', apply: refused },
-      // For channels with capabilities of Fabric 1.4 and earlier.
-      { starts: 'VSCCValidateTx for transaction txId = ', apply: refused },
-      { starts: 'Duplicate txid ', apply: duplicate },
-      { starts: 'Duplicate transaction found, ', apply: duplicate },
-    ],
-  },
-  vscc: { kind: 'peer', rules: [{ starts: 'Endorsment policy failure', apply: policyUnmet }] },
-  validation: {
-    kind: 'peer',
-    rules: [
-      { starts: 'Block [', has: '] marked as invalid by ', apply: invalid },
-      { starts: 'Channel [', has: ' marked as invalid', apply: invalid },
-      // Only logged at debug level.
-      { starts: 'Block [', has: '] marked as valid by ', apply: valid },
-      { starts: 'Transaction invalidation due to ', apply: reason },
-      // Fabric 2.3 and earlier log the reason with these messages at debug level. For phantom reads, all releases do.
-      { starts: 'Version mismatch for key', apply: olderReason },
-      { starts: 'Extra result = [', apply: phantom },
-      { starts: 'Query response nil. Key [', apply: phantom },
-      { starts: 'key name mismatch: ', apply: phantom },
-    ],
-  },
+  kvledger: ofPeer([{ starts: '[', has: '] Committed block [', apply: committed }]),
+  'committer.txvalidator': ofPeer([
+    { starts: 'Validating Tx ', apply: validating },
+    { starts: '[', has: '] Validated block [', apply: validated },
+    { starts: 'Dispatch for transaction txId = ', apply: refused },
+    // For channels with capabilities of Fabric 1.4 and earlier.
+    { starts: 'VSCCValidateTx for transaction txId = ', apply: refused },
+    { starts: 'Duplicate txid ', apply: duplicate },
+    { starts: 'Duplicate transaction found, ', apply: duplicate },
+  ]),
+  vscc: ofPeer([{ starts: 'Endorsment policy failure', apply: policyUnmet }]),
+  validation: ofPeer([
+    { starts: 'Block [', has: '] marked as invalid by ', apply: invalid },
+    { starts: 'Channel [', has: ' marked as invalid', apply: invalid },
+    // Only logged at debug level.
+    { starts: 'Block [', has: '] marked as valid by ', apply: valid },
+    { starts: 'Transaction invalidation due to ', apply: reason },
+    // Fabric 2.3 and earlier log the reason with these messages at debug level. For phantom reads, all releases do.
+    { starts: 'Version mismatch for key', apply: olderReason },
+    { starts: 'Extra result = [', apply: phantom },
+    { starts: 'Query response nil. Key [', apply: phantom },
+    { starts: 'key name mismatch: ', apply: phantom },
+  ]),
 };
 
 const COMMITTED =

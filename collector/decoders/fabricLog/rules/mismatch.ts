@@ -2,7 +2,7 @@ import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { ResultDifference, TraceRecord } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
 import { makeRecord, prefixOf } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import type { Mismatch } from '../stateSnapshot.ts';
 import { reportProblem } from '../nodeProblems.ts';
@@ -13,13 +13,10 @@ import { reportProblem } from '../nodeProblems.ts';
  * the access log shows whether the proposal came from this gateway or from another peer.
  */
 export const mismatchRules: Readonly<Record<string, LoggerRules>> = {
-  'gateway.responsechecker': {
-    kind: 'peer',
-    rules: [
-      { starts: 'Proposal response mismatch:', apply: differs },
-      { starts: 'Failed to analyse response mismatch', apply: differs },
-    ],
-  },
+  'gateway.responsechecker': ofPeer([
+    { starts: 'Proposal response mismatch:', apply: differs },
+    { starts: 'Failed to analyse response mismatch', apply: differs },
+  ]),
 };
 
 const MAX_DIFFERENCES = 20;

@@ -1,5 +1,5 @@
 import { reportRefusal } from '../refusalBursts.ts';
-import type { LoggerRules, Rule } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Rule } from '../rule.ts';
 import { isStop } from './orderingProblems.ts';
 import { approvalRules } from './approvals.ts';
 import { eventMessage, eventRule } from './eventRule.ts';
@@ -19,90 +19,70 @@ export const peerProblemRules: Readonly<Record<string, LoggerRules>> = {
       },
     })),
   },
-  couchdb: {
-    kind: 'peer',
-    rules: [
-      eventRule({ starts: 'Attempt ', has: ' returned error: ', event: 'state_database_unreachable' }),
-      eventRule({ starts: 'Attempt ', has: ' returned Couch DB Error', event: 'state_database_error' }),
-      eventRule({ starts: 'The query [', has: ' index', event: 'query_without_index' }),
-      eventRule({ starts: 'Unable to connect to CouchDB', event: 'state_database_unreachable' }),
-    ],
-  },
-  kvledger: {
-    kind: 'peer',
-    rules: [
-      eventRule({ starts: 'Blocking the commit till snapshot generation completes', event: 'paused' }),
-      eventRule({ starts: 'Unblocking the commit', event: 'paused', ended: true }),
-    ],
-  },
-  'gossip.state': {
-    kind: 'peer',
-    rules: [
-      eventRule({ starts: 'Failed executing VSCC due to ', event: 'channel_stopped' }),
-      eventRule({ starts: 'Block [', has: "] received from gossip wasn't added to payload buffer", event: 'behind' }),
-      eventRule({
-        starts: '[',
-        has: '] Current block height (',
-        event: 'behind',
-        about: /^\[(?<channel>[^\]]+)\]/,
-      }),
-      eventRule({ starts: "Wasn't able to get blocks in range ", event: 'behind' }),
-      eventRule({ starts: 'Error verifying block with sequence number ', event: 'block_refused' }),
-    ],
-  },
-  'gossip.channel': {
-    kind: 'peer',
-    rules: [
-      eventRule({ starts: 'Received fabricated block from ', event: 'block_refused' }),
-      eventRule({ starts: 'Failed verifying block', event: 'block_refused' }),
-    ],
-  },
-  'gossip.service': {
-    kind: 'peer',
-    rules: [
-      eventRule({
-        starts: 'Tried joining channel ',
-        event: 'configuration',
-        about: /^Tried joining channel (?<channel>\S+)/,
-      }),
-    ],
-  },
+  couchdb: ofPeer([
+    eventRule({ starts: 'Attempt ', has: ' returned error: ', event: 'state_database_unreachable' }),
+    eventRule({ starts: 'Attempt ', has: ' returned Couch DB Error', event: 'state_database_error' }),
+    eventRule({ starts: 'The query [', has: ' index', event: 'query_without_index' }),
+    eventRule({ starts: 'Unable to connect to CouchDB', event: 'state_database_unreachable' }),
+  ]),
+  kvledger: ofPeer([
+    eventRule({ starts: 'Blocking the commit till snapshot generation completes', event: 'paused' }),
+    eventRule({ starts: 'Unblocking the commit', event: 'paused', ended: true }),
+  ]),
+  'gossip.state': ofPeer([
+    eventRule({ starts: 'Failed executing VSCC due to ', event: 'channel_stopped' }),
+    eventRule({ starts: 'Block [', has: "] received from gossip wasn't added to payload buffer", event: 'behind' }),
+    eventRule({
+      starts: '[',
+      has: '] Current block height (',
+      event: 'behind',
+      about: /^\[(?<channel>[^\]]+)\]/,
+    }),
+    eventRule({ starts: "Wasn't able to get blocks in range ", event: 'behind' }),
+    eventRule({ starts: 'Error verifying block with sequence number ', event: 'block_refused' }),
+  ]),
+  'gossip.channel': ofPeer([
+    eventRule({ starts: 'Received fabricated block from ', event: 'block_refused' }),
+    eventRule({ starts: 'Failed verifying block', event: 'block_refused' }),
+  ]),
+  'gossip.service': ofPeer([
+    eventRule({
+      starts: 'Tried joining channel ',
+      event: 'configuration',
+      about: /^Tried joining channel (?<channel>\S+)/,
+    }),
+  ]),
   peer: {
     kind: 'peer',
     rules: ['Failed to load ledger ', 'Failed to load chain '].map((starts) =>
       eventRule({ starts, event: 'channel_stopped', about: /^Failed to load \w+ (?<channel>[^\s(]+)\(/ }),
     ),
   },
-  nodeCmd: {
-    kind: 'peer',
-    rules: [
-      exitRule('stopped', { starts: 'Received signal: ', wanted: isStop }),
-      {
-        starts: 'Too many requests for ',
-        apply: (entry, state) => reportRefusal(entry, state, eventMessage(entry)),
-      },
-      eventRule({ starts: 'Ledger rebuild: Entering loop ', event: 'paused' }),
-      eventRule({ starts: 'Ledger rebuild: Complete', event: 'paused', ended: true }),
-    ],
-  },
-  chaincode: { kind: 'peer', rules: [unavailable('failed to start ')] },
-  lifecycle: {
-    kind: 'peer',
-    rules: [unavailable('could not launch chaincode '), unavailable('could not build chaincode '), ...approvalRules],
-  },
-  'chaincode.accesscontrol': {
-    kind: 'peer',
-    rules: [unavailable('TLS is active but chaincode '), unavailable('Chaincode ', ' with given certificate hash ')],
-  },
-  dockercontroller: {
-    kind: 'peer',
-    rules: [
-      unavailable('Error building image: '),
-      unavailable('create container failed: '),
-      unavailable('start-could not start container: '),
-      unavailable('Container ', ' has closed its IO channel'),
-    ],
-  },
+  nodeCmd: ofPeer([
+    exitRule('stopped', { starts: 'Received signal: ', wanted: isStop }),
+    {
+      starts: 'Too many requests for ',
+      apply: (entry, state) => reportRefusal(entry, state, eventMessage(entry)),
+    },
+    eventRule({ starts: 'Ledger rebuild: Entering loop ', event: 'paused' }),
+    eventRule({ starts: 'Ledger rebuild: Complete', event: 'paused', ended: true }),
+  ]),
+  chaincode: ofPeer([unavailable('failed to start ')]),
+  lifecycle: ofPeer([
+    unavailable('could not launch chaincode '),
+    unavailable('could not build chaincode '),
+    ...approvalRules,
+  ]),
+  'chaincode.accesscontrol': ofPeer([
+    unavailable('TLS is active but chaincode '),
+    unavailable('Chaincode ', ' with given certificate hash '),
+  ]),
+  dockercontroller: ofPeer([
+    unavailable('Error building image: '),
+    unavailable('create container failed: '),
+    unavailable('start-could not start container: '),
+    unavailable('Container ', ' has closed its IO channel'),
+  ]),
 };
 
 /** These lines contain the package or container, but not the chaincode. */

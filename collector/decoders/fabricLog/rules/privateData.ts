@@ -1,23 +1,20 @@
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
 import { blockNumberOf, makeRecord } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 
 /** Rules for missing private data that a peer is eligible for (gossip/privdata). */
 export const privateDataRules: Readonly<Record<string, LoggerRules>> = {
-  'gossip.privdata': {
-    kind: 'peer',
-    rules: [
-      // 2.2 to 2.4: "Could not fetch all 1 eligible…"; later: "Could not fetch (or mark to reconcile later) 1 eligible…".
-      {
-        starts: 'Could not fetch ',
-        has: 'Will commit block with missing private write sets:[',
-        multiline: true,
-        apply: missing,
-      },
-    ],
-  },
+  'gossip.privdata': ofPeer([
+    // 2.2 to 2.4: "Could not fetch all 1 eligible…"; later: "Could not fetch (or mark to reconcile later) 1 eligible…".
+    {
+      starts: 'Could not fetch ',
+      has: 'Will commit block with missing private write sets:[',
+      multiline: true,
+      apply: missing,
+    },
+  ]),
 };
 
 /** One write set per line: `txID: ID, seq: 0, namespace: NAME, collection: NAME`, with its hash in Fabric 2.4 and earlier. */

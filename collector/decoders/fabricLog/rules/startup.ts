@@ -4,27 +4,21 @@ import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { Entry } from '../entry.ts';
 import { isReachable, makeRecord } from '../record.ts';
-import type { LoggerRules, Outcome } from '../rule.ts';
+import { type LoggerRules, ofOrderer, ofPeer, type Outcome } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { settingsIn } from './settings.ts';
 
 /** Rules for the start of a node, with its name, MSP ID, addresses and release. */
 export const startupRules: Readonly<Record<string, LoggerRules>> = {
-  nodeCmd: {
-    kind: 'peer',
-    rules: [
-      { starts: 'Starting peer:', multiline: true, apply: started },
-      { starts: 'Peer config with combined core.yaml settings', multiline: true, apply: peerConfig },
-      { starts: 'Started peer with ID=[', apply: peerStarted },
-    ],
-  },
-  'orderer.common.server': {
-    kind: 'orderer',
-    rules: [
-      { starts: 'Orderer config values:', multiline: true, apply: ordererConfig },
-      { starts: 'Starting orderer:', multiline: true, apply: started },
-    ],
-  },
+  nodeCmd: ofPeer([
+    { starts: 'Starting peer:', multiline: true, apply: started },
+    { starts: 'Peer config with combined core.yaml settings', multiline: true, apply: peerConfig },
+    { starts: 'Started peer with ID=[', apply: peerStarted },
+  ]),
+  'orderer.common.server': ofOrderer([
+    { starts: 'Orderer config values:', multiline: true, apply: ordererConfig },
+    { starts: 'Starting orderer:', multiline: true, apply: started },
+  ]),
 };
 
 function started(entry: Entry, state: FabricState): Outcome {
@@ -97,17 +91,9 @@ function peerConfig(entry: Entry, state: FabricState): Outcome {
     textAt(peer, 'address'),
     textAt(peer, 'gossip', 'externalendpoint'),
     textAt(peer, 'gossip', 'endpoint'),
-  ];
+  ].filter((text) => text !== undefined);
   const identity = { ...state.self(), kind: 'peer' as const, ...(msp === undefined ? {} : { msp }) };
-  return [
-    ...startRecords(state),
-    ...identities(
-      entry,
-      state,
-      identity,
-      addresses.filter((text) => text !== undefined),
-    ),
-  ];
+  return [...startRecords(state), ...identities(entry, state, identity, addresses)];
 }
 
 /** `peer.id` in the sample configuration, which is often not changed. */
@@ -178,10 +164,7 @@ function at(value: unknown, key: string): unknown {
 }
 
 function textAt(value: unknown, ...path: readonly string[]): string | undefined {
-  let inner = value;
-  for (const key of path) {
-    inner = at(inner, key);
-  }
+  const inner = path.reduce(at, value);
   return typeof inner === 'string' && inner !== '' && inner.length <= 300 ? inner : undefined;
 }
 
@@ -211,9 +194,7 @@ function peerStarted(entry: Entry, state: FabricState): Outcome {
 function ordererConfig(entry: Entry, state: FabricState): Outcome {
   const values = new Map<string, string>();
   for (const [, key, value] of entry.message.matchAll(/^[ \t]*General\.([\w.]+) = "?([^"\n]*?)"?$/gm)) {
-    if (key !== undefined && value !== undefined) {
-      values.set(key, value);
-    }
+    values.set(key!, value!);
   }
   const msp = values.get('LocalMSPID');
   if (msp === undefined) {
