@@ -1,5 +1,6 @@
 // A timeline that is written down directly, for testing one rule at its boundaries. Times are milliseconds. The only channel is `c`, and the
 // names of orderers begin with `o`.
+import { readMessage } from '#diagnosis/signals/readMessage.ts';
 import type { Report } from '#diagnosis/signals/reports.ts';
 import { byTime, isoOf } from '#diagnosis/signals/time.ts';
 import { Timeline } from '#diagnosis/signals/timeline.ts';
@@ -37,6 +38,7 @@ export const reportOf = (
   ...says: string[]
 ): Report =>
   stub({
+    ...readMessage(''),
     at,
     node,
     kind,
@@ -44,12 +46,7 @@ export const reportOf = (
     other: null,
     isEnd: false,
     source: 'log',
-    message: '',
     record: `${at}`,
-    failure: null,
-    waitedMs: null,
-    leaderSeat: null,
-    consenterAddress: null,
     says: new Set(says),
     ...fields,
   });
