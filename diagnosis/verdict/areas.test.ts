@@ -148,3 +148,11 @@ test('states the last block and the endorsed proposals', () => {
   expect(judged('ordering', {}).summary.values).toEqual({ block: 1 });
   expect(judged('chaincode', measured(1, 5)).summary.values).toEqual({ count: 4, total: 5 });
 });
+
+test('names at most five peers whose logs are missing', () => {
+  const nodes = times(7, (n) => nodeOf(`p${n}`, { observed: n === 0 }));
+  expect(judged('peers', { nodes })).toMatchObject({
+    summary: { values: { count: 1, total: 7 } },
+    hint: { values: { nodes: { list: times(5, (n) => ({ node: `p${n + 1}` })) } } },
+  });
+});

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { callOf, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
-import { stubTimeline } from '#test/kit/trace/stubTimeline.ts';
+import { failedCall, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { harmfulChange } from './harmfulChanges.ts';
 
 const CHANGE = {
@@ -82,4 +82,26 @@ test.for<[string, number[], { at?: number; change?: object; call?: object }, ...
   expect(
     harmfulChange(stub({ timeline, harms: [], transactions: calls.map((one) => failed(one, call)) })),
   ).toMatchObject(expected);
+});
+
+function blamed(change: object, transactions: object[]) {
+  const timeline = stubTimeline({
+    network: { definition: () => null },
+    evidence: { ledgerChanges: [{ ...CHANGE, ...change }] },
+  });
+  return harmfulChange(stub({ timeline, harms: [], transactions }));
+}
+
+test.for([
+  ['p', 'peers'],
+  ['o1', 'ordering'],
+])('a setting of %s that errors name concerns %s, and stays open without a success', ([node, area]) => {
+  const calls = TWO.map((at) => failedCall(at, 'no word', {}, node));
+  const faults = blamed({ node }, calls);
+  expect(faults).toMatchObject([{ area, to: null }]);
+  expect([...calls, failed(105_000)].map(faults[0]!.fit)).toEqual(['by_cause', 'by_cause', null]);
+});
+
+test('a policy is blamed although no error can name it', () => {
+  expect(blamed({ ...ENDORSEMENT, words: [] }, [failed(100_000, POLICY)])).toHaveLength(1);
 });

@@ -4,7 +4,7 @@ import { readMessage } from '#diagnosis/signals/readMessage.ts';
 import type { Report } from '#diagnosis/signals/reports.ts';
 import { byTime, isoOf } from '#diagnosis/signals/time.ts';
 import { Timeline } from '#diagnosis/signals/timeline.ts';
-import { stub } from './exampleHarm.ts';
+import { callOf, stub, summaryOf } from './exampleHarm.ts';
 
 type TimesByNode = Readonly<Record<string, readonly number[]>>;
 
@@ -139,3 +139,13 @@ export const textNames = (value: unknown): string =>
   Array.from(JSON.stringify(value ?? null).matchAll(/"id":"[\w.]*\.(\w+)"/g), ([, name]) => name)
     .filter((name) => name !== 'sentences')
     .join(' ');
+
+/** An error in the log of the peer `A/p`. */
+export const logLine = (at: number, message: string, fields: object = {}): Report =>
+  reportOf(at, 'A/p', 'unrecognised', { ...readMessage(message), ...fields });
+
+/** A call that the gateway `A/p` rejected with an error. */
+export const failedCall = (at: number, message: string, summary: object = {}, called: string | null = null) =>
+  callOf(at, summaryOf(1, { channel: 'c', state: 'rejected', ...summary }), {
+    errors: [stub({ ...readMessage(message), at, by: 'A/p', called })],
+  });

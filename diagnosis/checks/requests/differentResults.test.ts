@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { callOf, stub, summaryOf, times } from '#test/kit/trace/exampleHarm.ts';
+import { failedCall, stubTimeline, textNames } from '#test/kit/trace/stubTimeline.ts';
+import { differentResults } from './differentResults.ts';
+
+/** @param results for each call, the organisations with their results. The gateway comes first and differs from all others. */
+const callsOf = (results: string[], fields: object = {}) =>
+  results.map((all, at) => {
+    const [initial, ...others] = all.split(' ').map((one) => ({ name: `${one[0]}/p`, result: one[1] }));
+    return callOf(at, summaryOf(1, { state: 'rejected' }), {
+      mismatches: others.map((invoked) =>
+        stub({ initial, invoked, difference: { type: 'write', invoked: invoked.result } }),
+      ),
+      ...fields,
+    });
+  });
+const faultsOf = (transactions: object[], at = 10) =>
+  differentResults(stub({ transactions, timeline: stubTimeline({ at, evidence: { firstSuccess: () => 9 } }) }));
+const [A, B, ALL, TWO] = ['A1 B2 C2', 'B1 A2 C2', 'A1 B2 C3', 'A1 B2'];
+
+test.for<[string, string[], string, string]>([
+  ['two calls are no incident', [A, A], '', ''],
+  ['five votes against an organisation are a suspicion', times(5, () => A), 'odd more', 'wasOdd more'],
+  ['six are a proof', times(6, () => A), 'odd', 'wasOdd'],
+  ['calls with two endorsers do not refute a vote', [A, TWO, TWO], 'odd more', 'wasOdd more'],
+  ['one call with three results decides nothing', [ALL, TWO, TWO], 'undecided twice', 'wasUndecided twice'],
+  ['two show random results', [ALL, ALL, A], 'random', 'wasRandom'],
+  ['as many votes balance them', [ALL, ALL, A, A], 'undecided twice', 'wasUndecided twice'],
+  ['two outvoted organisations are no vote', times(3, () => `${A} D3`), 'random', 'wasRandom'],
+  ['three turns decide nothing', [A, B, A], 'undecided twice', 'wasUndecided twice'],
+  ['four show random results', [A, B, A, B], 'random', 'wasRandom'],
+])('%s', ([, results, ...openAndEnded]) => {
+  const textsAfter = (ms: number) =>
+    textNames(faultsOf(callsOf(results), results.length - 1 + ms).map(({ title, wouldTell }) => [title, wouldTell]));
+  expect([29_999, 30_000].map(textsAfter)).toEqual(openAndEnded);
+});
+
+test.for([
+  [{}, 'error', 'by_cause'],
+  [{ submittedAfter: 1 }, 'warning', null],
+  [{ summary: summaryOf(1) }, 'warning', null],
+] as const)('is an error only if calls failed in endorsement (%#)', ([fields, severity, fit]) => {
+  const calls = callsOf([A, A, A], fields);
+  const [fault] = faultsOf(calls);
+  expect([fault!.nodes, fault!.severity, fault!.fit(calls[0]!)]).toEqual([['A/p'], severity, fit]);
+});
+
+test('fits other calls of its time and chaincode that only lacked endorsements', () => {
+  const tooFew = 'failed to collect enough transaction endorsements';
+  const call = failedCall(0, tooFew);
+  const calls = [
+    call,
+    failedCall(-1, tooFew),
+    failedCall(0, tooFew, { chaincode: 'other' }),
+    { ...call, errors: [...call.errors, ...failedCall(0, 'other').errors] },
+  ];
+  expect(calls.map(faultsOf(callsOf([A, A, A]))[0]!.fit)).toEqual(['by_node', null, null, null]);
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { callOf, stub, summaryOf } from '#test/kit/trace/exampleHarm.ts';
+import { stubTimeline } from '#test/kit/trace/stubTimeline.ts';
+import { divergence } from './divergence.ts';
+
+/** @param letters for each block, the commit hashes of the peers p, q and r, where a space is no commit */
+function faultsOf(letters: string[], beginnings = [0]) {
+  const blocks = letters.map((all, n) => {
+    const hashes = new Map(
+      ['p', 'q', 'r'].map((id, index) => [id, all[index]] as const).filter(([, hash]) => hash !== ' '),
+    );
+    return [10 * n, { p: 10 * n, q: 10 * n + 1, r: 10 * n + 2 }, { hashes }] as const;
+  });
+  return divergence(stub({ timeline: stubTimeline({ blocks, network: { beginnings: () => beginnings } }) }));
+}
+
+test.for<[string, string[], ...object[]]>([
+  ['equal hashes are no fault', ['aaa']],
+  ['the minority is named from the first difference', ['aaa', 'baa', 'baa'], { nodes: ['p'], from: 12, to: null }],
+  ['without a majority all are named', ['ab '], { nodes: ['p', 'q'], from: 1 }],
+  ['agreement ends it once', ['baa', 'aa ', 'aaa'], { to: 11 }],
+  ['blocks that the peer lacks do not end it', ['baa', ' aa', '  a'], { to: null }],
+  ['all peers must agree again', ['abc', 'aab'], { to: null }],
+])('%s', ([, letters, ...expected]) => {
+  expect(faultsOf(letters)).toMatchObject(expected);
+});
+
+test('two networks in one store do not diverge', () => {
+  expect(faultsOf(['baa'], [0, 1])).toEqual([]);
+});
+
+test.for([
+  ['c', 'codes_diverge', 'late'],
+  ['d', 'codes_diverge', null],
+  ['c', 'slow_stage', null],
+] as const)('fits a transaction of %s with the finding %s as %s', ([channel, code, fit]) => {
+  expect(faultsOf(['baa'])[0]!.fit(callOf(0, summaryOf(1, { channel, findings: [stub({}), stub({ code })] })))).toBe(
+    fit,
+  );
+});
