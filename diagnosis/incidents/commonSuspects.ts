@@ -45,11 +45,12 @@ const isRestartOf = ({ hypothesis }: Examined, fault: Examined): boolean =>
 const claimsCallsOf = ({ hypothesis }: Examined, { ties }: Examined): boolean =>
   shareOf(ties.harmed, (one) => hypothesis.fit(one) === 'by_cause') > 0.5;
 
-/** The message that a cause quotes or explains first. It is the same for all nodes, channels and chaincodes that fail alike. */
+/** The message that a cause quotes first, or the catalogue's explanation. It is the same for all nodes, channels and chaincodes that fail alike. */
 function reasonOf({ hypothesis: { cause } }: Examined): string | null {
-  const [first] = partsOf(cause);
-  const quotes = quotesIn(first!);
-  return quotes.length > 0 || first!.id.startsWith('cause.') ? [first!.id, ...quotes].join() : null;
+  const parts = partsOf(cause).filter(
+    (part, index) => part.id.startsWith('cause.') || (index === 0 && quotesIn(part).length > 0),
+  );
+  return parts.length === 0 ? null : parts.map((part) => [part.id, quotesIn(part)]).join();
 }
 
 const failedAlike = (one: Examined, other: Examined): boolean =>
@@ -62,6 +63,10 @@ const failedAlike = (one: Examined, other: Examined): boolean =>
 
 /** Whether the clues of two hypotheses point to the same suspect. Two causes need a proved change in common. */
 function haveSameSuspect(first: Examined, next: Examined): boolean {
+  // An accusation has its own evidence and its own suspect, which a merge would drop.
+  if (first.hypothesis.accusation !== undefined || next.hypothesis.accusation !== undefined) {
+    return false;
+  }
   const suspectOf = hasCause(first) && hasCause(next) ? provedChange : leadOf;
   const [own, its] = [first, next].map(({ clues }) => suspectOf(clues)?.suspicion?.remedy);
   const isSame = own !== undefined && JSON.stringify(own) === JSON.stringify(its);

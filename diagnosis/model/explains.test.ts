@@ -53,6 +53,12 @@ test.for<[string, Hypothesis, Hypothesis, Dependence]>([
   ['a proved error on a diverged ledger', fault('ledgers_diverge', [P01]), fault('repeated_error', [P01]), 'certain'],
   ['a pause on flapping leaders', FLAPPING, fault('node_frozen', [O1]), 'certain'],
   ['a crash on flapping leaders', FLAPPING, fault('node_down', [O1]), null],
+  [
+    'a chaincode on a database that failed after its recovery',
+    { ...DATABASE, from: 20_000 },
+    { ...chaincode('basic'), to: 10_000 },
+    null,
+  ],
   ['a slow peer on the load', fault('overload'), fault('node_slow', [P01]), 'certain'],
   ['a dead peer on the load', fault('overload'), fault('node_down', [P01]), null],
   ['a proved cut on a setting that may be unrelated', fault('misconfiguration'), fault('node_cut_off', [P01]), null],

@@ -1,5 +1,5 @@
 import { memoised } from '#base/memoised.ts';
-import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS } from '../checks/durations.ts';
+import { BACKOFF_MS, NOTICE_MS, SETTLING_MS, STALL_MS, APART_MS } from '../checks/durations.ts';
 import { certaintyOf, type Hypothesis } from '../checks/hypothesis.ts';
 import type { IncidentKind } from '../incidents/kinds.ts';
 import { isOfNode } from '../outages/nodeIncidents.ts';
@@ -98,11 +98,17 @@ export function explains(timeline: Timeline, root: Hypothesis, symptom: Hypothes
     return null;
   }
   const dependence = dependenceOn(root, needsOfSymptom(timeline)(symptom));
-  // A fault with evidence of its own gives way only to a root that is certainly needed, and that is grave enough.
+  // A fault with evidence of its own gives way only to a root that is certainly needed, at that very time, and that is grave enough.
+  const isInTime = isOfNode(root)
+    ? isWithin(symptom.from, root, SECOND, APART_MS)
+    : root.from <= endOf(symptom) + APART_MS;
   const isEnough =
     isSymptom(symptom) ||
     (isStarved(symptom) && !isSymptom(root)) ||
-    (dependence === 'certain' && symptom.accusation === undefined && isGraveEnough(root.kind, symptom.kind));
+    (dependence === 'certain' &&
+      isInTime &&
+      symptom.accusation === undefined &&
+      isGraveEnough(root.kind, symptom.kind));
   // A peer that refuses blocks does receive them, so an older fault of its links or its identity is not the reason.
   const isRefusing = isOfNode(symptom) && symptom.outage.own.some(({ kind }) => kind === 'block_refused');
   return isEnough && beganWith(root, symptom, isRefusing ? 'possible' : dependence) ? dependence : null;

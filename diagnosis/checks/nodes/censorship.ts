@@ -25,7 +25,7 @@ const TEXTS = defineTexts('incident.censorship', {
 /** How long the peer had waited for the block. Go peers do not log this, so Fabric's default is assumed. */
 const waitOf = (waitedMs: number | null): number => (waitedMs === null ? NOTICE_MS : waitedMs + SECOND);
 
-/** A peer measures the delivery by the height of its ledger, so it also suspects the orderer when its own commit is stalled. */
+/** A Go peer measures the delivery by the height of its ledger, so it also suspects the orderer when its own commit is stalled. */
 function hadOwnFault(timeline: Timeline, { at, node, channel, waitedMs }: Report): boolean {
   const next = between(timeline.node(node).work, at, Infinity).find(({ block }) => block.channel === channel);
   const commit = next?.block.work.steps.find(({ by }) => timeline.names.of(by) === node);
@@ -44,7 +44,7 @@ export const withheldBlocks: Check = ({ timeline, outages }) => {
     (report) =>
       !report.isEnd &&
       isCensorship(report) &&
-      !hadOwnFault(timeline, report) &&
+      !(report.source === 'log' && hadOwnFault(timeline, report)) &&
       !isExcused(timeline, report.channel, [report.node, report.other], {
         from: report.at - waitOf(report.waitedMs),
         to: report.at,
