@@ -28,7 +28,7 @@ test.for<[string, object[], string, Sketch?]>([
   ['a proof on one channel settles it', [{}, { isProved: true }], 'fast'],
   ['a slow clock needs no proof', [{ offset: -5000 }], 'slow'],
   ['two clocks only differ', [{ offset: -5000, comparedWith: 'q' }], 'differ'],
-  ['an unknown time zone is no fault', [{ isZoneUnknown: true }], ''],
+  ['an unknown time zone is not a fault', [{ isZoneUnknown: true }], ''],
   ['a wait for a chaincode explains the offset', [{}], '', waited(40_000)],
   ['an earlier wait does not', [{}], 'fast orLate', waited(39_999)],
   ['nor does the wait of another peer', [{}], 'fast orLate', waited(100_000, 'q')],

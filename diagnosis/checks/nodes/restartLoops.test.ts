@@ -13,7 +13,7 @@ test.for<[string, Sketch, ...object[]]>([
     { at: 120_000 },
     { from: 50_000, to: null, relapses: 2, title: { id: 'incident.loop.title' } },
   ],
-  ['the first start is no restart', { life: { p: [47_001] } }],
+  ['the first start is not a restart', { life: { p: [47_001] } }],
   ['nor is a start of all nodes', { starts: { p, q: [40_001], r: [60_000], unread: [] } }],
   [
     'a start of some nodes is one',

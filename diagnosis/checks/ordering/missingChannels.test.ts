@@ -29,7 +29,7 @@ test.for<[string, Sketch, ...object[]]>([
     { at: 60_000 },
     { severity: 'warning', to: null, ifHarmless: null, title: { id: 'incident.missingChannel.title' } },
   ],
-  ['a channel that is being created is no fault', { blocks: [[0]] }],
+  ['a channel that is being created is not a fault', { blocks: [[0]] }],
   ['only consenters must serve it', { reports: [missing(50_000, 'o4')] }],
   ['the blocks of others do not end it', block(60_000), { severity: 'error', to: null }],
   [

@@ -32,7 +32,7 @@ const successes = (all: Record<string, number>) => ({
 
 test.for<[string, Sketch, object, ...object[]]>([
   [
-    'one late call is no fault',
+    'one late call is not a fault',
     LATE,
     { transactions: [callOf(0), callOf(20_000), callOf(20_000, summaryOf(1, { chaincode: 'other' }))] },
   ],
