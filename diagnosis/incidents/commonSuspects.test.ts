@@ -50,16 +50,17 @@ test.for<[string, Examined[], string]>([
   ).toBe(incidents);
 });
 
+const crash = (node: typeof P01, fields: Partial<Hypothesis>, message = 'panic') =>
+  examined(
+    fault('node_down', [node], {
+      title: textOf(node.msp),
+      cause: explained(null, { node: node.id, message }),
+      ...fields,
+    }),
+    0,
+  );
+
 test('reports nodes that fail together with the same message as one incident, which an open fault describes', () => {
-  const crash = (node: typeof P01, fields: Partial<Hypothesis>, message = 'panic') =>
-    examined(
-      fault('node_down', [node], {
-        title: textOf(node.msp),
-        cause: explained(null, { node: node.id, message }),
-        ...fields,
-      }),
-      0,
-    );
   const merged = withCommonSuspects([crash(P01, {}), crash(P02, { from: 10_000, to: null })]);
   expect(merged.map(({ hypothesis: { nodes, title } }) => [nodes, english(title)])).toEqual([
     [[P01.id, P02.id], 'Org2MSP (and 1 similar fault)'],

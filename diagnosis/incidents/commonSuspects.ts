@@ -58,6 +58,8 @@ const failedAlike = (one: Examined, other: Examined): boolean =>
   // A first, single failure is only suspected, and the same failure soon afterwards confirms it.
   (Math.abs(one.hypothesis.from - other.hypothesis.from) <= STALL_MS || (!hasCause(one) && hasCause(other))) &&
   !isOfContainer(one.hypothesis) &&
+  // Each crash loop keeps its own counts, and ends at its own time.
+  [one, other].every(({ hypothesis }) => hypothesis.kind !== 'node_crashing') &&
   reasonOf(one) !== null &&
   reasonOf(one) === reasonOf(other);
 

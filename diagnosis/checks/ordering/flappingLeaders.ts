@@ -50,7 +50,7 @@ export const flappingLeaders: Check = (signals) =>
             severity: 'error',
             channel,
             nodes,
-            ...(nodes.length > 0 && { element: { part: 'supervisor' } }),
+            element: { part: nodes.length > 0 ? 'supervisor' : 'quorum' },
             subject: `leaders ${channel}`,
             from: period.from,
             to: period.to,
