@@ -21,8 +21,9 @@ export interface Answer extends Omit<Clue, 'at'> {
    * together with the harm, or the errors of the harmed calls point to it.
    */
   readonly score: number;
-  /** What an incident without a known cause may suspect because of this answer, and how to test that. */
-  readonly suspicion?: Pick<Incident, 'remedy'> & Partial<Pick<Incident, 'title' | 'cause' | 'nodes' | 'channel'>>;
+  /** What an incident without a known cause may suspect because of this answer, and how to test that. Equal IDs mean one suspect. */
+  readonly suspicion?: Pick<Incident, 'id' | 'remedy'> &
+    Partial<Pick<Incident, 'title' | 'cause' | 'nodes' | 'channel'>>;
 }
 
 /** A question that an operator asks about any fault. The outer call does the work that all incidents share. */

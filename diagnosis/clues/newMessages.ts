@@ -110,6 +110,7 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
   const values = { nodes: nodeList(nodes), quote: { quote: report.message, by: report.node } };
   const time = durationValue(pastMs);
   const usual = past.length === 0 ? TEXTS.new({ time }) : TEXTS.usual({ time, count: totalOf(past) });
+  const meaning = known?.id ?? template.split(': ').at(-1)!;
   const answer: Answer = {
     ...seenIn(report),
     type: 'message',
@@ -121,12 +122,13 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
     ),
     series: seriesOf([...past, ...lines]),
     ...(isUnknownReason && {
-      suspicion: { cause: explained(null, report), remedy: TEXTS.remedy({ nodes: values.nodes }) },
+      suspicion: { id: meaning, cause: explained(null, report), remedy: TEXTS.remedy({ nodes: values.nodes }) },
     }),
     // A message with several possible causes never sets the title. Away from the place, it is only a consequence.
     ...(cause?.isSymptom === false &&
       !(cause.isAmbiguous && isElsewhere) && {
         suspicion: {
+          id: cause.id,
           ...(!cause.isAmbiguous && { title: cause.title }),
           ...(origin.length > 0 && { nodes: origin }),
           cause: cause.cause,
@@ -134,7 +136,7 @@ function answerOf(signals: Signals, scene: Scene, alike: Lines, harmShare: numbe
         },
       }),
   };
-  return [{ answer, meaning: known?.id ?? template.split(': ').at(-1) }];
+  return [{ answer, meaning }];
 }
 
 /** 1 for a new message, 0 for a steady one. It counts minutes and not lines, so that an earlier burst does not make a message usual. */

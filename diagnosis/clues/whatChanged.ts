@@ -40,7 +40,8 @@ export const whatChanged: Question =
       const givesChannel =
         !isPublic && match === 1 && scene.transactions.every(({ summary }) => summary.channel === channel);
       const place = node === null ? givesChannel && { channel } : { nodes: nodesOf(change) };
-      const suspicion = { title: TEXTS.suspected({ name }), cause: text, remedy: remedyFor(change), ...place };
+      const id = JSON.stringify(name);
+      const suspicion = { id, title: TEXTS.suspected({ name }), cause: text, remedy: remedyFor(change), ...place };
       const undoneAt = Math.max(...group.map(({ isUndone, next }) => (isUndone ? next!.at : Infinity)));
       const told = undoneAt < Infinity ? paragraph(text, TEXTS.undone({ time: timeValue(undoneAt) })) : text;
       const answer = { type: 'change', at, node, text: told, records: [], about: { channel }, score } as const;

@@ -70,8 +70,8 @@ function haveSameSuspect(first: Examined, next: Examined): boolean {
     return false;
   }
   const suspectOf = hasCause(first) && hasCause(next) ? provedChange : leadOf;
-  const [own, its] = [first, next].map(({ clues }) => suspectOf(clues)?.suspicion?.remedy);
-  const isSame = own !== undefined && JSON.stringify(own) === JSON.stringify(its);
+  const [own, its] = [first, next].map(({ clues }) => suspectOf(clues)?.suspicion?.id);
+  const isSame = own !== undefined && own === its;
   return (
     isSame ||
     failedAlike(first, next) ||

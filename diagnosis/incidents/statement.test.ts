@@ -11,7 +11,7 @@ const [BEHIND, DOWN] = [fault('peer_behind', [P01]), fault('node_down')];
 const SLOW = fault('node_slow', [], { wouldTell: textOf('Measure.') });
 const LEADERLESS = fault('no_leader', [], { severity: 'critical' });
 const [MESSAGE, CHANGE] = [answerOf('message', 1, 'X'), answerOf('change', 0.9, 'Y')];
-const AMBIGUOUS = { ...MESSAGE, suspicion: { remedy: textOf('Test both.') } };
+const AMBIGUOUS = { ...MESSAGE, suspicion: { id: 'both', remedy: textOf('Test both.') } };
 
 test.for<[string, Hypothesis, Answer[], string]>([
   ['a symptom with a weak clue', BEHIND, [answerOf('metric', 0.59, 'X')], 'unknown peer_behind Seen. Look.'],

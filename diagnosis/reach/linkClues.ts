@@ -47,7 +47,8 @@ export const whoReachesWhom: Question = ({ timeline }) => {
         links: [...new Map(links.map(({ ends: [from, to] }) => [`${from} ${to}`, { from, to }])).values()],
         score: weight * (!isAtPlace ? 0.3 : isDecisive ? 0.9 : 0.6),
       };
-      return isCut ? Object.assign(answer, { suspicion: explainLinks(timeline, links, []) }) : answer;
+      const cut = isCut && explainLinks(timeline, links, []);
+      return Object.assign(answer, cut && { suspicion: { id: `${cut.kind} ${cut.nodes.join()}`, ...cut } });
     });
   };
 };

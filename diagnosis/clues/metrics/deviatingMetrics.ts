@@ -145,7 +145,7 @@ function answerOf(scene: Scene, own: OfNode, all: readonly OfNode[]): { meaning:
       node: one.node,
       points: one.points.map((point) => [point.at, rounded(point.value, 3)]),
     })),
-    ...(weight === 1 && isAtPlace && { suspicion: { title, remedy: nextStep!(subject) } }),
+    ...(weight === 1 && isAtPlace && { suspicion: { id: `${node} ${name}`, title, remedy: nextStep!(subject) } }),
   };
   return { meaning: subject.what.id, answer };
 }

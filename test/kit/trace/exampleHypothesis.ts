@@ -35,5 +35,7 @@ export const answerOf = (type: Answer['type'], score: number, suspect?: string):
   node: null,
   text: textOf('Clue.'),
   records: [],
-  ...(suspect !== undefined && { suspicion: { title: textOf(suspect), remedy: textOf(`Test ${suspect}.`) } }),
+  ...(suspect !== undefined && {
+    suspicion: { id: suspect, title: textOf(suspect), remedy: textOf(`Test ${suspect}.`) },
+  }),
 });
