@@ -1,6 +1,6 @@
 import { paragraph } from '#trace/texts/templates.ts';
 import { CHANGE_TEXTS as TEXTS, EFFECT_MS, effectsOn, remedyFor } from '../signals/changeEffects.ts';
-import { CHANGE_REACH_MS, isJoin, nodesOf } from '../signals/changes.ts';
+import { CHANGE_REACH_MS, isJoin } from '../signals/changes.ts';
 import { timeValue } from '../signals/time.ts';
 import type { Answer, Question, Scene } from './clue.ts';
 
@@ -39,7 +39,7 @@ export const whatChanged: Question =
       // An update that is certain to be involved gives the incident its channel instead.
       const givesChannel =
         !isPublic && match === 1 && scene.transactions.every(({ summary }) => summary.channel === channel);
-      const place = node === null ? givesChannel && { channel } : { nodes: nodesOf(change) };
+      const place = node === null ? givesChannel && { channel } : { nodes: change.nodes ?? [] };
       const id = JSON.stringify(name);
       const suspicion = { id, title: TEXTS.suspected({ name }), cause: text, remedy: remedyFor(change), ...place };
       const undoneAt = Math.max(...group.map(({ isUndone, next }) => (isUndone ? next!.at : Infinity)));

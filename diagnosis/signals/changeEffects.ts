@@ -14,7 +14,7 @@ import type { Timeline } from './timeline.ts';
 import { MIN_COMPARED } from '../harm/place.ts';
 
 /** A call that began this long before a change may still meet it. */
-export const IN_FLIGHT_MS = 3 * SECOND;
+export const CALL_MS = 3 * SECOND;
 /** Nodes may need this long to act on a change. */
 export const EFFECT_MS = 15 * SECOND;
 const MAX_CALLS_BETWEEN = 200;
@@ -85,14 +85,14 @@ export function follows(
     return false;
   }
   return traffic
-    .calls(like, from + IN_FLIGHT_MS, to - 1)
+    .calls(like, from + CALL_MS, to - 1)
     .filter(({ summary }) => like.function === null || summary.function === like.function)
     .every(({ at, summary }) => outcomeOf(summary, traffic.normalAt(summary, at)) !== null);
 }
 
 /** Whether the calls waited for their blocks no longer than a raised batch timeout allows. */
 function waitedForBatch({ evidence }: Timeline, { channel, at }: Change, { transactions }: Scene): boolean {
-  const { current, usual } = batchTimeoutsAt(evidence.network, channel!, at + IN_FLIGHT_MS);
+  const { current, usual } = batchTimeoutsAt(evidence.network, channel!, at + CALL_MS);
   const isInTime = ({ summary: { stages, durationUs, block } }: ReadTransaction) =>
     block !== null && (stages.order ?? durationUs ?? Infinity) / 1000 <= current + LATE_MS;
   return current > usual && shareOf(transactions, isInTime) >= NEARLY_ALL;
@@ -109,14 +109,14 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
   const pauseMs = transactions.length < MIN_COMPARED ? 0 : (end - onset) / transactions.length;
   const sample = transactions.filter((_, index) => index % (strays + 1) === 0);
   // A node shows its new release or settings only when it starts, which is after its outage has begun.
-  const latest = Math.max(onset + IN_FLIGHT_MS, Math.min(endOf(scene), scene.from + MINUTE));
+  const latest = Math.max(onset + CALL_MS, Math.min(endOf(scene), scene.from + MINUTE));
   return between(changesOf(timeline), onset - CHANGE_REACH_MS, latest).flatMap((change) => {
     const { at, requestedAt = at, channel = scene.channel, next, node, element } = change;
     const isLate =
       node === undefined
-        ? Math.min(at, requestedAt) > onset + IN_FLIGHT_MS
+        ? Math.min(at, requestedAt) > onset + CALL_MS
         : (element === 'start' || change.isUndoing) && at > scene.from;
-    if (isLate || (scene.channel ?? channel) !== channel || (next?.at ?? Infinity) < scene.from - IN_FLIGHT_MS) {
+    if (isLate || (scene.channel ?? channel) !== channel || (next?.at ?? Infinity) < scene.from - CALL_MS) {
       return [];
     }
     const isAtPlace = touches(change, scene);
@@ -129,7 +129,7 @@ export function effectsOn(timeline: Timeline, scene: Scene) {
     const isJustBefore = follows(timeline, at, transactions[0]?.at ?? onset, first) || scene.from - at <= EFFECT_MS;
     const endedWithNext =
       next !== undefined &&
-      next.at > scene.from + IN_FLIGHT_MS &&
+      next.at > scene.from + CALL_MS &&
       end <= next.at + 2 * EFFECT_MS &&
       (next.at - end <= 2 * pauseMs || follows(timeline, scene.to!, next.at, last));
     // Other nodes may need minutes to notice that a node has changed.

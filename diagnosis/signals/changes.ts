@@ -19,8 +19,9 @@ export interface Change extends NetworkChange {
   /** It restored the value from before the previous change. */
   isUndoing?: boolean;
   isUndone?: boolean;
-  /** The changes of the same kind that nodes made at about the same time, including this one. Name and text describe them all. */
+  /** The changes of the same kind that nodes made at about the same time, including this one. Name, text and nodes cover them all. */
   group?: readonly Change[];
+  nodes?: readonly string[];
 }
 
 function changesOfNodes(timeline: Timeline): (NodeChange & Change)[] {
@@ -37,18 +38,12 @@ function changesOfNodes(timeline: Timeline): (NodeChange & Change)[] {
     const [node, at] = [timeline.names.ofWriter(record, sender), Date.parse(record['@timestamp'])];
     add(node, at, 'release', release);
     // The MSP ID is a setting too, so it must not decide whose settings these are.
-    add(
-      settings && record['service.node.name'] ? timeline.names.ofWriter(record) : node,
-      at,
-      'settings',
-      settings?.join('\n'),
-    );
+    const owner = settings && record['service.node.name'] ? timeline.names.ofWriter(record) : node;
+    add(owner, at, 'settings', settings?.join('\n'));
     add(node, at, 'identity', sender?.name && sender.name === record['service.node.name'] ? sender.pki_id : null);
     // A height is a change only if the node had committed the next block before.
-    if (
-      trait &&
-      (trait.name !== 'height' || (blockOf(timeline, trait.of, +trait.value)?.times.get(node) ?? at) < at - SECOND)
-    ) {
+    const committed = trait?.name === 'height' ? blockOf(timeline, trait.of, +trait.value)?.times.get(node) : -Infinity;
+    if (trait && (committed ?? at) < at - SECOND) {
       add(node, at, trait.name, trait.value, trait.of);
     }
   }
@@ -92,8 +87,6 @@ export const changesOf = memoised((timeline: Timeline): readonly Change[] => {
 });
 
 export const isJoin = ({ element, after }: Change): boolean => element === 'channel' && after === 'served';
-
-export const nodesOf = ({ group = [] }: Change): string[] => [...new Set(group.map(({ node }) => node!))].toSorted();
 
 /** Whether a message contains a name or a new value of the change as a whole word. */
 export const isNamedIn = ({ words }: Change, message: string): boolean =>

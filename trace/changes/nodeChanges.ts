@@ -45,7 +45,7 @@ export function together(changes: readonly Pick<NodeChange, 'node' | 'aspect' | 
   const list = Array.from(alike.values(), (own) => TEXTS.clause({ nodes: listed(own), did: own[0]!.did }));
   const { aspect, names, node: by } = changes[0]!;
   const what = names?.length === 1 && list.length === 1 ? { quote: names[0]!, by } : TEXTS[aspect]();
-  return { name: TEXTS.name({ what, nodes: listed(byNode) }), text: TEXTS.sentence({ clauses: { list } }) };
+  return { nodes, name: TEXTS.name({ what, nodes: listed(byNode) }), text: TEXTS.sentence({ clauses: { list } }) };
 }
 
 const fieldsIn = (lines: string): Fields => Object.fromEntries(lines.split('\n').map((line) => line.split('=')));

@@ -2,11 +2,11 @@ import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { firstAfter, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
-import { explained, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import { type End, type Episode, NODE_QUIET_MS, quietEnd } from './episodes.ts';
-import { clearestOf, episodesOfCause, type Errors, lastEnd, namedCause, refusalEnd } from './namedCause.ts';
-import { isForbidden, type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import type { Signals } from '../check.ts';
+import { explained, nodeList, uniqueIds } from '../hypothesis.ts';
+import { type End, NODE_QUIET_MS, quietEnd } from './episodes.ts';
+import { causeCheck, clearestOf, lastEnd, type Particulars, refusalEnd } from './namedCause.ts';
+import { type CauseEpisode, type Errors, isForbidden, type ReportedCause } from './reportedCauses.ts';
 
 const TEXTS = defineTexts('incident.certificate', {
   expired: ['A certificate has expired', '证书已过期'],
@@ -33,16 +33,7 @@ const MAX_CERTIFICATES = 3;
 const SAME_START_MS = 2 * SECOND;
 
 /** Finds certificates that have expired, or that lack the host name by which their node is called. */
-export const certificate: Check = (signals) => {
-  const { timeline } = signals;
-  return episodesOfCause(
-    timeline,
-    reportedCauses(signals, 'certificate_expired', 'certificate_wrong_name'),
-    ({ kind }) => kind,
-    (_, errors, overdueMs) =>
-      holdersOf(timeline, errors).length === 0 ? refusalEnd(timeline, errors, overdueMs) : renewedEnd(timeline, errors),
-  ).map((episode) => hypothesisOf(timeline, episode));
-};
+export const certificate = causeCheck({ kinds: ['certificate_expired', 'certificate_wrong_name'], endOf, describe });
 
 function holdersOf(timeline: Timeline, errors: Errors): string[] {
   const all = uniqueIds(
@@ -80,7 +71,7 @@ function misnamedNode(timeline: Timeline, error: ReportedCause): string | null {
  * A node loads its certificates when it starts, so a restart can end the incident. Without its log, a caller that reaches it again is the
  * evidence.
  */
-function renewedEnd(timeline: Timeline, errors: Errors): End | null {
+function endOf(timeline: Timeline, errors: Errors, overdueMs: number): End | null {
   const last = errors.at(-1)!.report;
   // The node's own warning is logged once, and holds until a restart. Callers repeat their last error for a while after that.
   const warning = errors.findLast(({ report }) => report.says.has('own_certificate_expired'));
@@ -88,16 +79,15 @@ function renewedEnd(timeline: Timeline, errors: Errors): End | null {
     const { starts, work, contacts } = timeline.node(id);
     const start = firstAfter(starts, (warning ?? last).at + SAME_START_MS);
     const reached = contacts.find(({ at, by }) => by !== null && at > (start ?? last).at)?.at;
-    if (start === undefined) {
-      return warning ? null : reached;
-    }
-    return firstAfter(work, start.at)?.at ?? reached;
+    return start === undefined ? (warning ? null : reached) : (firstAfter(work, start.at)?.at ?? reached);
   });
+  if (times.length === 0) {
+    return refusalEnd(timeline, errors, overdueMs);
+  }
   return lastEnd([...times, last.at]) ?? (warning ? null : quietEnd(timeline, last, NODE_QUIET_MS));
 }
 
-function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypothesis {
-  const { errors } = episode;
+function describe({ timeline }: Signals, { errors }: CauseEpisode): Particulars {
   const { cause, kind } = clearestOf(errors);
   const nodes = holdersOf(timeline, errors);
   const isExpired = kind === 'certificate_expired';
@@ -105,7 +95,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   const owners = uniqueIds(certifiedIn(timeline, clearestOf(errors)).filter((id) => isKnown(timeline, id)));
   const isOfOther = nodes.length === 1 && owners.length === 1 && owners[0] !== nodes[0];
   const values = { nodes: nodeList(nodes), owner: nodeList(owners) };
-  return namedCause(timeline, episode, {
+  return {
     area: 'certificates',
     nodes,
     title: cause?.title ?? TEXTS.expired(),
@@ -117,7 +107,7 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
     ],
     remedy: paragraph(
       isOfOther ? TEXTS.misrouted(values) : (cause?.remedy ?? TEXTS.renew()),
-      nodes.length > 1 ? TEXTS.forEach({ nodes: nodeList(nodes) }) : null,
+      nodes.length > 1 ? TEXTS.forEach(values) : null,
     ),
     fitOfOthers: (transaction) => {
       const isOfNode = transaction.errors.some(({ called, says }) =>
@@ -128,28 +118,19 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
       }
       return isExpired && isForbidden(transaction) ? 'by_time' : null;
     },
-  });
+  };
 }
 
-const clientList = (ids: readonly string[]) => ({ list: ids.map((client) => ({ client })) });
-
 /** Go's peers refuse an expired client without naming it. */
-function expiredClients({ evidence }: Timeline, errors: Errors): Text | null {
-  const named = uniqueIds(
-    errors.map(({ report, transaction }) => report.refused ?? transaction?.summary.creator ?? null),
-  );
-  if (named.length > 0) {
-    return TEXTS.callers({ clients: clientList(named.slice(0, MAX_CERTIFICATES)) });
-  }
+function expiredClients({ evidence: { certificates } }: Timeline, errors: Errors): Text | null {
   const { at, says } = errors[0]!.report;
+  const named = uniqueIds(errors.map((one) => one.report.refused ?? one.transaction?.summary.creator ?? null));
+  const last = certificates.findLast(({ identity, notAfter }) => identity !== null && Date.parse(notAfter) <= at);
   // Offer no candidates for a TLS error, because blocks do not contain the TLS certificates of clients.
-  const expired = says.has('caller_address')
-    ? []
-    : evidence.certificates.filter(({ identity, notAfter }) => identity !== null && Date.parse(notAfter) <= at);
-  const last = uniqueIds(
-    expired.map(({ identity, notAfter }) => (notAfter === expired.at(-1)!.notAfter ? identity : null)),
-  );
-  return last.length === 0 ? null : TEXTS.candidates({ clients: clientList(last.slice(0, MAX_CERTIFICATES)) });
+  const expired = says.has('caller_address') ? [] : certificates.filter(({ notAfter }) => notAfter === last?.notAfter);
+  const ids = named.length > 0 ? named : uniqueIds(expired.map(({ identity }) => identity));
+  const clients = { list: ids.slice(0, MAX_CERTIFICATES).map((client) => ({ client })) };
+  return ids.length === 0 ? null : (named.length > 0 ? TEXTS.callers : TEXTS.candidates)({ clients });
 }
 
 /** Several certificates often expire together, or lack their host names for the same reason. */

@@ -3,22 +3,13 @@ import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { containersOf, type Exit, mayRun } from '../../signals/containers.ts';
 import { waitedForEndorsers } from '../../signals/readTransaction.ts';
-import { isWithin, MINUTE, overlaps, SECOND, timeValue, between } from '../../signals/time.ts';
+import { between, isWithin, lastUntil, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check, Signals } from '../check.ts';
-import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
-import type { Outage } from '../../outages/outages.ts';
-import { type End, type Episode, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
-import {
-  chaincodeOf,
-  clearestOf,
-  episodesOfCause,
-  type Errors,
-  lastEnd,
-  namedCause,
-  successEnd,
-} from './namedCause.ts';
-import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import type { Signals } from '../check.ts';
+import { nodeList, uniqueIds } from '../hypothesis.ts';
+import { type End, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
+import { causeCheck, chaincodeOf, clearestOf, lastEnd, type Particulars, successEnd } from './namedCause.ts';
+import type { CauseEpisode, Errors, ReportedCause } from './reportedCauses.ts';
 import type { Cause } from '../../causes/cause.ts';
 import { causeOf } from '../../signals/causeOf.ts';
 import { loggedLines } from '../../signals/loggedLines.ts';
@@ -46,16 +37,10 @@ const TEXTS = defineTexts('incident.chaincode', {
 });
 
 /** Finds chaincode that cannot be built, started or reached, or that does not respond. */
-export const chaincodeDown: Check = (signals) => {
-  const { timeline, outages } = signals;
-  const all = reportedCauses(signals, 'chaincode_unavailable').filter((one) => !waitsForDatabase(one, outages));
-  return episodesOfCause(timeline, all, (one) => subjectOf(one, all), endOf)
-    .filter((episode) => !isOneLateCall(signals, episode))
-    .map((episode) => hypothesisOf(signals, episode));
-};
+export const chaincodeDown = causeCheck({ kinds: ['chaincode_unavailable'], subjectOf, endOf, describe });
 
 /** Whether only a single call was late, such as the first call, which waits for the launch. */
-function isOneLateCall({ transactions }: Signals, { errors, to }: Episode<ReportedCause>): boolean {
+function isOneLateCall({ transactions }: Signals, { errors, to }: CauseEpisode): boolean {
   if (to === null || errors.some(({ report }) => report.kind !== 'chaincode_overdue')) {
     return false;
   }
@@ -66,24 +51,17 @@ function isOneLateCall({ transactions }: Signals, { errors, to }: Episode<Report
   return calls.length <= 1 && calls.every((call) => call.errors.length === 0);
 }
 
-/** Whether an overdue chaincode only waits for its peer's state database, without which it cannot respond. */
-const waitsForDatabase = ({ report }: ReportedCause, outages: readonly Outage[]): boolean =>
-  report.kind === 'chaincode_overdue' &&
-  outages.some(
-    (outage) =>
-      outage.node === report.node &&
-      isWithin(report.at, outage) &&
-      outage.symptoms.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable'),
-  );
-
 /** Groups an error under the chaincode of a nearby failed call, because a node's log often names only the container or package. */
-function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors): string {
+function subjectOf({ kind, chaincode, report, at }: ReportedCause, { outages }: Signals, all: Errors): string | null {
+  const symptoms = outages.flatMap((one) => (one.node === report.node && isWithin(at, one) ? one.symptoms : []));
+  const lacksDatabase = symptoms.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable');
   const isOfCall = (one: ReportedCause) =>
     one.transaction !== null &&
     Math.abs(one.at - at) < MINUTE &&
     (one.chaincode === chaincode || chaincode === null || Math.abs(one.report.at - at) < SECOND);
   const call = report.kind === 'request_refused' || report.source === 'node' ? undefined : all.find(isOfCall);
-  return `${kind} ${call?.chaincode ?? chaincode ?? ''}`;
+  // A chaincode cannot respond while it waits for its peer's state database.
+  return lacksDatabase && report.kind === 'chaincode_overdue' ? null : `${kind} ${call?.chaincode ?? chaincode ?? ''}`;
 }
 
 /** The peer that could not run the chaincode. */
@@ -99,23 +77,16 @@ const trialOf = ({ manner }: Exit): number => (manner === 'failed' ? 10 * MINUTE
 /** A service needs time to listen. So a peer's single attempt to connect before any call can fail although the container has started. */
 const LISTENS_AFTER_MS = 20 * SECOND;
 
-/** When the container of the missing service started; null unless it did, and kept running. */
-function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
-  if (!lacksService(error)) {
-    return null;
-  }
+/** When the container of the missing service started; Infinity unless it did, and kept running. */
+function serviceStart(timeline: Timeline, error: ReportedCause): number {
   const { starts, exits } = containersOf(timeline);
-  const host = hostOf(error.cause!.values['address'] ?? '');
+  const host = hostOf(error.cause?.values['address'] ?? '');
   const since = error.report.at - (error.report.says.has('launch_in_advance') ? LISTENS_AFTER_MS : 0);
-  const times = [...starts.values()]
-    .flat()
+  const lasting = (lacksService(error) ? [...starts.values()].flat() : [])
     .filter((one) => one.role === 'chaincode' && one.at > since)
     .filter((one) => one.workload === host || (one.node === peerOf(error) && mayRun(one, error.chaincode)))
-    .filter(
-      ({ slot, at }) => !exits.some((exit) => exit.slot === slot && at <= exit.at && exit.at < at + trialOf(exit)),
-    )
-    .map(({ at }) => at);
-  return times.length === 0 ? null : Math.min(...times);
+    .filter(({ slot, at }) => !exits.some((one) => one.slot === slot && at <= one.at && one.at < at + trialOf(one)));
+  return Math.min(...lasting.map(({ at }) => at));
 }
 
 /**
@@ -137,7 +108,7 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
     const endorsed = msp === null ? null : firstSuccess({ ...question, endorsedBy: msp });
     // Every peer takes part in a committed transaction, but a query involves only the peer that ran it.
     const answered = firstSuccess({ ...question, participant, isCommitted: false });
-    const started = Math.max(serviceStart(timeline, last) ?? Infinity, last.report.at);
+    const started = Math.max(serviceStart(timeline, last), last.report.at);
     return Math.min(endorsed ?? Infinity, answered ?? Infinity, started);
   });
   // The calling chaincode also has functions that work without the called one.
@@ -149,15 +120,15 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
 function innerReason(signals: Signals, error: ReportedCause): Cause | undefined {
   const address = error.cause?.values['address'];
   return between(address === undefined ? [] : loggedLines(signals), error.at - IN_A_ROW_MS, error.report.at)
-    .filter(
-      ({ report }) =>
-        report.node === peerOf(error) && report.says.has('dial_failed') && report.message.includes(`"${address}"`),
-    )
-    .flatMap(({ report }) => causeOf(report.message) ?? [])
+    .filter(({ report: { node, says } }) => node === peerOf(error) && says.has('dial_failed'))
+    .flatMap(({ report: { message } }) => (message.includes(`"${address}"`) && causeOf(message)) || [])
     .findLast(({ isAmbiguous }) => !isAmbiguous);
 }
 
-function hypothesisOf(signals: Signals, episode: Episode<ReportedCause>): Hypothesis {
+function describe(signals: Signals, episode: CauseEpisode): Particulars | null {
+  if (isOneLateCall(signals, episode)) {
+    return null;
+  }
   const { timeline } = signals;
   const { errors, to } = episode;
   const chaincode = chaincodeOf(errors);
@@ -169,18 +140,17 @@ function hypothesisOf(signals: Signals, episode: Episode<ReportedCause>): Hypoth
   const later = [cause?.id, errors[0]!.cause?.id].includes(last?.cause?.id) ? undefined : last;
   const peers = uniqueIds(errors.map(peerOf));
   const isNamed = chaincode !== null && chaincode !== '_lifecycle';
-  const from = errors[0]!.at;
+  const { at: from, report, transaction } = errors[0]!;
   // The chaincode's peers are at fault only if transactions were endorsed without them.
-  const invoked = errors[0]!.transaction?.summary.chaincode;
-  const committed = isNamed
-    ? timeline.evidence.firstSuccess({ after: from, chaincode: invoked ?? chaincode, isCommitted: true })
-    : null;
+  const question = { after: from, chaincode: transaction?.summary.chaincode ?? chaincode!, isCommitted: true };
+  const committed = isNamed ? timeline.evidence.firstSuccess(question) : null;
+  const peerStart = lastUntil(timeline.node(report.node).starts, from)?.at ?? -Infinity;
   const isLocal = committed !== null && committed < (to ?? Infinity) && new Set(peers.map(mspIdOf)).size === 1;
   const isUncalled = errors.every((one) => lacksService(one) && one.report.says.has('launch_in_advance'));
   const addresses = new Set(errors.filter(lacksService).map((one) => one.cause!.values['address']));
   const hasStarted =
     to !== null && peers.some((peer) => serviceStart(timeline, errors.findLast((one) => peerOf(one) === peer)!) === to);
-  return namedCause(timeline, episode, {
+  return {
     area: 'chaincode',
     ...(isUncalled && { severity: 'warning' }),
     // End the incident at its last error, because the first call may come long after the service has started.
@@ -201,18 +171,12 @@ function hypothesisOf(signals: Signals, episode: Episode<ReportedCause>): Hypoth
       addresses.size > 1 && peers.length > 1 ? TEXTS.ownAddresses() : null,
     ),
     // Errors just after a peer's start count only if they affect a transaction, because its chaincode service often starts later.
-    ifHarmless:
-      to !== null &&
-      timeline.node(errors[0]!.report.node).starts.some(({ at }) => at <= from && errors.at(-1)!.at - at < IN_A_ROW_MS)
-        ? 'drop'
-        : null,
+    ifHarmless: to !== null && errors.at(-1)!.at - peerStart < IN_A_ROW_MS ? 'drop' : null,
     fitOfOthers: ({ summary, submittedAfter, errors: own }) => {
       // A plain timeout also fits, because the gateway gives up before the peer does and logs nothing else.
-      const hasTimedOut =
-        summary.state === 'rejected' &&
-        submittedAfter === null &&
-        own.every(({ says }) => says.has('timed_out') || says.has('too_few_peers'));
+      const isUnendorsed = summary.state === 'rejected' && submittedAfter === null;
+      const hasTimedOut = isUnendorsed && own.every(({ says }) => says.has('timed_out') || says.has('too_few_peers'));
       return summary.chaincode === chaincode && (hasTimedOut || waitedForEndorsers(summary)) ? 'by_node' : null;
     },
-  });
+  };
 }

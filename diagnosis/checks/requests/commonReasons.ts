@@ -20,11 +20,7 @@ export const commonReason: Check = ({ timeline, harms }) =>
   harms.flatMap((harm) => {
     const { effect, outcome, isBrief, key, transactions } = harm;
     // Skip read conflicts without a common key, because any delay causes conflicts on frequently changing keys.
-    if (
-      isBrief ||
-      (effect !== 'invalid' && effect !== 'rejected') ||
-      (outcome === 'MVCC_READ_CONFLICT' && key === null)
-    ) {
+    if (isBrief || !['invalid', 'rejected'].includes(effect) || (outcome === 'MVCC_READ_CONFLICT' && key === null)) {
       return [];
     }
     const reasons = effect === 'invalid' ? [causeOf(outcome)] : transactions.map(reasonOf);
@@ -44,9 +40,8 @@ export const commonReason: Check = ({ timeline, harms }) =>
       return [];
     }
     return hypothesisFor(harm, {
-      ...(outcome.endsWith('READ_CONFLICT')
-        ? { kind: 'conflict_storm', severity: 'warning' }
-        : { kind: 'repeated_error' }),
+      kind: 'repeated_error',
+      ...(outcome.endsWith('READ_CONFLICT') && { kind: 'conflict_storm', severity: 'warning' }),
       ...(id === 'chaincode_error' && { area: 'chaincode' }),
       title,
       cause: areTooFew ? TEXTS.tooFew() : cause,

@@ -39,7 +39,7 @@ export const conflictStorm: Check = ({ timeline, transactions }) => {
   // Conflicts of transactions that change several keys count as one storm, on the most frequent key.
   const taken = new Set<ReadTransaction>();
   return storms.flatMap((one) => {
-    const conflicts = one.run.map(({ transaction }) => transaction).filter((conflict) => !taken.has(conflict));
+    const conflicts = one.run.map(({ call }) => call).filter((conflict) => !taken.has(conflict));
     const isRest = one.key === null && storms.some((other) => other.key !== null && overlaps(one, other));
     if (conflicts.length < MIN_CONFLICTS || isRest) {
       return [];
@@ -49,16 +49,11 @@ export const conflictStorm: Check = ({ timeline, transactions }) => {
   });
 };
 
-function conflictsOf(transaction: ReadTransaction) {
-  const { at, summary, conflictKeys } = transaction;
+function conflictsOf(call: ReadTransaction) {
+  const { at, summary, conflictKeys } = call;
   return (conflictKeys.length > 0 ? conflictKeys : [{ namespace: summary.chaincode ?? '', key: null }])
     .filter(({ namespace }) => namespace !== '_lifecycle')
-    .map(({ namespace, key }) => ({
-      at,
-      key,
-      transaction,
-      subject: JSON.stringify([summary.channel, namespace, key]),
-    }));
+    .map(({ namespace, key }) => ({ at, key, call, subject: JSON.stringify([summary.channel, namespace, key]) }));
 }
 
 function storm(timeline: Timeline, subject: string, conflicts: readonly ReadTransaction[]): Hypothesis {

@@ -6,6 +6,7 @@ import { isWithin, runsOf } from '../../signals/time.ts';
 import type { Check } from '../check.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { CLIENT_QUIET_MS, type Episode, episodesOf, heldFor, NODE_QUIET_MS } from './episodes.ts';
+import { seenAt } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.results', {
   seen: ['The results of {nodes} did not match at the gateway {node}', '网关 {node} 发现 {nodes} 的结果不一致'],
@@ -69,12 +70,8 @@ export const differentResults: Check = ({ timeline, transactions }) =>
       const last = errors.at(-1)!;
       const success = timeline.evidence.firstSuccess({ after: last.at, chaincode: last.chaincode });
       // Calls of other functions and other endorsers succeed all the time, so a success does not end the incident.
-      return heldFor(
-        timeline,
-        last,
-        Math.max(overdueMs, last.transaction === null ? NODE_QUIET_MS : CLIENT_QUIET_MS),
-        success,
-      );
+      const quietMs = last.transaction === null ? NODE_QUIET_MS : CLIENT_QUIET_MS;
+      return heldFor(timeline, last, Math.max(overdueMs, quietMs), success);
     },
   )
     .filter(({ errors }) => errors.length >= MIN_CALLS)
@@ -89,10 +86,7 @@ function outvoted({ sides }: Disagreement): string[] {
   return majority !== undefined && organizationsOf(rest).length === 1 ? rest : [];
 }
 
-function judge({
-  errors,
-  to,
-}: Episode<Disagreement>): Pick<Hypothesis, 'nodes' | 'title' | 'cause' | 'remedy' | 'wouldTell'> {
+function judge({ errors, to }: Episode<Disagreement>) {
   const { chaincode } = errors[0]!;
   const votes = errors.map(outvoted).filter(({ length }) => length > 0);
   const turns = runsOf(votes, (a, b) => mspIdOf(a[0]!) !== mspIdOf(b[0]!)).length;
@@ -124,11 +118,8 @@ function judge({
 function hypothesisOf(episode: Episode<Disagreement>): Hypothesis {
   const { subject, errors, to } = episode;
   const { channel, chaincode, at: from } = errors[0]!;
-  const failed = new Set(
-    errors
-      .map(({ transaction }) => transaction)
-      .filter((one) => one?.summary.state === 'rejected' && one.submittedAfter === null),
-  );
+  const calls = errors.flatMap(({ transaction }) => transaction ?? []);
+  const failed = new Set(calls.filter((one) => one.summary.state === 'rejected' && one.submittedAfter === null));
   return {
     kind: 'endorsements_differ',
     area: 'chaincode',
@@ -139,12 +130,9 @@ function hypothesisOf(episode: Episode<Disagreement>): Hypothesis {
     from,
     to,
     ...judge(episode),
-    evidence: errors.map(({ at, node, sides, record }) => ({
-      at,
-      node,
-      text: TEXTS.seen({ node: { node }, nodes: nodeList(uniqueIds(sides.map(([peer]) => peer!))) }),
-      records: [record],
-    })),
+    evidence: errors.map(({ at, node, sides, record }) =>
+      seenAt(at, node, TEXTS.seen({ node: { node }, nodes: nodeList(uniqueIds(sides.map(([id]) => id!))) }), record),
+    ),
     fit: (transaction) => {
       const { at, summary, errors: own } = transaction;
       // Also match calls in which no endorser failed, but the gateway still had too few endorsements.

@@ -1,6 +1,8 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Check } from '../check.ts';
 import { type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
+import { seenAt } from '../faultOf.ts';
+import type { OrderedBlock } from '../../signals/channelBlocks.ts';
 
 const TEXTS = defineTexts('incident.divergence', {
   title: ['The ledgers of {channel} differ', '通道 {channel} 的账本不一致'],
@@ -21,55 +23,41 @@ const TEXTS = defineTexts('incident.divergence', {
 
 /** Finds peers whose commit hashes differ. The hash covers all earlier blocks, so it differs until a peer's ledger is rebuilt. */
 export const divergence: Check = ({ timeline }) =>
-  timeline.channels.flatMap((channel) => {
+  timeline.channels
     // Skip a channel with several genesis blocks, because the store then holds two networks with the same names.
-    if (timeline.evidence.network.beginnings(channel).length > 1) {
-      return [];
-    }
-    const hypotheses: Hypothesis[] = [];
-    let open: { readonly hypothesis: Hypothesis; readonly pairs: readonly (readonly [string, string])[] } | null = null;
-    for (const { number, times, hashes } of timeline.blocks(channel)) {
-      const sides = [...Map.groupBy(hashes, ([, hash]) => hash).values()]
-        .map((side) => uniqueIds(side.map(([node]) => node)))
-        .toSorted((a, b) => b.length - a.length || (a[0]! < b[0]! ? -1 : 1));
-      const at = Math.max(...[...hashes.keys()].map((node) => times.get(node)!));
-      if (open === null && sides.length > 1) {
-        const [most, ...rest] = sides as [string[], ...string[][]];
-        open = {
-          hypothesis: hypothesisOf(channel, number, at, most, rest),
-          pairs: rest.flat().map((node) => [node, most[0]!] as const),
-        };
-      } else if (open?.pairs.every(([a, b]) => hashes.has(a) && hashes.get(a) === hashes.get(b)) === true) {
-        hypotheses.push({ ...open.hypothesis, to: at, title: TEXTS.ended({ channel }) });
-        open = null;
-      }
-    }
-    return open === null ? hypotheses : [...hypotheses, open.hypothesis];
-  });
+    .filter((channel) => timeline.evidence.network.beginnings(channel).length <= 1)
+    .flatMap((channel) => divergencesIn(channel, timeline.blocks(channel)));
 
-function hypothesisOf(
-  channel: string,
-  block: number,
-  at: number,
-  most: readonly string[],
-  rest: readonly string[][],
-): Hypothesis {
+const comparedAt = ({ hashes, times }: OrderedBlock): number => Math.max(...hashes.keys().map((id) => times.get(id)!));
+
+function divergencesIn(channel: string, blocks: readonly OrderedBlock[]): Hypothesis[] {
+  const first = blocks.find(({ hashes }) => new Set(hashes.values()).size > 1);
+  if (first === undefined) {
+    return [];
+  }
+  const [most = [], ...rest] = [...Map.groupBy(first.hashes, ([, hash]) => hash).values()]
+    .map((side) => uniqueIds(side.map(([node]) => node)))
+    .toSorted((a, b) => b.length - a.length || (a[0]! < b[0]! ? -1 : 1));
   const differing = uniqueIds(rest.flat());
-  const seen = TEXTS.seen({ block, nodes: nodeList(differing), others: nodeList(most) });
-  return {
+  const agreed = blocks
+    .slice(blocks.indexOf(first))
+    .find(({ hashes }) => differing.every((id) => hashes.has(id) && hashes.get(id) === hashes.get(most[0]!)));
+  const seen = TEXTS.seen({ block: first.number, nodes: nodeList(differing), others: nodeList(most) });
+  const hypothesis: Hypothesis = {
     kind: 'ledgers_diverge',
     area: 'ledgers',
     severity: 'critical',
     channel,
     // Without a majority, any of the peers may be wrong.
-    nodes: most.length > rest[0]!.length ? differing : uniqueIds([...most, ...differing]),
-    from: at,
-    to: null,
-    title: TEXTS.title({ channel }),
+    nodes: most.length > rest[0]!.length ? differing : uniqueIds(first.hashes.keys()),
+    from: comparedAt(first),
+    to: agreed ? comparedAt(agreed) : null,
+    title: (agreed ? TEXTS.ended : TEXTS.title)({ channel }),
     cause: TEXTS.cause({ seen }),
     remedy: TEXTS.remedy(),
-    evidence: [{ at, node: null, text: seen, records: [] }],
+    evidence: [seenAt(comparedAt(first), null, seen)],
     fit: ({ summary }) =>
       summary.channel === channel && summary.findings.some(({ code }) => code === 'codes_diverge') ? 'late' : null,
   };
+  return [hypothesis, ...divergencesIn(channel, agreed ? blocks.slice(blocks.indexOf(agreed) + 1) : [])];
 }

@@ -22,18 +22,18 @@ export interface Episode<T> {
 }
 
 /**
- * @param all sorted by time
+ * @param all sorted by time. Errors without a subject are skipped
  * @param endOf null without a proof. `overdueMs` is the silence after which intermittent errors count as stopped
  */
 export function episodesOf<T extends Moment>(
   all: readonly T[],
-  subjectOf: (error: T) => string,
+  subjectOf: (error: T) => string | null,
   endOf: (errors: readonly T[], overdueMs: number) => End | null,
 ): Episode<T>[] {
   return [...Map.groupBy(all, subjectOf)].flatMap(([subject, ofSubject]) => {
     const episodes: Episode<T>[] = [];
     let errors: T[] = [];
-    const rows = runsOf(ofSubject, (a, b) => b.at - a.at > IN_A_ROW_MS);
+    const rows = subject === null ? [] : runsOf(ofSubject, (a, b) => b.at - a.at > IN_A_ROW_MS);
     for (const [index, row] of rows.entries()) {
       errors = errors.concat(row);
       const pause = row[0]!.at - (rows[index - 1]?.at(-1)!.at ?? -Infinity);
@@ -41,7 +41,7 @@ export function episodesOf<T extends Moment>(
       const end = endOf(errors, isRetry ? 2 * pause : 0);
       const next = rows[index + 1]?.[0]?.at;
       if (next === undefined || (end !== null && end.holdsAt < next)) {
-        episodes.push({ subject, errors, to: end?.at ?? null });
+        episodes.push({ subject: subject!, errors, to: end?.at ?? null });
         errors = [];
       }
     }

@@ -1,13 +1,13 @@
-import { errorOwnerOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
 import { causeOf } from '../../signals/causeOf.ts';
-import { CHANGE_TEXTS, effectsOn, follows, IN_FLIGHT_MS, proofOf, remedyFor } from '../../signals/changeEffects.ts';
-import { type Change, changesOf, isNamedIn, nodesOf } from '../../signals/changes.ts';
+import { CHANGE_TEXTS, effectsOn, follows, CALL_MS, proofOf, remedyFor } from '../../signals/changeEffects.ts';
+import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
 import type { Check, Signals } from '../check.ts';
 import { explained, type Hypothesis, seenIn } from '../hypothesis.ts';
+import { reportOfCall } from '../../signals/loggedLines.ts';
 
 const TEXTS = defineTexts('incident.harmfulChange', {
   oldPolicy: [
@@ -56,14 +56,9 @@ export const harmfulChange: Check = (signals) => {
       ({ change, isAtPlace, isBatching, endedWithNext }) =>
         isBatching || (isAtPlace && endedWithNext && !harm.isBrief && change.isUndone && change.node === undefined),
     );
-    return effect === undefined || rivals.length > 0 || harm.transactions.length < MIN_COMPARED
-      ? []
-      : {
-          change: effect.change,
-          proof: effect.isBatching ? 'batching' : 'undone',
-          calls: harm.transactions,
-          to: harm.to,
-        };
+    const { transactions: calls, to } = harm;
+    const isProved = effect !== undefined && rivals.length === 0 && calls.length >= MIN_COMPARED;
+    return isProved ? { change: effect.change, proof: effect.isBatching ? 'batching' : 'undone', calls, to } : [];
   });
   // An error that proves a kind of incident has its own check, which says more.
   const all = [...byCalls, ...byCourse].filter(
@@ -76,10 +71,10 @@ export const harmfulChange: Check = (signals) => {
 function blameByCalls({ timeline, transactions }: Signals, change: Change): Blame | [] {
   const { at, next, failed, isUndoing } = change;
   const isShown = (one: ReadTransaction) => proofOf(timeline, change, one) !== null;
-  const until = (next?.at ?? Infinity) + IN_FLIGHT_MS;
+  const until = (next?.at ?? Infinity) + CALL_MS;
   const first = between(transactions, at - MINUTE, Math.min(until, failed ? Infinity : at + REACH_MS)).find(isShown);
   // An error that occurred before the change as well has another cause.
-  if (first === undefined || first.endedAt < at - IN_FLIGHT_MS) {
+  if (first === undefined || first.endedAt < at - CALL_MS) {
     return [];
   }
   const proof = proofOf(timeline, change, first)!;
@@ -105,16 +100,7 @@ function incidentOf({ timeline, transactions }: Signals, blames: readonly Blame[
   const own = new Set(blames.flatMap((one) => one.calls));
   const { summary, errors, at: firstAt } = calls[0]!;
   const error = errors.find(({ message, by }) => by !== null && isNamedIn(change, message));
-  const report =
-    error &&
-    ({
-      ...error,
-      node: error.by!,
-      kind: 'request_refused',
-      source: 'log',
-      channel: summary.channel,
-      starter: errorOwnerOf(summary),
-    } as const);
+  const report = error && reportOfCall(calls[0]!, error);
   const isOfPolicy = proof === 'oldPolicy' || proof === 'keyPolicy' || proof === 'untested';
   // A policy that no peer can satisfy invalidates the few calls in flight, and all later calls fail before they are ordered.
   const refused = between(transactions, at, Math.min(at + MINUTE, change.next?.at ?? Infinity)).filter(
@@ -122,23 +108,20 @@ function incidentOf({ timeline, transactions }: Signals, blames: readonly Blame[
   );
   const isMinor = proof === 'oldPolicy' && refused.length > calls.length;
   const said = proof === 'named' || proof === 'untested' ? report && explained(null, report) : TEXTS[proof]();
+  const otherText = blames.find((one) => one.change.text !== text)?.change.text;
   const isOfOrdering = element.startsWith('/Channel/Orderer') || timeline.names.kindOf(node ?? '') === 'orderer';
   return {
     kind: isOfPolicy ? 'policy_changed' : 'misconfiguration',
     area: isOfPolicy || chaincode !== undefined ? 'chaincode' : isOfOrdering ? 'ordering' : 'peers',
     severity: 'error',
     channel,
-    nodes: nodesOf(change),
+    nodes: change.nodes ?? [],
     element: { chaincode: chaincode ?? null, ...(organization !== undefined && { organization }) },
     subject: isOfPolicy ? summary.chaincode! : element,
     from: firstAt - at > REACH_MS ? firstAt : at,
     to: blames.map(({ to }) => to).reduce(laterEnd),
     title: CHANGE_TEXTS[calls.some(hasFailed) && proof !== 'batching' ? 'failing' : 'slow']({ name }),
-    cause: paragraph(
-      text,
-      blames.find((one) => one.change.text !== text)?.change.text ?? null,
-      (!isMinor && said) || null,
-    ),
+    cause: paragraph(text, otherText ?? null, (!isMinor && said) || null),
     remedy: isOfPolicy && !isMinor ? TEXTS.resubmit() : remedyFor(change),
     evidence: [{ at, node, text, records: [] }, ...(report ? [seenIn(report)] : [])],
     ...(proof === 'untested' && { wouldTell: TEXTS.untested() }),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { reportOf, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
-import { clearestOf, episodesOfCause, refusalEnd, successEnd } from './namedCause.ts';
+import { clearestOf, refusalEnd, reportedEnd, successEnd } from './namedCause.ts';
 import type { ReportedCause } from './reportedCauses.ts';
 
 const errorOf = (at: number, fields: object = {}, report: object = {}) =>
@@ -46,12 +46,8 @@ test.for<[object, number]>([
 ])('an own node’s problem lasts until its reported end or its restart: %j', ([fields, to]) => {
   const reports = [999, 1000, 2000].map((at) => reportOf(at, 'p', 'chaincode_unavailable', { isEnd: true, ...fields }));
   expect(
-    episodesOfCause(
-      stubTimeline({ reports, starts: { p: [9000] } }),
-      [errorOf(1000, {}, { source: 'node' })],
-      () => '',
-    ),
-  ).toMatchObject([{ to }]);
+    reportedEnd(stubTimeline({ reports, starts: { p: [9000] } }), [errorOf(1000, {}, { source: 'node' })]),
+  ).toMatchObject({ at: to });
 });
 
 test('prefers a certain cause to an ambiguous one, and that to none', () => {

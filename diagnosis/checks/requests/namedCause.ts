@@ -1,24 +1,17 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { between, firstAfter, isWithin, MINUTE, SECOND, timeValue } from '../../signals/time.ts';
+import { between, firstAfter, isWithin, MINUTE, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { explained, type Hypothesis, nodeList, seenIn, uniqueIds } from '../hypothesis.ts';
-import {
-  CLIENT_QUIET_MS,
-  type End,
-  type Episode,
-  episodesOf,
-  IN_A_ROW_MS,
-  NODE_QUIET_MS,
-  quietEnd,
-} from './episodes.ts';
-import type { ReportedCause } from './reportedCauses.ts';
+import { CLIENT_QUIET_MS, type End, episodesOf, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
+import { type CauseEpisode, type Errors, type ReportedCause, reportedCauses } from './reportedCauses.ts';
 import { isSpecific } from '../../causes/findCause.ts';
 import { locateFailure } from '../../harm/locate.ts';
 import { onlyFailing } from '../../harm/place.ts';
 import { sum } from '../../harm/statistics.ts';
-
-/** Texts shared by the checks whose errors state their own cause. */
+import type { Check, Signals } from '../check.ts';
+import { APART_MS } from '../durations.ts';
+import { theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.cause', {
   title: ['{nodes} logged the same error repeatedly', '{nodes} 反复记录同一错误'],
@@ -32,26 +25,41 @@ const TEXTS = defineTexts('incident.cause', {
 /** After this time without an error, the failing call is considered abandoned, like the installation of a package that was given up. */
 const ABANDONED_MS = 15 * MINUTE;
 
-export type Errors = readonly ReportedCause[];
+/** How errors that state their own cause become incidents. */
+interface CauseRule {
+  readonly kinds: readonly ReportedCause['kind'][];
+  /** Errors with one subject form episodes, by default those of one kind. Null skips an error. */
+  readonly subjectOf?: (error: ReportedCause, signals: Signals, all: Errors) => string | null;
+  readonly endOf?: typeof refusalEnd;
+  /** Returns null if the episode is not a fault. */
+  readonly describe: (signals: Signals, episode: CauseEpisode, all: readonly CauseEpisode[]) => Particulars | null;
+}
 
-/** FTL's own nodes report the end of a problem. For all other nodes, `endOf` determines it. */
-export function episodesOfCause(
-  timeline: Timeline,
-  all: Errors,
-  subjectOf: (error: ReportedCause) => string,
-  endOf = refusalEnd,
-): Episode<ReportedCause>[] {
-  return episodesOf(all, subjectOf, (errors, overdueMs) => {
-    const own = errors.filter(({ report }) => report.source === 'node' && report.kind !== 'request_refused');
-    const ends = own.map(
-      ({ report }) =>
-        between(timeline.reports, report.at - 1, Infinity).find(
-          ({ isEnd, node, kind, other }) =>
-            isEnd && node === report.node && kind === report.kind && other === report.other,
-        )?.at ?? firstAfter(timeline.node(report.node).starts, report.at)?.at,
-    );
-    return own.length === 0 ? endOf(timeline, errors, overdueMs) : lastEnd([...ends, errors.at(-1)!.report.at]);
+export function causeCheck({ kinds, subjectOf = ({ kind }) => kind, endOf = refusalEnd, describe }: CauseRule): Check {
+  return (signals) => {
+    const { timeline } = signals;
+    const all = reportedCauses(signals, ...kinds);
+    return episodesOf(
+      all,
+      (error) => subjectOf(error, signals, all),
+      (errors, overdueMs) => (errors.some(hasReportedEnd) ? reportedEnd : endOf)(timeline, errors, overdueMs),
+    ).flatMap((episode, _, episodes) => {
+      const particulars = describe(signals, episode, episodes);
+      return particulars === null ? [] : namedCause(timeline, episode, particulars);
+    });
+  };
+}
+
+/** FTL's own nodes report the end of a problem, unless they restart first. */
+const hasReportedEnd = ({ report }: ReportedCause) => report.source === 'node' && report.kind !== 'request_refused';
+
+export function reportedEnd(timeline: Timeline, errors: Errors): End | null {
+  const ends = errors.filter(hasReportedEnd).map(({ report: { at, node, kind, other } }) => {
+    const later = between(timeline.reports, at - 1, Infinity);
+    const end = later.find((one) => one.isEnd && one.node === node && one.kind === kind && one.other === other);
+    return (end ?? firstAfter(timeline.node(node).starts, at))?.at;
   });
+  return lastEnd([...ends, errors.at(-1)!.report.at]);
 }
 
 /** Returns the latest of the times as an end, or null if any of them is unknown. */
@@ -98,11 +106,8 @@ export function clearestOf(errors: Errors): ReportedCause {
 function originOf(timeline: Timeline, errors: Errors): readonly string[] {
   const calls = errors.filter(({ transaction }) => transaction?.isSampled);
   const peers = uniqueIds(calls.flatMap(({ transaction }) => locateFailure(timeline, transaction!).nodes));
-  const isOfPeers =
-    calls.length > 1 &&
-    peers.length === 1 &&
-    calls.every(({ cause, report }) => !cause!.isAmbiguous && !report.refused);
-  return isOfPeers ? onlyFailing(timeline, peers, calls) : [];
+  const isOfPeer = calls.every(({ cause, report }) => !cause!.isAmbiguous && !report.refused);
+  return isOfPeer && calls.length > 1 && peers.length === 1 ? onlyFailing(timeline, peers, calls) : [];
 }
 
 export const chaincodeOf = (errors: Errors): string | null =>
@@ -116,23 +121,20 @@ export interface Particulars extends Partial<Omit<Hypothesis, 'fit'>> {
 }
 
 /** Builds a hypothesis from the catalogue's texts, overridden by what the check knows more precisely. */
-export function namedCause(
-  timeline: Timeline,
-  { subject, errors, to }: Episode<ReportedCause>,
-  { details = [], evidence = [], fitOfOthers, ...particulars }: Particulars = {},
-): Hypothesis {
+function namedCause(timeline: Timeline, { subject, errors, to }: CauseEpisode, known: Particulars): Hypothesis {
+  const { details = [], evidence = [], fitOfOthers = () => null, ...particulars } = known;
   const from = errors[0]!.at;
   const { kind, cause, report } = clearestOf(errors);
   const reporters = uniqueIds(errors.map((one) => one.report.node));
   const named = uniqueIds(errors.map((one) => one.report.channel));
-  const channels = named.length === 0 ? timeline.channels : named;
+  const part = report.says.has('too_few_peers') ? 'endorsement' : 'client';
   const own = new Set(errors.map(({ transaction }) => transaction));
   const values = { nodes: nodeList(reporters), time: timeValue(from) };
   return {
     kind,
     area: reporters.every((id) => timeline.names.kindOf(id) === 'orderer') ? 'ordering' : 'peers',
     severity: 'error',
-    channel: channels.length === 1 ? channels[0]! : null,
+    channel: theOnly(named.length === 0 ? timeline.channels : named),
     nodes: originOf(timeline, errors),
     affectedNodes: reporters,
     subject,
@@ -143,20 +145,9 @@ export function namedCause(
     ...(kind === 'repeated_error' && cause?.isAmbiguous === true && { wouldTell: TEXTS.ambiguous() }),
     remedy: cause?.remedy ?? TEXTS.remedy(values),
     evidence: [...evidence, ...errors.map((one) => seenIn(one.report))],
-    fit: (transaction) => {
-      if (own.has(transaction)) {
-        return 'by_cause';
-      }
-      return isWithin(transaction.at, { from, to }, 5 * SECOND) ? (fitOfOthers?.(transaction) ?? null) : null;
-    },
+    fit: (call) => (own.has(call) ? 'by_cause' : isWithin(call.at, { from, to }, APART_MS) ? fitOfOthers(call) : null),
     ...particulars,
     // Calls that fail for an unknown reason are a symptom, which any fault behind their stage can explain.
-    ...(kind === 'transactions_failing' && {
-      element: {
-        ...particulars.element,
-        part: report.says.has('too_few_peers') ? 'endorsement' : 'client',
-        nodes: reporters,
-      },
-    }),
+    ...(kind === 'transactions_failing' && { element: { ...particulars.element, part, nodes: reporters } }),
   };
 }

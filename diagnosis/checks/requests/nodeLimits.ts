@@ -3,11 +3,10 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { firstAfter, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
 import { declareFigures } from '../runningFigures.ts';
 import { CLIENT_QUIET_MS, type End, IN_A_ROW_MS, NODE_QUIET_MS, quietEnd } from './episodes.ts';
-import { episodesOfCause, type Errors, namedCause, successEnd } from './namedCause.ts';
-import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import { causeCheck, successEnd } from './namedCause.ts';
+import type { Errors, ReportedCause } from './reportedCauses.ts';
 
 const TEXTS = defineTexts('incident.limit', {
   noFiles: ['{node} has too many open files', '{node} 打开的文件过多'],
@@ -18,27 +17,21 @@ const TEXTS = defineTexts('incident.limit', {
 declareFigures({ count: 'total' }, TEXTS.refused, TEXTS.manyRefused);
 
 /** Finds a node that fails calls because of a configured limit or its state database. */
-export const nodeLimit: Check = (signals) => {
-  const { timeline } = signals;
-  return episodesOfCause(
-    timeline,
-    reportedCauses(signals, 'limit_reached', 'state_database_unavailable'),
-    (one) => `${isOfOpenFiles(one) ? 'open_files' : one.kind} ${nodeOf(timeline, one)}`,
-    endOf,
-  ).map((episode) => {
-    const { errors, to } = episode;
+export const nodeLimit = causeCheck({
+  kinds: ['limit_reached', 'state_database_unavailable'],
+  subjectOf: (one, { timeline }) => `${isOfOpenFiles(one) ? 'open_files' : one.kind} ${nodeOf(timeline, one)}`,
+  endOf,
+  describe({ timeline }, { errors, to }) {
     const node = nodeOf(timeline, errors[0]!);
-    return namedCause(timeline, episode, {
+    return {
       nodes: [node],
       ...(isOfOpenFiles(errors[0]!) && { title: (to === null ? TEXTS.noFiles : TEXTS.hadNoFiles)({ node: { node } }) }),
       details: [refusedCalls(errors)],
-      fitOfOthers: ({ summary, errors: own }) =>
-        summary.state === 'rejected' && own.some(({ called, failure }) => called === node && failure !== null)
-          ? 'by_node'
-          : null,
-    });
-  });
-};
+      fitOfOthers: ({ summary: { state }, errors: own }) =>
+        state === 'rejected' && own.some((one) => one.called === node && one.failure !== null) ? 'by_node' : null,
+    };
+  },
+});
 
 const isOfOpenFiles = ({ cause }: ReportedCause): boolean => cause?.id === 'too_many_open_files';
 
@@ -56,23 +49,15 @@ function endOf(timeline: Timeline, errors: Errors, overdueMs: number): End | nul
   const { at: after, node, kind } = last.report;
   // Established connections work without a free file descriptor, so a successful call proves nothing.
   if (isOfOpenFiles(last)) {
-    return quietEnd(
-      timeline,
-      last.report,
-      Math.max(overdueMs, kind === 'request_refused' ? CLIENT_QUIET_MS : NODE_QUIET_MS),
-    );
+    const quietMs = kind === 'request_refused' ? CLIENT_QUIET_MS : NODE_QUIET_MS;
+    return quietEnd(timeline, last.report, Math.max(overdueMs, quietMs));
   }
   const isLimit = last.kind === 'limit_reached';
-  const at =
-    timeline.evidence.firstSuccess({ after, participant: nodeOf(timeline, last) }) ??
-    (isLimit ? firstAfter(timeline.node(node).work, after)?.at : null);
+  const success = timeline.evidence.firstSuccess({ after, participant: nodeOf(timeline, last) });
+  const work = isLimit ? firstAfter(timeline.node(node).work, after) : undefined;
   // Some calls succeed while a limit refuses others, and the alert must not resolve and fire again with each success.
-  return successEnd(
-    timeline,
-    errors,
-    at ?? null,
-    Math.max(isLimit ? overdueMs : 0, timeline.isFollowedAt(after) ? IN_A_ROW_MS : 0),
-  );
+  const waitMs = Math.max(isLimit ? overdueMs : 0, timeline.isFollowedAt(after) ? IN_A_ROW_MS : 0);
+  return successEnd(timeline, errors, success ?? work?.at ?? null, waitMs);
 }
 
 /** A peer refuses a call over its limit before reading it, so the log does not name the transaction. */

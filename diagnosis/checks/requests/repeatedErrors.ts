@@ -1,13 +1,14 @@
+import { memoised } from '#base/memoised.ts';
 import { type NodeEventKind, wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { hasForeignText, isSpecific, isVague } from '../../causes/findCause.ts';
 import { between, isWithin, MINUTE } from '../../signals/time.ts';
-import type { Check, Signals } from '../check.ts';
+import type { Signals } from '../check.ts';
 import { BACKOFF_MS } from '../durations.ts';
-import { uniqueIds } from '../hypothesis.ts';
 import { CLIENT_QUIET_MS } from './episodes.ts';
-import { episodesOfCause, type Errors, namedCause } from './namedCause.ts';
-import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import { causeCheck } from './namedCause.ts';
+import { type CauseEpisode, type Errors, PROVED_KINDS, type ReportedCause, reportedCauses } from './reportedCauses.ts';
+import { theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.repetition', {
   caller: ['The caller presented itself as {client}.', '调用方自称为 {client}。'],
@@ -42,36 +43,20 @@ const NO_EVIDENCE: ReadonlySet<string> = new Set([
 ]);
 
 /** An error that proves no fault by itself becomes an incident when it persists, whether or not the catalogue knows it. */
-export const repeatedError: Check = (signals) => {
-  const { timeline } = signals;
-  const all = reportedCauses(signals, 'repeated_error').filter(isEvidence);
-  const bySubject = Map.groupBy(all, subjectOf);
-  const lasting = episodesOfCause(
-    timeline,
-    all.filter((one) => !isOfOutage(signals, one, bySubject.get(subjectOf(one))!)),
-    subjectOf,
-  )
-    .filter(({ errors }) => failsCalls(errors) || lasts(errors))
-    .toSorted((a, b) => weightOf(b.errors) - weightOf(a.errors));
-  // One fault often produces several log lines. The most informative line represents them all.
-  return lasting
-    .filter(
-      ({ errors }, index) =>
-        !isConsequence(
-          signals,
-          errors,
-          lasting.slice(0, index).map((one) => one.errors[0]!),
-        ),
-    )
-    .map((episode) => {
-      const { errors } = episode;
-      const [client, ...others] = uniqueIds(errors.map(({ report }) => report.refused ?? null));
-      return namedCause(timeline, episode, {
-        severity: failsCalls(errors) ? 'error' : 'warning',
-        details: [client === undefined || others.length > 0 ? null : TEXTS.caller({ client: { client } })],
-      });
-    });
-};
+export const repeatedError = causeCheck({
+  kinds: ['repeated_error'],
+  subjectOf: (error, signals, all) => (isEvidence(error) && !isOfOutage(signals, error, all) ? subjectOf(error) : null),
+  describe(signals, episode, all) {
+    const { errors } = episode;
+    const client = theOnly(errors.flatMap(({ report }) => report.refused ?? []));
+    const details = [client === null ? null : TEXTS.caller({ client: { client } })];
+    // Failed calls state their own reason, so they are never a consequence.
+    if (failsCalls(errors)) {
+      return { details };
+    }
+    return lasts(errors) && !isConsequence(signals, episode, all) ? { severity: 'warning', details } : null;
+  },
+});
 
 function isEvidence({ cause, report: { kind, other, says, failure, message }, transaction }: ReportedCause): boolean {
   // A failed handshake counts only if a certificate was checked, because a port scanner also fails handshakes but presents none.
@@ -88,19 +73,21 @@ function isEvidence({ cause, report: { kind, other, says, failure, message }, tr
 const subjectOf = ({ cause, report }: ReportedCause): string =>
   `repeated ${cause?.id ?? wordsWithoutNumbers(report.message)}`;
 
+const bySubject = memoised((all: Errors) => Map.groupBy(all.filter(isEvidence), subjectOf));
+
 /**
  * While a node is unavailable, other nodes log all sorts of errors: failed connections, and errors soon after the node went down. A call's
  * specific reason still counts, unless the call's own node failed.
  */
-const isOfOutage = ({ outages }: Signals, { at, transaction, report }: ReportedCause, alike: Errors): boolean =>
+const isOfOutage = ({ outages }: Signals, error: ReportedCause, all: Errors): boolean =>
   outages
-    .filter((outage) => isWithin(at, outage, CLIENT_QUIET_MS, CLIENT_QUIET_MS))
+    .filter((outage) => isWithin(error.at, outage, CLIENT_QUIET_MS, CLIENT_QUIET_MS))
     .some(({ node, from }) =>
-      transaction === null
-        ? [report.node, report.other].includes(node) ||
-          report.failure !== null ||
-          between(alike, from - CLIENT_QUIET_MS, from + BACKOFF_MS).length > 0
-        : node === (report.other ?? report.node),
+      error.transaction === null
+        ? [error.report.node, error.report.other].includes(node) ||
+          error.report.failure !== null ||
+          between(bySubject(all).get(subjectOf(error))!, from - CLIENT_QUIET_MS, from + BACKOFF_MS).length > 0
+        : node === (error.report.other ?? error.report.node),
     );
 
 const spanOf = (errors: Errors): number => errors.at(-1)!.at - errors[0]!.at;
@@ -121,18 +108,12 @@ function weightOf(errors: Errors): number {
   return Number(failsCalls(errors)) + (cause === null ? 0 : isSpecific(cause) ? 2 : 1);
 }
 
-/** Whether the error accompanied a more informative error. Failed calls state their own reason, so they are never a consequence. */
-function isConsequence(signals: Signals, errors: Errors, clearer: Errors): boolean {
-  const { at, report } = errors[0]!;
-  const isNear = (time: number) => Math.abs(time - at) <= CLIENT_QUIET_MS;
-  const named = reportedCauses(
-    signals,
-    'certificate_expired',
-    'certificate_revoked',
-    'certificate_wrong_name',
-    'chaincode_unavailable',
-    'misconfiguration',
-    'transactions_failing',
-  );
-  return !failsCalls(errors) && [...named, ...clearer].some((one) => one.report.node === report.node && isNear(one.at));
+/** One fault often produces several log lines. The most informative line represents them all. */
+function isConsequence(signals: Signals, episode: CauseEpisode, all: readonly CauseEpisode[]): boolean {
+  const { at, report } = episode.errors[0]!;
+  const isNear = (one: ReportedCause) => one.report.node === report.node && Math.abs(one.at - at) <= CLIENT_QUIET_MS;
+  const [clearest] = all
+    .filter(({ errors }) => isNear(errors[0]!) && (failsCalls(errors) || lasts(errors)))
+    .toSorted((a, b) => weightOf(b.errors) - weightOf(a.errors));
+  return clearest !== episode || reportedCauses(signals, ...PROVED_KINDS, 'transactions_failing').some(isNear);
 }

@@ -2,7 +2,7 @@ import { memoised } from '#base/memoised.ts';
 import { type ReleaseAt, releasesOf } from '#trace/topology/releases.ts';
 import type { Cause } from '../../causes/cause.ts';
 import { isChaincodeText, isHearsay, isSpecific } from '../../causes/findCause.ts';
-import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
+import { EXITS, type NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { reportOfCall } from '../../signals/loggedLines.ts';
 import { causeOf } from '../../signals/causeOf.ts';
 import { isUntraced, type Report } from '../../signals/reports.ts';
@@ -12,6 +12,7 @@ import type { IncidentKind } from '../../incidents/kinds.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../../signals/readTransaction.ts';
 import type { Signals } from '../check.ts';
 import { isOfDeployment } from './deployments.ts';
+import type { Episode } from './episodes.ts';
 
 /** An error of a node or of a transaction that reached no block. */
 export interface ReportedCause {
@@ -25,8 +26,11 @@ export interface ReportedCause {
   readonly transaction: ReadTransaction | null;
 }
 
+export type Errors = readonly ReportedCause[];
+export type CauseEpisode = Episode<ReportedCause>;
+
 /** The kinds of incidents that an error proves by itself. The other kinds also depend on the state of a node. */
-const KINDS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
+export const PROVED_KINDS: ReadonlySet<IncidentKind> = new Set<IncidentKind>([
   'chaincode_unavailable',
   'state_database_unavailable',
   'certificate_expired',
@@ -41,14 +45,13 @@ const BY_EVENT: Partial<Record<NodeEventKind, IncidentKind>> = {
   chaincode_unavailable: 'chaincode_unavailable',
   chaincode_overdue: 'chaincode_unavailable',
 };
-/** These events are handled as part of a node's outage. */
-const OF_OUTAGES: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
-  'panic',
-  'start_failed',
-  'state_database_unreachable',
-]);
 
-const causesOf = memoised(allCauses);
+const causesOf = memoised(({ timeline, transactions }: Signals): ReportedCause[] => {
+  const { evidence, names, reports } = timeline;
+  const releaseAt = releasesOf(evidence.network.facts, (record) => names.ofWriter(record, record.ftl.sender));
+  const ofCalls = transactions.flatMap((transaction) => ofTransaction(transaction, releaseAt) ?? []);
+  return [...reports.flatMap((report) => ofNode(timeline, report) ?? []), ...ofCalls].toSorted(byTime);
+});
 
 /** Sorted by time. */
 export const reportedCauses = (signals: Signals, ...kinds: readonly IncidentKind[]): ReportedCause[] =>
@@ -58,53 +61,27 @@ export const reportedCauses = (signals: Signals, ...kinds: readonly IncidentKind
 export const isForbidden = ({ summary, errors }: ReadTransaction): boolean =>
   summary.state === 'rejected' && errors.some(({ says }) => says.has('forbidden'));
 
-function allCauses({ timeline, transactions }: Signals): ReportedCause[] {
-  const ofNodes = timeline.reports.flatMap((report): ReportedCause[] => {
-    const cause = report.isEnd || OF_OUTAGES.has(report.kind) ? null : causeOf(report.message, report.release);
-    const kind = kindOf(cause) ?? BY_EVENT[report.kind] ?? 'repeated_error';
-    if (report.isEnd || isUntraced(report) || isExit(timeline, report) || isOfDeployment(timeline, report)) {
-      return [];
-    }
-    if (cause !== null && isHearsay(report.message, cause)) {
-      return [];
-    }
-    const chaincode =
-      report.other !== null && timeline.names.kindOf(report.other) === 'chaincode'
-        ? report.other
-        : cause?.values['chaincode'];
-    return [
-      {
-        at: report.at,
-        kind,
-        cause: kindOf(cause) === kind || kind === 'repeated_error' ? cause : null,
-        report,
-        chaincode: chaincodeName(chaincode),
-        transaction: null,
-      },
-    ];
-  });
-  const releaseAt = releasesOf(timeline.evidence.network.facts, (record) =>
-    timeline.names.ofWriter(record, record.ftl.sender),
-  );
-  return [...ofNodes, ...transactions.flatMap((transaction) => ofTransaction(transaction, releaseAt) ?? [])].toSorted(
-    byTime,
-  );
+function ofNode(timeline: Timeline, report: Report): ReportedCause | null {
+  const { at, isEnd, other, message, release } = report;
+  const known = causeOf(message, release);
+  const isNoError = isEnd || isUntraced(report) || (known !== null && isHearsay(message, known));
+  if (isNoError || isOfOutage(timeline, report) || isOfDeployment(timeline, report)) {
+    return null;
+  }
+  const kind = kindOf(known) ?? BY_EVENT[report.kind] ?? 'repeated_error';
+  const cause = kindOf(known) === kind || kind === 'repeated_error' ? known : null;
+  const id = other !== null && timeline.names.kindOf(other) === 'chaincode' ? other : known?.values['chaincode'];
+  return { at, kind, cause, report, chaincode: chaincodeName(id), transaction: null };
 }
 
-/** Whether a report comes from the line with which its node exited. That line also produces an event for its cause. */
-const isExit = ({ reports }: Timeline, { at, node }: Report): boolean =>
-  between(reports, at - 1, at).some(
-    (one) => one.node === node && (one.kind === 'panic' || one.kind === 'start_failed'),
-  );
+/** Whether a report is handled as part of its node's outage. The line with which a node exits also produces an event for its cause. */
+const isOfOutage = ({ reports }: Timeline, { at, node, kind }: Report): boolean =>
+  kind === 'state_database_unreachable' ||
+  between(reports, at - 1, at).some((one) => one.node === node && EXITS.has(one.kind));
 
 /** Derives a chaincode's name from a package ID, which is a label and a hash. A label is usually the name and the version. */
 const chaincodeName = (id: string | undefined): string | null =>
-  id === undefined
-    ? null
-    : id
-        .replace(/^.*\//, '')
-        .replace(/:[0-9a-f]{8,}$|:[\d.]+$/, '')
-        .replace(/[_-]v?\d[\d.]*$/, '');
+  id?.replace(/^.*\/|:[0-9a-f]{8,}$|:[\d.]+$/g, '').replace(/[_-]v?\d[\d.]*$/, '') ?? null;
 
 function ofTransaction(transaction: ReadTransaction, releaseAt: ReleaseAt): ReportedCause | null {
   const { summary, errors, at } = transaction;
@@ -115,7 +92,7 @@ function ofTransaction(transaction: ReadTransaction, releaseAt: ReleaseAt): Repo
     const cause = causeOf(error.message, releaseAt(error.called ?? error.by, error.at));
     return error.by !== null && cause !== null && !isHearsay(error.message, cause) ? [{ error, cause }] : [];
   });
-  const proving = known.filter(({ cause }) => cause.incident !== null && KINDS.has(cause.incident));
+  const proving = known.filter(({ cause }) => cause.incident !== null && PROVED_KINDS.has(cause.incident));
   // An error that a chaincode returns is the application's concern, however often it occurs.
   const found =
     proving.find(({ cause }) => !cause.isAmbiguous) ??
@@ -128,16 +105,10 @@ function ofTransaction(transaction: ReadTransaction, releaseAt: ReleaseAt): Repo
   const { error, cause } = found;
   const named = chaincodeName(cause.values['chaincode']);
   const chaincode = error.says.has('of_called_chaincode') ? named : (summary.chaincode ?? named);
-  return {
-    at,
-    kind: kindOf(cause) ?? 'repeated_error',
-    cause,
-    report: reportOfCall(transaction, error),
-    chaincode,
-    transaction,
-  };
+  const kind = kindOf(cause) ?? 'repeated_error';
+  return { at, kind, cause, report: reportOfCall(transaction, error), chaincode, transaction };
 }
 
 /** An ambiguous error proves only that calls fail. */
 const kindOf = (cause: Cause | null): IncidentKind | null | undefined =>
-  cause?.isAmbiguous === true && KINDS.has(cause.incident!) ? 'transactions_failing' : cause?.incident;
+  cause?.isAmbiguous === true && PROVED_KINDS.has(cause.incident!) ? 'transactions_failing' : cause?.incident;

@@ -3,6 +3,7 @@ import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { failedCall, logLine, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { isoOf } from '../../signals/time.ts';
 import { revocation } from './revocations.ts';
+import { english } from '#trace/texts/render.ts';
 
 const REVOKED = 'could not validate identity against certification chain: The certificate has been revoked';
 
@@ -26,6 +27,7 @@ function faultOf(entries: object[], report: object = {}) {
   });
   return revocation(stub({ timeline, transactions: [] }))[0]!;
 }
+const naming = (name: string) => ({ message: `${REVOKED} (certificate subject=CN=${name},OU=client)` });
 const lifted = (at: number) => ({ lifted: { at: isoOf(at) } });
 
 test.for<[string, object[], string[], object?]>([
@@ -38,7 +40,10 @@ test.for<[string, object[], string[], object?]>([
   ['namesakes in two organisations', [{}, { msp: 'B' }], []],
   ['two holders', [{}, {}, { name: 'bob' }], []],
   ['the refused identity', [{}, { name: 'bob' }], ['A/bob'], { refused: 'A/bob' }],
-  ['a name in the error', [{}, { name: 'bob' }], ['A/bob'], { message: `bob: ${REVOKED}` }],
+  ['a name in the error', [{}, { name: 'bob' }], ['A/bob'], naming('bob')],
+  ['a name that contains another', [{}, { name: 'joanna' }], ['A/joanna'], naming('joanna')],
+  ['the name of an unknown certificate', [{}], [], naming('joanna')],
+  ['a name that is a word of the error', [{}, { name: 'chain' }], []],
 ])('names a holder only if it is certain, given %s', ([, entries, nodes, report]) => {
   expect(faultOf(entries, report).nodes).toEqual(nodes);
 });
@@ -57,4 +62,8 @@ test('fits only the calls that were denied', () => {
     'by_time',
     null,
   ]);
+});
+
+test('names the holder once in the cause', () => {
+  expect(english(faultOf([{}], { ...naming('ann'), at: 19_000 }).cause).match(/\bann\b/g)).toHaveLength(1);
 });

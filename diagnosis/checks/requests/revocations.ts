@@ -1,30 +1,28 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check } from '../check.ts';
-import { episodesOfCause, type Errors, namedCause, refusalEnd } from './namedCause.ts';
-import { isForbidden, reportedCauses } from './reportedCauses.ts';
+import { causeCheck, refusalEnd } from './namedCause.ts';
+import { type Errors, isForbidden } from './reportedCauses.ts';
 import { isRevokedBy, type Revocation } from '#trace/topology/revocations.ts';
 import { EFFECT_MS } from '../../signals/changeEffects.ts';
+import { seenAt, theOnly } from '../faultOf.ts';
 
 const TEXTS = defineTexts('incident.revocation', {
   title: ['The revoked certificate of {client} was used', '使用了 {client} 已被吊销的证书'],
+  revoked: ['Block {block} revoked it.', '区块 {block} 吊销了该证书。'],
   revokedIn: ['Block {block} revoked the certificate of {client}', '区块 {block} 吊销了 {client} 的证书'],
-  sentence: ['{text}.', '{text}。'],
 });
 
 /** Finds a revoked certificate that is still in use. */
-export const revocation: Check = (signals) => {
-  const { timeline } = signals;
-  const all = reportedCauses(signals, 'certificate_revoked');
-  return episodesOfCause(timeline, all, ({ kind }) => kind, endOf).map((episode) =>
-    namedCause(timeline, episode, {
-      area: 'certificates',
-      severity: 'warning',
-      fitOfOthers: (transaction) => (isForbidden(transaction) ? 'by_time' : null),
-      ...aboutHolder(timeline, episode.errors),
-    }),
-  );
-};
+export const revocation = causeCheck({
+  kinds: ['certificate_revoked'],
+  endOf,
+  describe: ({ timeline }, { errors }) => ({
+    area: 'certificates',
+    severity: 'warning',
+    fitOfOthers: (transaction) => (isForbidden(transaction) ? 'by_time' : null),
+    ...aboutHolder(timeline, errors),
+  }),
+});
 
 /** The revocations that were in force at the first error. */
 const revocationsAt = ({ evidence }: Timeline, [first]: Errors) =>
@@ -39,32 +37,24 @@ function endOf(timeline: Timeline, errors: Errors, overdueMs: number) {
   return refusalEnd(timeline, errors, overdueMs) ?? lifted;
 }
 
-/** The holder is known if the errors name it, or only one certificate was revoked by then. */
+/** The holder is known if the errors name it, or if they name nobody and only one certificate was revoked by then. */
 function aboutHolder(timeline: Timeline, errors: Errors) {
   const revocations = revocationsAt(timeline, errors);
-  const before = timeline.evidence.certificates.flatMap((one) => {
-    const revoked = revocations.find((entry) => isRevokedBy(one, entry));
-    return revoked === undefined ? [] : { msp: one.msp, name: one.name, revoked };
+  const named = new Set(errors.flatMap(({ report, cause }) => report.refused ?? cause?.values['subject'] ?? []));
+  const candidates = timeline.evidence.certificates.flatMap((one) => {
+    const [client, revoked] = [`${one.msp}/${one.name}`, revocations.find((entry) => isRevokedBy(one, entry))];
+    const isMeant = named.size === 0 || named.has(client) || named.has(one.name ?? '');
+    return revoked && isMeant ? { client, name: one.name, block: revoked.block, at: Date.parse(revoked.at) } : [];
   });
-  const named = before.filter(
-    ({ msp, name }) =>
-      name !== null &&
-      errors.some(({ report }) => report.refused === `${msp}/${name}` || report.message.includes(name)),
-  );
-  const [certificate, ...others] = named.length > 0 ? named : before;
   // Several certificates of one identity still identify the holder, because a CA revokes them together.
-  const isAlike = ({ msp, name, revoked }: (typeof others)[number]) =>
-    msp === certificate?.msp && name === certificate.name && revoked.block === certificate.revoked.block;
-  if (certificate?.name == null || !others.every(isAlike)) {
+  if (theOnly(candidates.map(({ name, client, block }) => name && `${client} ${block}`)) === null) {
     return null;
   }
-  const client = `${certificate.msp}/${certificate.name}`;
-  const { block, at } = certificate.revoked;
-  const text = TEXTS.revokedIn({ block, client: { client } });
+  const { client, block, at } = candidates[0]!;
   return {
     nodes: [client],
     title: TEXTS.title({ client: { client } }),
-    details: [TEXTS.sentence({ text })],
-    evidence: [{ at: Date.parse(at), node: null, text, records: [] }],
+    details: [TEXTS.revoked({ block })],
+    evidence: [seenAt(at, null, TEXTS.revokedIn({ block, client: { client } }))],
   };
 }

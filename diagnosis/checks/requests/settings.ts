@@ -2,20 +2,12 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import { changesOf, isNamedIn } from '../../signals/changes.ts';
 import { between, isWithin, lastUntil, MINUTE, SECOND } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
-import type { Check, Signals } from '../check.ts';
+import type { Signals } from '../check.ts';
 import { uniqueIds } from '../hypothesis.ts';
 import type { End } from './episodes.ts';
-import {
-  chaincodeOf,
-  episodesOfCause,
-  type Errors,
-  namedCause,
-  type Particulars,
-  refusalEnd,
-  successEnd,
-} from './namedCause.ts';
-import { type ReportedCause, reportedCauses } from './reportedCauses.ts';
-import { NOTICE_MS, STARTUP_MS } from '../durations.ts';
+import { causeCheck, chaincodeOf, type Particulars, refusalEnd, successEnd } from './namedCause.ts';
+import type { Errors, ReportedCause } from './reportedCauses.ts';
+import { APART_MS, NOTICE_MS, STARTUP_MS } from '../durations.ts';
 
 const TEXTS = defineTexts('incident.setting', {
   retry: [
@@ -26,25 +18,18 @@ const TEXTS = defineTexts('incident.setting', {
 });
 
 /** Finds failures that are caused by a setting of a channel, a node or a chaincode, or by a caller's clock, and failures that may be. */
-export const setting: Check = (signals) => {
-  const { timeline } = signals;
-  return episodesOfCause(
-    timeline,
-    reportedCauses(signals, 'misconfiguration', 'clock_skew', 'transactions_failing').filter(
-      (one) => !isOfAbsentPeer(signals, one),
-    ),
-    (one) =>
-      one.kind === 'clock_skew' ? one.kind : `misconfiguration ${isOfMissingPeers(one) ? 'peers' : one.cause?.id}`,
-    (_, errors, overdueMs) => (isOfChaincode(errors) ? nextCall : refusalEnd)(timeline, errors, overdueMs),
-  )
-    .filter(({ errors }) => !wasTransient(timeline, errors))
-    .map((episode) => namedCause(timeline, episode, particularsOf(timeline, episode.errors)));
-};
+export const setting = causeCheck({
+  kinds: ['misconfiguration', 'clock_skew', 'transactions_failing'],
+  subjectOf: (error, signals) => (isOfAbsentPeer(signals, error) ? null : subjectOf(error)),
+  endOf: (timeline, errors, overdueMs) => (isOfChaincode(errors) ? nextCall : refusalEnd)(timeline, errors, overdueMs),
+  describe: ({ timeline }, { errors }) =>
+    wasTransient(timeline, errors) ? null : isOfChaincode(errors) ? aboutChaincode(timeline, errors) : {},
+});
 
-function particularsOf(timeline: Timeline, errors: Errors): Particulars {
-  if (!isOfChaincode(errors)) {
-    return {};
-  }
+const subjectOf = (error: ReportedCause): string =>
+  error.kind === 'clock_skew' ? error.kind : `misconfiguration ${isOfMissingPeers(error) ? 'peers' : error.cause?.id}`;
+
+function aboutChaincode(timeline: Timeline, errors: Errors): Particulars {
   const { at, report, kind, transaction } = errors[0]!;
   const change = between(changesOf(timeline), at - MINUTE, report.at).findLast(
     (one) =>
@@ -60,26 +45,19 @@ function particularsOf(timeline: Timeline, errors: Errors): Particulars {
   }
   const isSingle = errors.length === 1 && transaction !== null;
   const isUnproved = change === undefined && (isSingle || report.says.has('too_few_collection_peers'));
+  const doubt = isUnproved && kind === 'misconfiguration' && { wouldTell: TEXTS.retry() };
   const details = [change?.text ?? TEXTS.called({ chaincode })];
-  return {
-    area: 'chaincode',
-    element: { chaincode },
-    details,
-    ...(isUnproved && kind === 'misconfiguration' && { wouldTell: TEXTS.retry() }),
-  };
+  return { area: 'chaincode', element: { chaincode }, details, ...doubt };
 }
 
 const isOfChaincode = (errors: Errors): boolean => errors[0]!.kind !== 'clock_skew' && chaincodeOf(errors) !== null;
 
 function nextCall(timeline: Timeline, errors: Errors, overdueMs: number): End | null {
   const { report, transaction } = errors.at(-1)!;
-  const successAfter = (after: number) =>
-    timeline.evidence.firstSuccess({
-      after,
-      chaincode: chaincodeOf(errors.toReversed())!,
-      // After a failed transaction, require a commit. A query needs no other organisation and none of their private data.
-      ...(transaction?.summary.state !== 'query' && { isCommitted: true }),
-    });
+  const chaincode = chaincodeOf(errors.toReversed())!;
+  // After a failed transaction, require a commit. A query needs no other organisation and none of their private data.
+  const like = transaction?.summary.state === 'query' ? { chaincode } : { chaincode, isCommitted: true };
+  const successAfter = (after: number) => timeline.evidence.firstSuccess({ ...like, after });
   // A success proves nothing if other calls also succeeded between the errors.
   const isPartial = overdueMs > 0 && (successAfter(report.at - overdueMs / 2) ?? Infinity) < report.at;
   return successEnd(timeline, errors, successAfter(report.at), isPartial ? overdueMs : 0);
@@ -120,14 +98,11 @@ function isOfAbsentPeer({ timeline, outages }: Signals, error: ReportedCause): b
     .config(report.channel ?? '', Infinity)
     ?.organizations.every(({ anchor_peers: anchors = [] }) => anchors.length === 0);
   const start = lastUntil(timeline.node(report.node).starts, at)?.at ?? -Infinity;
+  const peer = report.other ?? report.node;
+  const recent = lacksEndorsers(error) ? [] : between(timeline.reports, at - MINUTE, report.at);
   return (
     (at - start < STARTUP_MS && isOfMissingPeers(error) && hasNoAnchors !== true) ||
-    (!lacksEndorsers(error) &&
-      between(timeline.reports, at - MINUTE, report.at).some(
-        (one) => one.node === (report.other ?? report.node) && one.says.has('member_expired'),
-      )) ||
-    outages.some(
-      (outage) => timeline.names.kindOf(outage.node) === 'peer' && isWithin(at, outage, 5 * SECOND, NOTICE_MS),
-    )
+    recent.some(({ node, says }) => node === peer && says.has('member_expired')) ||
+    outages.some((one) => timeline.names.kindOf(one.node) === 'peer' && isWithin(at, one, APART_MS, NOTICE_MS))
   );
 }
