@@ -9,6 +9,7 @@ import {
   textNames,
 } from '#test/kit/trace/stubTimeline.ts';
 import { chaincodeDown } from './chaincodeDown.ts';
+import { english } from '#trace/texts/render.ts';
 
 const AT = 100_000;
 const unreachable = (host = 'service') => `error creating grpc connection to ${host}:9999`;
@@ -111,4 +112,21 @@ test('ends the fault of an unnamed chaincode only after a silence', () => {
 
 test.for([null, '_lifecycle'])('does not name the chaincode %s in the title', (other) => {
   expect(textNames(faultsOf({ reports: [line(AT, '', { other })] })[0]!.title)).toBe('some');
+});
+
+test('adds the latest error only if it has another cause', () => {
+  const crash = 'chaincode registration failed: container exited with 1';
+  const causes = [crash, unreachable()].map((last) => faultsOf({ reports: [line(AT), line(AT + 1, last)] })[0]!.cause);
+  expect(causes.map((cause) => textNames(cause).includes('latest'))).toEqual([true, false]);
+});
+
+test.for([
+  [90_001, 'A/p', 'service', true],
+  [90_000, 'A/p', 'service', false],
+  [AT, 'B/p', 'service', false],
+  [AT, 'A/p', 'other', false],
+] as const)('takes the reason from a dial at %i by %s to “%s”: %s', ([at, node, host, isTaken]) => {
+  const dial = `grpc: addrConn.createTransport failed to connect to "${host}:9999": tls: first record does not look like a TLS handshake`;
+  const [fault] = faultsOf({ reports: [logLine(at, dial, { node }), line(AT)] });
+  expect(english(fault!.cause).startsWith('The chaincode failed on')).toBe(isTaken);
 });

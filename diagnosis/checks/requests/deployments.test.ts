@@ -2,6 +2,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { OF_ORG1, Transactions } from '#test/kit/markers/markedTransactions.ts';
 import { P01, T0 } from '#test/kit/trace/exampleNetwork.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
+import { logLine, type Sketch, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
+import { isoOf } from '../../signals/time.ts';
+import { isOfDeployment } from './deployments.ts';
 
 const error =
   'no combination of peers can be derived which satisfy the endorsement policy: no peer combination can satisfy the endorsement policy';
@@ -33,4 +36,24 @@ test.for([
   vi.useFakeTimers({ toFake: ['Date'], now: until });
   const { incidents } = await incidentsOf(all.records, { since: 0, until });
   expect(incidents.map(({ severity }) => severity)).toEqual(severities);
+});
+
+const succeeding = (at: number) => ({
+  evidence: { firstSuccess: ({ isCommitted = false }) => (isCommitted ? at : 0) },
+});
+
+test.for<[Sketch, object, boolean, string?]>([
+  [succeeding(30_000), {}, true],
+  [succeeding(30_001), {}, false],
+  [succeeding(1), { channel: 'd' }, false],
+  [succeeding(1), {}, false, 'other'],
+  [succeeding(1), { at: 30_001 }, false],
+  [succeeding(1), { says: new Set(['too_few_peers', 'too_few_collection_peers']) }, false],
+  [{ followedSince: 0, at: 29_999 }, {}, true],
+  [{ followedSince: 0, at: 30_000 }, {}, false],
+  [{ at: 29_999 }, {}, false],
+])('excuses only missing endorsers of the new chaincode, for 30 s (%#)', ([sketch, fields, expected, called]) => {
+  const all = [0, 90_000].map((at) => ({ at: isoOf(at), value: { name: `cc${at}`, sequence: 1 } }));
+  const timeline = stubTimeline({ ...sketch, network: { definitions: () => all } });
+  expect(isOfDeployment(timeline, logLine(5, error, fields), called)).toBe(expected);
 });

@@ -20,6 +20,7 @@ test.for<[string, string[], ...object[]]>([
   ['without a majority all are named', ['ab '], { nodes: ['p', 'q'], from: 1 }],
   ['agreement ends it once', ['baa', 'aa ', 'aaa'], { to: 11 }],
   ['blocks that the peer lacks do not end it', ['baa', ' aa', '  a'], { to: null }],
+  ['a later difference is a new fault', ['baa', 'aaa', 'aab'], { to: 12 }, { nodes: ['r'], from: 22 }],
   ['all peers must agree again', ['abc', 'aab'], { to: null }],
 ])('%s', ([, letters, ...expected]) => {
   expect(faultsOf(letters)).toMatchObject(expected);

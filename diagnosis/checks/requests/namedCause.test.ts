@@ -3,6 +3,7 @@ import { stub } from '#test/kit/trace/exampleHarm.ts';
 import { reportOf, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
 import { clearestOf, refusalEnd, reportedEnd, successEnd } from './namedCause.ts';
 import type { ReportedCause } from './reportedCauses.ts';
+import { causeOf } from '../../signals/causeOf.ts';
 
 const errorOf = (at: number, fields: object = {}, report: object = {}) =>
   stub<ReportedCause>({
@@ -60,3 +61,18 @@ test('prefers a certain cause to an ambiguous one, and that to none', () => {
   ].map((cause, at) => errorOf(at, { cause }));
   expect([1, 3, 5].map((count) => clearestOf(errors.slice(0, count)).at)).toEqual([0, 1, 3]);
 });
+
+test.for([
+  [5000, 15_001, '', 5000],
+  [5000, 15_000, '', 1000],
+  [20_000, 38_000, '', 1000],
+  [5000, 90_000, 'timed_out', 1000],
+  [5000, 90_000, 'not_connected', 1000],
+] as const)(
+  'prefers a later reason only if it held longest, over 10 s, and is no timeout (%#)',
+  ([from, to, says, expected]) => {
+    const cause = causeOf('certification chain: The certificate has been revoked')!;
+    const later = [from, to].map((at) => errorOf(at, { cause }, { says: new Set([says]) }));
+    expect(clearestOf([errorOf(1000, { cause: { ...cause, id: 'first' } }), ...later]).at).toBe(expected);
+  },
+);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { stub, times } from '#test/kit/trace/exampleHarm.ts';
-import { reportOf, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
+import { failedCall, reportOf, stubTimeline, textNames } from '#test/kit/trace/stubTimeline.ts';
 import type { Report } from '../../signals/reports.ts';
 import { repeatedError } from './repeatedErrors.ts';
 
@@ -32,4 +32,29 @@ test.for<[string, Report[], number, object?]>([
   expect(repeatedError(stub({ timeline, transactions: [], outages: [outage] }))).toMatchObject(
     times(count, () => ({ severity: 'warning' })),
   );
+});
+
+const KNOWN = "error validating proposal: incorrectly computed txid '5e0c' -- expected 'a8b7'";
+const FIVE = [1, 2, 3, 4, 30_001];
+
+test.for<[string, number[], string, string[]]>([
+  ['five failed calls in 30 s are an error, even while another node is down', FIVE, 'q', ['error']],
+  ['four failed calls are no incident', [1, 2, 3, 30_001], 'q', []],
+  ['failed calls in a shorter time are no incident', [1, 2, 3, 4, 30_000], 'q', []],
+  ['an outage of their own node explains failed calls', FIVE, 'A/p', []],
+])('%s', ([, all, node, expected]) => {
+  const transactions = all.map((at) => failedCall(at, KNOWN));
+  const faults = repeatedError(stub({ timeline: stubTimeline(), transactions, outages: [{ node, from: 0 }] }));
+  expect(faults.map(({ severity }) => severity)).toEqual(expected);
+});
+
+test.for<[string, Report[], string]>([
+  ['names the only caller', logged({ refused: 'a' }), 'quote caller'],
+  ['names none of two callers', [...logged({ refused: 'a' }), ...logged({ refused: 'b' })], 'quote'],
+  ['leaves a line to a proved cause', [...logged(), ...logged({ kind: 'certificate_expired' }, [0, 170_000])], ''],
+  ['keeps a line beside a brief error', [...logged({ message: 'brief' }, [199_000]), ...logged()], 'quote'],
+  ['prefers a known line', [...logged(), ...logged({ message: KNOWN })], 'cause'],
+])('%s', ([, reports, expected]) => {
+  const faults = repeatedError(stub({ timeline: stubTimeline({ reports }), transactions: [], outages: [] }));
+  expect(textNames(faults.map(({ cause }) => cause))).toBe(expected);
 });
