@@ -5,6 +5,9 @@ import { type FaultScenario, on, recordsOf } from '#test/kit/trace/faultScenario
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { english } from '#trace/texts/render.ts';
+import { callOf, stub } from '#test/kit/trace/exampleHarm.ts';
+import { failedCall, stubTimeline } from '#test/kit/trace/stubTimeline.ts';
+import { whatChanged } from './whatChanged.ts';
 
 /** Updates that switch one element of the configuration back and forth. The scenarios' faults last from second 60 to 92. */
 const updates = (path: string, ...seconds: number[]): StoredRecord[] =>
@@ -130,4 +133,68 @@ test.for([
   expect(english(cause).includes('changed peer.b')).toBe(isFirst);
   const seen = [title, cause, remedy].map((text) => english(textSeenBy({ organizations: [P02.msp] }, text)));
   expect(seen.join()).not.toContain('peer.b');
+});
+
+test.for([
+  ['slow', 59, true],
+  ['slow', 80, false],
+  ['failed', 59, false],
+] as const)('lists new log levels for %s calls at second %i, and blames them: %s', async ([harm, second, isBlamed]) => {
+  const trait = { name: 'logging', of: 'info', value: 'debug' };
+  const probe = stored(T0 + second * 1e6, P01, { point: 'node.identity', sender: { id: P01.id, kind: 'peer' }, trait });
+  delete probe.record['service.node.name'];
+  delete probe.record.ftl.source;
+  const slow = recordsOf({ fault: () => ({ simulate: on(P01, 4) }), until: 95 });
+  const { cause, changes } = await only(harm === 'slow' ? slow : failing('odd', { until: 90 }), [probe]);
+  expect(english(changes[0]!)).toContain(`${P01.name} changed the log levels from info to debug.`);
+  expect(cause.includes('log levels')).toBe(isBlamed);
+  expect(english(textSeenBy({ organizations: [P02.msp] }, changes[0]!))).not.toContain('debug');
+});
+
+function answerTo(change: object, scene: object, channels = ['c']) {
+  const ledgerChanges = [{ at: 100_000, element: 'x', words: ['word'], text: { id: 'example.text' }, ...change }];
+  const timeline = stubTimeline({ evidence: { ledgerChanges } });
+  const usual = { from: 100_000, to: 200_000, channel: 'c', place: { nodes: ['p'] }, transactions: [] };
+  const ask = whatChanged(stub({ timeline: Object.assign(timeline, { channels }) }));
+  return ask(stub({ ...usual, involved: new Set(), ...scene }))[0]!;
+}
+
+describe('the score of a change for a fault of the peer p from 100 s to 200 s', () => {
+  const OPEN = { to: null };
+  const UNPLACED = { to: null, place: { nodes: [] } };
+  const ENDING = { next: { at: 200_000 } };
+
+  test.for<[object, object, number]>([
+    [{ node: 'p', element: 'start' }, OPEN, 0.4],
+    [{ node: 'q', element: 'start' }, OPEN, 0],
+    [{ node: 'p', element: 'channel', after: 'served' }, OPEN, 0.4],
+    [{ node: 'p', element: 'channel', after: 'gone' }, OPEN, 0.95],
+    [{ node: 'p', element: 'logging' }, OPEN, 0.4],
+    [{ node: 'p', element: 'logging', at: 115_000 }, { ...OPEN, transactions: [callOf(100_000)] }, 0.946],
+    [{ node: 'p', isUndoing: true, ...ENDING }, {}, 0.28],
+    [{ node: 'p', isUndoing: true, isUndone: true, ...ENDING }, {}, 1],
+    [{ node: 'q', ...ENDING }, {}, 0.7],
+    [{ node: 'p' }, {}, 0.4],
+    [{ node: 'p', at: 115_000 }, OPEN, 0.946],
+    [{ node: 'p', at: 115_001 }, OPEN, 0.396],
+    [{ node: 'p', at: 0, isUndone: true, ...ENDING }, {}, 0.98],
+    [{ node: 'q' }, OPEN, 0.3],
+    [{ node: 'q' }, UNPLACED, 0.7],
+    [{}, OPEN, 0.7],
+    [{ element: '/Admins' }, UNPLACED, 0.3],
+  ])('is right for %j (%#)', ([change, scene, expected]) => {
+    const { score, suspicion } = answerTo(change, scene);
+    expect([+score.toFixed(3), suspicion !== undefined]).toEqual([expected, expected > 0.5]);
+  });
+
+  test.for<[string[], string[], string, string | undefined]>([
+    [['c'], ['c'], 'word', 'public'],
+    [['c', 'd'], ['c'], 'word', 'c'],
+    [['c', 'd'], ['c', 'd'], 'word', undefined],
+    [['c', 'd'], ['c'], 'other', undefined],
+  ])('does not reveal a channel among %j for calls on %j that say %s', ([channels, called, message, expected]) => {
+    const transactions = called.map((channel) => failedCall(100_000, message, { channel }));
+    const { suspicion } = answerTo({ channel: 'c' }, { ...OPEN, channel: null, transactions }, channels);
+    expect(suspicion && (suspicion.channel ?? 'public')).toBe(expected);
+  });
 });

@@ -1,5 +1,5 @@
 import { paragraph } from '#trace/texts/templates.ts';
-import { CHANGE_TEXTS as TEXTS, EFFECT_MS, effectsOn, remedyFor } from '../signals/changeEffects.ts';
+import { EFFECT_MS, effectsOn, hasFailed, remedyFor, CHANGE_TEXTS as TEXTS } from '../signals/changeEffects.ts';
 import { CHANGE_REACH_MS, isJoin } from '../signals/changes.ts';
 import { timeValue } from '../signals/time.ts';
 import type { Answer, Question, Scene } from './clue.ts';
@@ -7,8 +7,11 @@ import type { Answer, Question, Scene } from './clue.ts';
 function matchOf(scene: Scene, effect: ReturnType<typeof effectsOn>[number]): number {
   const { change, isAtPlace, isNamed, isBatching, endedWithNext } = effect;
   const { at, next, node, element, isUndoing, isUndone } = change;
+  // Logging can only slow calls down, and operators also raise its level to examine a fault.
+  const isSlow = scene.transactions.length > 0 && !scene.transactions.some(hasFailed);
+  const isBystander = element === 'logging' && (!isSlow || at > scene.from + EFFECT_MS);
   // A start or a join alone breaks nothing that FTL knows of, and an undoing restores a state that worked.
-  if (element === 'start' || isJoin(change) || (isUndoing && !(isUndone && endedWithNext))) {
+  if (isBystander || element === 'start' || isJoin(change) || (isUndoing && !(isUndone && endedWithNext))) {
     return isAtPlace ? (isUndoing ? 0.28 : 0.4) : 0;
   }
   if (isNamed || isBatching || (isAtPlace && endedWithNext)) {

@@ -27,6 +27,8 @@ const STAGES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^\/Channel\/Orderer/, ['order', 'deliver']],
 ];
 
+export const hasFailed = ({ summary }: ReadTransaction) => summary.state !== 'valid' && summary.state !== 'query';
+
 /** How a call shows by itself that a change harmed it. `untested`: it failed a new policy, and its endorsers are unknown. */
 export function proofOf({ evidence: { network } }: Timeline, change: Change, { summary, errors }: ReadTransaction) {
   const { channel = summary.channel, chaincode = summary.chaincode, block = Infinity, element, node } = change;

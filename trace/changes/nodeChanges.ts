@@ -13,6 +13,7 @@ const TEXTS = defineTexts('nodeChanges', {
   release: ['the release', '版本'],
   image: ['the image', '镜像'],
   settings: ['the settings', '设置'],
+  logging: ['the log levels', '日志级别'],
   certificate: ['a certificate', '证书'],
   channel: ['the channels', '通道'],
   ledger: ['the ledger', '账本'],
@@ -30,7 +31,7 @@ export type Statement = { readonly at: number } & NonNullable<FtlFields['trait']
 
 export interface NodeChange extends NetworkChange {
   readonly node: string;
-  readonly aspect: 'start' | 'release' | 'image' | 'settings' | 'certificate' | 'channel' | 'ledger';
+  readonly aspect: 'start' | 'release' | 'image' | 'settings' | 'logging' | 'certificate' | 'channel' | 'ledger';
   readonly did: TextValue;
   /** The settings that differ. */
   readonly names?: readonly string[];
@@ -57,7 +58,7 @@ export function nodeChanges(node: string, statements: readonly Statement[]): Nod
   const channels = new Map<string, 'served' | 'awaited' | 'gone'>();
   const quoted = (quote: string) => ({ quote, by: node });
   for (const { at, name, of, value: after } of statements) {
-    const before = values.get(name + of) ?? after;
+    const before = name === 'logging' ? of : (values.get(name + of) ?? after);
     values.set(name + of, after);
     const add = (aspect: NodeChange['aspect'], did: TextValue, more?: Partial<NodeChange>) => {
       const change = { at, node, aspect, did, element: aspect, before, after, words: [], ...more };
@@ -81,7 +82,7 @@ export function nodeChanges(node: string, statements: readonly Statement[]): Nod
       add('ledger', TEXTS.height({ channel: of, height: after }), { channel: of, before: after });
     } else if (before !== after && (name === 'expiry' || name === 'identity')) {
       add('certificate', TEXTS[name]({ use: of }), { element: name + of });
-    } else if (before !== after && (name === 'release' || name === 'image')) {
+    } else if (before !== after && (name === 'release' || name === 'image' || name === 'logging')) {
       add(name, VERBS.changed({ name: TEXTS[name](), before: quoted(before), after: quoted(after) }));
     } else if (before !== after && name === 'settings') {
       const found = differences(fieldsIn(before), fieldsIn(after), quoted);

@@ -1,7 +1,15 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { MIN_COMPARED } from '../../harm/place.ts';
 import { causeOf } from '../../signals/causeOf.ts';
-import { CHANGE_TEXTS, effectsOn, follows, CALL_MS, proofOf, remedyFor } from '../../signals/changeEffects.ts';
+import {
+  CALL_MS,
+  CHANGE_TEXTS,
+  effectsOn,
+  follows,
+  hasFailed,
+  proofOf,
+  remedyFor,
+} from '../../signals/changeEffects.ts';
 import { type Change, changesOf, isNamedIn } from '../../signals/changes.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { between, laterEnd, MINUTE, runsOf } from '../../signals/time.ts';
@@ -35,8 +43,6 @@ const TEXTS = defineTexts('incident.harmfulChange', {
 
 /** Failures that begin later than this after the change, or that pause for this long, have a different cause. */
 const REACH_MS = 5 * MINUTE;
-
-const hasFailed = ({ summary }: ReadTransaction): boolean => summary.state !== 'valid' && summary.state !== 'query';
 
 interface Blame {
   readonly change: Change;

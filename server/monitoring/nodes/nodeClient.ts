@@ -85,8 +85,8 @@ export class NodeClient {
   }
 
   /** @throws MonitoringError */
-  async logSpec(target: NodeTarget): Promise<string> {
-    return parse(LogSpec, await this.#ask(target, '/logspec', [200]), target).spec;
+  async logSpec(target: NodeTarget, signal?: AbortSignal): Promise<string> {
+    return parse(LogSpec, await this.#ask(target, '/logspec', [200], untilAborted(signal)), target).spec;
   }
 
   /** @throws MonitoringError; `refused` with the node's message if it rejects the specification */

@@ -15,7 +15,11 @@ const WAIT = { timeout: 20_000, interval: 20 };
 function probing(targets: readonly NodeTarget[], prometheus: URL | null = null): string[] {
   const written: string[] = [];
   const append = (records: readonly StoredRecord[]) => {
-    written.push(...records.map(({ record: { ftl } }) => [ftl.event, ftl.stage, ftl.error].join(' ').trim()));
+    written.push(
+      ...records.map(({ record: { ftl } }) =>
+        (ftl.trait ? Object.values(ftl.trait) : [ftl.event, ftl.stage, ftl.error]).join(' ').trim(),
+      ),
+    );
     return Promise.resolve({ added: records.length, known: 0 });
   };
   const probes = new NodeProbes(
@@ -85,4 +89,14 @@ test.each([
   await expect.poll(() => written, WAIT).toEqual([`not_answering began p1 did not respond: ${reason}`]);
   lastError = '';
   await expect.poll(() => written.slice(1), WAIT).toEqual(['not_answering ended']);
+});
+
+test('records a change of the log levels, but not the first levels, another spelling or a refused request', async () => {
+  const specs = ['warn', 'WARNING', null, 'warn', 'debug', 'debug', 'warn'];
+  const node = await server(({ url }, response) => {
+    const spec = url === '/logspec' ? specs.shift() : null;
+    response.writeHead(spec ? 200 : 401).end(JSON.stringify({ spec }));
+  });
+  const written = probing([targetAt(node.url, 'o1', 'orderer')]);
+  await expect.poll(() => written, WAIT).toEqual(['logging warn debug', 'logging debug warn']);
 });

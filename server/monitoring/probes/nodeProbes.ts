@@ -5,9 +5,10 @@ import { MonitoringError } from '../monitoringError.ts';
 import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import type { PrometheusClient } from '../prometheus/prometheusClient.ts';
-import { ProbeRecords } from './probeRecords.ts';
+import { probeRecord, ProbeRecords } from './probeRecords.ts';
 import { lastScrapes } from './prometheusProbes.ts';
 import { silenceOf } from './silence.ts';
+import { sameSpec } from '../logSpecs/logSpecText.ts';
 
 export interface ProbeOptions {
   /** Milliseconds between two probes of a node. */
@@ -20,6 +21,7 @@ const PROBES: ProbeOptions = { intervalMs: 2000, timeoutMs: 3000 };
 const MAX_LATE_MS = 1000;
 /** Rounds after which the store's nodes are read again, to find them in Prometheus. */
 const NODES_ROUNDS = 15;
+const LOG_SPEC_ROUNDS = 5;
 
 interface ProbeModules {
   readonly store: Pick<TraceStore, 'append' | 'nodes'>;
@@ -44,6 +46,7 @@ export class NodeProbes {
   readonly #running = new Map<string, Promise<void>>();
   /** IDs of the nodes that have responded to FTL itself. */
   readonly #reached = new Set<string>();
+  readonly #logSpecs = new Map<string, string>();
   #stored: readonly NodeRef[] = [];
   /** Null until Prometheus was asked. */
   #inPrometheus: readonly NodeRef[] | null = null;
@@ -77,6 +80,9 @@ export class NodeProbes {
       this.#once(`response ${target.id}`, () => this.#probeResponse(target));
       if (target.kind === 'peer' && this.#rounds % 2 === 0) {
         this.#once(`health ${target.id}`, () => this.#probeHealth(target));
+      }
+      if (this.#reached.has(target.id) && this.#rounds % LOG_SPEC_ROUNDS === 0) {
+        this.#once(`logspec ${target.id}`, () => this.#probeLogSpec(target));
       }
     }
     if (prometheus !== null) {
@@ -128,6 +134,17 @@ export class NodeProbes {
         error: database?.reason ?? null,
       });
     }
+  }
+
+  /** Go's nodes do not log a change of their log levels, so only two different responses prove it. */
+  async #probeLogSpec(target: NodeTarget): Promise<void> {
+    const { client, store } = this.#modules;
+    const value = await client.logSpec(target, this.#stop.signal);
+    const trait = { name: 'logging', of: this.#logSpecs.get(target.id) ?? value, value };
+    if (!sameSpec(trait.of, value)) {
+      await store.append([probeRecord(target, Date.now(), { point: 'node.identity', trait })]);
+    }
+    this.#logSpecs.set(target.id, value);
   }
 
   async #askPrometheus(prometheus: PrometheusClient): Promise<void> {

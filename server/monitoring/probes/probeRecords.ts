@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Logger } from 'pino';
-import { RECORD_VERSION, type StoredRecord } from '#trace/record/record.ts';
+import { type FtlFields, RECORD_VERSION, type StoredRecord } from '#trace/record/record.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { NodeRef } from '../metricsSource.ts';
@@ -15,6 +15,8 @@ const STARTING_MS = 15_000;
 const NODES_CACHE_MS = 1000;
 
 export type ProbedEvent = 'not_answering' | 'state_database_unreachable';
+
+type ProbedFields = Pick<FtlFields, 'point' | 'event' | 'stage' | 'error' | 'trait'>;
 
 /** The result of a probe. */
 export interface Probe {
@@ -151,8 +153,9 @@ export class ProbeRecords {
     return this.#stored.nodes;
   }
 
-  async #write(probe: Probe, stage: 'began' | 'lasts' | 'ended', atMs: number): Promise<void> {
-    await this.#modules.store.append([recordOf(probe, stage, atMs)]);
+  async #write({ node, event, error }: Probe, stage: 'began' | 'lasts' | 'ended', atMs: number): Promise<void> {
+    const fields = { point: 'node.event', event, stage, ...(error !== null && { error }) } as const;
+    await this.#modules.store.append([probeRecord(node, atMs, fields)]);
     this.#hasComplained = false;
   }
 }
@@ -172,7 +175,8 @@ function isStopped(node: NodeSummary | undefined): boolean {
   return stop !== undefined && node?.starts.every((start) => start < stop.to) === true;
 }
 
-function recordOf({ node: { id, kind }, event, error }: Probe, stage: string, atMs: number): StoredRecord {
+export function probeRecord({ id, kind }: NodeRef, atMs: number, fields: ProbedFields): StoredRecord {
+  const { point, event = point, stage = '' } = fields;
   const time = new Date(atMs).toISOString().replace('Z', '000Z');
   return {
     id: hash('sha256', `${event}\0${id}\0${stage}\0${time}`).slice(0, 16),
@@ -180,14 +184,7 @@ function recordOf({ node: { id, kind }, event, error }: Probe, stage: string, at
       '@timestamp': time,
       'log.logger': 'ftl.monitoring',
       'service.type': kind === 'peer' ? 'fabric-peer' : 'fabric-orderer',
-      ftl: {
-        version: RECORD_VERSION,
-        point: 'node.event',
-        event,
-        stage,
-        sender: { id, kind },
-        ...(error === null ? {} : { error }),
-      },
+      ftl: { version: RECORD_VERSION, ...fields, sender: { id, kind } },
     },
   };
 }
